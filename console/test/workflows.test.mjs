@@ -71,6 +71,7 @@ test('draws a workflow before any run, starts it with a form, and draws the bloc
   await link(page, 'dunning').click();
   await stepIn(page, 'reminders', 'mail').click();
   await see(page, 'Step mail');
+  await see(page.getByRole('complementary', { name: 'Details' }), 'for each element of reminders');
   await assertAccessible(page);
   await picture(page, 'workflow');
   await button(page, 'Start').click();

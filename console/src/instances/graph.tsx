@@ -70,6 +70,21 @@ export function Graph({ steps, selected, onSelect }: StepsProps) {
   );
 }
 
+/** Lists the outcomes of earlier steps under which a step runs. */
+export function Conditions({ of: { conditions } }: { of: Step }) {
+  if (conditions.length === 0) return null;
+  return (
+    <section class="panel-section">
+      <h3>The step runs</h3>
+      <ul class="conditions">
+        {conditions.map((text, index) => (
+          <li key={index}>{text}</li>
+        ))}
+      </ul>
+    </section>
+  );
+}
+
 function boxOf({ x, y, width }: Slot, height: number) {
   return { left: `${x - width / 2}px`, top: `${y}px`, width: `${width}px`, height: `${height}px` };
 }
@@ -147,6 +162,11 @@ function Node({ step, slot, chosen, onSelect }: NodeProps) {
       <span class="grow">
         <span class="clip strong">{step.id}</span> <span class="clip muted small">{details}</span>
       </span>
+      {step.conditions.length > 0 && (
+        <span class="graph-condition clip small" title={step.conditions.join('\n')} aria-hidden="true">
+          {step.conditions[0]}
+        </span>
+      )}
       <span class="unseen">{step.status}</span>
     </button>
   );

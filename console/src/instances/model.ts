@@ -12,6 +12,8 @@ export interface Step {
   readonly status: string;
   readonly part: GraphStep['part'];
   readonly after: readonly string[];
+  /** When the step runs. Each text continues the words "it runs". */
+  readonly conditions: readonly string[];
   readonly task: Task | undefined;
   readonly pastAttempts: readonly Schema<'PastAttempt'>[];
   /** The elements, rounds or child workflows of the step. */
@@ -129,6 +131,7 @@ export function stepsOf(instance: Instance, graph: readonly GraphStep[], nested:
         status: reasonOfWait(task) && task?.status === 'pending' ? 'waiting' : (task?.status ?? ''),
         part: step.part,
         after: step.after.length > 0 ? step.after : cause,
+        conditions: step.conditions ?? [],
         task,
         pastAttempts: past.get(id) ?? [],
         nested: below.get(id) ?? [],

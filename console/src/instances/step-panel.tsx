@@ -11,6 +11,7 @@ import { Status } from '../ui/status.tsx';
 import { Table, type Column } from '../ui/table.tsx';
 import { Who } from '../ui/who.tsx';
 import { RetryFrom } from './actions.tsx';
+import { Conditions } from './graph.tsx';
 import { millisOf, runsNested, type Instance, type Step } from './model.ts';
 import { Repairs } from './repair.tsx';
 import { durationOf } from './step-tables.tsx';
@@ -62,6 +63,7 @@ export function StepPanel({ instance, step, onChange }: { instance: Instance; st
             Duration: durationOf(task),
           }}
         />
+        <Conditions of={step} />
         {step.nested.length > 0 && <NestedList step={step} />}
         {task && isTask && <Input instance={instance} step={step} />}
         {task?.result != null && (

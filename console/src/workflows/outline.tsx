@@ -1,7 +1,7 @@
 // The graph and the inputs of a workflow, before any run.
 import { useMemo } from 'preact/hooks';
 import { describeType, inputTypes } from '../instances/fields.tsx';
-import { Graph } from '../instances/graph.tsx';
+import { Conditions, Graph } from '../instances/graph.tsx';
 import { withInnerSteps, type Step } from '../instances/model.ts';
 import { api, type Schema } from '../shell/api.ts';
 import { stringify } from '../shell/json.ts';
@@ -16,11 +16,12 @@ const WHEN_RUN = { main: '', undo: 'to undo a step', on_failure: 'after a failur
 
 function plannedSteps(level: readonly Schema<'GraphStep'>[], bodies: WorkflowGraph['bodies']): Step[] {
   const undone = new Map(level.map((step) => [step.undo, step.task_definition_id]));
-  return level.map(({ task_definition_id: id, task_type: type, part, after }) => ({
+  return level.map(({ task_definition_id: id, task_type: type, part, after, conditions = [] }) => ({
     id,
     type,
     part,
     after: after.length > 0 ? after : [undone.get(id) ?? []].flat(),
+    conditions,
     body: Object.hasOwn(bodies, id) ? plannedSteps(bodies[id] ?? [], bodies) : undefined,
     status: '',
     task: undefined,
@@ -49,6 +50,7 @@ function GraphWithPanel({ graph }: { graph: WorkflowGraph }) {
             <>
               <h2>Step {selected.id}</h2>
               <Facts of={{ Type: selected.type, After: selected.after.join(', '), Runs: WHEN_RUN[selected.part] }} />
+              <Conditions of={selected} />
             </>
           )}
         </div>

@@ -3066,6 +3066,8 @@ export interface components {
             part: "main" | "undo" | "on_failure";
             /** @description steps that must end first */
             after: string[];
+            /** @description when the step runs, in words for people, the nearest conditions first; absent if it always runs */
+            conditions?: string[];
             /** @description step that undoes this one */
             undo?: string;
             /**

@@ -157,6 +157,7 @@ class GraphStep(TypedDict):
     task_type: str
     part: Literal['main', 'undo', 'on_failure']
     after: list[str]
+    conditions: NotRequired[list[str]]
     undo: NotRequired[str]
     elements: NotRequired[int]
     elements_completed: NotRequired[int]

@@ -13,6 +13,7 @@ import io.distric.dsl.expand.Connections;
 import io.distric.dsl.expand.Expansion;
 import io.distric.dsl.expand.WorkflowConstants;
 import io.distric.dsl.expand.WrongResult;
+import io.distric.dsl.flow.FlowWarnings;
 import io.distric.dsl.source.Diagnostic;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.Severity;
@@ -84,6 +85,7 @@ public final class Checker {
         new TableSteps(model, checker.diagnosticsOf(Sources.Part.WORKFLOW, workflow.id()))
             .check(workflow);
       }
+      checker.checkFlows(model);
     }
     // These errors come last, because a node can accept them. They must not hide others.
     WrongResult.in(model).forEach(checker::refuse);
@@ -154,6 +156,18 @@ public final class Checker {
     for (Test test : model.tests()) {
       new TestChecker(model, declared, ids, diagnosticsOf(Sources.Part.TEST, test.name()))
           .check(test);
+    }
+  }
+
+  private void checkFlows(Model model) {
+    FlowWarnings flows = new FlowWarnings(model);
+    for (Workflow workflow : model.workflows()) {
+      ItemDiagnostics own = diagnosticsOf(Sources.Part.WORKFLOW, workflow.id());
+      if (own.showsWarnings()) {
+        flows.of(workflow).stream()
+            .filter(it -> !it.isOfLinter())
+            .forEach(it -> own.warning(it.code(), it.span(), it.message(), it.hint()));
+      }
     }
   }
 

@@ -1,19 +1,15 @@
 package io.distric.dsl.lint;
 
 import io.distric.dsl.ast.Effect;
-import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Rule;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.check.Sources;
-import io.distric.dsl.expand.ReadPaths;
-import io.distric.dsl.expand.WorkflowConstants;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.Severity;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -22,8 +18,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Finds approvals that an instance can pass although nobody has answered for it. Used once, for a
- * model whose macros are expanded.
+ * Finds kept signals that can answer the approval of another instance. Used once, for a model whose
+ * macros are expanded.
  */
 final class ApprovalLint {
 
@@ -48,11 +44,6 @@ final class ApprovalLint {
         }
       }
     }
-    for (Workflow workflow : model.workflows()) {
-      workflow.allSteps().stream()
-          .filter(step -> step.optional() && !(step instanceof Step.Wait))
-          .forEach(step -> checkOptional(workflow, step));
-    }
   }
 
   private void checkKept(Rule rule, Effect.Signal signal) {
@@ -71,47 +62,6 @@ final class ApprovalLint {
                             + " later instance with the same key")
                         .formatted(rule.id(), signal.name(), wait.id()),
                     "remove 'keep'"));
-  }
-
-  private void checkOptional(Workflow workflow, Step optional) {
-    List<Step.Wait> approvals = approvals(List.of(optional));
-    if (approvals.isEmpty()) {
-      return;
-    }
-    List<String> own = Step.all(List.of(optional)).stream().map(Step::id).toList();
-    List<Step> others = workflow.allSteps().stream().filter(it -> !own.contains(it.id())).toList();
-    if (others.stream().anyMatch(step -> decidesBy(step, own))) {
-      return;
-    }
-    others.stream()
-        .filter(step -> step.inside().stream().noneMatch(it -> Step.all(it).contains(optional)))
-        .filter(step -> follows(step, own))
-        .findFirst()
-        .ifPresent(
-            next ->
-                findings.add(
-                    Sources.Part.WORKFLOW,
-                    workflow.id(),
-                    DiagnosticCode.APPROVAL_OPTIONAL,
-                    Severity.WARNING,
-                    optional.span(),
-                    "if the optional step '%s' fails, step '%s' runs without the approval '%s'"
-                        .formatted(optional.id(), next.id(), approvals.getFirst().id()),
-                    "remove 'optional', or give '%s' the condition %s.status == \"completed\""
-                        .formatted(next.id(), optional.id())));
-  }
-
-  /** Returns whether the condition of a step, or the value of a switch, reads one of some steps. */
-  private static boolean decidesBy(Step step, List<String> ids) {
-    Stream<Expr> on = step instanceof Step.Switch choice ? Stream.of(choice.on()) : Stream.empty();
-    return Stream.concat(step.condition().stream(), on)
-        .flatMap(expr -> ReadPaths.of(expr).stream())
-        .anyMatch(path -> ids.contains(path.head()));
-  }
-
-  private static boolean follows(Step step, List<String> ids) {
-    return !Collections.disjoint(step.after(), ids)
-        || !Collections.disjoint(WorkflowConstants.reads(step), ids);
   }
 
   /** Returns the approvals in some steps, in their loops and in their children. */

@@ -8,6 +8,7 @@ import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.check.Sources;
 import io.distric.dsl.expand.Calls;
+import io.distric.dsl.flow.Flow;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.Severity;
 import java.util.ArrayDeque;
@@ -82,34 +83,17 @@ final class GuardLint {
   }
 
   private void addChildrenAfterApprovals(Workflow workflow) {
-    List<Step.Wait> approvals =
-        steps(workflow.id(), Step.Wait.class).filter(it -> it.answer().isApproval()).toList();
-    if (approvals.isEmpty()) {
+    List<Step.Child> children = steps(workflow.id(), Step.Child.class).toList();
+    if (children.isEmpty()
+        || steps(workflow.id(), Step.Wait.class).noneMatch(it -> it.answer().isApproval())) {
       return;
     }
-    StepFollowers followers = new StepFollowers(workflow);
-    Map<String, String> behind = new HashMap<>();
-    ArrayDeque<String> open = new ArrayDeque<>();
-    for (Step.Wait approval : approvals) {
-      behind.put(approval.id(), approval.id());
-      open.add(approval.id());
+    Flow flow = new Flow(workflow);
+    for (Step.Child child : children) {
+      flow.approvalBefore(child.id())
+          .map(id -> "the approval '%s' of workflow '%s'".formatted(id, workflow.id()))
+          .ifPresent(guard -> startGuards.putIfAbsent(child.workflow(), guard));
     }
-    while (!open.isEmpty()) {
-      String id = open.remove();
-      for (String next : followers.direct(id)) {
-        if (behind.putIfAbsent(next, behind.get(id)) == null) {
-          open.add(next);
-        }
-      }
-    }
-    steps(workflow.id(), Step.Child.class)
-        .filter(child -> behind.containsKey(child.id()))
-        .forEach(
-            child ->
-                startGuards.putIfAbsent(
-                    child.workflow(),
-                    "the approval '%s' of workflow '%s'"
-                        .formatted(behind.get(child.id()), workflow.id())));
   }
 
   private void addChildrenOfGuardedWorkflows() {

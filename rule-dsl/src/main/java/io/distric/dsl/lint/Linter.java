@@ -2,9 +2,12 @@ package io.distric.dsl.lint;
 
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Rule;
+import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.check.Sources;
 import io.distric.dsl.expand.Expansion;
+import io.distric.dsl.flow.FlowWarnings;
 import io.distric.dsl.source.Diagnostic;
+import io.distric.dsl.source.Severity;
 import java.time.Duration;
 import java.util.List;
 
@@ -79,7 +82,23 @@ public final class Linter {
     DecisionLint.check(expanded.decisions(), budget, findings);
     new GuardLint(expanded, findings).check();
     new ApprovalLint(expanded, findings).check();
-    IdleApprovalLint.check(expanded, findings);
+    checkFlows(expanded, findings);
+  }
+
+  private static void checkFlows(Model model, Findings findings) {
+    FlowWarnings flows = new FlowWarnings(model);
+    Sources.Part part = Sources.Part.WORKFLOW;
+    for (Workflow workflow : model.workflows()) {
+      String id = workflow.id();
+      if (findings.shows(part, id)) {
+        flows.of(workflow).stream()
+            .filter(FlowWarnings.Warning::isOfLinter)
+            .forEach(
+                it ->
+                    findings.add(
+                        part, id, it.code(), Severity.WARNING, it.span(), it.message(), it.hint()));
+      }
+    }
   }
 
   private static void checkUses(Model model, Findings findings) {

@@ -193,6 +193,11 @@ public enum DiagnosticCode {
   APPROVAL_OPTIONAL("R517", "the failure of an optional step skips an approval"),
   APPROVAL_IDLE("R526", "no task waits for an approval"),
   ANSWER_UNREAD("R527", "nothing reads the answer of an approval"),
+  OUTCOME_UNREAD("R528", "a task also runs after a rejection or time-out"),
+  HOLDS_NOTHING_BACK("R529", "a task does not wait for a fail or wait"),
+  CONDITION_WITHOUT_VALUE("R530", "a condition lacks its value after some outcomes"),
+  STEP_NEVER_RUNS("R531", "a step never runs"),
+  UNDO_NOT_AT_SIGNAL("R532", "no signal undoes the steps of a wait"),
 
   // Only the first release reports these. Programs that were written for it can name them.
   FOREACH_NOT_RUN("R601", "an outdated node cannot run foreach"),

@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
  * @param type task type, or the word for another step, such as {@code switch}
  * @param part {@code main}, {@code undo} or {@code on_failure}
  * @param after ids of the steps that must end first
+ * @param conditions when the step runs, for people; empty if it always runs
  * @param undo id of the step that undoes this one, or null
  * @param progress of a {@code foreach} that has started, while the engine has the instance
  * @param input the input of a task as JSON; null if it was not asked for, or is not known
@@ -18,12 +19,14 @@ public record GraphStep(
     String type,
     String part,
     List<String> after,
+    List<String> conditions,
     @Nullable String undo,
     @Nullable Progress progress,
     byte @Nullable [] input) {
 
   public GraphStep {
     after = List.copyOf(after);
+    conditions = List.copyOf(conditions);
   }
 
   /** The number of completed elements of a loop, and the number of all elements. */

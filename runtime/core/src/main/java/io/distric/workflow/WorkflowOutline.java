@@ -2,6 +2,7 @@ package io.distric.workflow;
 
 import io.distric.command.EngineFeature;
 import io.distric.command.Entry;
+import io.distric.dsl.flow.FlowText;
 import io.distric.dsl.print.ModelPrinter;
 import io.distric.workflow.decide.DryRuns;
 import io.distric.workflow.plan.PlanBuilder;
@@ -38,22 +39,26 @@ public record WorkflowOutline(
         DeepStack.get(() -> PlanBuilder.build(definition, language, EngineFeature.LEVEL_MAX));
     DryRuns unused = new DryRuns(0, language, new EngineState(language));
     SortedMap<String, List<GraphStep>> bodies = new TreeMap<>();
-    addBodies(plan, unused, bodies);
+    FlowText flow = InstanceGraph.conditions(plan);
+    addBodies(plan, unused, flow, bodies);
     return new WorkflowOutline(
-        InstanceGraph.of(plan, unused).steps(null),
+        InstanceGraph.of(plan, unused).steps(null, flow),
         Collections.unmodifiableSortedMap(bodies),
         language.print(ModelPrinter.fields(plan.inputs)),
         plan.inputDefaults.complete(new byte[] {'{', '}'}, language));
   }
 
   private static void addBodies(
-      WorkflowPlan plan, DryRuns dryRuns, SortedMap<String, List<GraphStep>> bodies) {
+      WorkflowPlan plan,
+      DryRuns dryRuns,
+      FlowText flow,
+      SortedMap<String, List<GraphStep>> bodies) {
     for (PlanNode node : plan.nodes) {
       InstanceGraph.body(node)
           .ifPresent(
               body -> {
-                bodies.put(node.id(), InstanceGraph.of(body, dryRuns).steps(null));
-                addBodies(body, dryRuns, bodies);
+                bodies.put(node.id(), InstanceGraph.of(body, dryRuns).steps(null, flow));
+                addBodies(body, dryRuns, flow, bodies);
               });
     }
   }

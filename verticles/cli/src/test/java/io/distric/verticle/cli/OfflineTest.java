@@ -286,6 +286,24 @@ final class OfflineTest {
   }
 
   @Test
+  void shouldExplainWhenTheStepsOfAWorkflowRun() throws IOException {
+    // given
+    Path file = write("w.distric", "workflow pay { task a: x.y if input.big }");
+
+    // when
+    int code = console.run("explain -f " + file + " --workflow pay -o json");
+
+    // then
+    assertEquals(0, code, console.err());
+    assertEquals(
+        JsonArray.of(JsonObject.of("id", "a", "conditions", JsonArray.of("if input.big"))),
+        new JsonObject(console.out()).getJsonArray("steps"));
+    assertEquals(4, console.run("explain -f " + file + " --workflow pai"));
+    assertEquals(2, console.run("explain -f " + file + " --workflow pay -m {}"));
+    assertEquals(2, console.run("explain -f " + file));
+  }
+
+  @Test
   void shouldRefuseToExplainSeveralMessages() throws IOException {
     // given
     Path rules = write("rules.yaml", RULES);

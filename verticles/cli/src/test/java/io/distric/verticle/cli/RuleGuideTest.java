@@ -61,6 +61,7 @@ final class RuleGuideTest {
     "models.md, 1",
     "signals.md, 5",
     "while.md, 2",
+    "flow.md, 2",
     "labels.md, 1",
     "guards.md, 2",
     "workflows.md, 7",

@@ -28,6 +28,9 @@ final class GraphJson {
     out.name("task_type").text(step.type());
     out.name("part").text(step.part());
     out.name("after").texts(step.after());
+    if (!step.conditions().isEmpty()) {
+      out.name("conditions").texts(step.conditions());
+    }
     out.optional("undo", step.undo());
     GraphStep.Progress progress = step.progress();
     if (progress != null) {

@@ -24,4 +24,9 @@ public record GraphStep(JsonMap json) implements View {
   public List<String> after() {
     return json.texts("after");
   }
+
+  /** When the step runs, in words for people; empty if it always runs. */
+  public List<String> conditions() {
+    return json.texts("conditions");
+  }
 }

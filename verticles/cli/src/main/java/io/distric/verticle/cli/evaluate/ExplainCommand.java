@@ -38,12 +38,12 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code distric explain -f FILE|DIR -m MESSAGE|FILE} and {@code explain --message-id ID}. */
+/** {@code distric explain}, for a given message, an accepted message or a workflow. */
 @Command(
     description = {
-      "Explains why rules match a message or not.",
-      "With -f and -m it needs no node. With --message-id, a node explains an accepted message with"
-          + " the rules of that time."
+      "Explains why rules match a message or not, or when the steps of a workflow run.",
+      "With -f, and -m or --workflow, it needs no node. With --message-id, a node explains an"
+          + " accepted message with the rules of that time."
     })
 public final class ExplainCommand implements CliCommand {
 
@@ -93,10 +93,17 @@ public final class ExplainCommand implements CliCommand {
 
     @Option(
         names = {"-m", "--message"},
-        required = true,
         paramLabel = "JSON|FILE",
         description = "The message as JSON, or a file with it; -: standard input.")
-    private String message = "-";
+    private @Nullable String message;
+
+    @Option(
+        names = "--workflow",
+        paramLabel = "ID",
+        description =
+            "In place of -m: list the outcomes of earlier steps under which each step of this"
+                + " workflow runs.")
+    private @Nullable String workflow;
 
     @Option(
         names = "--earlier",
@@ -114,10 +121,38 @@ public final class ExplainCommand implements CliCommand {
       facts.expectNone("the node has the values that were used");
       return explainAccepted(terminal, messageId);
     }
-    return explainGiven(terminal, subject.given == null ? new Given() : subject.given);
+    Given given = subject.given == null ? new Given() : subject.given;
+    if (given.workflow != null) {
+      return explainWorkflow(terminal, given, given.workflow);
+    }
+    if (given.message == null) {
+      throw CliException.usage("-f needs a message with -m, or a workflow with --workflow");
+    }
+    return explainGiven(terminal, given, given.message);
   }
 
-  private int explainGiven(Terminal terminal, Given given) throws IOException, CliException {
+  private int explainWorkflow(Terminal terminal, Given given, String id)
+      throws IOException, CliException {
+    if (given.message != null
+        || given.earlier != null
+        || rule != null
+        || all
+        || stamp.isGiven()
+        || facts.isGiven()) {
+      throw CliException.usage(
+          "--workflow explains no message; remove -m and the other options for messages and rules");
+    }
+    Optional<OfflineModel> loaded = OfflineModel.read(given.paths, terminal, dialect.dialects());
+    if (loaded.isEmpty()) {
+      return ExitCode.FAILED;
+    }
+    WorkflowConditions conditions = WorkflowConditions.of(loaded.get().model(), id);
+    terminal.print(output.json() ? conditions.json() : conditions.text());
+    return ExitCode.OK;
+  }
+
+  private int explainGiven(Terminal terminal, Given given, String message)
+      throws IOException, CliException {
     Optional<OfflineModel> loaded = OfflineModel.read(given.paths, terminal, dialect.dialects());
     if (loaded.isEmpty()) {
       return ExitCode.FAILED;
@@ -130,7 +165,7 @@ public final class ExplainCommand implements CliCommand {
     Explainer explainer =
         new Explainer(loaded.get().model(), sequence.matcher(), dialect.dialects());
     List<Explanation> explained =
-        explain(explainer, loaded.get(), message(terminal, given), sequence);
+        explain(explainer, loaded.get(), message(terminal, message), sequence);
     if (given.earlier != null) {
       sequence.reportGaps(terminal);
     }
@@ -193,13 +228,13 @@ public final class ExplainCommand implements CliCommand {
         : "";
   }
 
-  private byte[] message(Terminal terminal, Given given) throws IOException {
-    if (given.message.equals("-")) {
+  private static byte[] message(Terminal terminal, String message) throws IOException {
+    if (message.equals("-")) {
       return utf8(terminal.in().readAllBytes(), "standard input");
     }
-    return given.message.stripLeading().startsWith("{")
-        ? given.message.getBytes(StandardCharsets.UTF_8)
-        : utf8(Files.readAllBytes(Path.of(given.message)), given.message);
+    return message.stripLeading().startsWith("{")
+        ? message.getBytes(StandardCharsets.UTF_8)
+        : utf8(Files.readAllBytes(Path.of(message)), message);
   }
 
   private static byte[] utf8(byte[] file, String name) throws IOException {

@@ -1,0 +1,126 @@
+package io.distric.dsl.flow;
+
+import io.distric.dsl.ast.Expr;
+import io.distric.dsl.ast.Step;
+import io.distric.dsl.task.TaskDescriptions;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** A step with its place in the order of its workflow. Only {@link FlowOrder} changes it. */
+final class FlowStep {
+
+  private static final Set<String> WITHOUT_EFFECT =
+      Set.of(
+          "core.echo",
+          "core.fail",
+          "core.noop",
+          "core.sleep",
+          "http.get",
+          "http.head",
+          "http.options",
+          TaskDescriptions.DECISION_EVALUATE);
+
+  final Step source;
+
+  /** Position in {@link Workflow#allSteps}. */
+  final int index;
+
+  /** The step that directly contains this one. */
+  final @Nullable FlowStep parent;
+
+  /** Position of its list in {@link Step#inside} of the parent. */
+  final int branch;
+
+  /** The loop or wait in whose nested instances it runs. */
+  final @Nullable FlowStep owner;
+
+  final boolean onFailure;
+
+  /** The place of its {@link Comments}. */
+  final String place;
+
+  /** The steps with the same owner for which it waits directly. */
+  final List<FlowStep> awaited = new ArrayList<>();
+
+  /** The indexes of all steps that have ended when it starts. */
+  final BitSet before = new BitSet();
+
+  /** The index after those of the steps inside it. */
+  int end;
+
+  FlowStep(
+      Step source,
+      int index,
+      @Nullable FlowStep parent,
+      int branch,
+      boolean onFailure,
+      String place) {
+    this.source = source;
+    this.index = index;
+    this.parent = parent;
+    this.branch = branch;
+    this.owner = parent != null && parent.isSwitch() ? parent.owner : parent;
+    this.onFailure = onFailure;
+    this.place = place;
+  }
+
+  String id() {
+    return source.id();
+  }
+
+  /** Returns whether the step ends the workflow if it runs, so that its followers never start. */
+  boolean endsWorkflow() {
+    return source instanceof Step.Fail;
+  }
+
+  boolean isSwitch() {
+    return source instanceof Step.Switch;
+  }
+
+  boolean isInBranch() {
+    return parent != null && parent.isSwitch();
+  }
+
+  boolean isApproval() {
+    return source instanceof Step.Wait wait && wait.answer().isApproval();
+  }
+
+  boolean isTaskOrChild() {
+    return source instanceof Step.Task || source instanceof Step.Child;
+  }
+
+  /** Returns whether the step can change something outside its instance. */
+  boolean hasEffect() {
+    return source instanceof Step.Task task
+        ? !WITHOUT_EFFECT.contains(task.type())
+        : source instanceof Step.Child;
+  }
+
+  boolean contains(FlowStep other) {
+    return other.index > index && other.index < end;
+  }
+
+  boolean follows(FlowStep other) {
+    return before.get(other.index);
+  }
+
+  /** Returns whether a loop around the step gives its elements this name. */
+  boolean hasElement(String name) {
+    for (FlowStep around = owner; around != null; around = around.owner) {
+      if (around.source instanceof Step.Foreach loop && loop.as().equals(name)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Returns its condition, and for a switch also its value. */
+  List<Expr> tests() {
+    Stream<Expr> on = source instanceof Step.Switch choice ? Stream.of(choice.on()) : Stream.of();
+    return Stream.concat(source.condition().stream(), on).toList();
+  }
+}

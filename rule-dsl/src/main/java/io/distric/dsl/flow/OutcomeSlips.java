@@ -1,0 +1,274 @@
+package io.distric.dsl.flow;
+
+import io.distric.dsl.ast.Expr;
+import io.distric.dsl.ast.Step;
+import io.distric.dsl.flow.Outcome.Kind;
+import io.distric.dsl.source.DiagnosticCode;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Finds tasks that run after a rejection, a time-out or a missing value that nothing handles. */
+final class OutcomeSlips {
+
+  /** The names of signals that mean "no". */
+  private static final Pattern REJECTION =
+      Pattern.compile(
+          "(.*[^a-z])?(reject|den[iy]|declin|refus|cancel|abort|withdraw|veto|revok|disapprov|not.?approv|fail).*|no");
+
+  /** The names of the booleans in a payload that mean "yes". */
+  private static final Pattern CONSENT =
+      Pattern.compile("ok|yes|(is.?)?(approv|accept|allow|confirm|grant)(e|ed|al)?");
+
+  private final Flow flow;
+  private final Reads reads;
+  private final Surroundings surroundings;
+  private final Slips slips;
+  private final List<FlowStep> effects;
+
+  OutcomeSlips(Flow flow, Reads reads, Surroundings surroundings, Slips slips) {
+    this.flow = flow;
+    this.reads = reads;
+    this.surroundings = surroundings;
+    this.slips = slips;
+    this.effects = new ArrayList<>(flow.steps.stream().filter(FlowStep::hasEffect).toList());
+  }
+
+  /**
+   * Reports the slips.
+   *
+   * @param reported the tasks that other warnings name already
+   */
+  void find(Set<FlowStep> reported) {
+    if (flow.steps.isEmpty()) {
+      return;
+    }
+    effects.removeAll(reported);
+    for (Outcome outcome : flow.subjects.outcomes) {
+      if (flow.implied(outcome).isNever()) {
+        continue;
+      }
+      FlowStep step = outcome.subject().step;
+      switch (outcome.kind()) {
+        case SIGNAL, FALSE -> checkAnswer(Objects.requireNonNull(step), outcome);
+        case TIMED_OUT, FAILED -> checkFailure(Objects.requireNonNull(step), outcome);
+        case STEPS_ENDED -> checkNegations(outcome, new Reactions(flow, reads, outcome));
+        case MISSING -> checkMissing(outcome);
+        case COMPLETED, CASE, ENDS_WORKFLOW, SKIPPED, TRUE, NULL, EXISTS, NO_RESULT -> {}
+      }
+    }
+  }
+
+  private void checkAnswer(FlowStep wait, Outcome outcome) {
+    boolean isFurther = outcome.number() > outcome.subject().firstNumber();
+    if (!isRejection(outcome) && !(wait.isApproval() && isFurther)) {
+      return;
+    }
+    Reactions reactions = new Reactions(flow, reads, outcome);
+    String name = outcome.subject().name();
+    boolean isField = outcome.kind() == Kind.FALSE;
+    String test = isField ? name + " == false" : name + ".signal == " + outcome.quoted();
+    if (isField && wait.isApproval() && !reactions.isRead()) {
+      if (surroundings.isChild(flow.workflow)
+          || flow.steps.stream().anyMatch(it -> it.follows(wait))) {
+        slips.add(
+            DiagnosticCode.ANSWER_UNREAD,
+            wait,
+            "nothing reads %s, so the workflow also goes on if it is false".formatted(name),
+            "add a step such as fail refused: \"refused\" after %s if %s, and let the tasks wait for it"
+                .formatted(wait.id(), test));
+      }
+    } else if (isRejection(outcome) || !reactions.isRead()) {
+      reportUnread(wait, outcome, reactions, test);
+    }
+  }
+
+  private void checkFailure(FlowStep step, Outcome outcome) {
+    Reactions reactions = new Reactions(flow, reads, outcome);
+    checkNegations(outcome, reactions);
+    String test = step.id() + ".status == \"failed\"";
+    if (reportOpenGuard(outcome, reactions, "add 'or " + test + "' to its condition")) {
+      return;
+    }
+    if (step.source instanceof Step.Wait) {
+      boolean asks =
+          step.isApproval()
+              || flow.subjects.of(step).stream()
+                  .flatMap(it -> it.outcomes.stream())
+                  .anyMatch(OutcomeSlips::isRejection);
+      if (outcome.kind() == Kind.TIMED_OUT && (asks || !reactions.isRead())) {
+        reportUnread(step, outcome, reactions, test);
+      }
+    } else {
+      surroundings
+          .approvalIn(step.source)
+          .ifPresent(it -> checkSkippedApproval(step, it, outcome, reactions));
+    }
+  }
+
+  private void checkSkippedApproval(
+      FlowStep step, String approval, Outcome failed, Reactions reactions) {
+    DiagnosticCode code = DiagnosticCode.APPROVAL_OPTIONAL;
+    flow.steps.stream()
+        .filter(it -> it.isTaskOrChild() && runsUninformed(it, failed, reactions))
+        .filter(it -> Subjects.isKnown(step, it) || !reactions.isRead())
+        .filter(it -> !slips.isIntended(code, it))
+        .findFirst()
+        .ifPresent(
+            next ->
+                slips.add(
+                    code,
+                    step,
+                    "if the optional step '%s' fails, step '%s' runs without the approval '%s'"
+                        .formatted(step.id(), next.id(), approval),
+                    "remove 'optional', or give '%s' the condition %s.status == \"completed\""
+                        .formatted(next.id(), step.id())));
+  }
+
+  private void checkMissing(Outcome outcome) {
+    FlowStep step = outcome.subject().step;
+    if (step != null && step.source instanceof Step.Task task && surroundings.alwaysDecides(task)) {
+      return;
+    }
+    String remedy = "add 'or %s is missing' to its condition".formatted(outcome.subject().name());
+    reportOpenGuard(outcome, new Reactions(flow, reads, outcome), remedy);
+  }
+
+  /**
+   * Reports a guard that lets a task run because it lacks a value. Returns whether there is one.
+   */
+  private boolean reportOpenGuard(Outcome outcome, Reactions reactions, String remedy) {
+    for (FlowStep guard : reactions.undecided) {
+      if (!guard.endsWorkflow()
+          && !(guard.isSwitch()
+              && flow.order.inside(guard).stream().anyMatch(FlowStep::endsWorkflow))) {
+        continue;
+      }
+      Optional<FlowStep> task =
+          effects.stream()
+              .filter(it -> it.follows(guard) && runsUninformed(it, outcome, reactions))
+              .findFirst();
+      if (task.isPresent()) {
+        slips.add(
+            DiagnosticCode.CONDITION_WITHOUT_VALUE,
+            guard,
+            "if %s, '%s' has no value to test, and step '%s' runs"
+                .formatted(outcome.sentence(), guard.id(), task.get().id()),
+            (guard.isSwitch() ? "end the workflow in 'else'" : remedy)
+                + ", or give the value a default with '??'");
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Finds tests such as {@code w.signal != "paid"}, which are not true if there is no signal. */
+  private void checkNegations(Outcome outcome, Reactions reactions) {
+    List<String> signal = List.of(outcome.subject().name(), "signal");
+    for (FlowStep step : new LinkedHashSet<>(reactions.undecided)) {
+      Expr condition = step.source.condition().orElse(null);
+      if (condition != null
+          && !step.endsWorkflow()
+          && !step.isApproval()
+          && !flow.running(step).isNever()
+          && negates(condition, false, signal)) {
+        slips.add(
+            DiagnosticCode.CONDITION_WITHOUT_VALUE,
+            step,
+            "step '%s' is skipped if %s, because a comparison with a missing signal is not true"
+                .formatted(step.id(), outcome.sentence()),
+            "to run it in this case, compare (%s.signal ?? \"\")".formatted(signal.getFirst()));
+      }
+    }
+  }
+
+  private static boolean negates(Expr expr, boolean negated, List<String> names) {
+    if (expr instanceof Expr.Unary(var operator, var operand, _)
+        && operator == Expr.UnaryOperator.NOT) {
+      return negates(operand, !negated, names);
+    }
+    if (!(expr instanceof Expr.Binary binary)) {
+      return false;
+    }
+    if (Evaluation.joins(binary)) {
+      return binary.operands().stream().anyMatch(it -> negates(it, negated, names));
+    }
+    boolean differs =
+        binary.operator() == Expr.BinaryOperator.NOT_EQUAL
+            || binary.operator() == Expr.BinaryOperator.NOT_IN;
+    return differs != negated
+        && Stream.of(binary.left(), binary.right())
+            .anyMatch(it -> it instanceof Expr.Path path && Subject.overlaps(path, names));
+  }
+
+  /**
+   * If the outcome stops some tasks, the others can be meant for all outcomes. Then only those are
+   * suspect that follow a stopped task, because a skipped step does not skip its followers.
+   */
+  private void reportUnread(FlowStep wait, Outcome outcome, Reactions reactions, String test) {
+    DiagnosticCode code = DiagnosticCode.OUTCOME_UNREAD;
+    List<FlowStep> suspects =
+        effects.stream()
+            .filter(it -> runsUninformed(it, outcome, reactions))
+            .filter(it -> !(flow.isUndone(it) && reactions.endsWorkflow()))
+            // Outside a loop or block, the tests inside it are enough.
+            .filter(it -> Subjects.isKnown(wait, it) || !reactions.isRead())
+            .toList();
+    if (suspects.isEmpty() || slips.isIntended(code, wait)) {
+      return;
+    }
+    BitSet stopped = new BitSet();
+    effects.stream()
+        .filter(it -> !flow.running(it).allows(outcome) && runsAsUsual(it, outcome))
+        .forEach(it -> stopped.set(it.index));
+    suspects.stream()
+        .filter(it -> !slips.isIntended(code, it))
+        .filter(it -> stopped.isEmpty() || stopped.intersects(it.before))
+        .findFirst()
+        .ifPresent(
+            task ->
+                slips.add(
+                    code,
+                    task,
+                    "step '%s' also runs if %s".formatted(task.id(), outcome.sentence()),
+                    "let it wait for a step such as fail stop: \"refused\" after %s if %s, or give it a condition"
+                        .formatted(wait.id(), test)));
+  }
+
+  /** Returns whether a task runs after an outcome as after the usual ones, and nothing notices. */
+  private boolean runsUninformed(FlowStep task, Outcome outcome, Reactions reactions) {
+    FlowStep source = outcome.subject().step;
+    return (source == null || task.follows(source))
+        && flow.running(task).allows(outcome)
+        && !reactions.informs(task)
+        && runsAsUsual(task, outcome);
+  }
+
+  private boolean runsAsUsual(FlowStep task, Outcome unusual) {
+    for (Outcome other : unusual.subject().outcomes) {
+      if (other.number() != unusual.number()
+          && other.kind() != Kind.SKIPPED
+          && other.kind() != Kind.NO_RESULT
+          && flow.running(task).allows(other)
+          && !isRejection(other)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private static boolean isRejection(Outcome outcome) {
+    if (outcome.kind() == Kind.FALSE) {
+      return CONSENT.matcher(outcome.subject().path.getLast().toLowerCase(Locale.ROOT)).matches();
+    }
+    return outcome.kind() == Kind.SIGNAL
+        && REJECTION.matcher(outcome.name().toLowerCase(Locale.ROOT)).matches();
+  }
+}

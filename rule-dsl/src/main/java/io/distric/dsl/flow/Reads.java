@@ -1,0 +1,48 @@
+package io.distric.dsl.flow;
+
+import io.distric.dsl.ast.Expr;
+import io.distric.dsl.expand.ReadPaths;
+import io.distric.dsl.expand.WorkflowConstants;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** The places at which a workflow reads each name. */
+final class Reads {
+
+  private final Map<String, List<Read>> byName = new HashMap<>();
+
+  /**
+   * A path in a workflow.
+   *
+   * @param step null for the output, and for other clauses of the workflow
+   * @param decides whether the path is in a condition, or in the value of a switch
+   */
+  record Read(Expr.Path path, @Nullable FlowStep step, boolean decides) {}
+
+  Reads(Flow flow) {
+    for (FlowStep step : flow.steps) {
+      step.tests().forEach(test -> add(test, step, true));
+      if (!step.isSwitch()) {
+        WorkflowConstants.expressions(step.source).forEach(expr -> add(expr, step, false));
+      }
+    }
+    flow.workflow.output().forEach(entry -> add(entry.value(), null, false));
+  }
+
+  List<Read> of(String name) {
+    return byName.getOrDefault(name, List.of());
+  }
+
+  private void add(Expr expr, @Nullable FlowStep step, boolean decides) {
+    for (Expr.Path path : ReadPaths.of(expr)) {
+      if (step == null || !step.hasElement(path.head())) {
+        byName
+            .computeIfAbsent(path.head(), _ -> new ArrayList<>())
+            .add(new Read(path, step, decides));
+      }
+    }
+  }
+}

@@ -1,0 +1,40 @@
+package io.distric.dsl.flow;
+
+import io.distric.dsl.ast.Comments;
+import io.distric.dsl.source.DiagnosticCode;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Collects the warnings about one workflow, except those that a comment marks as intended. */
+final class Slips {
+
+  private final Comments comments;
+  private final List<FlowWarnings.Warning> found = new ArrayList<>();
+
+  Slips(Comments comments) {
+    this.comments = comments;
+  }
+
+  /** Returns whether a step or its workflow has a comment such as {@code intended: R528, R529}. */
+  boolean isIntended(DiagnosticCode code, FlowStep step) {
+    return Stream.of(step.place, Comments.SELF)
+        .flatMap(place -> comments.before(place).stream())
+        .anyMatch(line -> line.strip().startsWith("intended:") && line.contains(code.code()));
+  }
+
+  /** Adds a warning at a step, unless it is intended. */
+  void add(DiagnosticCode code, FlowStep step, String message, String remedy) {
+    if (!isIntended(code, step)) {
+      String hint =
+          "%s. If this is intended, write the comment 'intended: %s' above '%s'"
+              .formatted(remedy, code.code(), step.id());
+      found.add(new FlowWarnings.Warning(code, step.source.span(), message, hint));
+    }
+  }
+
+  List<FlowWarnings.Warning> list() {
+    return found.stream().sorted(Comparator.comparingInt(it -> it.span().line())).toList();
+  }
+}
