@@ -6,6 +6,7 @@ import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.Suggestion;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -20,6 +21,9 @@ final class StepGraph {
 
   private final ItemDiagnostics diagnostics;
   private final Map<String, Node> nodes = new LinkedHashMap<>();
+
+  /** For each step: followers that {@link #isBefore} has found. They shorten later searches. */
+  private final Map<String, Set<String>> knownFollowers = new HashMap<>();
 
   /**
    * A step and its place in the workflow.
@@ -109,9 +113,11 @@ final class StepGraph {
   boolean isBefore(String first, String then) {
     Deque<String> open = new ArrayDeque<>(List.of(then));
     Set<String> seen = new HashSet<>();
+    Set<String> followers = knownFollowers.computeIfAbsent(first, _ -> new HashSet<>());
     while (!open.isEmpty()) {
       String id = open.pop();
-      if (id.equals(first)) {
+      if (id.equals(first) || followers.contains(id)) {
+        followers.add(then);
         return true;
       }
       if (seen.add(id)) {

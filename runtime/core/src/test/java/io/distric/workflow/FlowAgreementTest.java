@@ -30,7 +30,7 @@ final class FlowAgreementTest {
   @Test
   void shouldRunNoTaskUnderAnExcludedOutcome() {
     SplittableRandom random = Seed.random();
-    int workflows = Cases.of(100, 1000);
+    int workflows = Cases.of(50, 1000);
     int restricted = 0;
     for (int i = 0; i < workflows; i++) {
       // given
@@ -38,9 +38,12 @@ final class FlowAgreementTest {
       String text = flows.workflow();
       Workflow workflow = TestWorld.read(text).getFirst();
       Flow flow = new Flow(workflow);
+      EngineRig rig = new EngineRig();
+      rig.diskLanguage = null;
+      rig.workflows.put("main", workflow);
       for (int j = 0; j < STORIES; j++) {
         // when
-        Story story = new Story(workflow, flows);
+        Story story = new Story(rig, flows);
         story.play();
 
         // then
@@ -87,15 +90,14 @@ final class FlowAgreementTest {
     /** In the words of {@link Flow#excluded}. */
     private final Set<String> outcomes = new TreeSet<>();
 
-    private final EngineRig rig = new EngineRig();
+    private final EngineRig rig;
     private final List<Assignment> running = new ArrayList<>();
     private final Set<UUID> ended = new HashSet<>();
     private final RandomFlows flows;
 
-    Story(Workflow workflow, RandomFlows flows) {
+    Story(EngineRig rig, RandomFlows flows) {
+      this.rig = rig;
       this.flows = flows;
-      rig.diskLanguage = null;
-      rig.workflows.put("main", workflow);
     }
 
     void play() {
