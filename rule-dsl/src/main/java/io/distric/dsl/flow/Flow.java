@@ -174,9 +174,6 @@ public final class Flow {
         known = skipped;
       } else if (outcome.kind() == Kind.ENDS_WORKFLOW) {
         known = Excluded.NEVER;
-      } else if (outcome.isFailure() && subjects.strict) {
-        // The condition itself can fail the step.
-        known = reached(step);
       } else if (step.source instanceof Step.Switch choice) {
         int position = outcome.number() - outcome.subject().firstNumber();
         Expr test = isChosen(choice, position);

@@ -1,6 +1,7 @@
 package io.distric.dsl.flow;
 
 import io.distric.dsl.ast.Expr;
+import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.Schema;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Workflow;
@@ -35,7 +36,7 @@ final class Subjects {
 
   final List<Subject> inputs = new ArrayList<>();
 
-  /** Whether a condition that reads a missing value fails its step. */
+  /** Whether a condition that reads a missing value fails the workflow. */
   final boolean strict;
 
   private final FlowOrder order;
@@ -44,7 +45,7 @@ final class Subjects {
 
   Subjects(Workflow workflow, FlowOrder order) {
     this.order = order;
-    this.strict = workflow.defaults().isSet("strict_values");
+    this.strict = workflow.defaults().isSet(Options.STRICT_VALUES);
     for (Expr.Entry entry : workflow.constants()) {
       Value value =
           Constants.of(
@@ -135,11 +136,8 @@ final class Subjects {
     return subjects;
   }
 
-  private boolean canFail(Step step) {
-    return strict
-        || !(step instanceof Step.Wait wait)
-        || wait.timesOut()
-        || wait.signals().isEmpty();
+  private static boolean canFail(Step step) {
+    return !(step instanceof Step.Wait wait) || wait.timesOut() || wait.signals().isEmpty();
   }
 
   /** The outcomes of the cases of a switch come first, in the order of {@link Step#inside}. */

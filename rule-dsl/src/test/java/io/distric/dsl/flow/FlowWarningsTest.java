@@ -100,6 +100,7 @@ final class FlowWarningsTest {
           LATE PAY after a if (a.signal ?? "") != "approved"                                      | ''
           LATE fail no: "no" after a if a.signal == "rejected" or a.status == "failed" PAY after no | ''
           LATE fail no: "no" after a if a.signal == "rejected" PAY after no if a.signal is present | ''
+          defaults { strict_values: true } GET with { optional: true } NO PAY after no            | ''
           GET if input.big NO PAY after no                                                        | ''
           DECIDE fail no: "no" after d if not (d.result.value.ok ?? true) PAY after no            | ''
           DECIDE fail none: "no" after d if d.result.value is missing fail no: "no" after none if not d.result.value.ok PAY after no | ''

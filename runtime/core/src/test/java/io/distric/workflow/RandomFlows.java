@@ -53,13 +53,15 @@ final class RandomFlows {
     const FAILED = "failed"
     workflow main {
       input { n?: int }
-      defaults { retry: { attempts: 2 } }
+      defaults { retry: { attempts: 2 }, strict_values: %s }
       %s
       on failure { %s }
     }
     """
         .formatted(
-            steps(3 + random.nextInt(6), 2, readable), steps(random.nextInt(5), 1, readable));
+            random.nextInt(5) == 0,
+            steps(3 + random.nextInt(6), 2, readable),
+            steps(random.nextInt(5), 1, readable));
   }
 
   /** Adds the new steps to {@code readable}. */
