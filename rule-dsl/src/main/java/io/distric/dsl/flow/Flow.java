@@ -23,9 +23,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Flow {
 
-  /** Larger workflows are not analysed, because the memory grows with the square of this number. */
-  private static final int OUTCOMES_MAX = 20_000;
-
   final Workflow workflow;
   final FlowOrder order;
   final Subjects subjects;
@@ -47,7 +44,7 @@ public final class Flow {
     this.workflow = workflow;
     this.order = new FlowOrder(workflow);
     this.subjects = new Subjects(workflow, order);
-    this.steps = subjects.outcomes.size() <= OUTCOMES_MAX ? order.sorted : List.of();
+    this.steps = subjects.outcomes.size() <= FlowOrder.OUTCOMES_MAX ? order.sorted : List.of();
     this.implied = new Excluded[subjects.outcomes.size()];
     this.reached = new Excluded[steps.size()];
     this.running = new Excluded[steps.size()];

@@ -21,12 +21,15 @@ import org.jspecify.annotations.Nullable;
 /** Finds the steps for which each step waits, by the same rules as the engine. */
 final class FlowOrder {
 
+  /** Limits the memory, which grows with its square. Each step has at least one outcome. */
+  static final int OUTCOMES_MAX = 10_000;
+
   /** All steps, in the order of the source. */
   final List<FlowStep> steps = new ArrayList<>();
 
   /**
    * All steps, each after the steps around it and those for which it waits directly. Empty if the
-   * workflow cannot run, because of a cycle or of equal ids.
+   * workflow is too large, or has a cycle or equal ids.
    */
   final List<FlowStep> sorted = new ArrayList<>();
 
@@ -35,6 +38,9 @@ final class FlowOrder {
   FlowOrder(Workflow workflow) {
     add(workflow.steps(), null, 0, false, "tasks/");
     workflow.onFailure().ifPresent(it -> add(it.steps(), null, 0, true, "on_failure/tasks/"));
+    if (steps.size() > OUTCOMES_MAX) {
+      return;
+    }
     steps.forEach(this::addAwaited);
     sort();
     if (sorted.size() < steps.size() || byId.size() < steps.size()) {

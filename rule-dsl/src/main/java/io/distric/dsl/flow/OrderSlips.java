@@ -158,10 +158,15 @@ final class OrderSlips {
               code,
               guard,
               message.formatted(guard.id(), task.id()),
-              remedy.formatted(guard.id(), task.id()));
+              remedy.formatted(apart(guard, task).id(), apart(task, guard).id()));
         }
         return;
       }
     }
+  }
+
+  /** Returns the outermost step around one that does not contain another, for use in 'after'. */
+  private static FlowStep apart(FlowStep step, FlowStep other) {
+    return step.parent == null || step.parent.contains(other) ? step : apart(step.parent, other);
   }
 }

@@ -154,6 +154,18 @@ final class FlowWarningsTest {
   }
 
   @Test
+  void shouldSuggestOnlyStepsOfTheSameList() {
+    // given
+    String text = "workflow w { switch s: input.n { case 1 { fail no: \"no\" } } task t: x.y }";
+
+    // when
+    List<Diagnostic> found = Checker.check(read("a.distric", text), Sources.of("a.distric"));
+
+    // then
+    assertEquals("add 'after s' to 't'", found.getFirst().hint().replaceAll("\\..*", ""));
+  }
+
+  @Test
   void shouldAcceptAMarkInYaml() {
     // given
     String text =
