@@ -88,8 +88,8 @@ final class RuleGuideTest {
         case "yaml" -> yaml(name, content);
         case "json" -> message(content);
         case "txt", "csv", "xml", "jsonl" -> Files.writeString(folder.resolve(name), content);
-        case "sh" -> {
-          // These commands need a node.
+        case "sh", "python" -> {
+          // These commands need a node, or other programs.
         }
         case "text" -> shown = shown(content) + "\n";
         case "console" -> shown = run(content);
