@@ -14,7 +14,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The outcomes of earlier steps under which each step of a workflow cannot run. It excludes an
@@ -225,11 +224,12 @@ public final class Flow {
       }
       return result;
     }
-    Predicate<@Nullable Outcome> fits =
+    Predicate<Outcome> fits =
         it -> (subjects.evaluation(reader, it).truths(condition) & wanted) != 0;
-    Excluded result = fits.test(null) ? known : Excluded.NEVER;
+    boolean possible = (subjects.evaluation(reader, null).truths(condition) & wanted) != 0;
+    Excluded result = possible ? known : Excluded.NEVER;
     for (Subject subject : subjects.readBy(reader, condition)) {
-      result = restrict(subject, fits::test, result);
+      result = restrict(subject, fits, result);
     }
     return result;
   }
