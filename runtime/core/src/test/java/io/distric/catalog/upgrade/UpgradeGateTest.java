@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -249,37 +250,22 @@ final class UpgradeGateTest {
     assertTrue(problem.detail().startsWith("rule 'r' uses "), problem.detail());
   }
 
-  @Test
-  void shouldRefuseStrictInputUntilTheUpgradeIsFinished() {
+  @ParameterizedTest
+  @CsvSource({"strict_input, STRICT_INPUT", "strict_values, CONDITION_FAULTS"})
+  void shouldRefuseStrictOptionsUntilTheUpgradeIsFinished(String option, EngineFeature feature) {
     // given
     String strict =
-        "workflows: [{id: w, input: {a: int}, defaults: {strict_input: true}, tasks: [{id: t, task:"
-            + " core.noop}]}]";
-    harness.level = EngineFeature.STRICT_INPUT.level() - 1;
+        "workflows: [{id: w, input: {a: int}, defaults: {%s: true}, tasks: [{id: t, task: core.noop}]}]"
+            .formatted(option);
+    harness.level = feature.level() - 1;
 
     // when
     Problem problem = harness.refused(bundle(strict));
-    harness.level = EngineFeature.STRICT_INPUT.level();
+    harness.level = feature.level();
     harness.done(bundle(strict));
 
     // then
-    assertTrue(problem.detail().contains("uses the option 'strict_input'"), problem.detail());
-  }
-
-  @Test
-  void shouldRefuseStrictValuesUntilTheUpgradeIsFinished() {
-    // given
-    String strict =
-        "workflows: [{id: w, defaults: {strict_values: true}, tasks: [{id: t, task: core.noop}]}]";
-    harness.level = EngineFeature.CONDITION_FAULTS.level() - 1;
-
-    // when
-    Problem problem = harness.refused(bundle(strict));
-    harness.level = EngineFeature.CONDITION_FAULTS.level();
-    harness.done(bundle(strict));
-
-    // then
-    assertTrue(problem.detail().contains("uses the option 'strict_values'"), problem.detail());
+    assertTrue(problem.detail().contains("uses the option '" + option + "'"), problem.detail());
   }
 
   @Test
