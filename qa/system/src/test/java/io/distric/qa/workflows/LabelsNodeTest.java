@@ -80,7 +80,7 @@ final class LabelsNodeTest {
   }
 
   @Test
-  void shouldListTypedValuesByEachSpelling() {
+  void shouldListTypedValuesByEachSpelling() throws Exception {
     // given
     node.send("{\"slot\": \"2026-01-15T12:00:00+01:00\", \"price\": 10.50}");
     String at = "2026-01-15T11:00:00.000Z";
