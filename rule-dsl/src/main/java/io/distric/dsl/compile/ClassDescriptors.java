@@ -1,6 +1,7 @@
 package io.distric.dsl.compile;
 
 import io.distric.dsl.expand.ListExpression;
+import io.distric.dsl.feel.FeelCall;
 import io.distric.dsl.match.message.ConstantSet;
 import io.distric.dsl.match.message.MessageSlots;
 import io.distric.dsl.match.message.SlotTests;
@@ -40,6 +41,7 @@ final class ClassDescriptors {
   static final ClassDesc TRUTH = of(Truth.class);
   static final ClassDesc ELEMENT_TEST = of(ElementTest.class);
   static final ClassDesc MVEL = of(MvelExpression.class);
+  static final ClassDesc FEEL_CALL = of(FeelCall.class);
   static final ClassDesc LIST_EXPRESSION = of(ListExpression.class);
   static final ClassDesc INT = ConstantDescs.CD_int;
 

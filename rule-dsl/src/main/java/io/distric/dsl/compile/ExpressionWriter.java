@@ -7,6 +7,7 @@ import static io.distric.dsl.compile.ClassDescriptors.VALUES;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.FactNames;
 import io.distric.dsl.expand.ListExpression;
+import io.distric.dsl.feel.FeelCall;
 import io.distric.dsl.mvel.MvelExpression;
 import io.distric.dsl.value.Builtin;
 import io.distric.dsl.value.TimeOperands;
@@ -249,6 +250,13 @@ final class ExpressionWriter {
     if (call.function().equals(TimeOperands.FUNCTION)) {
       values(call.arguments());
       invoke(ClassDesc.of(TimeOperands.class.getName()), "apply", VALUE, VALUES);
+      return;
+    }
+    FeelCall feel = FeelCall.named(call.function()).orElse(null);
+    if (feel != null) {
+      constant(feel, ClassDescriptors.FEEL_CALL);
+      values(call.arguments());
+      code.invokevirtual(ClassDescriptors.FEEL_CALL, "apply", MethodTypeDesc.of(VALUE, VALUES));
       return;
     }
     Builtin builtin = Builtin.named(call.function()).orElse(null);

@@ -4,6 +4,7 @@ import static io.distric.dsl.value.Value.Missing.MISSING;
 
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Expr.BinaryOperator;
+import io.distric.dsl.feel.FeelCall;
 import io.distric.dsl.value.Arithmetic;
 import io.distric.dsl.value.Builtin;
 import io.distric.dsl.value.Comparison;
@@ -144,6 +145,10 @@ final class ElementCode {
     }
     if (call.function().equals(TimeOperands.FUNCTION)) {
       return applied(call.arguments(), TimeOperands::apply);
+    }
+    FeelCall feel = FeelCall.named(call.function()).orElse(null);
+    if (feel != null) {
+      return applied(call.arguments(), feel::apply);
     }
     Builtin function = Builtin.named(call.function()).orElse(null);
     if (function == null) {

@@ -1,6 +1,8 @@
 package io.distric.dsl.expand;
 
+import io.distric.dsl.ast.Decision;
 import io.distric.dsl.ast.DeclarationKind;
+import io.distric.dsl.ast.DmnSource;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.TrainedModel;
@@ -11,6 +13,7 @@ import io.distric.dsl.value.Json;
 import io.distric.dsl.value.Value;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,11 +28,24 @@ import org.jspecify.annotations.Nullable;
 public record WrongResult(
     DeclarationKind kind, String name, Span span, String reason, String hint) {
 
+  /**
+   * The last field of {@link DmnSource.Translation#withFaults}: a list with a reason and a hint, or
+   * an empty one.
+   */
+  public static final String DMN_DOUBT = "doubt";
+
   /** Returns the reasons of all declarations. Nodes call this often, so it must be fast. */
   public static List<WrongResult> in(Model model) {
     List<WrongResult> found = new ArrayList<>();
     for (TrainedModel trained : model.models()) {
       trained.trees().ifPresent(trees -> addDoubts(model, trained, trees, found));
+    }
+    for (Decision decision : model.decisions()) {
+      decision
+          .dmn()
+          .flatMap(DmnSource::translation)
+          .flatMap(it -> of(decision, it))
+          .ifPresent(found::add);
     }
     return found;
   }
@@ -73,6 +89,19 @@ public record WrongResult(
 
   private static String key(String name) {
     return name.matches("[A-Za-z_]\\w*") ? name : Json.text(new Value.Text(name));
+  }
+
+  private static Optional<WrongResult> of(Decision decision, DmnSource.Translation translation) {
+    return translation.withFaults() instanceof Expr.MapOf(var entries, _)
+            && entries.getLast().key().equals(DMN_DOUBT)
+            && entries.getLast().value() instanceof Expr.ListOf(var texts, _)
+            && !texts.isEmpty()
+            && texts.getFirst() instanceof Expr.Literal(Value.Text(var reason), _)
+            && texts.getLast() instanceof Expr.Literal(Value.Text(var hint), _)
+        ? Optional.of(
+            new WrongResult(
+                DeclarationKind.DECISION, decision.name(), decision.span(), reason, hint))
+        : Optional.empty();
   }
 
   /** Returns a sentence that names the declaration and the reason. */

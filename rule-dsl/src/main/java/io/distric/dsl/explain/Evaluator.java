@@ -4,6 +4,7 @@ import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Expr.BinaryOperator;
 import io.distric.dsl.ast.FactNames;
 import io.distric.dsl.expand.ListExpression;
+import io.distric.dsl.feel.FeelCall;
 import io.distric.dsl.match.message.SenderFunctions;
 import io.distric.dsl.mvel.MvelExpression;
 import io.distric.dsl.value.Arithmetic;
@@ -149,6 +150,7 @@ record Evaluator(RuleVariables names) {
     }
     return Builtin.named(call.function())
         .map(builtin -> apply(builtin, values(call.arguments())))
+        .or(() -> FeelCall.named(call.function()).map(it -> it.apply(values(call.arguments()))))
         .orElse(Value.Missing.MISSING);
   }
 

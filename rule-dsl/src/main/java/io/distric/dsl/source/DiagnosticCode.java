@@ -34,6 +34,7 @@ public enum DiagnosticCode {
   DMN_NAME("R132", "a DMN file has no such decision or input"),
   DMN_TOO_LARGE("R133", "a DMN decision is too large"),
   DMN_OVERLAP("R134", "rules of a UNIQUE table in a DMN file overlap"),
+  DMN_HIDDEN_DECISION("R135", "a name in a DMN file is a field, and not the required decision"),
 
   EXPRESSION_SYNTAX("R201", "an expression has a syntax error"),
   BAD_LITERAL("R202", "invalid constant"),

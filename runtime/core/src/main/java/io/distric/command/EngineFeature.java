@@ -278,6 +278,9 @@ public enum EngineFeature {
   /** A decision can come from a DMN file. */
   DMN_FILES(7),
 
+  /** DMN files can have contexts, dates, lists, and the notations of their engines. */
+  MORE_DMN(8),
+
   /** A column of a decision table can have the type {@code ip}. */
   IP_COLUMNS(7),
 

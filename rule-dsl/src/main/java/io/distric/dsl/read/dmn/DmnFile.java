@@ -3,6 +3,9 @@ package io.distric.dsl.read.dmn;
 import io.distric.dsl.ast.Decision;
 import io.distric.dsl.ast.DmnSource;
 import io.distric.dsl.ast.Expr;
+import io.distric.dsl.expand.DecisionReads;
+import io.distric.dsl.expand.WrongResult;
+import io.distric.dsl.feel.DmnEngine;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.Diagnostics;
 import io.distric.dsl.source.Span;
@@ -18,6 +21,8 @@ import java.util.Set;
 
 /** Translates DMN files. A file that cannot be translated gives a diagnostic. Stateless. */
 public final class DmnFile {
+  private static final int NEGATIONS_OF_LEVEL_7_MAX = 10;
+
   private DmnFile() {}
 
   /**
@@ -38,17 +43,70 @@ public final class DmnFile {
           new DmnSource(
               source.use(), source.inputs(), Optional.of(content), Optional.of(translation)));
     } catch (DmnRefusal e) {
-      String place = decision.from().orElse("") + (e.line() > 0 ? ", line " + e.line() : "");
-      diagnostics.error(e.code(), decision.span(), "", place + ": " + e.getMessage(), e.hint());
+      diagnostics.error(e.code(), decision.span(), "", placed(e, decision), e.hint());
       return decision;
     }
   }
 
+  private static String placed(DmnRefusal refusal, Decision decision) {
+    return decision.from().orElse("")
+        + (refusal.line() > 0 ? ", line " + refusal.line() : "")
+        + ": "
+        + refusal.getMessage();
+  }
+
+  /**
+   * Whether the releases of engine level 7 may refuse a decision. They ignore the engine of a file,
+   * and need up to ten times as many operations.
+   */
+  public static boolean isExtended(Decision decision) {
+    DmnSource source = decision.dmn().orElseThrow();
+    try {
+      XmlElement root = root(source.content().orElse(""));
+      Translator translator =
+          new Translator(root, DmnEngine.STANDARD, decision.name(), source.inputs());
+      Expr all = withFaults(result(translator, root, source), List.of());
+      return translator.isExtended()
+          || translator.budget().parts(all) > DecisionReads.PARTS_MAX / 10
+          || translator.negations() > NEGATIONS_OF_LEVEL_7_MAX;
+    } catch (DmnRefusal e) {
+      return true;
+    }
+  }
+
+  /**
+   * A stored catalog must load. So if the rules of its engine refuse a file that level 7 accepts,
+   * the file keeps its standard meaning, and the translation has a doubt.
+   */
   private static DmnSource.Translation translation(
       Decision decision, DmnSource source, String content, Diagnostics diagnostics)
       throws DmnRefusal {
     XmlElement root = root(content);
-    Translator translator = new Translator(root, decision.name(), source.inputs());
+    DmnEngine engine = Engines.of(root);
+    Translator own = new Translator(root, engine, decision.name(), source.inputs());
+    try {
+      return translation(decision, own, result(own, root, source), List.of(), diagnostics);
+    } catch (DmnRefusal refusal) {
+      Translator standard =
+          new Translator(root, DmnEngine.STANDARD, decision.name(), source.inputs());
+      Translator.Result result;
+      try {
+        result = result(standard, root, source);
+      } catch (DmnRefusal _) {
+        throw refusal;
+      }
+      if (standard.isExtended()) {
+        throw refusal;
+      }
+      String reason =
+          "it cannot be computed as %s does: %s"
+              .formatted(engine.title(), placed(refusal, decision));
+      return translation(decision, standard, result, List.of(reason, refusal.hint()), diagnostics);
+    }
+  }
+
+  private static Translator.Result result(Translator translator, XmlElement root, DmnSource source)
+      throws DmnRefusal {
     Translator.Result result = translator.decision(used(root, source.use()));
     for (Expr.Entry input : source.inputs()) {
       if (!translator.inputNames().contains(input.key())) {
@@ -58,6 +116,29 @@ public final class DmnFile {
             "there is no input '" + input.key() + "'",
             Suggestion.hint(input.key(), translator.inputNames()));
       }
+    }
+    return result;
+  }
+
+  private static DmnSource.Translation translation(
+      Decision decision,
+      Translator translator,
+      Translator.Result result,
+      List<String> doubt,
+      Diagnostics diagnostics) {
+    for (String name : translator.hiddenDecisions()) {
+      diagnostics.warning(
+          DiagnosticCode.DMN_HIDDEN_DECISION,
+          decision.span(),
+          "",
+          "%s: in %s, '%s' is a field of the message, and not the required decision of this name"
+              .formatted(decision.from().orElse(""), translator.engine().title(), name),
+          "read the decision by %s; if the field is meant, write inputs { \"%s\": … }"
+              .formatted(
+                  translator.engine() == DmnEngine.CAMUNDA_7
+                      ? "the name of its output"
+                      : "its id or its variable",
+                  name));
     }
     for (String overlap : translator.overlaps()) {
       diagnostics.warning(
@@ -76,7 +157,7 @@ public final class DmnFile {
     boolean known = type.isScalar() || type.kind() == FeelType.Kind.STRUCTURE;
     return new DmnSource.Translation(
         value,
-        withFaults(result),
+        withFaults(result, doubt),
         translator.tables(),
         translator.searchable(),
         known ? Optional.of(List.copyOf(type.fields().keySet())) : Optional.empty());
@@ -128,7 +209,7 @@ public final class DmnFile {
   }
 
   private static Decisions all(XmlElement root, String content, Diagnostics diagnostics) {
-    Translator translator = new Translator(root, "dmn", List.of());
+    Translator translator = new Translator(root, Engines.of(root), "dmn", List.of());
     List<XmlElement> elements = root.all("decision");
     List<Decision> supported = new ArrayList<>();
     Map<String, String> refused = new LinkedHashMap<>();
@@ -148,7 +229,7 @@ public final class DmnFile {
   private static DmnSource source(XmlElement decision, String content, Translator translator)
       throws DmnRefusal {
     int tablesBefore = translator.tables().size();
-    Expr value = withFaults(translator.attempt(decision));
+    Expr value = withFaults(translator.attempt(decision), List.of());
     List<Decision> tables = translator.tables().subList(tablesBefore, translator.tables().size());
     return new DmnSource(
         Optional.of(decision.label()),
@@ -171,7 +252,7 @@ public final class DmnFile {
     diagnostics.error(refusal.code(), span, "", message, refusal.hint());
   }
 
-  private static Expr withFaults(Translator.Result result) {
+  private static Expr withFaults(Translator.Result result, List<String> doubt) {
     List<Expr> reasons = new ArrayList<>();
     result
         .faults()
@@ -181,7 +262,10 @@ public final class DmnFile {
     return new Expr.MapOf(
         List.of(
             new Expr.Entry(DmnSource.VALUE, result.value().expr()),
-            new Expr.Entry(DmnSource.FAULTS, Exprs.list(reasons))),
+            new Expr.Entry(DmnSource.FAULTS, Exprs.list(reasons)),
+            new Expr.Entry(
+                WrongResult.DMN_DOUBT,
+                Exprs.list(doubt.stream().map(it -> Term.text(it).expr()).toList()))),
         Span.NONE);
   }
 

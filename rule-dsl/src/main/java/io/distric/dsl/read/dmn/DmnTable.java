@@ -7,6 +7,7 @@ import io.distric.dsl.ast.Expr.BinaryOperator;
 import io.distric.dsl.ast.FactNames;
 import io.distric.dsl.ast.Schema;
 import io.distric.dsl.expand.DecisionSpace;
+import io.distric.dsl.feel.DmnEngine;
 import io.distric.dsl.source.Span;
 import io.distric.dsl.source.Suggestion;
 import io.distric.dsl.value.Value;
@@ -26,6 +27,7 @@ import java.util.Set;
  */
 final class DmnTable {
   private static final String RESULT = "result";
+  private static final int INPUTS_MAX = 100;
 
   private static final List<String> POLICIES =
       List.of(
@@ -47,7 +49,7 @@ final class DmnTable {
   private final String policy;
   private final TableConditions conditions;
   private final TableOutputs outputs;
-  private final Map<Expr, Integer> results = new LinkedHashMap<>();
+  private final Map<Outcome, Integer> outcomes = new LinkedHashMap<>();
 
   DmnTable(XmlElement table, Names names) {
     this.table = table;
@@ -64,7 +66,7 @@ final class DmnTable {
         .formatted(names.owner().label(), rule + 1, side, position + 1);
   }
 
-  Term translate() throws DmnRefusal {
+  TableResults.Decided translate() throws DmnRefusal {
     checkShape();
     List<XmlElement> inputs = table.all("input");
     for (int i = 0; i < inputs.size(); i++) {
@@ -78,15 +80,21 @@ final class DmnTable {
                   "always", Schema.Type.Scalar.BOOLEAN, false, Optional.of(Exprs.TRUE)));
     }
     List<Decision.Row> rows = rows();
-    Optional<Expr> fallback = outputs.fallback();
-    boolean plain = fallback.isEmpty() && !conditions.hasComputed() && !names.hasRestrictions();
+    Optional<Outcome> fallback = outputs.fallback();
+    boolean plain =
+        fallback.isEmpty()
+            && !conditions.hasComputed()
+            && !names.hasRestrictions()
+            && names.locals().isEmpty()
+            && !rows.isEmpty();
     if (plain && (policy.equals("FIRST") || policy.equals("UNIQUE"))) {
       names.translator().searchable().add(decision(rows, Decision.Hit.valueOf(policy)));
     }
+    TableResults results = new TableResults(List.copyOf(outcomes.keySet()), outputs, policy, names);
     return switch (policy) {
-      case "FIRST", "PRIORITY" -> single(hits(rows, Decision.Hit.FIRST), fallback);
-      case "UNIQUE", "ANY" -> single(onlyHit(rows), fallback);
-      default -> several(hits(rows, Decision.Hit.ALL), fallback);
+      case "FIRST", "PRIORITY" -> results.single(hits(rows, Decision.Hit.FIRST), fallback);
+      case "UNIQUE", "ANY" -> results.single(onlyHit(rows, results.all()), fallback);
+      default -> results.several(hits(rows, Decision.Hit.ALL), fallback);
     };
   }
 
@@ -101,14 +109,17 @@ final class DmnTable {
       throw DmnRefusal.invalid("its outputs lack names of their own", "name each output");
     }
     int inputs = table.all("input").size();
-    if (rules.isEmpty()
-        || rules.size() > Decision.ROWS_MAX
-        || Math.max(inputs, labels.size()) > Decision.COLUMNS_MAX) {
+    if (rules.size() > Decision.ROWS_MAX
+        || inputs > INPUTS_MAX
+        || labels.size() > Decision.COLUMNS_MAX) {
       throw DmnRefusal.invalid(
           "it has %s rules, %s inputs and %s outputs"
               .formatted(rules.size(), inputs, labels.size()),
-          "use 1 to %s rules, and up to %s inputs and outputs"
-              .formatted(Decision.ROWS_MAX, Decision.COLUMNS_MAX));
+          "use up to %s rules, %s inputs and %s outputs"
+              .formatted(Decision.ROWS_MAX, INPUTS_MAX, Decision.COLUMNS_MAX));
+    }
+    if (inputs > Decision.COLUMNS_MAX) {
+      names.translator().markExtended();
     }
     for (XmlElement rule : rules) {
       if (rule.all("inputEntry").size() != inputs
@@ -125,11 +136,11 @@ final class DmnTable {
     List<Decision.Row> rows = new ArrayList<>();
     List<int[]> priorities = new ArrayList<>();
     for (int i = 0; i < rules.size(); i++) {
-      List<Term> values = outputs.ofRule(rules.get(i), i);
-      int result = results.computeIfAbsent(outputs.result(values), _ -> results.size());
+      Outcome outcome = outputs.ofRule(rules.get(i), i);
+      int result = outcomes.computeIfAbsent(outcome, _ -> outcomes.size());
       rows.add(
           new Decision.Row(conditions.cells(i), List.of(Value.Num.of(result)), i + 1, Span.NONE));
-      priorities.add(sorted ? outputs.priority(values) : new int[0]);
+      priorities.add(sorted ? outputs.priority(outcome.values()) : new int[0]);
     }
     rows.sort(Comparator.comparing(row -> priorities.get(row.line() - 1), Arrays::compare));
     return rows;
@@ -151,6 +162,10 @@ final class DmnTable {
 
   /** Adds the table, and returns the expression that reads its result. */
   private Expr hits(List<Decision.Row> rows, Decision.Hit hit) throws DmnRefusal {
+    if (rows.isEmpty()) {
+      names.translator().markExtended();
+      return hit == Decision.Hit.ALL ? Exprs.list(List.of()) : Exprs.MISSING;
+    }
     Decision decision = decision(rows, hit);
     names.translator().tables().add(decision);
     Expr call = new Expr.Call(FactNames.ofDecision(decision.name()), decision.inputs(), Span.NONE);
@@ -159,14 +174,18 @@ final class DmnTable {
   }
 
   /** For UNIQUE and ANY. The decision fails for a message whose rules contradict the policy. */
-  private Expr onlyHit(List<Decision.Row> rows) throws DmnRefusal {
+  private Expr onlyHit(List<Decision.Row> rows, Expr all) throws DmnRefusal {
     boolean unique = policy.equals("UNIQUE");
-    if (!conditions.hasComputed() && !overlap(rows)) {
+    if (!unique
+        && names.engine() == DmnEngine.FLOWABLE
+        && outcomes.keySet().stream().anyMatch(it -> !it.skipped().isEmpty())) {
+      throw DmnRefusal.unsupported("an empty output with the hit policy ANY", "fill the cell");
+    }
+    if (rows.isEmpty() || (!conditions.hasComputed() && !overlap(rows))) {
       return hits(rows, Decision.Hit.UNIQUE);
     }
     Expr hits = hits(rows, Decision.Hit.ALL);
     Expr first = Exprs.at(hits, Exprs.number(0));
-    Expr all = Exprs.list(List.copyOf(results.keySet()));
     // In a list, null equals null.
     Expr differs =
         Exprs.binary(
@@ -196,54 +215,5 @@ final class DmnTable {
       names.translator().overlaps().addAll(found);
     }
     return !found.isEmpty();
-  }
-
-  private Term single(Expr hit, Optional<Expr> fallback) throws DmnRefusal {
-    List<Expr> all = new ArrayList<>(results.keySet());
-    Expr position = fallback.isEmpty() ? hit : Exprs.orElse(hit, Exprs.number(all.size()));
-    fallback.ifPresent(all::add);
-    for (int i = 0; i < all.size(); i++) {
-      outputs.check(all.get(i), isPosition(position, i));
-    }
-    return new Term(Exprs.at(Exprs.list(all), position), outputs.type());
-  }
-
-  private static Expr isPosition(Expr value, int position) {
-    return Exprs.binary(BinaryOperator.EQUAL, value, Exprs.number(position));
-  }
-
-  private Term several(Expr hits, Optional<Expr> fallback) throws DmnRefusal {
-    for (Map.Entry<Expr, Integer> result : results.entrySet()) {
-      outputs.check(
-          result.getKey(), Exprs.each("any", hits, isPosition(Exprs.ELEMENT, result.getValue())));
-    }
-    Expr all =
-        Exprs.each("map", hits, Exprs.at(Exprs.list(List.copyOf(results.keySet())), Exprs.ELEMENT));
-    Term value =
-        switch (policy) {
-          case "COLLECT COUNT" -> new Term(Exprs.call("length", hits), FeelType.NUMBER);
-          case "COLLECT SUM" -> aggregate("sum", all);
-          case "COLLECT MIN" -> aggregate("min", all);
-          case "COLLECT MAX" -> aggregate("max", all);
-          default -> new Term(all, FeelType.LIST);
-        };
-    if (fallback.isEmpty() && !policy.equals("COLLECT SUM")) {
-      return value;
-    }
-    Expr none = Exprs.binary(BinaryOperator.EQUAL, Exprs.call("length", hits), Exprs.number(0));
-    outputs.check(fallback.orElse(Exprs.NULL), none);
-    return new Term(
-        Exprs.choice(none, fallback.orElse(Exprs.NULL), value.expr()),
-        value.type().or(outputs.type()));
-  }
-
-  private Term aggregate(String function, Expr values) throws DmnRefusal {
-    FeelType type = outputs.type();
-    boolean ordered = type.equals(FeelType.STRING) && !function.equals("sum");
-    if (!type.equals(FeelType.NUMBER) && !ordered) {
-      throw DmnRefusal.unsupported(
-          policy + " of " + type.words(), "use one output of the type number");
-    }
-    return new Term(Exprs.call(function, values), type);
   }
 }

@@ -11,6 +11,7 @@ import java.util.List;
 final class Exprs {
   static final Expr NULL = literal(Value.Null.NULL);
   static final Expr TRUE = literal(Value.Bool.TRUE);
+  static final Expr FALSE = literal(Value.Bool.FALSE);
 
   /** No literal is missing, but the element of an empty list is. */
   static final Expr MISSING = at(list(List.of()), number(0));
@@ -38,7 +39,7 @@ final class Exprs {
 
   /** A field of the message, even if a declaration has its name. */
   static Expr field(String name) {
-    return member(new Expr.Path(List.of(new Expr.Segment.Name("msg")), Span.NONE), name);
+    return member(new Expr.Path(List.of(message()), Span.NONE), name);
   }
 
   static Expr member(Expr target, String name) {
@@ -107,6 +108,6 @@ final class Exprs {
 
   /** Whether a condition is false or unknown. */
   static Expr isNotTrue(Expr condition) {
-    return not(orElse(condition, literal(Value.Bool.FALSE)));
+    return not(orElse(condition, FALSE));
   }
 }

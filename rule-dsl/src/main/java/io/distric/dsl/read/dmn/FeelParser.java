@@ -4,8 +4,12 @@ import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Expr.BinaryOperator;
 import io.distric.dsl.value.Value;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Translates one FEEL expression. Confined to one thread. */
@@ -28,7 +32,7 @@ final class FeelParser {
   private int inputReads;
 
   /** Reads a part of an expression. */
-  private interface Part {
+  interface Part {
     Term read() throws DmnRefusal;
   }
 
@@ -41,10 +45,22 @@ final class FeelParser {
   static Term read(String source, Names names) throws DmnRefusal {
     FeelText text = new FeelText(source);
     Term term = text.atEnd() ? Term.NULL : new FeelParser(text, names).expression();
+    finish(text, names);
+    return term;
+  }
+
+  /** Checks that a text has been read whole. */
+  static void finish(FeelText text, Names names) throws DmnRefusal {
     if (!text.atEnd()) {
       throw text.unexpected();
     }
-    return term;
+    if (text.hasComments()) {
+      names.translator().markExtended();
+    }
+  }
+
+  Names names() {
+    return names;
   }
 
   /** How often {@code ?} has been read. */
@@ -71,7 +87,8 @@ final class FeelParser {
     text.expect("else");
     Term otherwise = branch(Exprs.isNotTrue(condition), this::expression);
     return new Term(
-        Exprs.choice(condition, then.expr(), otherwise.expr()), then.type().or(otherwise.type()));
+        Exprs.choice(condition, then.expr(), otherwise.expr()),
+        names.operators().either(then.type(), otherwise.type()));
   }
 
   /** Reads a part whose faults count only under a condition. */
@@ -88,7 +105,7 @@ final class FeelParser {
     Term term = conjunction();
     while (text.take("or")) {
       Term right = branch(Exprs.isNotTrue(term.expr()), this::conjunction);
-      term = checked(term.logic(BinaryOperator.OR, right));
+      term = checked(names.operators().logic(BinaryOperator.OR, term, right));
     }
     return term;
   }
@@ -97,15 +114,24 @@ final class FeelParser {
     Term term = comparison();
     while (text.take("and")) {
       Term right = branch(Exprs.isNotTrue(Exprs.not(term.expr())), this::comparison);
-      term = checked(term.logic(BinaryOperator.AND, right));
+      term = checked(names.operators().logic(BinaryOperator.AND, term, right));
     }
     return term;
   }
 
   private Term comparison() throws DmnRefusal {
     Term left = sum();
+    if (text.take("between")) {
+      Term low = sum();
+      text.expect("and");
+      return names.operators().between(left, low, sum(), names);
+    }
+    if (text.take("in")) {
+      names.translator().markExtended();
+      return new FeelTests(text, new FeelParser(text, names.with("?", left)), left).membership();
+    }
     BinaryOperator operator = comparator();
-    return operator == null ? left : left.compared(operator, sum());
+    return operator == null ? left : names.operators().compared(operator, left, sum());
   }
 
   /** Takes an operator such as {@code <}, if one is next. */
@@ -122,7 +148,11 @@ final class FeelParser {
     Term term = product();
     while (text.sees("+") || text.sees("-")) {
       term =
-          checked(term.arithmetic(either(BinaryOperator.ADD, BinaryOperator.SUBTRACT), product()));
+          checked(
+              names
+                  .operators()
+                  .arithmetic(
+                      either(BinaryOperator.ADD, BinaryOperator.SUBTRACT), term, product()));
     }
     return term;
   }
@@ -131,7 +161,11 @@ final class FeelParser {
     Term term = power();
     while (text.sees("*") || text.sees("/")) {
       term =
-          checked(term.arithmetic(either(BinaryOperator.MULTIPLY, BinaryOperator.DIVIDE), power()));
+          checked(
+              names
+                  .operators()
+                  .arithmetic(
+                      either(BinaryOperator.MULTIPLY, BinaryOperator.DIVIDE), term, power()));
     }
     return term;
   }
@@ -146,7 +180,7 @@ final class FeelParser {
   private Term power() throws DmnRefusal {
     Term term = signed();
     while (text.take("**")) {
-      term = checked(term.arithmetic(BinaryOperator.POWER, signed()));
+      term = checked(names.operators().arithmetic(BinaryOperator.POWER, term, signed()));
     }
     return term;
   }
@@ -158,11 +192,10 @@ final class FeelParser {
     }
     Term term = primary();
     while (!text.sees("..") && text.take(".")) {
-      Optional<String> known = text.name(term.type().fields().keySet());
-      term = checked(names.member(term, known.isPresent() ? known.get() : text.word()));
+      term = checked(names.member(term, name(term.type().fields().keySet())));
     }
     for (int i = 0; i < signs; i++) {
-      term = checked(term.negated());
+      term = checked(names.operators().negated(term));
     }
     return term;
   }
@@ -173,17 +206,33 @@ final class FeelParser {
       text.expect(")");
       return inner;
     }
+    if (text.take("[")) {
+      return Term.list(elements("]"), names);
+    }
+    if (text.take("{")) {
+      return context();
+    }
+    boolean temporal = text.take("@");
     Optional<Value> literal = text.literal();
     if (literal.isPresent()) {
-      return Term.of(literal.get());
+      Term value = Term.of(literal.get());
+      return temporal ? FeelFunctions.temporal(value, "", names) : value;
     }
-    List<String> known = new ArrayList<>(names.all());
-    known.addAll(FeelFunctions.NAMES);
-    Optional<String> found = text.name(known);
-    String name = found.isPresent() ? found.get() : text.word();
+    if (temporal) {
+      throw text.unexpected();
+    }
+    return named();
+  }
+
+  private Term named() throws DmnRefusal {
+    int start = text.position();
+    String name = name(Stream.concat(names.all().stream(), FeelFunctions.NAMES.stream()).toList());
     if (text.take("(")) {
       return call(name);
     }
+    // In "date and time > 5", both words are variables.
+    text.reset(start);
+    name = name(names.all());
     inputReads += name.equals("?") ? 1 : 0;
     return switch (name) {
       case "true", "false" -> Term.of(Value.Bool.of(name.equals("true")));
@@ -197,15 +246,60 @@ final class FeelParser {
       throw DmnRefusal.unsupported(
           "the function '" + name + "'", "docs/dmn.md lists the functions");
     }
-    List<Term> arguments = new ArrayList<>();
-    if (!text.sees(")")) {
-      do {
-        arguments.add(expression());
-      } while (text.take(","));
-    }
-    text.expect(")");
+    List<Term> arguments = elements(")");
     return names.isFunction(name)
         ? names.call(name, arguments)
-        : FeelFunctions.call(name, arguments);
+        : new FeelFunctions(name, arguments, names).call();
+  }
+
+  private String name(Collection<String> known) throws DmnRefusal {
+    if (names.engine().isCamunda() && text.take("`")) {
+      return text.until('`');
+    }
+    Optional<String> found = text.name(known);
+    return found.isPresent() ? found.get() : text.word();
+  }
+
+  private List<Term> elements(String end) throws DmnRefusal {
+    List<Term> elements = new ArrayList<>();
+    if (!text.sees(end)) {
+      do {
+        elements.add(expression());
+      } while (text.take(","));
+    }
+    text.expect(end);
+    return elements;
+  }
+
+  /** An entry reads the entries before it. */
+  private Term context() throws DmnRefusal {
+    names.translator().markExtended();
+    Names outer = names;
+    Map<String, Term> fields = new LinkedHashMap<>();
+    if (!text.sees("}")) {
+      do {
+        String key = key();
+        Term value = expression();
+        if (fields.put(key, value) != null) {
+          throw DmnRefusal.invalid("two entries have the name '" + key + "'", "rename one");
+        }
+        names = names.with(key, value);
+      } while (text.take(","));
+    }
+    text.expect("}");
+    names = outer;
+    return Term.structure(fields);
+  }
+
+  private String key() throws DmnRefusal {
+    if (text.sees("\"") && text.literal().orElseThrow() instanceof Value.Text(var quoted)) {
+      text.expect(":");
+      return quoted;
+    }
+    StringBuilder key = new StringBuilder(name(List.of()));
+    while (!text.take(":")) {
+      key.append(' ').append(text.word());
+    }
+    return key.toString();
   }
 }

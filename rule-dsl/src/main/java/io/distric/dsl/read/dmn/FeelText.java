@@ -19,6 +19,7 @@ final class FeelText {
 
   private final String text;
   private int at;
+  private boolean hasComments;
 
   FeelText(String text) {
     this.text = text;
@@ -33,8 +34,29 @@ final class FeelText {
   }
 
   boolean atEnd() {
-    at = afterSpaces(at);
+    do {
+      at = afterSpaces(at);
+    } while (skipComment());
     return at == text.length();
+  }
+
+  /** Skips a comment, if one is next. */
+  private boolean skipComment() {
+    String close = text.startsWith("//", at) ? "\n" : "*/";
+    if (!text.startsWith("//", at) && !text.startsWith("/*", at)) {
+      return false;
+    }
+    int end = text.indexOf(close, at + 2);
+    if (end < 0 && close.equals("*/")) {
+      return false;
+    }
+    at = end < 0 ? text.length() : end + close.length();
+    hasComments = true;
+    return true;
+  }
+
+  boolean hasComments() {
+    return hasComments;
   }
 
   private int afterSpaces(int from) {
@@ -51,6 +73,28 @@ final class FeelText {
 
   boolean sees(String token) {
     return !atEnd() && end(token) >= 0;
+  }
+
+  /** Whether an interval is next, and not a list or an expression in parentheses. */
+  boolean seesInterval() {
+    if (!sees("(") && !sees("[")) {
+      return sees("]");
+    }
+    int depth = 0;
+    boolean inString = false;
+    for (int i = at + 1; i < text.length() && depth >= 0; i++) {
+      char next = text.charAt(i);
+      if (inString) {
+        inString = next != '"';
+        i += next == '\\' ? 1 : 0;
+      } else if (depth == 0 && (next == ',' || text.startsWith("..", i))) {
+        return next != ',';
+      } else {
+        inString = next == '"';
+        depth += ("([{".indexOf(next) >= 0 ? 1 : 0) - (")]}".indexOf(next) >= 0 ? 1 : 0);
+      }
+    }
+    return false;
   }
 
   /** Takes a symbol, a keyword or a name, if it is next. */
@@ -108,6 +152,17 @@ final class FeelText {
       at++;
     }
     return text.substring(start, at);
+  }
+
+  /** Takes all characters before a symbol, and the symbol. */
+  String until(char symbol) throws DmnRefusal {
+    int end = text.indexOf(symbol, at);
+    if (end < 0) {
+      throw unexpected();
+    }
+    String taken = text.substring(at, end).strip();
+    at = end + 1;
+    return taken;
   }
 
   /** Takes a number or a string. */

@@ -1,8 +1,8 @@
 package io.distric.dsl.read.dmn;
 
 import io.distric.dsl.ast.Expr;
+import io.distric.dsl.feel.Temporals;
 import io.distric.dsl.value.Value;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -10,8 +10,9 @@ import java.util.Map;
  * The type of a value, as far as the file shows it. Each value can also be null.
  *
  * @param fields the fields of a structure
+ * @param temporal one of the types in {@link Temporals}; empty if it is not declared
  */
-record FeelType(Kind kind, Map<String, FeelType> fields) {
+record FeelType(Kind kind, Map<String, FeelType> fields, String temporal) {
   static final FeelType NUMBER = of(Kind.NUMBER);
   static final FeelType STRING = of(Kind.STRING);
   static final FeelType BOOLEAN = of(Kind.BOOLEAN);
@@ -28,7 +29,7 @@ record FeelType(Kind kind, Map<String, FeelType> fields) {
     STRUCTURE("a structure"),
     LIST("a list"),
     TEMPORAL("a date, time or duration"),
-    /** Unknown, but not a list: FEEL treats lists in its own ways. */
+    /** Unknown, and a list only in files of Camunda: others treat lists in their own ways. */
     ANY("a value without a type");
 
     private final String words;
@@ -39,7 +40,15 @@ record FeelType(Kind kind, Map<String, FeelType> fields) {
   }
 
   private static FeelType of(Kind kind) {
-    return new FeelType(kind, new LinkedHashMap<>());
+    return new FeelType(kind, Map.of(), "");
+  }
+
+  static FeelType structure(Map<String, FeelType> fields) {
+    return new FeelType(Kind.STRUCTURE, fields, "");
+  }
+
+  static FeelType temporal(String type) {
+    return new FeelType(Kind.TEMPORAL, Map.of(), type);
   }
 
   static FeelType of(Value literal) {
@@ -53,7 +62,7 @@ record FeelType(Kind kind, Map<String, FeelType> fields) {
   }
 
   String words() {
-    return kind.words;
+    return temporal.isEmpty() ? kind.words : "a " + temporal;
   }
 
   boolean isScalar() {
@@ -61,7 +70,7 @@ record FeelType(Kind kind, Map<String, FeelType> fields) {
   }
 
   /** The type of a value that has this type or the other. */
-  FeelType or(FeelType other) throws DmnRefusal {
+  FeelType or(FeelType other) {
     if (kind == Kind.NULL || equals(other)) {
       return other;
     }
@@ -71,11 +80,7 @@ record FeelType(Kind kind, Map<String, FeelType> fields) {
     if (kind == Kind.LIST || other.kind == Kind.LIST) {
       return LIST;
     }
-    if (kind == Kind.STRUCTURE || other.kind == Kind.STRUCTURE) {
-      throw DmnRefusal.unsupported(
-          "a choice between different structures", "give all results the same type");
-    }
-    return ANY;
+    return kind == Kind.TEMPORAL && other.kind == Kind.TEMPORAL ? TEMPORAL : ANY;
   }
 
   /** Tests whether a value that is not null has this type. */

@@ -1,15 +1,54 @@
 package io.distric.dsl.read.dmn;
 
+import io.distric.dsl.feel.CamundaTypes;
+import io.distric.dsl.feel.DmnEngine;
+import io.distric.dsl.feel.FeelOperation;
+import io.distric.dsl.feel.Temporals;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 
 /** The types of a DMN file. */
 record ItemTypes(List<XmlElement> definitions) {
   private static final int NESTING_MAX = 64;
 
+  private static final Map<String, FeelType> OF_CAMUNDA =
+      Map.of(
+          "string", FeelType.STRING,
+          "boolean", FeelType.BOOLEAN,
+          "integer", FeelType.NUMBER,
+          "long", FeelType.NUMBER,
+          "double", FeelType.NUMBER,
+          "date", FeelType.temporal(Temporals.DATE_AND_TIME));
+
+  /** As {@link #conform}, for the places at which Camunda 7 converts a value to its type. */
+  Term convert(Term value, String typeRef, String what, Names names) throws DmnRefusal {
+    String name = typeRef.toLowerCase(Locale.ROOT);
+    FeelType type = OF_CAMUNDA.get(name);
+    if (names.engine() != DmnEngine.CAMUNDA_7 || type == null) {
+      return conform(value, typeRef, what, names);
+    }
+    boolean whole = name.equals("integer") || name.equals("long");
+    if (value.is(FeelType.Kind.NULL) || (value.type().equals(type) && !whole)) {
+      return value;
+    }
+    boolean spellsDate = value.is(FeelType.Kind.TEMPORAL) && type.equals(FeelType.STRING);
+    Term target = Term.text(spellsDate ? CamundaTypes.TEMPORAL_AS_STRING : name);
+    Term converted = names.operators().call(FeelOperation.TO_CAMUNDA_TYPE, type, value, target);
+    if (converted.constant() == null || converted.is(FeelType.Kind.NULL)) {
+      names.failIf(
+          Exprs.and(Exprs.hasValue(value.expr()), Exprs.isNull(converted.expr())),
+          what + " is not of the type " + name);
+    }
+    return converted;
+  }
+
   /** Gives a value a declared type. If only a message shows that it does not fit, that fails. */
   Term conform(Term value, String typeRef, String what, Names names) throws DmnRefusal {
+    if (names.engine().isCamunda()) {
+      return value;
+    }
     // DMN 1.1 has prefixes, as in feel:number.
     String name = typeRef.substring(typeRef.lastIndexOf(':') + 1);
     for (XmlElement definition : definitions) {
@@ -43,8 +82,7 @@ record ItemTypes(List<XmlElement> definitions) {
     if (value.is(FeelType.Kind.NULL)) {
       return value;
     }
-    FeelType type =
-        new FeelType(FeelType.Kind.STRUCTURE, new LinkedHashMap<>(value.type().fields()));
+    FeelType type = FeelType.structure(new LinkedHashMap<>(value.type().fields()));
     boolean known = value.is(FeelType.Kind.STRUCTURE);
     if (!known) {
       conform(value, type, what, names);
@@ -67,6 +105,9 @@ record ItemTypes(List<XmlElement> definitions) {
     if (value.is(FeelType.Kind.ANY)) {
       return names.require(value.expr(), type, what);
     }
+    if (value.is(FeelType.Kind.STRING) && type.kind() == FeelType.Kind.TEMPORAL) {
+      return names.usable(new Term(value.expr(), type), what);
+    }
     if (value.is(type.kind()) || value.is(FeelType.Kind.NULL) || type.equals(FeelType.ANY)) {
       return value;
     }
@@ -82,9 +123,12 @@ record ItemTypes(List<XmlElement> definitions) {
       case "boolean" -> FeelType.BOOLEAN;
       case "", "any", "context" -> FeelType.ANY;
       case "list" -> FeelType.LIST;
-      case "date", "time", "datetime", "dateandtime" -> FeelType.TEMPORAL;
-      case "daytimeduration", "daysandtimeduration" -> FeelType.TEMPORAL;
-      case "yearmonthduration", "yearsandmonthsduration" -> FeelType.TEMPORAL;
+      case "date" -> FeelType.temporal(Temporals.DATE);
+      case "time" -> FeelType.temporal(Temporals.TIME);
+      case "datetime", "dateandtime" -> FeelType.temporal(Temporals.DATE_AND_TIME);
+      case "daytimeduration", "daysandtimeduration" -> FeelType.temporal(Temporals.DAYS_AND_TIME);
+      case "yearmonthduration", "yearsandmonthsduration" ->
+          FeelType.temporal(Temporals.YEARS_AND_MONTHS);
       default -> throw DmnRefusal.unsupported("the type '" + name + "'", "declare it in this file");
     };
   }

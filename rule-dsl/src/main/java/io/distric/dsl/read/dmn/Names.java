@@ -2,6 +2,8 @@ package io.distric.dsl.read.dmn;
 
 import io.distric.dsl.ast.Cell;
 import io.distric.dsl.ast.Expr;
+import io.distric.dsl.feel.DmnEngine;
+import io.distric.dsl.feel.FeelOperation;
 import io.distric.dsl.source.Suggestion;
 import io.distric.dsl.value.Value;
 import java.util.LinkedHashMap;
@@ -32,6 +34,14 @@ record Names(
 
   Budget budget() {
     return translator.budget();
+  }
+
+  DmnEngine engine() {
+    return translator.engine();
+  }
+
+  Operators operators() {
+    return new Operators(translator);
   }
 
   Names with(String name, Term value) {
@@ -70,21 +80,45 @@ record Names(
     return translator.call(element(name), arguments, this);
   }
 
+  /** Calls a knowledge model with named arguments. The others are null. */
+  Term call(String name, Map<String, Term> arguments) throws DmnRefusal {
+    List<String> parameters =
+        Translator.parametersOf(element(name)).stream().map(XmlElement::label).toList();
+    for (String given : arguments.keySet()) {
+      if (!parameters.contains(given)) {
+        throw DmnRefusal.invalid(
+            "'" + name + "' has no parameter '" + given + "'", Suggestion.hint(given, parameters));
+      }
+    }
+    return call(
+        name, parameters.stream().map(it -> arguments.getOrDefault(it, Term.NULL)).toList());
+  }
+
   Term read(String name) throws DmnRefusal {
     Term local = locals.get(name);
     if (local != null) {
       return local;
     }
     Names whole = failingInto(wholeFaults);
+    if (engine().isCamunda() && !isFunction(name) && !isDecision(name)) {
+      return translator.variable(name, owner);
+    }
     if (!required.containsKey(name) && translator.mayBeInput(name, owner)) {
       return translator.input(name, "", whole);
     }
     XmlElement element = element(name);
     return switch (element.name()) {
-      case "inputData" -> usable(translator.input(element.label(), element.variableType(), whole));
+      case "inputData" ->
+          whole.usable(
+              translator.input(element.label(), element.variableType(), whole),
+              "input '" + element.label() + "'");
       case "decision" -> decided(name, element);
       default -> throw DmnRefusal.unsupported("the function '" + name + "' as a value", "call it");
     };
+  }
+
+  private boolean isDecision(String name) {
+    return required.containsKey(name) && required.get(name).name().equals("decision");
   }
 
   private XmlElement element(String name) throws DmnRefusal {
@@ -112,6 +146,13 @@ record Names(
   }
 
   Term member(Term target, String name) throws DmnRefusal {
+    if (target.is(FeelType.Kind.TEMPORAL)) {
+      return operators().property(target, name);
+    }
+    boolean canBeList = target.is(FeelType.Kind.ANY) || target.is(FeelType.Kind.LIST);
+    if (engine().isCamunda() && canBeList) {
+      return operators().call(FeelOperation.FIELD, target.type(), target, Term.text(name));
+    }
     Expr value = Exprs.member(target.expr(), name);
     if (target.is(FeelType.Kind.ANY)) {
       return require(value, FeelType.ANY, "field '" + name + "'");
@@ -122,22 +163,32 @@ record Names(
           "the field '" + name + "' of " + target.type().words(),
           Suggestion.hint(name, List.copyOf(target.type().fields().keySet())));
     }
-    return usable(new Term(value, type));
+    return usable(new Term(value, type), "field '" + name + "'");
   }
 
-  private static Term usable(Term term) throws DmnRefusal {
-    if (term.is(FeelType.Kind.TEMPORAL)) {
-      throw DmnRefusal.unsupported(term.type().words(), "pass a number, such as an age in days");
+  /** Checks a date, time or duration. One that no expression reads can have any value. */
+  Term usable(Term term, String what) throws DmnRefusal {
+    if (!term.is(FeelType.Kind.TEMPORAL)) {
+      return term;
+    }
+    Term type = Term.text(term.type().temporal());
+    Term fits = operators().call(FeelOperation.IS_TEMPORAL, FeelType.BOOLEAN, term, type);
+    if (!term.type().temporal().isEmpty() && !Value.Bool.TRUE.equals(fits.constant())) {
+      failIf(
+          Exprs.and(Exprs.hasValue(term.expr()), Exprs.not(fits.expr())),
+          what + " is not " + term.type().words());
     }
     return term;
   }
 
   /** Lets the decision fail if a value is neither null nor of a type. */
   Term require(Expr value, FeelType type, String what) throws DmnRefusal {
-    if (type.kind() != FeelType.Kind.TEMPORAL) {
+    if (type.equals(FeelType.ANY)) {
+      failIf(operators().expr(FeelOperation.IS_LIST, value), what + " is a list");
+    } else if (type.kind() != FeelType.Kind.TEMPORAL) {
       failIf(
           Exprs.and(Exprs.hasValue(value), Exprs.not(type.test(value))),
-          what + (type.equals(FeelType.ANY) ? " is a list" : " is not " + type.words()));
+          what + " is not " + type.words());
     }
     return new Term(value, type);
   }
@@ -145,7 +196,9 @@ record Names(
   /** Lets the decision fail if a value is neither null nor one of the allowed values. */
   void restrict(Term value, Optional<XmlElement> allowed, String what) throws DmnRefusal {
     UnaryTests tests =
-        allowed.isEmpty() ? UnaryTests.ANY : FeelTests.read(allowed.get().feel(), value, this);
+        allowed.isEmpty() || !engine().enforcesValues()
+            ? UnaryTests.ANY
+            : FeelTests.read(allowed.get().feel(), value, this);
     Optional<Cell> cell = tests.cell(value.type());
     Value constant = value.constant();
     if (tests.tests().isEmpty()

@@ -4,12 +4,16 @@ import io.distric.dsl.ast.Cell;
 import io.distric.dsl.ast.Decision;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Schema;
+import io.distric.dsl.feel.DmnEngine;
+import io.distric.dsl.source.Span;
 import io.distric.dsl.value.Value;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
@@ -50,49 +54,99 @@ final class TableConditions {
   }
 
   void add(XmlElement input, int position) throws DmnRefusal {
-    XmlElement expression = input.first("inputExpression").orElse(input);
-    String label = expression.textOf("text");
-    Term value = value(input, expression, position);
-    List<UnaryTests> tests = new ArrayList<>();
-    for (int rule = 0; rule < rules.size(); rule++) {
-      XmlElement entry = rules.get(rule).all("inputEntry").get(position);
-      try {
-        tests.add(FeelTests.read(entry.feel(), value, names));
-      } catch (DmnRefusal e) {
-        throw e.at(entry, DmnTable.place(names, rule, "input", position));
-      }
-    }
+    String label = input.first("inputExpression").orElse(input).textOf("text");
+    String variable = input.attribute(XmlElement.INPUT_VARIABLE);
+    variable = variable.isEmpty() ? "cellInput" : variable;
+    Term value = value(input, variable, position);
+    Names inCells =
+        switch (names.engine()) {
+          case CAMUNDA_7 -> names.with(variable, value);
+          case CAMUNDA_8 -> names.with("cellInput", value);
+          case STANDARD, DROOLS, FLOWABLE -> names;
+        };
+    List<UnaryTests> tests = tests(value, position, inCells);
     FeelType type =
         tests.stream().flatMap(it -> it.constantType().stream()).findFirst().orElse(value.type());
     int column = columns.size();
     if (type.isScalar()) {
       columns.add(column(label, type, value.expr()));
     }
+    int withNull = -1;
     for (int rule = 0; rule < rules.size(); rule++) {
       UnaryTests test = tests.get(rule);
-      Optional<Cell> cell = test.excludesOnlyValues() ? Optional.empty() : test.cell(type);
-      if (cell.isEmpty()) {
+      Optional<Cell> cell = test.cell(type);
+      if (cell.isPresent() && test.excludesOnlyValues() && !type.equals(FeelType.BOOLEAN)) {
+        names.translator().countNegation();
+        withNull = withNull >= 0 ? withNull : withOtherForNull(label, type, value, tests);
+        cells.get(rule).put(withNull, cell.get());
+      } else if (cell.isEmpty() || test.acceptsNull()) {
         String text = rules.get(rule).all("inputEntry").get(position).textOf("text");
-        cells.get(rule).put(computed(label + ": " + text, test.condition()), IS_TRUE);
+        int own = computed(label + ": " + text, FeelType.BOOLEAN, test.condition());
+        cells.get(rule).put(own, IS_TRUE);
       } else if (!test.tests().isEmpty()) {
         cells.get(rule).put(column, cell.get());
       }
     }
   }
 
-  private Term value(XmlElement input, XmlElement expression, int position) throws DmnRefusal {
+  /**
+   * Adds the column for all cells like {@code not("a")}. No negated cell accepts null, so the
+   * column replaces it by a value that none of them excludes.
+   */
+  private int withOtherForNull(String label, FeelType type, Term value, List<UnaryTests> tests)
+      throws DmnRefusal {
+    Set<Cell.Range> excluded = new HashSet<>();
+    tests.forEach(cell -> cell.tests().forEach(test -> excluded.add(test.range())));
+    Value other =
+        IntStream.iterate(0, i -> i + 1)
+            .<Value>mapToObj(
+                i -> type.equals(FeelType.NUMBER) ? Value.Num.of(i) : new Value.Text("null " + i))
+            .filter(it -> !excluded.contains(Cell.Range.of(it)))
+            .findFirst()
+            .orElseThrow();
+    Expr column = Exprs.orElse(value.expr(), Exprs.literal(other));
+    return computed(label + ", or another value for null", type, column);
+  }
+
+  private List<UnaryTests> tests(Term value, int position, Names inCells) throws DmnRefusal {
+    List<UnaryTests> tests = new ArrayList<>();
+    for (int rule = 0; rule < rules.size(); rule++) {
+      XmlElement entry = rules.get(rule).all("inputEntry").get(position);
+      try {
+        boolean isJuel = names.engine() == DmnEngine.FLOWABLE;
+        String text = isJuel ? FlowableText.test(entry.feel()) : entry.feel();
+        tests.add(FeelTests.read(text, value, inCells));
+      } catch (DmnRefusal e) {
+        throw e.at(entry, DmnTable.place(names, rule, "input", position));
+      }
+    }
+    return tests;
+  }
+
+  /** Without an expression, Camunda 7 tests the variable of the column, and ignores its type. */
+  private Term value(XmlElement input, String variable, int position) throws DmnRefusal {
+    XmlElement expression = input.first("inputExpression").orElse(input);
     try {
-      if (expression.feel().isEmpty()) {
+      String text = expression.feel();
+      if (text.isEmpty() && names.engine().isCamunda()) {
+        return variable.equals("cellInput") ? Term.NULL : names.read(variable);
+      }
+      if (text.isEmpty()) {
         throw DmnRefusal.invalid("it has no expression", "write the name of an input");
       }
-      String what = "'" + expression.feel() + "'";
-      Term value = FeelParser.read(expression.feel(), names);
-      value =
-          names.translator().types().conform(value, expression.attribute("typeRef"), what, names);
-      if (value.is(FeelType.Kind.TEMPORAL)) {
-        throw DmnRefusal.unsupported(value.type().words(), "pass a number, such as an age in days");
+      if (names.engine() == DmnEngine.FLOWABLE) {
+        FlowableText.checkInput(text);
       }
-      names.restrict(value, input.first("inputValues"), what);
+      String what = "'" + text + "'";
+      Term value = FeelParser.read(text, names);
+      value =
+          names.translator().types().convert(value, expression.attribute("typeRef"), what, names);
+      names.restrict(names.usable(value, what), input.first("inputValues"), what);
+      if (names.engine() == DmnEngine.FLOWABLE && value.is(FeelType.Kind.BOOLEAN)) {
+        // Flowable takes a missing boolean, but not a null one, for false.
+        Expr isMissing = new Expr.Is(value.expr(), Expr.Presence.MISSING, false, Span.NONE);
+        return Term.condition(Exprs.choice(isMissing, Exprs.FALSE, value.expr()));
+      }
       return value;
     } catch (DmnRefusal e) {
       throw e.at(
@@ -100,10 +154,10 @@ final class TableConditions {
     }
   }
 
-  private int computed(String label, Expr condition) throws DmnRefusal {
+  private int computed(String label, FeelType type, Expr condition) throws DmnRefusal {
     names.budget().check(condition);
     if (computed.putIfAbsent(condition, columns.size()) == null) {
-      columns.add(column(label, FeelType.BOOLEAN, condition));
+      columns.add(column(label, type, condition));
       names.budget().check(Exprs.list(List.copyOf(computed.keySet())));
     }
     return computed.getOrDefault(condition, 0);

@@ -2,22 +2,21 @@ package io.distric.dsl.read.dmn;
 
 import io.distric.dsl.ast.Cell;
 import io.distric.dsl.ast.Expr;
-import io.distric.dsl.source.Span;
+import io.distric.dsl.feel.DmnEngine;
 import io.distric.dsl.value.Value;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** The outputs of a DMN table. Confined to one thread. */
 final class TableOutputs {
   private final List<XmlElement> outputs;
   private final Names names;
   private final List<FeelType> types = new ArrayList<>();
-
-  /** For a result, the conditions under which it does not fit the outputs, with their reasons. */
-  private final Map<Expr, Map<Expr, String>> faults = new LinkedHashMap<>();
 
   TableOutputs(List<XmlElement> outputs, Names names) {
     this.outputs = outputs;
@@ -31,81 +30,78 @@ final class TableOutputs {
     for (int i = 0; i < outputs.size(); i++) {
       fields.put(outputs.get(i).attribute("name"), types.get(i));
     }
-    return outputs.size() == 1 ? types.getFirst() : new FeelType(FeelType.Kind.STRUCTURE, fields);
+    return outputs.size() == 1 ? types.getFirst() : FeelType.structure(fields);
   }
 
-  List<Term> ofRule(XmlElement rule, int number) throws DmnRefusal {
+  FeelType type(int output) {
+    return types.get(output);
+  }
+
+  int count() {
+    return outputs.size();
+  }
+
+  /** The position of an output, or -1. */
+  int position(String name) {
+    return outputs.stream().map(it -> it.attribute("name")).toList().indexOf(name);
+  }
+
+  Outcome ofRule(XmlElement rule, int number) throws DmnRefusal {
     List<Term> values = new ArrayList<>();
+    Set<Integer> skipped = new HashSet<>();
     Names checks = names.branch();
     for (XmlElement entry : rule.all("outputEntry")) {
       try {
+        if (entry.feel().isEmpty() && names.engine().skipsEmptyOutputs()) {
+          skipped.add(values.size());
+        }
         values.add(value(entry, values.size(), checks));
       } catch (DmnRefusal e) {
         throw e.at(entry, DmnTable.place(names, number, "output", values.size()));
       }
     }
-    keepFaults(values, checks);
-    return values;
+    return new Outcome(values, skipped, checks.faults());
   }
 
-  private void keepFaults(List<Term> values, Names checks) {
-    if (!checks.faults().isEmpty()) {
-      faults.computeIfAbsent(result(values), _ -> new LinkedHashMap<>()).putAll(checks.faults());
-    }
-  }
-
-  /** Lets the decision fail if the table gives a result that does not fit the outputs. */
-  void check(Expr result, Expr isGiven) throws DmnRefusal {
-    if (faults.containsKey(result)) {
-      for (Map.Entry<Expr, String> fault : faults.get(result).entrySet()) {
-        names.failIf(Exprs.and(fault.getKey(), isGiven), fault.getValue());
-      }
-    }
-  }
-
-  /** The result if no rule matches. */
-  Optional<Expr> fallback() throws DmnRefusal {
+  /** The outcome if no rule matches. */
+  Optional<Outcome> fallback() throws DmnRefusal {
     List<Term> values = new ArrayList<>();
     Names checks = names.branch();
     for (XmlElement output : outputs) {
-      Optional<XmlElement> entry = output.first("defaultOutputEntry");
+      Optional<XmlElement> entry =
+          output.first("defaultOutputEntry").filter(_ -> names.engine().usesDefaults());
       values.add(entry.isPresent() ? value(entry.get(), values.size(), checks) : Term.NULL);
     }
-    keepFaults(values, checks);
     return values.stream().allMatch(Term.NULL::equals)
         ? Optional.empty()
-        : Optional.of(result(values));
+        : Optional.of(new Outcome(values, Set.of(), checks.faults()));
   }
 
   private Term value(XmlElement entry, int position, Names checks) throws DmnRefusal {
     XmlElement output = outputs.get(position);
     String what = "an output of '" + names.owner().label() + "'";
+    if (names.engine() == DmnEngine.FLOWABLE) {
+      FlowableText.checkOutput(entry.feel());
+    }
     Term value = FeelParser.read(entry.feel(), checks);
     if (!value.is(FeelType.Kind.NULL)) {
-      value = names.translator().types().conform(value, output.attribute("typeRef"), what, checks);
-      if (value.is(FeelType.Kind.TEMPORAL)) {
-        throw DmnRefusal.unsupported(value.type().words(), "give a number or a string");
-      }
-      checks.restrict(value, output.first("outputValues"), what);
+      value = names.translator().types().convert(value, output.attribute("typeRef"), what, checks);
+      checks.restrict(checks.usable(value, what), output.first("outputValues"), what);
     }
-    types.set(position, types.get(position).or(value.type()));
+    types.set(position, names.operators().either(types.get(position), value.type()));
     return value;
   }
 
   /** The value of the only output, or a structure of all. */
-  Expr result(List<Term> values) {
-    if (values.size() == 1) {
-      return values.getFirst().expr();
+  Expr result(Outcome outcome) {
+    if (outputs.size() == 1) {
+      return outcome.values().getFirst().expr();
     }
-    List<Expr.Entry> entries = new ArrayList<>();
-    for (int i = 0; i < values.size(); i++) {
-      Expr value = values.get(i).expr();
-      entries.add(
-          new Expr.Entry(
-              outputs.get(i).attribute("name"),
-              value instanceof Expr.Literal ? value : Exprs.orElse(value, Exprs.NULL)));
+    Map<String, Term> fields = new LinkedHashMap<>();
+    for (int i = 0; i < outputs.size(); i++) {
+      fields.put(outputs.get(i).attribute("name"), outcome.values().get(i));
     }
-    return new Expr.MapOf(entries, Span.NONE);
+    return Term.structure(fields).expr();
   }
 
   /** For each output with a list of values, the position of a result in it. */

@@ -1,18 +1,48 @@
 package io.distric.dsl.read.dmn;
 
 import io.distric.dsl.ast.Expr;
-import io.distric.dsl.ast.Expr.BinaryOperator;
 import io.distric.dsl.source.Span;
-import io.distric.dsl.value.Arithmetic;
 import io.distric.dsl.value.Value;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A translated FEEL expression. Its operations give null where FEEL does. */
+/** A translated FEEL expression. */
 record Term(Expr expr, FeelType type) {
   static final Term NULL = of(Value.Null.NULL);
 
   static Term of(Value literal) {
     return new Term(Exprs.literal(literal), FeelType.of(literal));
+  }
+
+  static Term text(String value) {
+    return of(new Value.Text(value));
+  }
+
+  /** The elements of a list have no type, so dates in it would be taken for strings. */
+  static Term list(List<Term> elements, Names names) throws DmnRefusal {
+    if (elements.stream().anyMatch(it -> it.is(FeelType.Kind.TEMPORAL))) {
+      throw DmnRefusal.unsupported(
+          "a list of dates, times or durations", "compare them one by one");
+    }
+    names.translator().markExtended();
+    return new Term(Exprs.list(elements.stream().map(Term::expr).toList()), FeelType.LIST);
+  }
+
+  static Term structure(Map<String, Term> fields) {
+    List<Expr.Entry> entries = new ArrayList<>();
+    Map<String, FeelType> types = new LinkedHashMap<>();
+    fields.forEach(
+        (name, value) -> {
+          Expr expr = value.expr();
+          entries.add(
+              new Expr.Entry(
+                  name, expr instanceof Expr.Literal ? expr : Exprs.orElse(expr, Exprs.NULL)));
+          types.put(name, value.type());
+        });
+    return new Term(new Expr.MapOf(entries, Span.NONE), FeelType.structure(types));
   }
 
   static Term condition(Expr expr) {
@@ -46,67 +76,5 @@ record Term(Expr expr, FeelType type) {
     }
     throw DmnRefusal.unsupported(
         type.words() + " in the place of " + needed.words(), "correct the value, or its typeRef");
-  }
-
-  Term negated() throws DmnRefusal {
-    Expr operand = operand(FeelType.NUMBER);
-    return constant() instanceof Value.Num number
-        ? of(Arithmetic.negate(number))
-        : new Term(new Expr.Unary(Expr.UnaryOperator.NEGATE, operand, Span.NONE), FeelType.NUMBER);
-  }
-
-  Term arithmetic(BinaryOperator operator, Term other) throws DmnRefusal {
-    FeelType result = operator == BinaryOperator.ADD ? common(other) : FeelType.NUMBER;
-    if (!result.equals(FeelType.STRING) && !result.equals(FeelType.ANY)) {
-      result = FeelType.NUMBER;
-    }
-    Expr exact = Exprs.binary(operator, operand(result), other.operand(result));
-    // A division rounds to 34 digits, as all operations of FEEL do.
-    boolean rounds = result.equals(FeelType.NUMBER) && operator != BinaryOperator.DIVIDE;
-    return new Term(
-        rounds ? Exprs.binary(BinaryOperator.DIVIDE, exact, Exprs.number(1)) : exact, result);
-  }
-
-  Term compared(BinaryOperator operator, Term other) throws DmnRefusal {
-    if (operator == BinaryOperator.EQUAL) {
-      return condition(equalTo(other));
-    }
-    if (operator == BinaryOperator.NOT_EQUAL) {
-      return condition(Exprs.not(equalTo(other)));
-    }
-    FeelType common = common(other);
-    return condition(Exprs.binary(operator, operand(common), other.operand(common)));
-  }
-
-  /** In FEEL, null equals only null, and values of different types give null. */
-  private Expr equalTo(Term other) throws DmnRefusal {
-    if (is(FeelType.Kind.NULL) || other.is(FeelType.Kind.NULL)) {
-      return Exprs.isNull(is(FeelType.Kind.NULL) ? other.expr : expr);
-    }
-    FeelType common = common(other);
-    if (!common.isScalar()) {
-      throw DmnRefusal.unsupported(
-          "comparing " + type.words() + " with " + other.type.words(),
-          "give one side the type number, string or boolean");
-    }
-    Expr equal = Exprs.binary(BinaryOperator.EQUAL, as(common), other.as(common));
-    Expr otherIsNull =
-        other.constant() == null ? Exprs.isNull(other.expr) : Exprs.literal(Value.Bool.FALSE);
-    return Exprs.choice(
-        Exprs.isNull(expr),
-        otherIsNull,
-        other.constant() == null ? Exprs.and(Exprs.not(otherIsNull), equal) : equal);
-  }
-
-  private FeelType common(Term other) {
-    if (type.isScalar()) {
-      return type;
-    }
-    return other.type.isScalar() ? other.type : FeelType.ANY;
-  }
-
-  Term logic(BinaryOperator operator, Term other) throws DmnRefusal {
-    return condition(
-        Exprs.binary(operator, operand(FeelType.BOOLEAN), other.operand(FeelType.BOOLEAN)));
   }
 }

@@ -3,6 +3,7 @@ package io.distric.dsl.read.dmn;
 import io.distric.dsl.ast.Decision;
 import io.distric.dsl.ast.DmnSource;
 import io.distric.dsl.ast.Expr;
+import io.distric.dsl.feel.DmnEngine;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
@@ -15,25 +16,10 @@ import java.util.stream.Stream;
 
 /** Translates the decisions of one file, each with those that it reads. Confined to one thread. */
 final class Translator {
-  private static final List<String> NO_LOGIC =
-      List.of(
-          "description",
-          "extensionElements",
-          "question",
-          "allowedAnswers",
-          "variable",
-          "informationRequirement",
-          "knowledgeRequirement",
-          "authorityRequirement",
-          "supportedObjective",
-          "impactedPerformanceIndicator",
-          "decisionMaker",
-          "decisionOwner",
-          "usingProcess",
-          "usingTask",
-          "formalParameter");
+  private static final int NESTING_MAX = 64;
 
   private final XmlElement root;
+  private final DmnEngine engine;
   private final String prefix;
   private final ItemTypes types;
   private final Budget budget = new Budget();
@@ -45,13 +31,17 @@ final class Translator {
   private final IdentityHashMap<XmlElement, Result> results = new IdentityHashMap<>();
   private final List<XmlElement> translated = new ArrayList<>();
   private final IdentityHashMap<XmlElement, Boolean> open = new IdentityHashMap<>();
+  private final Set<String> hiddenDecisions = new LinkedHashSet<>();
+  private boolean extended;
+  private int negations;
 
   /**
    * A translated decision.
    *
    * @param faults the conditions under which it fails, each with its reason
+   * @param assignments those of all decisions that it needs and its own, in the order of evaluation
    */
-  record Result(Term value, Map<Expr, String> faults) {}
+  record Result(Term value, Map<Expr, String> faults, Set<Assignment> assignments) {}
 
   /**
    * Prepares the translation.
@@ -59,11 +49,40 @@ final class Translator {
    * @param prefix begins the names of the tables
    * @param given the inputs that are not fields of the message
    */
-  Translator(XmlElement root, String prefix, List<Expr.Entry> given) {
+  Translator(XmlElement root, DmnEngine engine, String prefix, List<Expr.Entry> given) {
     this.root = root;
+    this.engine = engine;
+    this.extended = root.attributes().containsValue(XmlElement.SHORT_NAMESPACE);
     this.prefix = prefix;
     this.types = new ItemTypes(root.all("itemDefinition"));
     given.forEach(entry -> inputs.put(entry.key(), entry.value()));
+  }
+
+  DmnEngine engine() {
+    return engine;
+  }
+
+  /** Notes a part that the releases of engine level 7 refuse. */
+  void markExtended() {
+    extended = true;
+  }
+
+  /** Notes a cell such as {@code not("a")}, which those releases count as operations. */
+  void countNegation() {
+    negations++;
+  }
+
+  int negations() {
+    return negations;
+  }
+
+  boolean isExtended() {
+    return extended;
+  }
+
+  /** The names that mean a field of the message, although a required decision has them too. */
+  Set<String> hiddenDecisions() {
+    return hiddenDecisions;
   }
 
   Budget budget() {
@@ -96,7 +115,11 @@ final class Translator {
   }
 
   String tableName(XmlElement decision) {
-    return prefix + "/" + decision.label();
+    String name = prefix + "/" + decision.label();
+    // A context or a knowledge model can add several tables.
+    return tables.stream().anyMatch(it -> it.name().equals(name))
+        ? name + "/" + tables.size()
+        : name;
   }
 
   /** Translates a decision. A refusal removes its tables, so that other decisions can follow. */
@@ -124,20 +147,13 @@ final class Translator {
     try {
       Map<Expr, String> faults = new LinkedHashMap<>();
       Names names = begin(decision, faults, faults);
-      XmlElement logic = logic(decision);
-      Term value =
-          logic.name().equals("decisionTable")
-              ? new DmnTable(logic, names).translate()
-              : literal(logic, names);
-      // Editors declare the type of one element for a table that gives a list.
-      if (!value.is(FeelType.Kind.LIST) || !logic.name().equals("decisionTable")) {
-        String what = "the result of '" + decision.label() + "'";
-        value = types.conform(value, decision.variableType(), what, names);
-      }
-      budget.check(
-          Exprs.list(List.of(value.expr(), Exprs.list(List.copyOf(names.faults().keySet())))));
+      Set<Assignment> assignments = evaluateRequired(decision, faults);
+      TableResults.Decided decided = decided(decision, names);
+      Term value = decided.value();
+      assignments.add(decided.assignment());
+      budget.check(Exprs.list(List.of(value.expr(), Exprs.list(List.copyOf(faults.keySet())))));
       open.remove(decision);
-      Result result = new Result(value, names.faults());
+      Result result = new Result(value, faults, assignments);
       results.put(decision, result);
       translated.add(decision);
       return result;
@@ -146,10 +162,49 @@ final class Translator {
     }
   }
 
+  /** Engines evaluate all required decisions, so one that is not read can fail too. */
+  private Set<Assignment> evaluateRequired(XmlElement decision, Map<Expr, String> faults)
+      throws DmnRefusal {
+    Set<Assignment> assignments = new LinkedHashSet<>();
+    for (XmlElement other : requiredDecisions(decision)) {
+      if (engine == DmnEngine.FLOWABLE) {
+        throw DmnRefusal.unsupported(
+            "a required decision in a file of Flowable", "pass its outputs as inputs");
+      }
+      if (engine != DmnEngine.STANDARD) {
+        budget.enter(NESTING_MAX);
+        Result result = decision(other);
+        budget.leave();
+        faults.putAll(result.faults());
+        assignments.addAll(result.assignments());
+      }
+    }
+    return assignments;
+  }
+
+  private TableResults.Decided decided(XmlElement decision, Names names) throws DmnRefusal {
+    XmlElement logic = BoxedExpression.logicOf(decision);
+    String what = "the result of '" + decision.label() + "'";
+    if (logic.name().equals("decisionTable")) {
+      TableResults.Decided table = new DmnTable(logic, names).translate();
+      return new TableResults.Decided(
+          BoxedExpression.typed(table.value(), logic, decision.variableType(), what, names),
+          table.assignment());
+    }
+    Term computed = new BoxedExpression(logic, names).translate();
+    Term value = types.convert(computed, decision.variableType(), what, names);
+    return new TableResults.Decided(
+        value, (name, before) -> name.equals(variableOf(decision)) ? value : before);
+  }
+
+  static List<XmlElement> parametersOf(XmlElement model) {
+    return model.first("encapsulatedLogic").orElse(model).all("formalParameter");
+  }
+
   /** Inserts the expression of a business knowledge model. */
   Term call(XmlElement model, List<Term> arguments, Names caller) throws DmnRefusal {
     XmlElement function = model.first("encapsulatedLogic").orElse(model);
-    List<XmlElement> parameters = function.all("formalParameter");
+    List<XmlElement> parameters = parametersOf(model);
     if (parameters.size() != arguments.size()) {
       throw DmnRefusal.invalid(
           "'%s' needs %s arguments".formatted(model.label(), parameters.size()),
@@ -167,31 +222,12 @@ final class Translator {
             names.with(
                 it.label(), types.conform(arguments.get(i), it.attribute("typeRef"), what, names));
       }
-      Term value = literal(logic(function), names);
+      Term value = new BoxedExpression(BoxedExpression.logicOf(function), names).translate();
       open.remove(model);
       return value;
     } catch (DmnRefusal e) {
       throw e.at(model, "knowledge model '" + model.label() + "'");
     }
-  }
-
-  private Term literal(XmlElement logic, Names names) throws DmnRefusal {
-    try {
-      if (!logic.name().equals("literalExpression")) {
-        throw DmnRefusal.unsupported("'" + logic.name() + "'", "write a literal expression");
-      }
-      Term value = FeelParser.read(logic.feel(), names);
-      return types.conform(value, logic.attribute("typeRef"), "the expression", names);
-    } catch (DmnRefusal e) {
-      throw e.at(logic, "'" + names.owner().label() + "'");
-    }
-  }
-
-  private static XmlElement logic(XmlElement owner) throws DmnRefusal {
-    return owner.children().stream()
-        .filter(it -> !NO_LOGIC.contains(it.name()))
-        .findFirst()
-        .orElseThrow(() -> DmnRefusal.invalid("it has no logic", "add a table or an expression"));
   }
 
   private Names begin(XmlElement owner, Map<Expr, String> faults, Map<Expr, String> wholeFaults)
@@ -206,12 +242,7 @@ final class Translator {
       }
     }
     for (XmlElement other : requirements(owner)) {
-      List<String> names = new ArrayList<>(namesOf(other));
-      if (!declaresInputs()) {
-        other.all("decisionTable").stream()
-            .flatMap(table -> table.all("output").stream())
-            .forEach(output -> names.add(output.attribute("name")));
-      }
+      List<String> names = visibleNames(other);
       for (String name : names.stream().filter(it -> !it.isEmpty()).distinct().toList()) {
         XmlElement before = required.put(name, other);
         if (before != null && before.name().equals("decision") && !before.equals(other)) {
@@ -220,6 +251,24 @@ final class Translator {
       }
     }
     return new Names(this, owner, new LinkedHashMap<>(), required, faults, wholeFaults);
+  }
+
+  /** The names under which a decision reads an element that it requires. */
+  private List<String> visibleNames(XmlElement other) {
+    if (engine.isCamunda() && other.name().equals("decision")) {
+      return engine == DmnEngine.CAMUNDA_8 ? List.of(variableOf(other)) : List.of();
+    }
+    List<String> names = new ArrayList<>(namesOf(other));
+    if (!declaresInputs()) {
+      other.all("decisionTable").stream()
+          .flatMap(table -> table.all("output").stream())
+          .forEach(output -> names.add(output.attribute("name")));
+    }
+    return names;
+  }
+
+  private List<XmlElement> requiredDecisions(XmlElement owner) throws DmnRefusal {
+    return requirements(owner).stream().filter(it -> it.name().equals("decision")).toList();
   }
 
   private List<XmlElement> requirements(XmlElement owner) throws DmnRefusal {
@@ -250,10 +299,13 @@ final class Translator {
 
   /** The names under which expressions read an element. Without a variable, its id is one. */
   static List<String> namesOf(XmlElement element) {
-    String other = element.first("variable").map(XmlElement::label).orElse(element.attribute("id"));
     return element.name().equals("inputData") && element.first("variable").isEmpty()
         ? List.of()
-        : List.of(element.label(), other);
+        : List.of(element.label(), variableOf(element));
+  }
+
+  private static String variableOf(XmlElement element) {
+    return element.first("variable").map(XmlElement::label).orElse(element.attribute("id"));
   }
 
   private boolean declaresInputs() {
@@ -283,6 +335,28 @@ final class Translator {
                     it.all("decisionTable").stream()
                         .flatMap(table -> table.all("output").stream())
                         .map(output -> output.attribute("name"))));
+  }
+
+  /** Reads a variable of Camunda: a field of the message, unless a decision has set it. */
+  Term variable(String name, XmlElement reader) throws DmnRefusal {
+    inputsRead.add(name);
+    Set<Assignment> assignments = new LinkedHashSet<>();
+    boolean namesDecision = false;
+    for (XmlElement other : requiredDecisions(reader)) {
+      namesDecision |= other.label().equals(name) || other.attribute("id").equals(name);
+      if (engine == DmnEngine.CAMUNDA_7) {
+        assignments.addAll(decision(other).assignments());
+      }
+    }
+    Term unset = new Term(inputs.getOrDefault(name, Exprs.field(name)), FeelType.ANY);
+    Term value = unset;
+    for (Assignment assignment : assignments) {
+      value = assignment.after(name, value);
+    }
+    if (namesDecision && value.equals(unset) && !inputs.containsKey(name)) {
+      hiddenDecisions.add(name);
+    }
+    return value;
   }
 
   Term input(String name, String typeRef, Names names) throws DmnRefusal {

@@ -13,9 +13,10 @@ import org.jspecify.annotations.Nullable;
  * The condition in a cell, or the allowed values of a type.
  *
  * @param tests one of them must hold; none for {@code -}
+ * @param unknownPasses the condition under which the negation of a test that gives null holds
  */
-record UnaryTests(boolean negated, List<Test> tests) {
-  static final UnaryTests ANY = new UnaryTests(false, List.of());
+record UnaryTests(boolean negated, List<Test> tests, Expr unknownPasses) {
+  static final UnaryTests ANY = new UnaryTests(false, List.of(), Exprs.FALSE);
 
   /**
    * One of the alternatives.
@@ -29,7 +30,8 @@ record UnaryTests(boolean negated, List<Test> tests) {
       return Exprs.TRUE;
     }
     Expr any = Exprs.anyOf(tests.stream().map(Test::condition).toList());
-    return negated ? Exprs.not(any) : any;
+    Expr result = negated ? Exprs.not(any) : any;
+    return unknownPasses.equals(Exprs.FALSE) ? result : Exprs.orElse(result, unknownPasses);
   }
 
   /** The type of the first constant. */
@@ -43,7 +45,7 @@ record UnaryTests(boolean negated, List<Test> tests) {
         : Stream.concat(Stream.ofNullable(range.low()), Stream.ofNullable(range.high()));
   }
 
-  /** Returns the cell that accepts the same values of a type. Its answer for null can differ. */
+  /** Returns the cell that accepts the same values of a type. It does not accept null. */
   Optional<Cell> cell(FeelType type) {
     List<Cell.Range> ranges = new ArrayList<>();
     for (Test test : tests) {
@@ -56,9 +58,13 @@ record UnaryTests(boolean negated, List<Test> tests) {
     return Optional.of(tests.isEmpty() ? Cell.ANY : new Cell(negated, ranges, false));
   }
 
-  /** Whether this is like {@code not("a")}, which null passes, unlike {@code not(< 5)}. */
+  /** Whether this is like {@code not("a")}, which null passes in all engines. */
   boolean excludesOnlyValues() {
     return negated
         && tests.stream().allMatch(it -> it.range() != null && it.range().single() != null);
+  }
+
+  boolean acceptsNull() {
+    return excludesOnlyValues() || !unknownPasses.equals(Exprs.FALSE);
   }
 }

@@ -16,18 +16,27 @@ import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
 
 /**
- * An element of a DMN file. Elements and attributes of other namespaces are left out.
+ * An element of a DMN file. Elements of other namespaces are left out. Their attributes have keys
+ * such as {@link #INPUT_VARIABLE}, and declared namespaces begin with {@code xmlns}.
  *
  * @param line the line on which its start tag ends
  */
 record XmlElement(
     String name, Map<String, String> attributes, List<XmlElement> children, String text, int line) {
+  static final String INPUT_VARIABLE = "{http://camunda.org/schema/1.0/dmn}inputVariable";
+  static final String EXECUTION_PLATFORM =
+      "{http://camunda.org/schema/modeler/1.0}executionPlatform";
+
+  /** The namespace of DMN 1.1 as Flowable writes it. */
+  static final String SHORT_NAMESPACE = "http://www.omg.org/spec/DMN/20151101";
+
   private static final int DEPTH_MAX = 64;
 
   /** The namespaces of DMN 1.1 to 1.5. */
   private static final Pattern NAMESPACE =
       Pattern.compile(
-          "https?://www\\.omg\\.org/spec/DMN/(20151101|20180521|20191111|20211108|20230324)/.*");
+          "https?://www\\.omg\\.org/spec/DMN/(20151101|20180521|20191111|20211108|20230324)/.*|"
+              + Pattern.quote(SHORT_NAMESPACE));
 
   /** Reads the root of a file. Neither entities nor other files are resolved. */
   static XmlElement read(String content) throws DmnRefusal {
@@ -73,10 +82,10 @@ record XmlElement(
     String name = xml.getLocalName();
     Map<String, String> attributes = new HashMap<>();
     for (int i = 0; i < xml.getAttributeCount(); i++) {
-      String own = xml.getAttributeNamespace(i);
-      if (own == null || own.isEmpty()) {
-        attributes.put(xml.getAttributeLocalName(i), xml.getAttributeValue(i));
-      }
+      attributes.put(xml.getAttributeName(i).toString(), xml.getAttributeValue(i));
+    }
+    for (int i = 0; i < xml.getNamespaceCount(); i++) {
+      attributes.put("xmlns:" + i, String.valueOf(xml.getNamespaceURI(i)));
     }
     List<XmlElement> children = new ArrayList<>();
     StringBuilder text = new StringBuilder();

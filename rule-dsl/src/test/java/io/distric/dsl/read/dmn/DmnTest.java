@@ -28,13 +28,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class DmnTest {
-  private static final String RULES =
+  static final String RULES =
       """
       decision route from "a.dmn" { use "D" }
       rule answer { reply { r: route ?? "none" } }
       """;
 
-  private static final String INPUTS =
+  static final String INPUTS =
       """
       <inputData name="n"><variable name="n" typeRef="number"/></inputData>
       <inputData name="s"><variable name="s" typeRef="string"/></inputData>
@@ -225,11 +225,12 @@ class DmnTest {
       delimiter = '|',
       textBlock =
           """
-          date("2026-01-01") | R131 | the function 'date'
-          day                | R131 | a date, time or duration
-          n in [1..2]        | R131 | at character 3
+          odd(1)             | R131 | the function 'odd'
+          day > "2026-01-01" | R131 | a string in the place of a date
+          date("2026-13-01") | R130 | is no date
+          n instance of Any  | R131 | at character 3
           n + s              | R131 | a string in the place of a number
-          u = u              | R131 | a value without a type
+          count(u)           | R131 | a value without a type
           m                  | R130 | is not an input
           D                  | R131 | reading itself
           n +                | R130 | incomplete
@@ -352,17 +353,17 @@ class DmnTest {
     return read(rules, dmn).diagnostics().getFirst().code();
   }
 
-  private static String file(String elements) {
+  static String file(String elements) {
     return "<definitions xmlns='https://www.omg.org/spec/DMN/20191111/MODEL/'>"
         + elements
         + "</definitions>";
   }
 
-  private static String text(String feel) {
+  static String text(String feel) {
     return "<text><![CDATA[" + feel + "]]></text>";
   }
 
-  private static String literal(String name, String feel, String required) {
+  static String literal(String name, String feel, String required) {
     String link =
         "<informationRequirement><requiredDecision href='#%s'/></informationRequirement>"
             .formatted(required);
@@ -371,7 +372,7 @@ class DmnTest {
         + "</decision>";
   }
 
-  private static String table(String policy, String input, String output, String... cells) {
+  static String table(String policy, String input, String output, String... cells) {
     StringBuilder xml = new StringBuilder("<decision id='D' name='D'><decisionTable " + policy);
     xml.append("><input><inputExpression>" + text(input) + "</inputExpression></input>");
     xml.append("<output>" + output + "</output>");
@@ -382,17 +383,17 @@ class DmnTest {
     return xml + "</decisionTable></decision>";
   }
 
-  private static ReadResult read(String rules, String dmn) {
+  static ReadResult read(String rules, String dmn) {
     return new SourceReader().read(new SourceText("a.distric", rules, Map.of("a.dmn", dmn)));
   }
 
-  private static String decide(String dmn, String message) throws Exception {
+  static String decide(String dmn, String message) throws Exception {
     return decide(RULES, dmn, message);
   }
 
-  private static String decide(String rules, String dmn, String message) throws Exception {
+  static String decide(String rules, String dmn, String message) throws Exception {
     ReadResult read = read(rules, dmn);
-    read.diagnostics().forEach(it -> assertEquals("R134", it.code(), it.message()));
+    read.diagnostics().forEach(it -> assertTrue(it.code().matches("R13[45]"), it.message()));
     Model model = read.model();
     assertEquals(List.of(), Checker.check(model, new DeclarationFiles()));
     Matcher matcher = new MatcherCompiler(DecoderLimits.STANDARD, Dialects.NONE).compile(model, 1);

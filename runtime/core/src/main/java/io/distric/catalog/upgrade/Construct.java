@@ -25,6 +25,7 @@ import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.expand.Connections;
 import io.distric.dsl.expand.TaskSettings;
 import io.distric.dsl.expand.WorkflowConstants;
+import io.distric.dsl.read.dmn.DmnFile;
 import io.distric.dsl.trees.ModelSettings;
 import io.distric.dsl.trees.TreeModel;
 import io.distric.dsl.value.CronTimes;
@@ -58,6 +59,11 @@ public record Construct(
               it -> CronTimes.hasLastDay(it.cron())),
           kind(EngineFeature.DECISION_TABLES, ItemKind.DECISION),
           item(EngineFeature.DMN_FILES, "a DMN file", Decision.class, it -> it.dmn().isPresent()),
+          item(
+              EngineFeature.MORE_DMN,
+              "a DMN file with a larger decision, or a part such as a context or a date",
+              Decision.class,
+              it -> it.dmn().isPresent() && DmnFile.isExtended(it)),
           item(
               EngineFeature.IP_COLUMNS,
               "the type ip",

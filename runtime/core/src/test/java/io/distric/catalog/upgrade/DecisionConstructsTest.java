@@ -82,6 +82,20 @@ final class DecisionConstructsTest {
   }
 
   @Test
+  void shouldRefuseADateInADmnFileBelowLevel8() {
+    String yaml =
+        "decisions: [{name: d, from: d.dmn, content: '%s'}]"
+            .formatted(DMN.replace('\n', ' ').replace(">1<", ">today()<"));
+
+    harness.level = 7;
+    Problem problem = harness.refused(bundle(yaml));
+    harness.level = 8;
+    harness.done(bundle(yaml));
+
+    assertEquals(ProblemCode.UPGRADE_UNFINISHED.code(), problem.code(), problem.detail());
+  }
+
+  @Test
   void shouldSearchExpressionsIfOnlyPowersAreMissing() {
     Model model = new SourceReader().read(new SourceText("r.distric", "macro sqrt(a) = a")).model();
     assertTrue(new NewExpressions(model, it -> it != EngineFeature.POWERS).lacksAny());

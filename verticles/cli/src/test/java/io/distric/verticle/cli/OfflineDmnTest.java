@@ -20,7 +20,7 @@ final class OfflineDmnTest {
       <definitions xmlns="https://www.omg.org/spec/DMN/20191111/MODEL/">
         <decision id="total" name="Total">
           <informationRequirement><requiredDecision href="#fee"/></informationRequirement>
-          <literalExpression><text>Fee + sum(items)</text></literalExpression>
+          <literalExpression><text>Fee + mean(items)</text></literalExpression>
         </decision>
         <decision id="fee" name="Fee"><decisionTable>
           <input><inputExpression><text>n</text></inputExpression></input><output/>
@@ -45,7 +45,7 @@ final class OfflineDmnTest {
     assertEquals(1, code, console::err);
     JsonObject line = new JsonObject(console.out());
     assertEquals("{\"Total\":null,\"Fee\":5,\"Tax\":null}", line.getValue("decisions").toString());
-    String reason = "refused at line 4: 'Total': the function 'sum' is not supported";
+    String reason = "refused at line 4: 'Total': the function 'mean' is not supported";
     assertEquals(JsonObject.of("Total", reason, "Tax", reason), line.getJsonObject("errors"));
     for (String part : List.of("a.dmn:4:1", "R131: 'Total'", "decision 'Tax' needs 'Total'")) {
       assertTrue(console.err().contains(part), console::err);

@@ -81,9 +81,9 @@ final class DmnEvaluation {
   }
 
   /** Returns the output for a message. */
-  byte[] line(long number, byte[] message, boolean json) {
+  byte[] line(long number, byte[] message, long now, boolean json) {
     try {
-      view.readData(message, 0, message.length, 0, null);
+      view.readData(message, 0, message.length, now, null);
     } catch (MalformedMessage e) {
       failed = true;
       return new EvalLine(!json).refused(number, Refusals.of(e));

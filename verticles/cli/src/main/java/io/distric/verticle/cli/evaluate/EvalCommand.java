@@ -82,9 +82,9 @@ public final class EvalCommand implements CliCommand {
     if (rules.paths().size() > 1) {
       throw CliException.usage("a DMN file is evaluated alone; give only one --file");
     }
-    if (stamp.isGiven() || facts.isGiven()) {
+    if (stamp.hasMoreThanTime() || facts.isGiven()) {
       throw CliException.usage(
-          "a DMN file reads only the fields of a message; give only --file, --message and"
+          "a DMN file reads only the fields of a message; give only --file, --message, --at and"
               + " --output");
     }
     Optional<DmnEvaluation> evaluation = DmnEvaluation.of(rules.paths().getFirst(), terminal);
@@ -95,7 +95,7 @@ public final class EvalCommand implements CliCommand {
       OutputStream out = new BufferedOutputStream(terminal.out(), 1 << 16);
       MessageLines lines = new MessageLines(in);
       while (lines.next()) {
-        print(evaluation.get().line(lines.number(), lines.copy(), output.json()), out);
+        print(evaluation.get().line(lines.number(), lines.copy(), stamp.now(), output.json()), out);
       }
       out.flush();
       return evaluation.get().hasFailed() ? ExitCode.FAILED : ExitCode.OK;

@@ -58,7 +58,11 @@ final class StampOption {
   }
 
   boolean isGiven() {
-    return at != null || type != null || hasSender();
+    return at != null || hasMoreThanTime();
+  }
+
+  boolean hasMoreThanTime() {
+    return type != null || hasSender();
   }
 
   /** Returns the sender of the messages. Throws if these rules can have no such sender. */

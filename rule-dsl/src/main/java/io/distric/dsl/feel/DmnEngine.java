@@ -1,0 +1,41 @@
+package io.distric.dsl.feel;
+
+/** The engine for which a DMN file was written. {@code docs/dmn-engines.md} compares them. */
+public enum DmnEngine {
+  /** The file names no engine. */
+  STANDARD("DMN"),
+  CAMUNDA_7("Camunda 7"),
+  CAMUNDA_8("Camunda 8"),
+  DROOLS("Drools"),
+  FLOWABLE("Flowable");
+
+  private final String title;
+
+  DmnEngine(String title) {
+    this.title = title;
+  }
+
+  /** The name for messages. */
+  public String title() {
+    return title;
+  }
+
+  public boolean isCamunda() {
+    return this == CAMUNDA_7 || this == CAMUNDA_8;
+  }
+
+  /** Whether the lists of values of columns restrict them. Otherwise they only serve the editor. */
+  public boolean enforcesValues() {
+    return this == STANDARD || this == DROOLS;
+  }
+
+  /** Whether a table gives its default if no rule matches. */
+  public boolean usesDefaults() {
+    return this != CAMUNDA_7 && this != FLOWABLE;
+  }
+
+  /** Whether an empty output cell gives no value. Otherwise it gives null. */
+  public boolean skipsEmptyOutputs() {
+    return this == CAMUNDA_7 || this == FLOWABLE;
+  }
+}

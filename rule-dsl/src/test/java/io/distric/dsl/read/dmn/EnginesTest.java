@@ -1,0 +1,163 @@
+package io.distric.dsl.read.dmn;
+
+import static io.distric.dsl.read.dmn.DmnTest.RULES;
+import static io.distric.dsl.read.dmn.DmnTest.decide;
+import static io.distric.dsl.read.dmn.DmnTest.file;
+import static io.distric.dsl.read.dmn.DmnTest.literal;
+import static io.distric.dsl.read.dmn.DmnTest.read;
+import static io.distric.dsl.read.dmn.DmnTest.table;
+import static io.distric.dsl.read.dmn.DmnTest.text;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.distric.dsl.expand.WrongResult;
+import io.distric.dsl.feel.DmnEngine;
+import io.distric.dsl.read.ReadResult;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The results for a named engine are those that this engine gives. */
+class EnginesTest {
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          CAMUNDA_7 | b             | {"n":1,"b":true}    | true
+          CAMUNDA_8 | b             | {"n":1,"b":true}    | true
+          DROOLS    | u             | {"n":1,"u":true}    | false
+          STANDARD  | u             | {"n":1,"u":true}    | "none"
+          CAMUNDA_7 | u             | {"n":1,"u":[1,2]}   | true
+          CAMUNDA_7 | cellInput > 0 | {"n":1}             | true
+          CAMUNDA_7 | not([1..5])   | {}                  | false
+          DROOLS    | not([1..5])   | {}                  | true
+          FLOWABLE  | == 1          | {"n":1}             | true
+          FLOWABLE  | != 1          | {"n":null}          | true
+          """)
+  void shouldReadCells(DmnEngine engine, String cell, String message, String result)
+      throws Exception {
+    String table = table("hitPolicy='FIRST'", "n", "", cell, "true", "-", "false");
+
+    assertEquals(result, decide(of(engine, table), message));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          CAMUNDA_7 | hitPolicy='COLLECT' aggregation='SUM'   | 3 | 60
+          DROOLS    | hitPolicy='COLLECT' aggregation='SUM'   | 3 | "none"
+          FLOWABLE  | hitPolicy='COLLECT' aggregation='SUM'   | 3 | 60
+          CAMUNDA_7 | hitPolicy='COLLECT' aggregation='COUNT' | 4 | 3
+          DROOLS    | hitPolicy='COLLECT' aggregation='COUNT' | 4 | 2
+          STANDARD  | hitPolicy='COLLECT' aggregation='COUNT' | 4 | 4
+          CAMUNDA_7 | hitPolicy='COLLECT'                     | 2 | [30]
+          CAMUNDA_7 | hitPolicy='COLLECT'                     | 0 | []
+          CAMUNDA_8 | hitPolicy='COLLECT'                     | 0 | "none"
+          DROOLS    | hitPolicy='RULE ORDER'                  | 0 | "none"
+          """)
+  void shouldCollectOutputs(DmnEngine engine, String policy, int n, String result)
+      throws Exception {
+    String table = table(policy, "n", "", "> 0", "30", "> 1", "", "> 2", "30", "> 3", "30");
+
+    assertEquals(result, decide(of(engine, table), "{\"n\":" + n + "}"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"CAMUNDA_7, 7, \"none\"", "CAMUNDA_8, 7, 1", "DROOLS, \"none\", 1"})
+  void shouldUseListsOfValuesAndDefaults(DmnEngine engine, String unlisted, String withoutRule)
+      throws Exception {
+    String output =
+        "<outputValues>%s</outputValues><defaultOutputEntry>%s</defaultOutputEntry>"
+            .formatted(text("1, 2"), text("1"));
+    String dmn = of(engine, table("", "n", output, "1", "7"));
+
+    assertEquals(unlisted, decide(dmn, "{\"n\":1}"));
+    assertEquals(withoutRule, decide(dmn, "{\"n\":2}"));
+  }
+
+  @Test
+  void shouldConvertTypesAndReadTheInputVariableOfCamunda7() throws Exception {
+    String table =
+        table("", "n", "", "v > 1", "true")
+            .replace("<input>", "<input camunda:inputVariable='v'>")
+            .replace("<inputExpression>", "<inputExpression typeRef='integer'>");
+    String dmn = of(DmnEngine.CAMUNDA_7, table);
+
+    assertEquals("true", decide(dmn, "{\"n\":\"2\"}"));
+    assertEquals("\"none\"", decide(dmn, "{\"n\":2.5}"));
+    assertEquals("true", decide(dmn.replace(text("n"), text("")), "{\"v\":2}"));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          1 / 12           | "0.08333333333333333"
+          time("16:00:00") | "16:00"
+          ["a", 1]         | "[a, 1]"
+          """)
+  void shouldWriteStringsAsCamunda7Does(String output, String result) throws Exception {
+    String table = table("", "n", "", "-", output).replace("<output>", "<output typeRef='string'>");
+
+    assertEquals(result, decide(of(DmnEngine.CAMUNDA_7, table), "{}"));
+  }
+
+  @Test
+  void shouldReadRequiredDecisionsAsCamundaDoes() throws Exception {
+    String points =
+        table("", "n", "", "> 0", "10")
+            .replace("'D'", "'score'")
+            .replace("<output>", "<output name='points'>");
+    String elements = points + literal("D", "[score, points]", "score");
+    String seven = of(DmnEngine.CAMUNDA_7, elements);
+    String message = "{\"n\":1,\"score\":1,\"points\":2}";
+
+    assertEquals("[1,10]", decide(seven, message));
+    assertEquals("[1,2]", decide(seven, message.replace("\"n\":1", "\"n\":0")));
+    assertEquals("[10,2]", decide(of(DmnEngine.CAMUNDA_8, elements), message));
+    assertEquals("R135", read(RULES, seven).diagnostics().getFirst().code());
+    String intended = RULES.replace("\"D\"", "\"D\" inputs { score: score }");
+    assertEquals(List.of(), read(intended, seven).diagnostics());
+  }
+
+  @Test
+  void shouldKeepAndReportAFileThatOnlyItsEngineRefuses() {
+    ReadResult read = read(RULES, of(DmnEngine.FLOWABLE, table("", "n", "", "[1..5]", "1")));
+
+    assertEquals(List.of(), read.diagnostics());
+    String message = WrongResult.in(read.model()).getFirst().message();
+    assertTrue(message.contains("as Flowable does: a.dmn, line 1: decision 'D', rule 1"), message);
+  }
+
+  @Test
+  void shouldAcceptTheNamespaceOfFlowable() throws Exception {
+    String dmn =
+        of(DmnEngine.FLOWABLE, table("", "n", "", "1", "2"))
+            .replace("https://www.omg.org/spec/DMN/20191111/MODEL/", XmlElement.SHORT_NAMESPACE);
+
+    assertEquals("2", decide(dmn, "{\"n\":1}"));
+  }
+
+  private static String of(DmnEngine engine, String elements) {
+    String camunda = "xmlns:camunda='http://camunda.org/schema/1.0/dmn'";
+    String marks =
+        switch (engine) {
+          case STANDARD -> "";
+          case CAMUNDA_7 -> camunda;
+          case CAMUNDA_8 ->
+              camunda
+                  + " xmlns:m='http://camunda.org/schema/modeler/1.0'"
+                  + " m:executionPlatform='Camunda Cloud'";
+          case DROOLS -> "xmlns:kie='http://www.drools.org/kie/dmn/1.2'";
+          case FLOWABLE -> "namespace='http://www.flowable.org/dmn'";
+        };
+    return file(elements).replace("<definitions", "<definitions " + marks);
+  }
+}
