@@ -112,6 +112,7 @@ public final class Flow {
         && !other.follows(one)
         && !one.contains(other)
         && !other.contains(one)
+        && !one.isAlternativeOf(other)
         && !running(one).and(running(other)).isNever();
   }
 

@@ -108,6 +108,17 @@ final class FlowStep {
     return before.get(other.index);
   }
 
+  /** Returns whether two steps are in different cases of a switch. */
+  boolean isAlternativeOf(FlowStep other) {
+    FlowStep own = outermostWithout(other);
+    return own.isInBranch() && own.branch != other.outermostWithout(this).branch;
+  }
+
+  /** Returns the outermost step that is or contains this one, and does not contain another. */
+  FlowStep outermostWithout(FlowStep other) {
+    return parent == null || parent.contains(other) ? this : parent.outermostWithout(other);
+  }
+
   /** Returns whether a loop around the step gives its elements this name. */
   boolean hasElement(String name) {
     for (FlowStep around = owner; around != null; around = around.owner) {

@@ -123,12 +123,8 @@ final class OrderSlips {
     BitSet testers = new BitSet();
     for (Expr.Path path : tested) {
       boolean isValue = path.head().equals("input") || flow.order.named(path.head()) != null;
-      for (Reads.Read read : isValue ? reads.of(path.head()) : List.<Reads.Read>of()) {
-        FlowStep step = read.step();
-        if (step != null
-            && read.decides()
-            && !step.contains(ending)
-            && read.path().segments().equals(path.segments())) {
+      for (FlowStep step : isValue ? reads.testers(path) : List.<FlowStep>of()) {
+        if (!step.contains(ending)) {
           testers.set(step.index, step.end);
         }
       }
@@ -149,6 +145,7 @@ final class OrderSlips {
     for (FlowStep task : tasks) {
       if (!task.follows(guard)
           && !guard.follows(task)
+          && !task.isAlternativeOf(guard)
           && suspect.test(task)
           && flow.runBeside(guard, task)
           && !slips.isIntended(code, task)) {
@@ -158,15 +155,10 @@ final class OrderSlips {
               code,
               guard,
               message.formatted(guard.id(), task.id()),
-              remedy.formatted(apart(guard, task).id(), apart(task, guard).id()));
+              remedy.formatted(guard.outermostWithout(task).id(), task.outermostWithout(guard).id()));
         }
         return;
       }
     }
-  }
-
-  /** Returns the outermost step around one that does not contain another, for use in 'after'. */
-  private static FlowStep apart(FlowStep step, FlowStep other) {
-    return step.parent == null || step.parent.contains(other) ? step : apart(step.parent, other);
   }
 }

@@ -12,6 +12,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -151,10 +152,7 @@ final class OutcomeSlips {
               && flow.order.inside(guard).stream().anyMatch(FlowStep::endsWorkflow))) {
         continue;
       }
-      Optional<FlowStep> task =
-          effects.stream()
-              .filter(it -> it.follows(guard) && runsUninformed(it, outcome, reactions))
-              .findFirst();
+      Optional<FlowStep> task = firstUninformed(outcome, reactions, it -> it.follows(guard));
       if (task.isPresent()) {
         slips.add(
             DiagnosticCode.CONDITION_WITHOUT_VALUE,
@@ -214,24 +212,21 @@ final class OutcomeSlips {
    */
   private void reportUnread(FlowStep wait, Outcome outcome, Reactions reactions, String test) {
     DiagnosticCode code = DiagnosticCode.OUTCOME_UNREAD;
-    List<FlowStep> suspects =
-        effects.stream()
-            .filter(it -> runsUninformed(it, outcome, reactions))
-            .filter(it -> !(flow.isUndone(it) && reactions.endsWorkflow()))
-            // Outside a loop or block, the tests inside it are enough.
-            .filter(it -> Subjects.isKnown(wait, it) || !reactions.isRead())
-            .toList();
-    if (suspects.isEmpty() || slips.isIntended(code, wait)) {
+    // Outside a loop or block, the tests inside it are enough.
+    Predicate<FlowStep> suspect =
+        it ->
+            !(flow.isUndone(it) && reactions.endsWorkflow())
+                && (Subjects.isKnown(wait, it) || !reactions.isRead());
+    if (slips.isIntended(code, wait) || firstUninformed(outcome, reactions, suspect).isEmpty()) {
       return;
     }
     BitSet stopped = new BitSet();
-    effects.stream()
-        .filter(it -> !flow.running(it).allows(outcome) && runsAsUsual(it, outcome))
-        .forEach(it -> stopped.set(it.index));
-    suspects.stream()
-        .filter(it -> !slips.isIntended(code, it))
-        .filter(it -> stopped.isEmpty() || stopped.intersects(it.before))
-        .findFirst()
+    for (FlowStep task : effects) {
+      if (!flow.running(task).allows(outcome) && runsAsUsual(task, outcome)) {
+        stopped.set(task.index);
+      }
+    }
+    firstUninformed(outcome, reactions, suspect.and(it -> stopped.isEmpty() || stopped.intersects(it.before)).and(it -> !slips.isIntended(code, it)))
         .ifPresent(
             task ->
                 slips.add(
@@ -240,6 +235,15 @@ final class OutcomeSlips {
                     "step '%s' also runs if %s".formatted(task.id(), outcome.sentence()),
                     "let it wait for a step such as fail stop: \"refused\" after %s if %s, or give it a condition"
                         .formatted(wait.id(), test)));
+  }
+
+  private Optional<FlowStep> firstUninformed(Outcome outcome, Reactions reactions, Predicate<FlowStep> wanted) {
+    for (FlowStep task : effects) {
+      if (runsUninformed(task, outcome, reactions) && wanted.test(task)) {
+        return Optional.of(task);
+      }
+    }
+    return Optional.empty();
   }
 
   /** Returns whether a task runs after an outcome as after the usual ones, and nothing notices. */

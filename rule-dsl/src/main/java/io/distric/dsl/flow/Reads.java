@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 final class Reads {
 
   private final Map<String, List<Read>> byName = new HashMap<>();
+  private final Map<List<Expr.Segment>, List<FlowStep>> testers = new HashMap<>();
 
   /**
    * A path in a workflow.
@@ -36,12 +37,20 @@ final class Reads {
     return byName.getOrDefault(name, List.of());
   }
 
+  /** Returns the steps that decide by exactly this path. */
+  List<FlowStep> testers(Expr.Path path) {
+    return testers.getOrDefault(path.segments(), List.of());
+  }
+
   private void add(Expr expr, @Nullable FlowStep step, boolean decides) {
     for (Expr.Path path : ReadPaths.of(expr)) {
       if (step == null || !step.hasElement(path.head())) {
         byName
             .computeIfAbsent(path.head(), _ -> new ArrayList<>())
             .add(new Read(path, step, decides));
+        if (step != null && decides) {
+          testers.computeIfAbsent(path.segments(), _ -> new ArrayList<>()).add(step);
+        }
       }
     }
   }
