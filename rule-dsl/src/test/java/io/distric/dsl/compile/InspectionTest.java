@@ -33,63 +33,63 @@ final class InspectionTest {
            "m": {"a": 1}, "none": [], "xs": [{"q": 2}, {"q": 7}, {}]}
           """);
 
+  /** Conditions and their faults. */
+  private static final String CASES =
+      """
+      m.b > 80                            | m.b is missing
+      x.y.z == 1                          | x.y.z is missing
+      nul != 1                            | nul is null
+      nul is present and nul > 1          | nul is null
+      not x                               | x is missing
+      x > 1 or yes                        | x is missing
+      x > 1 or y is missing               | x is missing
+      x > 1 or y > 1                      | x is missing; y is missing
+      (x ?? y) > 1                        | y is missing
+      m[x].c == 1                         | x is missing
+      m[t].c == 1                         | m[t].c is missing
+      lower(x) == "a"                     | x is missing
+      "a-${x}" == t                       | x is missing
+      (x ? 1 : 2) == 2                    | x is missing
+      t * 2 > 1                           | t * 2 has no value
+      max(none) > 1                       | max(none) has no value
+      any(xs, i => i.q > 9)               | i.q is missing
+      sum(xs, i => i.price) > 9           | i.price is missing
+      any(xs, i => i.q > x)               | x is missing; i.q is missing
+      xs[*].q > 9                         | xs[*].q is missing or null in an element
+      x[*].q > 9                          | x is missing
+      t > 1000                            | t > 1000 compares a text with a number
+      t != 9000                           | t != 9000 compares a text with a number
+      (t == 1) ?? false                   | t == 1 compares a text with a number
+      yes == "true"                       | yes == "true" compares a boolean with a text
+      n in ["5", "6"]                     | n in ["5", "6"] compares a number with a text
+      t in 1..9                           | t in 1..9 compares a text with a number
+      n in m                              | n in m searches a map, which is no list
+      n starts_with "5"                   | n starts_with "5" compares a number with a text
+      t < @2026-01-01T00:00:00Z           | t < @2026-01-01T00:00:00Z compares a text with a timestamp
+      n                                   | n is a number, and not true or false
+      any(m, i => i > 1)                  | m is a map, and not a list
+      n > 9                               | ''
+      xs[-2].q > 1 and xs[n - 4].q > 1    | ''
+      (x ?? 0) > 1                        | ''
+      (nul ?? 0) > 1                      | ''
+      (x > 1) ?? true                     | ''
+      (t > 1) ?? true                     | ''
+      x is present and x > 1              | ''
+      x.y > 1 or x is missing             | ''
+      x > 1 and not (x is missing)        | ''
+      nul is not null and nul > 1         | ''
+      n > 9 and x > 1                     | ''
+      (x is present ? x : 0) > 1          | ''
+      any(xs, i => i.q > 5)               | ''
+      all(xs, i => (i.q ?? 1) > 0)        | ''
+      any(none, i => i > x)               | ''
+      xs[*].q is present                  | ''
+      n in ["a", 6] or n in none          | ''
+      when_at < @2026-01-01T00:00:00Z     | ''
+      """;
+
   @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
-      quoteCharacter = '\'',
-      textBlock =
-          """
-          m.b > 80                            | m.b is missing
-          x.y.z == 1                          | x.y.z is missing
-          nul != 1                            | nul is null
-          nul is present and nul > 1          | nul is null
-          not x                               | x is missing
-          x > 1 or yes                        | x is missing
-          x > 1 or y is missing               | x is missing
-          x > 1 or y > 1                      | x is missing; y is missing
-          (x ?? y) > 1                        | y is missing
-          m[x].c == 1                         | x is missing
-          m[t].c == 1                         | m[t].c is missing
-          lower(x) == "a"                     | x is missing
-          "a-${x}" == t                       | x is missing
-          (x ? 1 : 2) == 2                    | x is missing
-          t * 2 > 1                           | t * 2 has no value
-          max(none) > 1                       | max(none) has no value
-          any(xs, i => i.q > 9)               | i.q is missing
-          sum(xs, i => i.price) > 9           | i.price is missing
-          any(xs, i => i.q > x)               | x is missing; i.q is missing
-          xs[*].q > 9                         | xs[*].q is missing or null in an element
-          x[*].q > 9                          | x is missing
-          t > 1000                            | t > 1000 compares a text with a number
-          t != 9000                           | t != 9000 compares a text with a number
-          (t == 1) ?? false                   | t == 1 compares a text with a number
-          yes == "true"                       | yes == "true" compares a boolean with a text
-          n in ["5", "6"]                     | n in ["5", "6"] compares a number with a text
-          t in 1..9                           | t in 1..9 compares a text with a number
-          n in m                              | n in m searches a map, which is no list
-          n starts_with "5"                   | n starts_with "5" compares a number with a text
-          t < @2026-01-01T00:00:00Z           | t < @2026-01-01T00:00:00Z compares a text with a timestamp
-          n                                   | n is a number, and not true or false
-          any(m, i => i > 1)                  | m is a map, and not a list
-          n > 9                               | ''
-          xs[-2].q > 1 and xs[n - 4].q > 1    | ''
-          (x ?? 0) > 1                        | ''
-          (nul ?? 0) > 1                      | ''
-          (x > 1) ?? true                     | ''
-          (t > 1) ?? true                     | ''
-          x is present and x > 1              | ''
-          x.y > 1 or x is missing             | ''
-          x > 1 and not (x is missing)        | ''
-          nul is not null and nul > 1         | ''
-          n > 9 and x > 1                     | ''
-          (x is present ? x : 0) > 1          | ''
-          any(xs, i => i.q > 5)               | ''
-          all(xs, i => (i.q ?? 1) > 0)        | ''
-          any(none, i => i > x)               | ''
-          xs[*].q is present                  | ''
-          n in ["a", 6] or n in none          | ''
-          when_at < @2026-01-01T00:00:00Z     | ''
-          """)
+  @CsvSource(delimiter = '|', textBlock = CASES)
   void shouldFindTheFaultsThatTheExpressionDoesNotHandle(String condition, String faults) {
     // given
     Expr expr = parsed(condition);
