@@ -21,6 +21,7 @@ class CatalogShapesTest {
       """
       workflow w {
         input { at: timestamp, due: timestamp, pause: duration, items: list<{ n: int }>, free: any }
+        // intended: R529
         wait answer: signal("yes", "no") with { payload: { ok: "boolean" } }
         task get: http.get { url: "https://example.com" }
         task put: http.put { url: "https://example.com" }
