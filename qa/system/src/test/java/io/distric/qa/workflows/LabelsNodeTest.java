@@ -38,7 +38,7 @@ final class LabelsNodeTest {
       workflows:
         - id: slot
           input: {at: timestamp, price: decimal}
-          key: {ref: input.at}
+          key: {ref: input.price}
           labels: {at: {ref: input.at}, price: {ref: input.price}}
           tasks: [{id: end, wait: {signal: closed}}]
         - id: dunning
@@ -93,7 +93,7 @@ final class LabelsNodeTest {
                 InstanceFilter.ALL
                     .label("at", at)
                     .label("price", "10.50")
-                    .where("business_key", at))
+                    .where("business_key", "10.50"))
             .toList();
 
     // then
