@@ -155,7 +155,8 @@ final class OrderSlips {
               code,
               guard,
               message.formatted(guard.id(), task.id()),
-              remedy.formatted(guard.outermostWithout(task).id(), task.outermostWithout(guard).id()));
+              remedy.formatted(
+                  guard.outermostWithout(task).id(), task.outermostWithout(guard).id()));
         }
         return;
       }

@@ -226,7 +226,12 @@ final class OutcomeSlips {
         stopped.set(task.index);
       }
     }
-    firstUninformed(outcome, reactions, suspect.and(it -> stopped.isEmpty() || stopped.intersects(it.before)).and(it -> !slips.isIntended(code, it)))
+    firstUninformed(
+            outcome,
+            reactions,
+            suspect
+                .and(it -> stopped.isEmpty() || stopped.intersects(it.before))
+                .and(it -> !slips.isIntended(code, it)))
         .ifPresent(
             task ->
                 slips.add(
@@ -237,7 +242,8 @@ final class OutcomeSlips {
                         .formatted(wait.id(), test)));
   }
 
-  private Optional<FlowStep> firstUninformed(Outcome outcome, Reactions reactions, Predicate<FlowStep> wanted) {
+  private Optional<FlowStep> firstUninformed(
+      Outcome outcome, Reactions reactions, Predicate<FlowStep> wanted) {
     for (FlowStep task : effects) {
       if (runsUninformed(task, outcome, reactions) && wanted.test(task)) {
         return Optional.of(task);

@@ -34,7 +34,7 @@ final class FlowAgreementTest {
     int restricted = 0;
     for (int i = 0; i < workflows; i++) {
       // given
-      RandomFlows flows = new RandomFlows(random);
+      RandomOutcomes flows = new RandomOutcomes(random);
       String text = flows.workflow();
       Workflow workflow = TestWorld.read(text).getFirst();
       Flow flow = new Flow(workflow);
@@ -93,9 +93,9 @@ final class FlowAgreementTest {
     private final EngineRig rig;
     private final List<Assignment> running = new ArrayList<>();
     private final Set<UUID> ended = new HashSet<>();
-    private final RandomFlows flows;
+    private final RandomOutcomes flows;
 
-    Story(EngineRig rig, RandomFlows flows) {
+    Story(EngineRig rig, RandomOutcomes flows) {
       this.rig = rig;
       this.flows = flows;
     }
