@@ -3880,6 +3880,8 @@ export interface components {
             survives_failures?: number;
             /** @description node ids of the members that do not answer, or cannot vote */
             not_voting?: string[];
+            /** @description node ids of the members that are drained, or cannot write */
+            drained?: string[];
             /** @description whether the cluster was restored from a backup, and starts nothing until it is released */
             held?: boolean;
             /** @description the placement of all namespaces; only for administrators of the cluster, in the namespace default */

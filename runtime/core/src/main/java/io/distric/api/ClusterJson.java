@@ -35,6 +35,7 @@ public final class ClusterJson {
     out.endList();
     counts(out, status);
     margin(out, status.margin());
+    out.name("drained").texts(status.margin().drained());
     ClusterStatus.EngineLevel level = status.engineLevel();
     out.name("engine_level").object();
     out.name("used").number(level.used());

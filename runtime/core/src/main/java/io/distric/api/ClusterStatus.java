@@ -101,14 +101,16 @@ public record ClusterStatus(
    *
    * @param failures number of further coordinators that can fail; -1: a log has no majority
    * @param notVoting node ids of the members that do not answer, or cannot vote
+   * @param drained node ids of the members that are drained, or cannot write
    */
-  public record Margin(int failures, List<String> notVoting) {
+  public record Margin(int failures, List<String> notVoting, List<String> drained) {
 
     /** The margin until the reports of the coordinators are added. */
-    public static final Margin UNKNOWN = new Margin(0, List.of());
+    public static final Margin UNKNOWN = new Margin(0, List.of(), List.of());
 
     public Margin {
       notVoting = List.copyOf(notVoting);
+      drained = List.copyOf(drained);
     }
   }
 

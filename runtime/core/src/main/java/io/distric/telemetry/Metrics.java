@@ -120,6 +120,9 @@ public final class Metrics {
   /** Gauge: bytes with which the dead letters count for their limit. */
   public static final String DEAD_LETTER_BYTES = "distric.dead.letters.bytes";
 
+  /** Gauge: 1 if a partition refuses starts instead of removing dead letters, else 0. */
+  public static final String DEAD_LETTERS_KEEP = "distric.dead.letters.keep";
+
   /** Counter: dead letters that their limit has removed, by tag {@code kind}. */
   public static final String DEAD_LETTERS_REMOVED = "distric.dead.letters.removed";
 
@@ -273,7 +276,7 @@ public final class Metrics {
   /** Gauge: 1 if a namespace that this node should hold accepts messages on it, else 0. */
   public static final String NAMESPACE_READY = "distric.namespace.ready";
 
-  /** Gauge: 1 if the open workflow instances of a namespace have reached their limit, else 0. */
+  /** Gauge: 1 if open instances or kept dead letters of a namespace fill their limit, else 0. */
   public static final String NAMESPACE_FULL = "distric.namespace.full";
 
   /** Gauge: how long a namespace has been in its creation or move; 0 if it is ready. */

@@ -255,7 +255,7 @@ final class WireShapesTest {
             List.of(),
             false,
             List.of(),
-            new ClusterStatus.Margin(-1, List.of("n3")));
+            new ClusterStatus.Margin(-1, List.of("n3"), List.of("n1")));
     JsonText out = new JsonText(64);
 
     // when
@@ -269,7 +269,7 @@ final class WireShapesTest {
             + "\"leader\":null,\"term\":1,\"commit\":2,\"applied\":3,\"members\":[\"n1\"],"
             + "\"running\":false,\"detail\":\"disk\"}],"
             + "\"nodes\":{\"active\":1,\"suspected\":0,\"failed\":1},"
-            + "\"survives_failures\":-1,\"not_voting\":[\"n3\"],"
+            + "\"survives_failures\":-1,\"not_voting\":[\"n3\"],\"drained\":[\"n1\"],"
             + "\"engine_level\":{\"used\":3,\"newest\":4,\"older\":[\"n2\"],"
             + "\"unreachable\":[\"n3\"]},\"held\":false,\"missing_workers\":{}}\n"
             + "{\"nodes\":[{\"node_id\":\"n1\",\"node_type\":\"coordinator\",\"address\":\"h:1\","

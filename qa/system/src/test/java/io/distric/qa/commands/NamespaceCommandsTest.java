@@ -113,7 +113,7 @@ final class NamespaceCommandsTest {
   void shouldNameTheSecretsThatOutliveANamespace() throws Exception {
     // given
     succeed(ADMIN, "namespace create reused --on n0");
-    assertEquals("", console.err());
+    assertFalse(console.err().contains("files and settings"), console.err());
     Path folder = Files.createDirectories(dir.resolve("secrets/reused"));
     Path secret = Files.writeString(folder.resolve("token"), "old");
     String named = "the secrets in " + folder + ", on n0, n1, n2";

@@ -55,6 +55,28 @@ final class BudgetTest {
   }
 
   @Test
+  void shouldReportANamespaceThatKeptDeadLettersFill(@TempDir Path other) throws Exception {
+    try (SharedNode keeping =
+        SharedNode.start(
+            other, "coordinate.deadLetterBytesMax", "2Ki", "coordinate.keepDeadLetters", "true")) {
+      // given
+      keeping.create("small");
+      keeping.apply(
+          "small", "rule all { when n is present  run no {} } workflow no { fail f: \"no\" }");
+
+      // when
+      body(202, keeping.send("small", "{\"n\": 1}"));
+
+      // then
+      keeping.awaitMetric("distric_namespace_full{namespace=\"small\"}", 1);
+      String findings = keeping.get("default", "/cluster/findings").body();
+      assertTrue(findings.contains("'small' has many failed workflow instances"), findings);
+      assertTrue(findings.contains("; no workflow starts"), findings);
+      assertFalse(findings.contains("open workflow instances"), findings);
+    }
+  }
+
+  @Test
   void shouldRefuseOnlyTheFullNamespaceUntilItGetsMoreMemory() throws Exception {
     // given
     node.create("full");

@@ -94,6 +94,7 @@ final class LowerLimitsTest {
       // when
       run(restore);
       run(restore + " --as small --memory 1 --hold");
+      assertTrue(console.out().contains("gets the share --memory 1."), console.out());
 
       // then
       data.assertWhole(node);

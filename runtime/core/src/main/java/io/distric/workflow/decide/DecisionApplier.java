@@ -53,7 +53,7 @@ final class DecisionApplier {
   }
 
   Applied result(long index, int[] slotsUsed) {
-    events.addAll(state.unusedSignals.takeEvents());
+    events.addAll(state.unusedSignals.takeEvents(events));
     return new Applied(
         index, outcomes, events, assignments, cancellations, finished, faults, slotsUsed);
   }

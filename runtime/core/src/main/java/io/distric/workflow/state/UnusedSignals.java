@@ -6,8 +6,10 @@ import io.distric.command.EngineFeature;
 import io.distric.command.Labels;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -25,10 +27,13 @@ public final class UnusedSignals {
   /** The holders that have left the state and have not returned, by their ids. */
   private final Map<UUID, Holder> gone = new LinkedHashMap<>();
 
-  private record Holder(UUID id, String workflow, @Nullable String key, List<Signal> signals) {
+  /** An instance with signals. {@code outer} is the instance that stores it, or its own id. */
+  private record Holder(
+      UUID id, UUID outer, String workflow, @Nullable String key, List<Signal> signals) {
 
     static Holder of(InstanceHeader header, List<Signal> signals) {
-      return new Holder(header.id(), header.plan.workflow, header.start.key(), signals);
+      return new Holder(
+          header.id(), header.id(), header.plan.workflow, header.start.key(), signals);
     }
 
     Event event(Signal signal, long now, String reason) {
@@ -70,7 +75,10 @@ public final class UnusedSignals {
     }
     forStopped(
         instance,
-        run -> gone.put(run.id(), new Holder(run.id(), run.workflow(), null, run.signals())));
+        run ->
+            gone.put(
+                run.id(),
+                new Holder(run.id(), instance.header.id(), run.workflow(), null, run.signals())));
   }
 
   /** Notes that an instance is stored with this state. */
@@ -87,16 +95,30 @@ public final class UnusedSignals {
     }
   }
 
-  /** Returns the events of the signals that have left the state. Call it at the end of an entry. */
-  public List<Event> takeEvents() {
+  /**
+   * Returns the events of the signals that have left the state. Call it at the end of an entry.
+   *
+   * @param others the other events of the entry
+   */
+  public List<Event> takeEvents(List<Event> others) {
     if (gone.isEmpty()) {
       return List.of();
+    }
+    Set<UUID> removed = new LinkedHashSet<>();
+    for (Event event : others) {
+      if (event instanceof Event.DeadLetterRemoved letter) {
+        removed.add(letter.instance());
+      }
     }
     List<Event> events = new ArrayList<>();
     for (Holder holder : gone.values()) {
       // A stopped run can be open again before its outer instance gives it up.
       if (state.instances.slot(holder.id) == null) {
-        String reason = "the instance has ended without using it";
+        String reason =
+            removed.contains(holder.outer)
+                ? "the instance has failed, and coordinate.deadLetterBytesMax has removed its dead"
+                    + " letter"
+                : "the instance has ended without using it";
         holder.signals.forEach(signal -> events.add(holder.event(signal, state.now, reason)));
       }
     }

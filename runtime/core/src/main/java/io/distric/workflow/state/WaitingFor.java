@@ -68,7 +68,13 @@ final class WaitingFor {
     if (node.work() instanceof PlanNode.Block block && runs != null && runs.open().isEmpty()) {
       return "the end of '" + instance.header.plan.node(block.owner()).id() + "'";
     }
-    return task.mark() == Long.MAX_VALUE ? null : "the next round at " + time(task.mark());
+    if (task.mark() == Long.MAX_VALUE) {
+      return null;
+    }
+    // The other steps have a timer only to look for room, or to go on with the next log entry.
+    return node.work() instanceof PlanNode.Repeat
+        ? "the next round at " + time(task.mark())
+        : "room in its partition";
   }
 
   private static boolean isBetweenStarts(TaskState task) {

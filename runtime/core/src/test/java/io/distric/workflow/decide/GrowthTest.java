@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import java.util.UUID;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -225,6 +226,22 @@ final class GrowthTest {
     assertEquals(27, world.requests.size());
     assertEquals(27, world.requests.stream().distinct().count());
     assertEquals(0, world.rig.engine.nestedBytes());
+  }
+
+  @Test
+  void shouldSayThatALoopWaitsForRoom() {
+    // given
+    EngineRig rig =
+        rig("foreach a: x in [1, 2, 3] with { parallel: 3 } { wait s: signal(\"go\") }");
+    rig.apply(room(1));
+
+    // when
+    UUID id = EngineRig.instance(rig.start("main", "{}"));
+
+    // then
+    assertEquals(
+        "room in its partition",
+        EngineRig.task(rig.engine.view().find(id).orElseThrow(), "a").waitingFor());
   }
 
   @Test

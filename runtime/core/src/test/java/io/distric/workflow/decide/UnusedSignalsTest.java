@@ -50,7 +50,7 @@ final class UnusedSignalsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"retry, main 2", "discard, main 1;main 2", "limit, main 1;main 2"})
+  @CsvSource({"retry, main 2", "discard, main 1;main 2", "limit, main 1 removed;main 2 removed"})
   void shouldReportTheSignalsOfADeadLetterWhenItIsGone(String way, String expected) {
     // given
     TestWorld world = new TestWorld("workflow main " + STEPS);
@@ -168,7 +168,11 @@ final class UnusedSignalsTest {
       for (Event event : engine.apply(i + 1, entry).events()) {
         if (event instanceof Event.SignalChanged it && it.status() == SignalStatus.UNUSED) {
           String payload = EngineRig.text(Objects.requireNonNull(it.payload()));
-          found.add(it.workflow() + " " + payload.replaceAll("\\D", ""));
+          found.add(
+              it.workflow()
+                  + " "
+                  + payload.replaceAll("\\D", "")
+                  + (it.reason().contains("has removed its dead letter") ? " removed" : ""));
         }
       }
     }

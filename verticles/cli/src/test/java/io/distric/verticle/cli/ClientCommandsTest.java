@@ -36,6 +36,23 @@ final class ClientCommandsTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"redrive", "discard"})
+  void shouldSayThatNoDeadLetterMatches(String verb) {
+    // given
+    node.answers(
+        "GET /api/v1/dead-letters/instances?limit=1000&error_code=http_404&oldest_first=true",
+        "{\"instances\": []}");
+
+    // when
+    int exit = console.run("dead-letter " + verb + " --error-code http_404 --url " + node.url());
+
+    // then
+    assertEquals(0, exit, node.seen + console.err());
+    assertEquals("", console.out());
+    assertTrue(console.err().contains("no dead letter matches"), console.err());
+  }
+
+  @ParameterizedTest
   @CsvSource({"/, ''", "/api/v1/messages, ''", "/distric/, /distric", "/distric/api/v1, /distric"})
   void shouldKeepThePathOfAProxyInTheUrl(String path, String prefix) {
     // given

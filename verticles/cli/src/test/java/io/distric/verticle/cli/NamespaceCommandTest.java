@@ -49,6 +49,61 @@ final class NamespaceCommandTest {
     assertTrue(console.err().contains("survives no failure"), console.err());
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void shouldWarnOfOneCoordinatorIfTheClusterHasMore(boolean hasMore) {
+    // given
+    String two = fraud("ready", "n1", "n2");
+    String one = two.replace(", \"n2\"", "");
+    node.answers("POST /api/v1/namespaces", one)
+        .answers(LIST, list((hasMore ? two : one).replace("fraud", "default")));
+
+    // when
+    int exit = run("namespace create fraud --on n1");
+
+    // then
+    assertEquals(0, exit, console.err());
+    assertEquals(hasMore, console.err().contains("survives no failure"), console.err());
+  }
+
+  @Test
+  void shouldNotOfferARecoveryWithoutACopy() {
+    // given
+    node.answers(
+        "GET /api/v1/namespaces/fraud/copies", "{\"copies\": [], \"unreachable\": [\"n3\"]}");
+
+    // when
+    int exit = run("namespace recover fraud");
+
+    // then
+    assertEquals(ExitCode.USAGE, exit);
+    assertEquals("", console.out());
+    assertTrue(console.err().contains("No coordinator that answers has a usable"), console.err());
+  }
+
+  @Test
+  void shouldNameDrainedCoordinatorsAndNamespacesWithoutAMajorityInTheStatus() {
+    // given
+    node.answers(
+        "GET /api/v1/cluster/status",
+        """
+        {"groups": [], "nodes": {}, "engine_level": {}, "survives_failures": 1, "drained": ["n1"],
+         "namespaces": [%s]}
+        """
+            .formatted(fraud("ready", "n2", "n3").replace("failures\": 0", "failures\": -1")));
+
+    // when
+    int exit = run("cluster status");
+
+    // then
+    assertEquals(0, exit, console.err());
+    assertTrue(
+        console
+            .out()
+            .contains("1; drained or unable to write: n1; namespaces without a majority: fraud"),
+        console.out());
+  }
+
   @Test
   void shouldWaitForTheEndOfAPlacement() {
     // given

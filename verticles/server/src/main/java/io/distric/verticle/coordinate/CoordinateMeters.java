@@ -108,6 +108,7 @@ final class CoordinateMeters {
   }
 
   void registerGauges(PartitionMachine machine, CoordinateConfig limits) {
+    gauge(Metrics.DEAD_LETTERS_KEEP, machine, _ -> limits.keepDeadLetters() ? 1 : 0);
     StoredMeters stored = new StoredMeters(registry, group);
     stored.add(
         "coordinate.dedupBytesMax",

@@ -13,13 +13,13 @@ final class DeadLetterFindings {
    */
   private static final int USE_WARNING = 80;
 
-  private static final String ADVICE =
-      "retry or discard some, see 'distric dead-letter list', or raise"
-          + " coordinate.deadLetterBytesMax on all coordinators";
+  private static final int USE_FULL = 100;
 
   private DeadLetterFindings() {}
 
+  /** Returns the findings for the namespace that the reports describe. */
   static List<Finding> of(List<Report> reports) {
+    Report first = reports.getFirst();
     List<Finding> findings = new ArrayList<>();
     long dead =
         Diagnosis.partitionFigures(reports, "distric_dead_letters").values().stream()
@@ -30,16 +30,14 @@ final class DeadLetterFindings {
           new Finding(
               false,
               dead + " failed workflow instances can be retried",
-              "see 'distric dead-letter list', then redrive or discard them"));
+              "see %s, then redrive or discard them".formatted(first.command("dead-letter list"))));
     }
-    long use = reports.stream().mapToLong(DeadLetterFindings::use).max().orElse(0);
+    long use = use(reports);
     if (use >= USE_WARNING) {
       String what =
-          "failed workflow instances take "
-              + use
-              + " % of coordinate.deadLetterBytesMax; at 100 % some are removed, or with"
-              + " coordinate.keepDeadLetters no workflow starts";
-      findings.add(new Finding(false, what, ADVICE));
+          "failed workflow instances take %d %% of coordinate.deadLetterBytesMax; %s"
+              .formatted(use, consequence(reports));
+      findings.add(new Finding(refusesStarts(reports), what, makeRoom(first)));
     }
     long removed = reports.stream().mapToLong(DeadLetterFindings::removedAfterErrors).sum();
     if (removed > 0) {
@@ -48,11 +46,61 @@ final class DeadLetterFindings {
               true,
               "coordinate.deadLetterBytesMax has removed %d instances that had failed with an error"
                   .formatted(removed),
-              "'distric event follow --type dead_letter.removed --from start' names them. To keep"
-                  + " the others, "
-                  + ADVICE));
+              findRemoved(first)));
     }
     return findings;
+  }
+
+  /**
+   * Returns the findings about the limit for the admins of the cluster. They have no figures, so
+   * that they are equal whichever coordinators have reported.
+   */
+  static List<Finding> forCluster(List<Report> reports) {
+    Report first = reports.getFirst();
+    List<Finding> findings = new ArrayList<>();
+    if (use(reports) >= USE_WARNING) {
+      String what =
+          "namespace '%s' has many failed workflow instances for coordinate.deadLetterBytesMax; %s"
+              .formatted(first.namespace(), consequence(reports));
+      findings.add(new Finding(refusesStarts(reports), what, makeRoom(first)));
+    }
+    if (reports.stream().anyMatch(report -> removedAfterErrors(report) > 0)) {
+      String what =
+          "namespace '%s' has removed instances that had failed with an error, because of coordinate.deadLetterBytesMax"
+              .formatted(first.namespace());
+      findings.add(new Finding(true, what, findRemoved(first)));
+    }
+    return findings;
+  }
+
+  static boolean refusesStarts(List<Report> reports) {
+    return reports.stream().anyMatch(it -> it.metrics().keepsDeadLetters() && use(it) >= USE_FULL);
+  }
+
+  private static String consequence(List<Report> reports) {
+    if (refusesStarts(reports)) {
+      return "no workflow starts, because coordinate.keepDeadLetters is set";
+    }
+    return reports.stream().anyMatch(it -> it.metrics().keepsDeadLetters())
+        ? "at 100 % no workflow starts, because coordinate.keepDeadLetters is set"
+        : "at 100 % some are removed";
+  }
+
+  private static String makeRoom(Report report) {
+    return "retry or discard some, see %s, or raise %s"
+        .formatted(
+            report.command("dead-letter list"), report.toRaise("coordinate.deadLetterBytesMax"));
+  }
+
+  private static String findRemoved(Report report) {
+    return "%s names them. To keep the others, %s"
+        .formatted(
+            report.command("event follow --type dead_letter.removed --from start"),
+            makeRoom(report));
+  }
+
+  private static long use(List<Report> reports) {
+    return reports.stream().mapToLong(DeadLetterFindings::use).max().orElse(0);
   }
 
   /** Returns the highest use of the limit in a partition, in percent. */

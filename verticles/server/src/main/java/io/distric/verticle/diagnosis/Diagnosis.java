@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -60,6 +61,41 @@ public final class Diagnosis {
     boolean isOfDefault() {
       return namespace.equals(NamespaceInfo.DEFAULT);
     }
+
+    /** Returns a report that has only the metrics of another namespace. */
+    Report metricsOf(String other) {
+      return new Report(
+          name,
+          new JsonObject(),
+          new JsonObject(),
+          new JsonArray(),
+          new JsonArray(),
+          metrics.ofNamespace(other),
+          other);
+    }
+
+    /** Quotes a command for the namespace. */
+    String command(String words) {
+      return "'distric %s%s'".formatted(words, isOfDefault() ? "" : " --namespace " + namespace);
+    }
+
+    /** Names what an operator can raise to get a higher memory limit. */
+    String toRaise(String limit) {
+      return isOfDefault()
+          ? limit + " or the heap on all coordinators"
+          : "the share with 'distric namespace limit %s --memory PERCENT'".formatted(namespace);
+    }
+
+    /** Returns the advice if a namespace other than {@code default} has no majority. */
+    Optional<String> recovery() {
+      return isOfDefault() || cluster.getInteger("survives_failures", 0) >= 0
+          ? Optional.empty()
+          : Optional.of(
+              ("the namespace has no majority. Start its stopped coordinators. If half of all or"
+                   + " more have lost their data, an admin of the cluster runs 'distric namespace"
+                   + " recover %s'")
+                  .formatted(namespace));
+    }
   }
 
   private Diagnosis() {}
@@ -78,6 +114,7 @@ public final class Diagnosis {
     diagnosis.checkUpgrade(first.cluster().getJsonObject("engine_level", new JsonObject()));
     diagnosis.checkMembers(first);
     diagnosis.checkVotes(first);
+    diagnosis.checkDrained(first);
     diagnosis.checkWorkers(reports);
     diagnosis.checkStuckWorkers(reports);
     reports.forEach(report -> diagnosis.findings.addAll(TaskDelivery.findings(report)));
@@ -115,8 +152,11 @@ public final class Diagnosis {
                     "%s takes no messages: %s: %s"
                         .formatted(
                             report.name(), check.getString("name"), check.getString("detail")),
-                    "see 'Recovery from faults' in docs/operations.md, and the log of the"
-                        + " node"));
+                    report
+                        .recovery()
+                        .orElse(
+                            "see 'Recovery from faults' in docs/operations.md, and the log of the"
+                                + " node")));
   }
 
   private void checkLogs(Report report) {
@@ -140,7 +180,7 @@ public final class Diagnosis {
                   : ". If they have lost their data, an admin of the cluster runs 'distric"
                       + " namespace recover %s'".formatted(report.namespace())));
     }
-    if (members.size() > 1 && members.size() % 2 == 0) {
+    if (members.size() > 1 && members.size() % 2 == 0 && report.recovery().isEmpty()) {
       addHint(
           "%s has %d coordinators, but tolerates no more failures than with %d"
               .formatted(
@@ -171,8 +211,19 @@ public final class Diagnosis {
           report.isOfDefault()
               ? "start them, or see their logs. Run 'distric cluster remove' for those that are"
                   + " gone for good"
-              : "start them, or see their logs. To replace them, an admin of the cluster runs 'distric namespace place %s'"
-                  .formatted(report.namespace()));
+              : report
+                  .recovery()
+                  .orElse(
+                      "start them, or see their logs. To replace them, an admin of the cluster runs 'distric namespace place %s'"
+                          .formatted(report.namespace())));
+    }
+  }
+
+  private void checkDrained(Report report) {
+    for (Object node : report.cluster().getJsonArray("drained", new JsonArray())) {
+      addHint(
+          "coordinator %s is drained or cannot write, so that it leads no log".formatted(node),
+          "a restart ends a drain; otherwise check its disk");
     }
   }
 
@@ -310,8 +361,8 @@ public final class Diagnosis {
                         limit.startsWith("facts.")
                             ? "of a message counts again in windows"
                             : "of a message or signal has its effect again"),
-                "raise %s or the heap on all coordinators. If no sender repeats so late, lower"
-                        .formatted(limit)
+                "raise %s. If no sender repeats so late, lower"
+                        .formatted(reports.getFirst().toRaise(limit))
                     + " coordinate.dedupWindow; see 'Memory and deduplication' in"
                     + " docs/operations.md"));
   }
@@ -348,7 +399,7 @@ public final class Diagnosis {
   }
 
   /** Says what to do about a limit, see the label of {@code distric_messages_shed_total}. */
-  private static String shedAdvice(String limit) {
+  private static String shedAdvice(Report report, String limit) {
     return switch (limit) {
       case "ingest.ratePerSecond", "scope.rate" ->
           "a client sends too fast; it must wait for the time in the response header Retry-After";
@@ -361,7 +412,8 @@ public final class Diagnosis {
       case "ingest.queueAgeMax" ->
           "the node gets more messages than it can process; send fewer, or add coordinators";
       case "coordinate.deadLetterBytesMax" ->
-          "retry or discard failed instances, see 'distric dead-letter list', or raise the limit";
+          "retry or discard failed instances, see %s, or raise %s"
+              .formatted(report.command("dead-letter list"), report.toRaise(limit));
       case "replica.freeSpaceMin" -> "free space on the disk of the node, or use a larger disk";
       default -> "increase the limit if the node has memory left, or add coordinators";
     };
@@ -388,7 +440,9 @@ public final class Diagnosis {
       addHint(
           "%s has refused %.0f messages since its start because of the limit %s"
               .formatted(report.name(), sample.value(), limit),
-          unwritable && limit.equals("coordinate.openBytesMax") ? freeDisk : shedAdvice(limit));
+          unwritable && limit.equals("coordinate.openBytesMax")
+              ? freeDisk
+              : shedAdvice(report, limit));
     }
     long lag = metrics.sum("distric_history_lag");
     if (lag > HISTORY_LAG_MAX) {

@@ -26,7 +26,7 @@ public final class Findings {
   public void add(Report report, List<Endpoint> endpoints, List<String> limitedTypes) {
     reports.add(report);
     found.addAll(EndpointFindings.of(report.name(), endpoints));
-    found.addAll(ReplicaFindings.of(report.health()));
+    found.addAll(ReplicaFindings.of(report));
     found.addAll(PartitionHints.of(report, limitedTypes));
   }
 

@@ -46,14 +46,22 @@ public record Metrics(List<Sample> samples) {
         .filter(sample -> sample.name().equals(name) && !sample.labels().containsKey(NAMESPACE));
   }
 
-  /** Returns the sum of a metric of another namespace. */
-  double ofNamespace(String namespace, String name) {
-    return samples.stream()
-        .filter(
-            sample ->
-                sample.name().equals(name) && namespace.equals(sample.labels().get(NAMESPACE)))
-        .mapToDouble(Sample::value)
-        .sum();
+  /** Returns the metrics of another namespace, as this one shows them itself. */
+  Metrics ofNamespace(String namespace) {
+    List<Sample> found = new ArrayList<>();
+    for (Sample sample : samples) {
+      if (namespace.equals(sample.labels().get(NAMESPACE))) {
+        Map<String, String> labels = new TreeMap<>(sample.labels());
+        labels.remove(NAMESPACE);
+        found.add(new Sample(sample.name(), labels, sample.value()));
+      }
+    }
+    return new Metrics(found);
+  }
+
+  /** Returns whether {@code coordinate.keepDeadLetters} is set. */
+  boolean keepsDeadLetters() {
+    return sum("distric_dead_letters_keep") > 0;
   }
 
   /** Returns the samples of a metric that are above 0. */

@@ -131,7 +131,10 @@ final class NamespaceFindings {
   }
 
   private static void checkFull(String name, List<Report> reports, List<Finding> findings) {
-    if (highest(reports, "distric_namespace_full", name) > 0) {
+    List<Report> inside = reports.stream().map(report -> report.metricsOf(name)).toList();
+    findings.addAll(DeadLetterFindings.forCluster(inside));
+    if (highest(reports, "distric_namespace_full", name) > 0
+        && !DeadLetterFindings.refusesStarts(inside)) {
       findings.add(
           new Finding(
               true,
@@ -144,7 +147,7 @@ final class NamespaceFindings {
 
   private static double highest(List<Report> reports, String metric, String namespace) {
     return reports.stream()
-        .mapToDouble(report -> report.metrics().ofNamespace(namespace, metric))
+        .mapToDouble(report -> report.metrics().ofNamespace(namespace).sum(metric))
         .max()
         .orElse(0);
   }

@@ -9,6 +9,8 @@ import java.util.Map;
 /** Finds the warnings of the health checks in which a coordinator compares itself with others. */
 final class ReplicaFindings {
 
+  private static final String COMPLETE_LOGS = "complete-logs";
+
   /** By the name of the check. */
   private static final Map<String, Advice> ADVICE =
       Map.of(
@@ -19,7 +21,7 @@ final class ReplicaFindings {
               true,
               "acknowledged messages may be lost; see 'Replicas that differ' in"
                   + " docs/operations.md"),
-          "complete-logs",
+          COMPLETE_LOGS,
           new Advice(
               false,
               "it copies the data while a majority of the coordinators runs without it; see 'An old"
@@ -40,21 +42,22 @@ final class ReplicaFindings {
 
   private ReplicaFindings() {}
 
-  /**
-   * Returns the findings of one coordinator.
-   *
-   * @param health response of {@code /health/ready}
-   */
-  static List<Finding> of(JsonObject health) {
+  /** Returns the findings of one coordinator. */
+  static List<Finding> of(Diagnosis.Report report) {
     List<Finding> findings = new ArrayList<>();
-    for (Object element : health.getJsonArray("checks", new JsonArray())) {
+    for (Object element : report.health().getJsonArray("checks", new JsonArray())) {
       JsonObject check = (JsonObject) element;
       Advice advice = ADVICE.get(check.getString("name", ""));
       String detail = check.getString("detail", "");
       // A check that is down is a finding already.
       if (advice != null && !detail.isEmpty() && "up".equals(check.getString("status"))) {
+        // Without a majority, no coordinator can copy the data.
+        String text =
+            COMPLETE_LOGS.equals(check.getString("name"))
+                ? report.recovery().orElse(advice.text())
+                : advice.text();
         for (String what : detail.split("; ", -1)) {
-          findings.add(new Finding(advice.problem(), what, advice.text()));
+          findings.add(new Finding(advice.problem(), what, text));
         }
       }
     }

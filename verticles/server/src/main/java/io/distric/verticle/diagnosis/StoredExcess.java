@@ -15,13 +15,21 @@ import java.util.TreeMap;
  */
 public record StoredExcess(String setting, long bytes, long excessBytes) {
 
+  private static final String DEAD_LETTERS = "coordinate.deadLetterBytesMax";
+  private static final String KEPT_MESSAGES = "facts.keptBytesMax";
+
   private static final Map<String, String> DATA =
       Map.of(
-          "coordinate.dedupBytesMax", "ids of accepted messages",
-          "coordinate.deadLetterBytesMax", "dead letters",
-          "facts.windowBytesMax", "keys of windows",
-          "facts.idBytesMax", "ids of counted messages",
-          "facts.keptBytesMax", "kept messages");
+          "coordinate.dedupBytesMax",
+          "ids of accepted messages",
+          DEAD_LETTERS,
+          "dead letters",
+          "facts.windowBytesMax",
+          "keys of windows",
+          "facts.idBytesMax",
+          "ids of counted messages",
+          KEPT_MESSAGES,
+          "kept messages");
 
   /** Dead letters exceed their limit a little, until the leader removes the oldest. */
   private static final int TOLERATED_PERCENT = 5;
@@ -73,8 +81,19 @@ public record StoredExcess(String setting, long bytes, long excessBytes) {
 
   /** Describes the data that the limit deletes. */
   public String loss() {
-    return "the oldest %s: %s of %s (%s)"
-        .formatted(data(), size(excessBytes), size(bytes), setting);
+    String which =
+        switch (setting) {
+          case DEAD_LETTERS -> "dead letters, first those that a step 'fail' has ended: ";
+          // Messages that arrived together are deleted together.
+          case KEPT_MESSAGES -> "the oldest kept messages: at least ";
+          default -> "the oldest " + data() + ": ";
+        };
+    return "%s%s of %s (%s)".formatted(which, size(excessBytes), size(bytes), setting);
+  }
+
+  /** Returns whether the limit refuses new workflows instead of deleting this data. */
+  public boolean refusesStarts(Metrics metrics) {
+    return setting.equals(DEAD_LETTERS) && metrics.keepsDeadLetters();
   }
 
   private String data() {

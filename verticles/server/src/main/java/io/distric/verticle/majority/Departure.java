@@ -55,9 +55,9 @@ public record Departure(
     return endangered.stream()
             .map(
                 it ->
-                    ("namespace '%s' would have no majority without '%s', because its coordinators"
-                            + " %s are stopped, starting, drained or cannot write")
-                        .formatted(it.name(), node, it.unsteadyBesides(node)))
+                    "namespace '%s' would have no majority without '%s', because %s"
+                        .formatted(
+                            it.name(), node, String.join(", and ", it.unsteadyBesides(node))))
             .collect(Collectors.joining("; "))
         + "; start or restart them, or accept the outage with "
         + confirmation(endangered.stream().map(Survival::name).toList());
@@ -99,11 +99,12 @@ public record Departure(
   }
 
   private String confirmation(List<String> names) {
+    List<String> existing = names(_ -> true);
+    Stream<String> earlier =
+        confirmed.stream().filter(it -> it.equals(NamespaceInfo.DEFAULT) || existing.contains(it));
     return "--confirm %s (the parameter confirm)"
         .formatted(
-            Stream.concat(confirmed.stream(), names.stream())
-                .sorted()
-                .collect(Collectors.joining(",")));
+            Stream.concat(earlier, names.stream()).sorted().collect(Collectors.joining(",")));
   }
 
   private static Problem placeFirst(String why, List<String> names) {

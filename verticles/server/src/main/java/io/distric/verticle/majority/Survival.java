@@ -8,6 +8,7 @@ import io.distric.verticle.link.PeerStatus;
 import io.distric.verticle.link.Startup;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -20,7 +21,7 @@ public final class Survival {
 
   private final String name;
   private final List<Log> logs;
-  private final Set<String> steady;
+  private final List<Copy> copies;
 
   /** The members of a log, and those of them that vote. */
   private record Log(List<String> members, Set<String> voters) {
@@ -60,10 +61,10 @@ public final class Survival {
     }
   }
 
-  private Survival(String name, List<Log> logs, Set<String> steady) {
+  private Survival(String name, List<Log> logs, List<Copy> copies) {
     this.name = name;
     this.logs = List.copyOf(logs);
-    this.steady = steady;
+    this.copies = List.copyOf(copies);
   }
 
   /**
@@ -86,7 +87,7 @@ public final class Survival {
     if (logs.isEmpty()) {
       logs.add(new Log(placed, nodes(copies, copy -> copy.seats().isEmpty() && copy.works())));
     }
-    return new Survival(name, logs, nodes(copies, copy -> copy.works() && !copy.draining()));
+    return new Survival(name, logs, copies);
   }
 
   private static Set<String> nodes(List<Copy> copies, Predicate<Copy> condition) {
@@ -133,17 +134,32 @@ public final class Survival {
    * caught up, and are not about to stop themselves.
    */
   boolean survivesStopOf(String node) {
+    Set<String> steady = nodes(copies, copy -> copy.works() && !copy.draining());
     return logs.stream()
         .filter(log -> log.members().contains(node) && log.voters().contains(node))
         .allMatch(log -> log.failures(it -> !it.equals(node) && steady.contains(it)) >= 0);
   }
 
-  /** The other members that keep a coordinator from stopping. */
+  /** Says which other members keep a coordinator from stopping, and why. */
   List<String> unsteadyBesides(String node) {
-    List<String> silent = notVoting();
     return members().stream()
-        .filter(it -> !it.equals(node) && (!steady.contains(it) || silent.contains(it)))
+        .filter(it -> !it.equals(node))
+        .flatMap(it -> weakness(it).map(why -> it + " " + why).stream())
         .toList();
+  }
+
+  private Optional<String> weakness(String member) {
+    Copy copy = copies.stream().filter(it -> it.node().equals(member)).findFirst().orElse(null);
+    if (copy == null) {
+      return Optional.of("does not answer");
+    }
+    if (copy.draining()) {
+      return Optional.of("is drained or cannot write");
+    }
+    if (!copy.works()) {
+      return Optional.of("has not caught up");
+    }
+    return notVoting().contains(member) ? Optional.of("cannot vote") : Optional.empty();
   }
 
   /** Whether each log has a majority before and after the removal of a member. */
@@ -159,6 +175,8 @@ public final class Survival {
   }
 
   public ClusterStatus.Margin margin() {
-    return new ClusterStatus.Margin(failures(), notVoting());
+    Set<String> draining = nodes(copies, Copy::draining);
+    return new ClusterStatus.Margin(
+        failures(), notVoting(), members().stream().filter(draining::contains).toList());
   }
 }

@@ -1,6 +1,8 @@
 package io.distric.verticle.monitoring;
 
+import io.distric.config.CoordinateConfig;
 import io.distric.config.NodeConfig;
+import io.distric.verticle.refusal.StorageLimits;
 import io.distric.verticle.route.Routes;
 import io.distric.verticle.running.RunningNamespace;
 import io.distric.verticle.running.Subject;
@@ -54,7 +56,13 @@ public final class MonitoringSubject implements Subject {
   }
 
   private boolean isFull() {
-    return IntStream.range(0, namespace.partitions.size())
-        .anyMatch(p -> namespace.partitions.isFull(p, namespace.config.coordinate()));
+    return IntStream.range(0, namespace.partitions.size()).anyMatch(this::isFull);
+  }
+
+  private boolean isFull(int partition) {
+    CoordinateConfig limits = namespace.config.coordinate();
+    long deadLetterBytes = namespace.partitions.machine(partition).gauges().deadLetterBytes();
+    return namespace.partitions.isFull(partition, limits)
+        || StorageLimits.refusesStarts(limits, deadLetterBytes);
   }
 }

@@ -16,6 +16,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * Adds the metrics and faults of the namespaces of a node to those of {@code default}. Thread-safe.
@@ -39,7 +40,7 @@ public final class NamespaceMetrics {
   /**
    * A namespace that runs on this node.
    *
-   * @param isFull returns whether its open instances have reached their limit
+   * @param isFull returns whether its open instances or kept dead letters have reached their limit
    */
   public record Open(
       PrometheusMeterRegistry registry, BooleanSupplier isReady, BooleanSupplier isFull) {}
@@ -117,7 +118,7 @@ public final class NamespaceMetrics {
    * Returns the metrics of {@code default} with those of the other namespaces. Blocks.
    *
    * @param type content type of both texts
-   * @param all false: adds only the gauges about the state of each namespace
+   * @param all false: adds only the state of each namespace, and the use of its limits
    */
   String addTo(String ofDefault, String type, boolean all) {
     Map<String, NamespaceInfo> namespaces = list.get();
@@ -130,8 +131,9 @@ public final class NamespaceMetrics {
     states.config().meterFilter(new MeterDescriptions());
     for (NamespaceInfo namespace : namespaces.values()) {
       Open running = open.get(namespace.id());
-      if (running != null && all) {
-        joined.add(running.registry.scrape(type), namespace.name());
+      if (running != null) {
+        String series = running.registry.scrape(type);
+        joined.add(all ? series : aboutLimits(series), namespace.name());
       }
       states(namespace)
           .forEach(
@@ -142,6 +144,14 @@ public final class NamespaceMetrics {
     }
     joined.add(states.scrape(type), "");
     return joined.text();
+  }
+
+  private static String aboutLimits(String series) {
+    return series
+        .lines()
+        .filter(line -> line.contains("distric_dead_letters") || line.contains("distric_stored_"))
+        .map(line -> line + "\n")
+        .collect(Collectors.joining());
   }
 
   private Map<String, Long> states(NamespaceInfo namespace) {

@@ -46,8 +46,40 @@ final class DiagnosisTest {
             "problem: coordinate.deadLetterBytesMax has removed 4 instances that had failed with an"
                 + " error",
             "hint: failed workflow instances take 80 % of coordinate.deadLetterBytesMax; at 100 %"
-                + " some are removed, or with coordinate.keepDeadLetters no workflow starts"),
+                + " some are removed"),
         late);
+  }
+
+  @Test
+  void shouldReportKeptDeadLettersThatPreventStarts() {
+    // given
+    String metrics =
+        """
+        distric_dead_letters_keep{partition="0"} 1.0
+        distric_stored_bytes{limit="coordinate.deadLetterBytesMax",group="tasks-0"} %d.0
+        distric_stored_limit_bytes{limit="coordinate.deadLetterBytesMax",group="tasks-0"} 1000.0
+        """;
+    String finding =
+        "%s: failed workflow instances take %d %% of coordinate.deadLetterBytesMax; %sno workflow"
+            + " starts, because coordinate.keepDeadLetters is set";
+    JsonObject cluster = cluster("n1", "n1", "n2", "n3");
+
+    // when
+    List<String> early = findings(cluster, nodes("active"), metrics.formatted(999));
+    List<String> late = findings(cluster, nodes("active"), metrics.formatted(1000));
+
+    // then
+    assertEquals(List.of(finding.formatted("hint", 99, "at 100 % ")), early);
+    assertEquals(List.of(finding.formatted("problem", 100, "")), late);
+  }
+
+  @Test
+  void shouldNameADrainedCoordinator() {
+    JsonObject cluster = cluster("n1", "n1", "n2", "n3").put("drained", JsonArray.of("n3"));
+
+    assertEquals(
+        List.of("hint: coordinator n3 is drained or cannot write, so that it leads no log"),
+        findings(cluster, nodes("active"), HEALTHY));
   }
 
   @Test

@@ -1,6 +1,7 @@
 package io.distric.verticle.diagnosis;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -74,10 +75,83 @@ final class NamespaceFindingsTest {
   }
 
   @Test
+  void shouldReportDeadLettersThatPreventStartsOrWereRemoved() {
+    String full =
+        """
+        distric_namespace_full{namespace="pay"} 1
+        distric_dead_letters_keep{namespace="pay"} 1
+        distric_stored_bytes{namespace="pay",limit="coordinate.deadLetterBytesMax"} 100
+        distric_stored_limit_bytes{namespace="pay",limit="coordinate.deadLetterBytesMax"} 100
+        """;
+    String removed = "distric_dead_letters_removed_total{namespace=\"pay\",kind=\"%s\"} 2";
+
+    assertEquals(
+        List.of(
+            "namespace 'pay' has many failed workflow instances for coordinate.deadLetterBytesMax;"
+                + " no workflow starts, because coordinate.keepDeadLetters is set"),
+        findings("ready", full));
+    assertEquals(List.of(), findings("ready", removed.formatted("fail_step")));
+    assertEquals(
+        List.of(
+            "namespace 'pay' has removed instances that had failed with an error, because of"
+                + " coordinate.deadLetterBytesMax"),
+        findings("ready", removed.formatted("error")));
+  }
+
+  @Test
+  void shouldAdviseTheShareOfANamespaceForItsLimits() {
+    // given
+    String metrics =
+        """
+        distric_dead_letters_removed_total{kind="error"} 2
+        distric_ids_forgotten_age{limit="coordinate.dedupBytesMax"} 7
+        """;
+
+    // when
+    List<String> advice = advice(new JsonObject(), new JsonObject(), metrics);
+
+    // then
+    assertEquals(2, advice.size());
+    assertTrue(advice.getFirst().contains("dead-letter list --namespace pay'"), advice::toString);
+    advice.forEach(it -> assertTrue(it.contains("'distric namespace limit pay --memory"), it));
+  }
+
+  @Test
+  void shouldAdviseOnlyARecoveryIfOneOfTwoHasLostItsData() {
+    // given
+    JsonObject log = JsonObject.of("id", "catalog", "members", JsonArray.of("n2", "n3"));
+    JsonObject cluster =
+        JsonObject.of(
+            "groups", JsonArray.of(log), "survives_failures", -1, "not_voting", JsonArray.of("n3"));
+    JsonArray checks =
+        JsonArray.of(
+            JsonObject.of(
+                "name", "complete-logs", "status", "up", "detail", "n3 has lost its data"),
+            JsonObject.of("name", "catalog", "status", "down", "detail", "no leader"));
+
+    // when
+    List<String> advice = advice(JsonObject.of("checks", checks), cluster, "");
+
+    // then
+    assertEquals(4, advice.size());
+    advice.forEach(it -> assertTrue(it.endsWith("'distric namespace recover pay'"), it));
+  }
+
+  @Test
   void shouldNotCountTheMetricsOfOtherNamespacesForDefault() {
     Metrics metrics = Metrics.parse("dead 1\ndead{namespace=\"pay\"} 5");
 
     assertEquals(1, metrics.sum("dead"));
+  }
+
+  private static List<String> advice(JsonObject health, JsonObject cluster, String metrics) {
+    Findings findings = new Findings();
+    findings.add(
+        new Diagnosis.Report(
+            "n2", health, cluster, new JsonArray(), new JsonArray(), Metrics.parse(metrics), "pay"),
+        List.of(),
+        List.of());
+    return findings.list().stream().map(Finding::advice).toList();
   }
 
   private static List<String> findingsOfVotes(int failures, String... silent) {

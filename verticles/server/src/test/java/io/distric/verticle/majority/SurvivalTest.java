@@ -4,9 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.distric.access.NamespaceInfo;
+import io.distric.api.Problem;
 import io.distric.verticle.link.LogSeat;
 import io.distric.verticle.majority.Survival.Copy;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class SurvivalTest {
@@ -80,7 +83,10 @@ class SurvivalTest {
 
     assertTrue(of(voter("n1"), voter("n2"), voter("n3")).survivesStopOf("n1"));
     assertFalse(loading.survivesStopOf("n1"));
-    assertEquals(List.of("n3"), loading.unsteadyBesides("n1"));
+    assertEquals(List.of("n3 has not caught up"), loading.unsteadyBesides("n1"));
+    assertEquals(List.of("n3 is drained or cannot write"), draining.unsteadyBesides("n1"));
+    assertEquals(List.of("n3 does not answer"), of(voter("n1"), voter("n2")).unsteadyBesides("n1"));
+    assertEquals(List.of("n3"), draining.margin().drained());
     assertFalse(draining.survivesStopOf("n1"));
     assertTrue(draining.survivesStopOf("n3"));
   }
@@ -100,6 +106,22 @@ class SurvivalTest {
     assertFalse(of(voter("n1"), voter("n2")).survivesRemovalOf("n2"));
     assertFalse(of(voter("n1", List.of("n1", "n2"))).survivesRemovalOf("n2"));
     assertFalse(of(voter("n1", List.of("n1"))).survivesRemovalOf("n1"));
+  }
+
+  @Test
+  void shouldSuggestToConfirmOnlyNamespacesThatExist() {
+    // given
+    NamespaceInfo one =
+        new NamespaceInfo(
+            "one", "id", List.of("n3"), List.of(), NamespaceInfo.State.READY, 4, 0, 0);
+    Majorities majorities = new Majorities("default", THREE, List.of());
+
+    // when
+    Problem refusal =
+        new Departure("n3", majorities, List.of(one), Set.of("wrong")).refusalToRemove();
+
+    // then
+    assertTrue(String.valueOf(refusal).contains("--confirm one (the"), String.valueOf(refusal));
   }
 
   private static Survival of(Copy... copies) {

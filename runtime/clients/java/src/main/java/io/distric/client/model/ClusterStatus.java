@@ -56,4 +56,9 @@ public record ClusterStatus(JsonMap json) implements View {
   public List<String> notVoting() {
     return json.texts("not_voting");
   }
+
+  /** The node ids of the members that are drained, or cannot write. */
+  public List<String> drained() {
+    return json.texts("drained");
+  }
 }

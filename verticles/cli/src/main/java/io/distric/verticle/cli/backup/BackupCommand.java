@@ -186,9 +186,11 @@ public final class BackupCommand implements CliCommand {
               + " 'distric namespace delete'; to keep it, choose another name with --as");
     }
     String name = newName == null ? namespace : newName;
-    BackupInfo info =
-        RestoredNamespace.create(file, namespace, node.data(), name, hold, memoryPercent());
+    OptionalInt percent = memoryPercent();
+    BackupInfo info = RestoredNamespace.create(file, namespace, node.data(), name, hold, percent);
     print(terminal, "was restored to '" + node.data() + "'", info);
+    percent.ifPresent(
+        it -> terminal.print("The namespace gets the share --memory %d.".formatted(it)));
     terminal.print(
         ("The coordinator adds the namespace '%s' as soon as it runs, the name is free and the"
                 + " share of the memory fits; see"

@@ -5,6 +5,7 @@ import io.distric.client.json.JsonMap;
 import io.distric.client.model.ClusterStatus;
 import io.distric.client.model.EngineLevel;
 import io.distric.client.model.MemberList;
+import io.distric.client.model.Namespace;
 import io.distric.client.model.ReplicatedLog;
 import io.distric.command.Hold;
 import io.distric.verticle.cli.session.AnswerJson;
@@ -231,8 +232,19 @@ public final class ClusterCommand implements CliCommand {
       return "";
     }
     long failures = status.survivesFailures().getAsLong();
+    List<String> stopped =
+        status.namespaces().stream()
+            .filter(it -> it.survivesFailures().orElse(0) < 0)
+            .map(Namespace::name)
+            .toList();
     return (failures < 0 ? "; no majority" : "; survives further failures: " + failures)
-        + (status.notVoting().isEmpty() ? "" : "; not voting: " + names(status.notVoting()));
+        + listed("not voting", status.notVoting())
+        + listed("drained or unable to write", status.drained())
+        + listed("namespaces without a majority", stopped);
+  }
+
+  private static String listed(String heading, List<String> items) {
+    return items.isEmpty() ? "" : "; " + heading + ": " + names(items);
   }
 
   private static String names(List<String> nodes) {

@@ -26,8 +26,10 @@ record CopyReport(Terminal terminal, NamespaceCopies found) {
             ((JsonObject) log).put("coordinator", copy.coordinator()).put("worked_at", workedAt));
       }
     }
-    new ItemList("coordinator", "log", "last_term", "last_index", "worked_at")
-        .print(terminal, output, rows);
+    if (!rows.isEmpty()) {
+      new ItemList("coordinator", "log", "last_term", "last_index", "worked_at")
+          .print(terminal, output, rows);
+    }
   }
 
   void printWarnings() {

@@ -118,6 +118,11 @@ public final class DeadLetterCommand implements CliCommand {
   private int change(Terminal terminal, DeadLetters letters)
       throws CliException, InterruptedException {
     List<String> selected = ids.isEmpty() ? matching(letters) : ids;
+    if (selected.isEmpty()) {
+      terminal.printError(
+          "no dead letter matches; 'distric dead-letter list' shows their workflows, steps and"
+              + " error codes");
+    }
     int size = Math.min(BATCH, rate);
     boolean refused = false;
     for (int from = 0; from < selected.size(); from += size) {

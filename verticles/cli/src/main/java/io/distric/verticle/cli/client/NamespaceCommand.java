@@ -175,11 +175,11 @@ public final class NamespaceCommand implements CliCommand {
     warnOfFailures(terminal, namespace);
   }
 
-  /** Warns unless the cluster is a single node, or the user has asked for one coordinator. */
+  /** Warns unless the cluster is a single node. */
   private void warnOfFailures(Terminal terminal, Namespace namespace) throws CliException {
     if (namespace.survivesFailures().orElse(1) > 0
         || (namespace.coordinators().size() == 1
-            && (on != null || namespaces().list().getFirst().coordinators().size() == 1))) {
+            && namespaces().list().getFirst().coordinators().size() == 1)) {
       return;
     }
     terminal.printError(
@@ -205,7 +205,7 @@ public final class NamespaceCommand implements CliCommand {
       state = new PlacementWatch(patient, inside, terminal).await(state, wait);
     }
     print(terminal, output, List.of(state));
-    if (state.state().equals("ready") && coordinators.size() == 2) {
+    if (state.state().equals("ready") && coordinators.size() <= 2) {
       warnOfFailures(terminal, state);
     }
   }
@@ -249,7 +249,16 @@ public final class NamespaceCommand implements CliCommand {
             "note: the amounts are those of the coordinator that answered. The limits of the"
                 + " leaders decide: with a smaller heap or lower limits, they delete more");
       }
-      return StoredExcess.of(metrics, (double) percent / current.memoryPercent()).stream()
+      List<StoredExcess> excess =
+          StoredExcess.of(metrics, (double) percent / current.memoryPercent());
+      if (excess.stream().anyMatch(it -> it.refusesStarts(metrics))) {
+        terminal.printError(
+            "warning: the dead letters exceed this share. They are kept"
+                + " (coordinate.keepDeadLetters), so no workflow starts until you retry or discard"
+                + " some");
+      }
+      return excess.stream()
+          .filter(it -> !it.refusesStarts(metrics))
           .map(StoredExcess::loss)
           .toList();
     } catch (ProblemException | UnreachableException | InvalidRequestException _) {
@@ -274,6 +283,13 @@ public final class NamespaceCommand implements CliCommand {
     report.printWarnings();
     if (from == null || confirm == null || !confirm.equals(recovered)) {
       report.printEntries(output);
+      if (found.copies().stream().noneMatch(it -> it.works() || it.unusable().isEmpty())) {
+        throw CliException.usage(
+            ("nothing was changed. No coordinator that answers has a usable copy of the namespace"
+                 + " '%s'. Start one that has its data, or delete the namespace and restore it from"
+                 + " a backup")
+                .formatted(recovered));
+      }
       throw CliException.usage(
           found.copies().stream().anyMatch(NamespaceCopies.Copy::works)
               ? ("nothing was changed. The namespace '%s' works, and needs no recovery; to replace"
