@@ -156,7 +156,7 @@ public final class Metrics {
   /** Gauge: 1 while waiting instances cannot be written to disk, by tag {@link #PARTITION}. */
   public static final String INSTANCES_DISK_FAILING = "distric.instances.disk.failing";
 
-  /** 1 while loops and child workflows wait for room, by tag {@code partition}. */
+  /** Gauge: 1 while loops and child workflows wait for room, by tag {@link #PARTITION}. */
   public static final String INSTANCES_ROOM_FULL = "distric.instances.room.full";
 
   /** Counter: ended workflow instances, by tag {@link #STATUS}. */
