@@ -67,10 +67,14 @@ public sealed interface Expr {
    */
   record At(Expr target, Expr key, Span span) implements Expr {
 
-    /** Whether the key has a minus sign. Only then does a negative position count from the end. */
+    /** Whether the key begins with a minus sign, and so may count from the end. */
     public boolean countsFromEnd() {
-      return (key instanceof Unary unary && unary.operator() == UnaryOperator.NEGATE)
-          || (key instanceof Literal(Value.Num(var number), _) && number.signum() < 0);
+      Expr first = key;
+      while (first instanceof Binary binary) {
+        first = binary.left();
+      }
+      return (first instanceof Unary unary && unary.operator() == UnaryOperator.NEGATE)
+          || (first instanceof Literal(Value.Num(var number), _) && number.signum() < 0);
     }
   }
 

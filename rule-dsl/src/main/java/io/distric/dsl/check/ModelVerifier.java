@@ -1,5 +1,6 @@
 package io.distric.dsl.check;
 
+import io.distric.dsl.read.ScoreRows;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.ModelFile;
 import io.distric.dsl.ast.TrainedModel;
@@ -98,7 +99,7 @@ record ModelVerifier(
     if (!Double.isNaN(prediction.number(input, text))) {
       return text;
     }
-    String word = cell.strip().toLowerCase(Locale.ROOT);
+    String word = cell.strip().toLowerCase(Locale.ROOT).replace(',', '.');
     return switch (word) {
       case "", "nan" -> Value.Missing.MISSING;
       case "true", "false" -> new Value.Bool(word.equals("true"));

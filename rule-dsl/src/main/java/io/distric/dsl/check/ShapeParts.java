@@ -142,14 +142,14 @@ record ShapeParts(ShapeWarnings warnings) {
       return ValueShape.Unknown.ANY;
     }
     if (key.shape() instanceof ValueShape.Constant(Value.Num(var number))) {
-      boolean isList = target.kind() == Kind.LIST;
-      if (number.scale() > 0 && (isList || target.shape() == ValueShape.Unknown.DATA)) {
+      boolean mayBeList = target.kind() == Kind.LIST || target.shape() == ValueShape.Unknown.DATA;
+      if (number.scale() > 0 && mayBeList) {
         return warnings.missing(
             read,
             "a position is a whole number",
             "write a position, such as [1], or the name of a field in quotes");
       }
-      if (number.signum() < 0 && isList && !read.countsFromEnd()) {
+      if (number.signum() < 0 && mayBeList && !read.countsFromEnd()) {
         return warnings.missing(
             read,
             "a position counts from the end only if it is written with a minus sign",

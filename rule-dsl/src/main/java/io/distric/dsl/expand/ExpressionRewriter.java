@@ -57,15 +57,21 @@ public record ExpressionRewriter(UnaryOperator<Expr> change) {
     };
   }
 
-  /** The minus sign of a let or an argument must not make a position count from the end. */
+  /** Only the written key decides whether a position counts from the end, not a let or argument. */
   private static Expr withSign(Expr.At written, Expr.At changed) {
-    if (written.countsFromEnd() || !changed.countsFromEnd()) {
+    Expr key = changed.key();
+    if (written.countsFromEnd() == changed.countsFromEnd()
+        || (written.countsFromEnd() && key instanceof Expr.Literal)) {
       return changed;
     }
-    Span span = changed.key().span();
+    Span span = key.span();
+    Expr.UnaryOperator minus = Expr.UnaryOperator.NEGATE;
     Expr zero = new Expr.Literal(Value.Num.of(0), span);
-    Expr sum = new Expr.Binary(Expr.BinaryOperator.ADD, changed.key(), zero, span);
-    return new Expr.At(changed.target(), sum, changed.span());
+    Expr same =
+        written.countsFromEnd()
+            ? new Expr.Unary(minus, new Expr.Unary(minus, key, span), span)
+            : new Expr.Binary(Expr.BinaryOperator.ADD, zero, key, span);
+    return new Expr.At(changed.target(), same, changed.span());
   }
 
   List<Expr.Entry> entries(List<Expr.Entry> entries) {

@@ -34,6 +34,33 @@ public record WrongResult(
    */
   public static final String DMN_DOUBT = "doubt";
 
+  /** A field of the same map: a sentence of {@link #changesIn}, or an empty text. */
+  public static final String DMN_CHANGE = "change";
+
+  /** What to do about a sentence of {@link #changesIn}. */
+  public static final String CHANGE_HINT =
+      "change the file, for example by a last rule in place of a default; or if the results are"
+          + " right, write the comment 'intended: R136' above the declaration";
+
+  /** Returns a sentence for each DMN decision whose engine departs from the standard meaning. */
+  public static List<String> changesIn(Model model) {
+    List<String> found = new ArrayList<>();
+    for (Decision decision : model.decisions()) {
+      Optional<DmnSource.Translation> translation = decision.dmn().flatMap(DmnSource::translation);
+      if (translation.isPresent()
+          && translation.get().withFaults() instanceof Expr.MapOf(var entries, _)) {
+        for (Expr.Entry entry : entries) {
+          if (entry.key().equals(DMN_CHANGE)
+              && entry.value() instanceof Expr.Literal(Value.Text(var change), _)
+              && !change.isEmpty()) {
+            found.add(change);
+          }
+        }
+      }
+    }
+    return found;
+  }
+
   /** Returns the reasons of all declarations. Nodes call this often, so it must be fast. */
   public static List<WrongResult> in(Model model) {
     List<WrongResult> found = new ArrayList<>();

@@ -28,6 +28,9 @@ final class CsvRows implements FileRows {
           .enable(CsvParser.Feature.SKIP_EMPTY_LINES)
           .build();
 
+  private static final CsvFactory WITH_SPACES =
+      CsvFactory.builder().enable(CsvParser.Feature.SKIP_EMPTY_LINES).build();
+
   private final String csv;
   private final CsvParser parser;
   private final char separator;
@@ -38,8 +41,12 @@ final class CsvRows implements FileRows {
   private final BitSet quoted = new BitSet();
 
   private CsvRows(String csv, char separator) throws IOException {
+    this(csv, separator, FACTORY);
+  }
+
+  private CsvRows(String csv, char separator, CsvFactory factory) throws IOException {
     this.csv = csv;
-    this.parser = FACTORY.createParser(csv);
+    this.parser = factory.createParser(csv);
     this.separator = separator;
     parser.setSchema(CsvSchema.emptySchema().withColumnSeparator(separator));
   }
@@ -67,6 +74,21 @@ final class CsvRows implements FileRows {
       }
     }
     CsvRows rows = new CsvRows(text, likelySeparator(text));
+    rows.columns = rows.header();
+    return rows;
+  }
+
+  /** As {@link #open}, for a file in which the spaces around a cell count. */
+  static CsvRows withSpaces(String csv, Predicate<List<String>> isHeader) throws IOException {
+    String text = csv.startsWith("\uFEFF") ? csv.substring(1) : csv;
+    for (char separator : SEPARATORS) {
+      CsvRows rows = new CsvRows(text, separator, WITH_SPACES);
+      if (rows.find(isHeader)) {
+        return rows;
+      }
+      rows.close();
+    }
+    CsvRows rows = new CsvRows(text, likelySeparator(text), WITH_SPACES);
     rows.columns = rows.header();
     return rows;
   }

@@ -1,5 +1,7 @@
 package io.distric.dsl.read;
 
+import io.distric.dsl.source.DiagnosticCode;
+import io.distric.dsl.source.Diagnostics;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.distric.dsl.ast.Model;
@@ -63,10 +65,32 @@ public final class ModelFiles {
   }
 
   /** Fills the models whose file was read. The checker reports the others. */
-  static Model fill(Model model, SourceText source) {
-    return model.models().isEmpty()
-        ? model
-        : model.withModels(model.models().stream().map(it -> filled(it, source)).toList());
+  static Model fill(Model model, SourceText source, Diagnostics diagnostics) {
+    if (model.models().isEmpty()) {
+      return model;
+    }
+    List<TrainedModel> filled = model.models().stream().map(it -> filled(it, source)).toList();
+    List<TrainedModel> unread =
+        filled.stream().filter(it -> it.content().filter(ModelFile::isRead).isEmpty()).toList();
+    if (!unread.isEmpty() && !source.beside().isEmpty()) {
+      reportTooMany(unread, mentioned(source.text()), diagnostics);
+    }
+    return model.withModels(filled);
+  }
+
+  private static void reportTooMany(
+      List<TrainedModel> unread, List<String> mentioned, Diagnostics diagnostics) {
+    for (TrainedModel model : unread) {
+      if (mentioned.size() == MENTIONS_MAX && !mentioned.contains(model.from())) {
+        diagnostics.error(
+            DiagnosticCode.MODEL_FILE,
+            model.span(),
+            "",
+            "the file '%s' of model '%s' is not read, because a rule file can name up to %d model files"
+                .formatted(model.from(), model.name(), MENTIONS_MAX),
+            "move this model to another rule file");
+      }
+    }
   }
 
   private static TrainedModel filled(TrainedModel model, SourceText source) {

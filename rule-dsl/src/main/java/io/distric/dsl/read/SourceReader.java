@@ -45,7 +45,7 @@ public final class SourceReader {
   public ReadResult read(SourceText source) {
     Diagnostics diagnostics = new Diagnostics(source.name(), limits.diagnosticsMax());
     Model model = new CsvTables(diagnostics).fill(read(source, diagnostics), source);
-    model = ModelFiles.fill(model, source);
+    model = ModelFiles.fill(model, source, diagnostics);
     return new ReadResult(DecisionFile.fill(model, source, diagnostics), diagnostics.list());
   }
 

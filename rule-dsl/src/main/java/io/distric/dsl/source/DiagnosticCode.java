@@ -35,6 +35,7 @@ public enum DiagnosticCode {
   DMN_TOO_LARGE("R133", "a DMN decision is too large"),
   DMN_OVERLAP("R134", "rules of a UNIQUE table in a DMN file overlap"),
   DMN_HIDDEN_DECISION("R135", "a name in a DMN file is a field, and not the required decision"),
+  DMN_DEPARTURE("R136", "the engine of a DMN file departs from the standard"),
 
   EXPRESSION_SYNTAX("R201", "an expression has a syntax error"),
   BAD_LITERAL("R202", "invalid constant"),

@@ -14,6 +14,7 @@ final class BinaryJson {
   private static final int DEPTH_MAX = 32;
 
   private final ByteBuffer in;
+  private final JsonParts parts = new JsonParts(JsonParts.COUNT_MAX);
 
   private BinaryJson(byte[] bytes) {
     in = ByteBuffer.wrap(bytes);
@@ -40,10 +41,10 @@ final class BinaryJson {
     return switch (type) {
       case '{' -> map(depth + 1);
       case '[' -> list(depth + 1);
-      case 'S' -> JsonPart.scalar(text(), false);
-      case 'T' -> JsonPart.scalar("true", false);
-      case 'F' -> JsonPart.scalar("false", false);
-      case 'Z' -> JsonPart.scalar("null", false);
+      case 'S' -> parts.scalar(text(), false);
+      case 'T' -> parts.scalar("true", false);
+      case 'F' -> parts.scalar("false", false);
+      case 'Z' -> parts.scalar("null", false);
       default -> number(type);
     };
   }
@@ -53,22 +54,23 @@ final class BinaryJson {
     while (!skip('}')) {
       fields.put(text(), value(in.get(), depth));
     }
-    return new JsonPart("", false, List.of(), fields);
+    return parts.map(fields);
   }
 
   /** A list can begin with the type of all its numbers, and with its length. */
   private JsonPart list(int depth) {
     byte type = skip('$') ? in.get() : 0;
     int length = skip('#') ? length() : -1;
+    parts.expect(length);
     List<JsonPart> items = new ArrayList<>();
     while (length < 0 ? !skip(']') : items.size() < length) {
       items.add(type == 0 ? value(in.get(), depth) : number(type));
     }
-    return new JsonPart("", false, items, Map.of());
+    return parts.list(items);
   }
 
   private JsonPart number(byte type) {
-    return JsonPart.scalar(
+    return parts.scalar(
         switch (type) {
           case 'd' -> Float.toString(in.getFloat());
           case 'D' -> Double.toString(in.getDouble());

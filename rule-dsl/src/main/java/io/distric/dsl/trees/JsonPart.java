@@ -22,36 +22,36 @@ record JsonPart(String text, boolean isNumber, List<JsonPart> items, Map<String,
   static final JsonPart EMPTY = new JsonPart("", false, List.of(), Map.of());
 
   static JsonPart parse(String text) {
+    return parse(text, new JsonParts(JsonParts.COUNT_MAX));
+  }
+
+  static JsonPart parse(String text, JsonParts parts) {
     try (JsonParser parser = JSON.createParser(text)) {
-      return read(parser, parser.nextToken());
+      return read(parser, parser.nextToken(), parts);
     } catch (IOException e) {
       throw ModelException.damaged("its JSON is not valid or not complete");
     }
   }
 
-  private static JsonPart read(JsonParser parser, JsonToken token) throws IOException {
+  private static JsonPart read(JsonParser parser, JsonToken token, JsonParts parts) throws IOException {
     if (token == JsonToken.START_OBJECT) {
       Map<String, JsonPart> fields = new HashMap<>();
       for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
-        fields.put(name, read(parser, parser.nextToken()));
+        fields.put(name, read(parser, parser.nextToken(), parts));
       }
-      return new JsonPart("", false, List.of(), fields);
+      return parts.map(fields);
     }
     if (token == JsonToken.START_ARRAY) {
       List<JsonPart> items = new ArrayList<>();
       while (parser.nextToken() != JsonToken.END_ARRAY) {
-        items.add(read(parser, parser.currentToken()));
+        items.add(read(parser, parser.currentToken(), parts));
       }
-      return new JsonPart("", false, items, Map.of());
+      return parts.list(items);
     }
     if (token == null) {
       throw ModelException.damaged("its JSON is empty");
     }
-    return scalar(parser.getText(), token.isNumeric());
-  }
-
-  static JsonPart scalar(String text, boolean isNumber) {
-    return new JsonPart(text, isNumber, List.of(), Map.of());
+    return parts.scalar(parser.getText(), token.isNumeric());
   }
 
   boolean has(String name) {

@@ -40,6 +40,9 @@ final class ModelInputs {
   /** Whether a file of LightGBM has another number of lists of names than categorical inputs. */
   boolean mixed;
 
+  /** Inputs with equal names share their codes, because thousands can have one long list. */
+  private final Map<List<String>, Map<String, Integer>> codesOfLists = new HashMap<>();
+
   private final Map<Integer, Categories> declared = new HashMap<>();
 
   /** For each input that a node reads, the highest code that a node lists, or -1. */
@@ -127,12 +130,17 @@ final class ModelInputs {
 
   /** The code of a category is its position. Returns whether all names differ. */
   private boolean name(int input, List<String> categories) {
+    Map<String, Integer> byName = codesOfLists.computeIfAbsent(categories, ModelInputs::codesOf);
+    codes.put(input, byName);
+    return byName.size() == categories.size();
+  }
+
+  private static Map<String, Integer> codesOf(List<String> categories) {
     Map<String, Integer> byName = new HashMap<>();
     for (int i = 0; i < categories.size(); i++) {
       byName.put(categories.get(i), i);
     }
-    codes.put(input, byName);
-    return byName.size() == categories.size();
+    return byName;
   }
 
   void doubt(int input, String reason, String hint) {

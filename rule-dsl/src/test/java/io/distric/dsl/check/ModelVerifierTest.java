@@ -54,7 +54,11 @@ final class ModelVerifierTest {
           a,land,score¶1, FR,1                    | all rows agree with { rounds: "best" }
           a,land,score¶1,FR,21                    | the input 'land' counts as missing
           a,score,land¶1,21,7                     | no column 'land' before its last column
-          a;land;score¶1;7;1                      | with commas between them
+          a;land;score¶9,5; FR;21,0               |
+          a\tland\tscore¶9.5\t FR\t21             |
+          Scores, 1¶¶a;land;score;;¶10,5;7;2;;    |
+          a,land,score¶"9,5",7,"1,0"              |
+          a,land,score¶9,5,7,1                    | the separator is a comma
           a,land,score¶1,7                        | line 2 has 2 cells, but the header has 3
           a,land,score¶1,7,NaN                    | the last cell of line 2 is no number
           a,land,score¶1,"7,1                     | no valid CSV
@@ -63,6 +67,16 @@ final class ModelVerifierTest {
           """)
   void shouldCompareEachRow(String csv, String expected) {
     assertReports(expected, MODEL + NAMES, csv.replace("¶", "\r\n"));
+  }
+
+  @Test
+  void shouldNameTheLimitOfModelFiles() {
+    StringBuilder rules = new StringBuilder(MODEL);
+    for (int i = 2; i <= 65; i++) {
+      rules.append("\nmodel m%1$d from \"m%1$d.json\" { a: n }".formatted(i));
+    }
+
+    assertReports("'m65' is not read, because a rule file can name up to 64", rules.toString(), "");
   }
 
   @Test

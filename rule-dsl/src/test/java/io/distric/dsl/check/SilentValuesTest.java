@@ -64,6 +64,7 @@ final class SilentValuesTest {
           R250 | reply { v: list[%s] }                            | 1.5           | 1
           R250 | reply { v: list[%s] }                            | true          | name
           R250 | reply { v: [1, 2][%s] }                          | LAST          | -1
+          R250 | reply { v: list[%s] }                            | LAST          | -1
           R250 | reply { v: %s[1.5] }                             | [1, 2]        | loans
           """)
   void shouldWarnOfASlipInARule(String code, String action, String wrong, String right) {

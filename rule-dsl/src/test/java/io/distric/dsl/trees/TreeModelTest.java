@@ -1,5 +1,10 @@
 package io.distric.dsl.trees;
 
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.Set;
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static java.lang.Double.NaN;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -192,6 +197,36 @@ class TreeModelTest {
     assertRefused("overlap", LIGHTGBM.replace("decision_type=8 1", "decision_type=1 1"));
     String many = "cat_threshold=2" + " 4294967295".repeat(160_000);
     assertRefused("5000000 categories", LIGHTGBM.replace("cat_threshold=2", many));
+  }
+
+  @Test
+  void shouldShareTheCodesOfOneList() {
+    ModelInputs inputs = new ModelInputs(3, List.of(), Set.of(), List.of(), ModelSettings.NONE);
+    List<JsonPart> lists = JsonPart.parse("[[\"DE\", \"FR\"]]").items();
+
+    new LightGbmCategories(inputs, lists, List.of("none", "none", "none")).read();
+
+    assertEquals(Map.of("DE", 0, "FR", 1), inputs.codes.get(0));
+    assertSame(inputs.codes.get(0), inputs.codes.get(2));
+  }
+
+  @Test
+  void shouldLimitAndShareTheValuesOfJson() {
+    List<JsonPart> items = JsonPart.parse("[0, 0, {}]", new JsonParts(4)).items();
+
+    assertSame(items.get(0), items.get(1));
+    assertThrows(ModelException.class, () -> JsonPart.parse("[0, 0, {}]", new JsonParts(3)));
+  }
+
+  @Test
+  void shouldLimitTheValuesOfUbjson() {
+    ByteBuffer file = ByteBuffer.allocate(JsonParts.COUNT_MAX + 100);
+    file.put("{i\1a[$i#l".getBytes(StandardCharsets.UTF_8)).putInt(JsonParts.COUNT_MAX + 1);
+
+    ModelException refusal =
+        assertThrows(ModelException.class, () -> TreeModel.read(file.array(), ModelSettings.NONE));
+
+    assertEquals("it has more than 25000000 values; train fewer or smaller trees", refusal.getMessage());
   }
 
   private static double predict(String model, double... inputs) {

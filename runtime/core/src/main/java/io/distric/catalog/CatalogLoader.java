@@ -1,5 +1,7 @@
 package io.distric.catalog;
 
+import java.util.List;
+import java.util.stream.Stream;
 import io.distric.api.LiveEvent;
 import io.distric.catalog.change.WorkflowDefinitions;
 import io.distric.catalog.item.CatalogLanguage;
@@ -117,14 +119,22 @@ final class CatalogLoader {
     }
   }
 
-  /** Returns the version, and a line for each of the first files that can give wrong results. */
+  /** Returns the version, and a line for each of the first files with wrong or changed results. */
   private static String detail(ActiveCatalog active) {
     return "version "
         + active.version()
-        + WrongResult.in(active.model()).stream()
-            .limit(WRONG_RESULTS_SHOWN_MAX)
-            .map(wrong -> "\n  " + wrong.message() + "; " + wrong.hint())
-            .collect(Collectors.joining());
+        + doubts(active.model()).stream().map(it -> "\n  " + it).collect(Collectors.joining());
+  }
+
+  private static List<String> doubts(Model model) {
+    return Stream.concat(
+            WrongResult.in(model).stream()
+                .limit(WRONG_RESULTS_SHOWN_MAX)
+                .map(wrong -> wrong.message() + "; " + wrong.hint()),
+            WrongResult.changesIn(model).stream()
+                .limit(WRONG_RESULTS_SHOWN_MAX)
+                .map(change -> change + "; " + WrongResult.CHANGE_HINT))
+        .toList();
   }
 
   /** Compiles a version. Reuses unchanged rules of the active catalog. */
@@ -218,6 +228,10 @@ final class CatalogLoader {
     // Set only after the activation. If that fails, the changed items must be read again.
     reader = new VersionReader(language, view, ready.model);
     LOG.info("Catalog version {} is active: {}", version.version(), version.what());
+    List<String> known = doubts(old.model());
+    doubts(ready.model).stream()
+        .filter(it -> !known.contains(it))
+        .forEach(it -> LOG.warn("In catalog version {}, {}", version.version(), it));
     news.accept(new LiveEvent("catalog.changed", now, version.change(old.version())));
   }
 

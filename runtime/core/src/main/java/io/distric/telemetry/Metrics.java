@@ -243,6 +243,9 @@ public final class Metrics {
   /** Gauge: 1 while this node refuses messages because it waits for its first rules, else 0. */
   public static final String CATALOG_AWAITED = "distric.catalog.awaited";
 
+  /** Gauge: active DMN decisions with the warning R136. */
+  public static final String CATALOG_CHANGED_RESULTS = "distric.catalog.changed.results";
+
   /** Gauge: reasons why the active models and DMN files can give wrong results. */
   public static final String CATALOG_WRONG_RESULTS = "distric.catalog.wrong.results";
 

@@ -21,7 +21,7 @@ import java.util.Set;
 
 /** Translates DMN files. A file that cannot be translated gives a diagnostic. Stateless. */
 public final class DmnFile {
-  private static final int NEGATIONS_OF_LEVEL_7_MAX = 10;
+  private static final int WAYS_SHOWN_MAX = 5;
 
   private DmnFile() {}
 
@@ -55,28 +55,24 @@ public final class DmnFile {
         + refusal.getMessage();
   }
 
-  /**
-   * Whether the releases of engine level 7 may refuse a decision. They ignore the engine of a file,
-   * and need up to ten times as many operations.
-   */
+  /** Whether the releases of engine level 7 refuse a decision. They ignore the engine of a file. */
   public static boolean isExtended(Decision decision) {
     DmnSource source = decision.dmn().orElseThrow();
     try {
       XmlElement root = root(source.content().orElse(""));
       Translator translator =
           new Translator(root, DmnEngine.STANDARD, decision.name(), source.inputs());
-      Expr all = withFaults(result(translator, root, source), List.of());
-      return translator.isExtended()
-          || translator.budget().parts(all) > DecisionReads.PARTS_MAX / 10
-          || translator.negations() > NEGATIONS_OF_LEVEL_7_MAX;
+      translator.countAsLevel7();
+      Expr value = valueOf(result(translator, root, source));
+      return translator.isExtended() || translator.budget().parts(value) > DecisionReads.PARTS_MAX;
     } catch (DmnRefusal e) {
       return true;
     }
   }
 
   /**
-   * A stored catalog must load. So if the rules of its engine refuse a file that level 7 accepts,
-   * the file keeps its standard meaning, and the translation has a doubt.
+   * A stored catalog must load. So a file that level 7 accepts keeps its standard meaning, with a
+   * doubt, if the rules of its engine refuse it, or let a sender supply the result of a decision.
    */
   private static DmnSource.Translation translation(
       Decision decision, DmnSource source, String content, Diagnostics diagnostics)
@@ -84,25 +80,60 @@ public final class DmnFile {
     XmlElement root = root(content);
     DmnEngine engine = Engines.of(root);
     Translator own = new Translator(root, engine, decision.name(), source.inputs());
+    Translator standard =
+        new Translator(root, DmnEngine.STANDARD, decision.name(), source.inputs());
+    Optional<Translator.Result> earlier =
+        engine == DmnEngine.STANDARD ? Optional.empty() : ofLevel7(standard, root, source);
+    Translator.Result result;
     try {
-      return translation(decision, own, result(own, root, source), List.of(), diagnostics);
+      result = result(own, root, source);
     } catch (DmnRefusal refusal) {
-      Translator standard =
-          new Translator(root, DmnEngine.STANDARD, decision.name(), source.inputs());
-      Translator.Result result;
-      try {
-        result = result(standard, root, source);
-      } catch (DmnRefusal _) {
-        throw refusal;
-      }
-      if (standard.isExtended()) {
-        throw refusal;
-      }
       String reason =
           "it cannot be computed as %s does: %s"
               .formatted(engine.title(), placed(refusal, decision));
-      return translation(decision, standard, result, List.of(reason, refusal.hint()), diagnostics);
+      List<String> doubt = List.of(reason, refusal.hint());
+      return translation(
+          decision, standard, earlier.orElseThrow(() -> refusal), doubt, "", diagnostics);
     }
+    if (earlier.isPresent() && !own.hiddenDecisions().isEmpty()) {
+      List<String> doubt = hidden(decision, engine, own.hiddenDecisions().iterator().next());
+      return translation(decision, standard, earlier.get(), doubt, "", diagnostics);
+    }
+    String change = earlier.map(it -> change(decision, own, it)).orElse("");
+    return translation(decision, own, result, List.of(), change, diagnostics);
+  }
+
+  /** Returns the standard meaning, if the file has no part that level 7 refuses. */
+  private static Optional<Translator.Result> ofLevel7(
+      Translator standard, XmlElement root, DmnSource source) {
+    try {
+      return Optional.of(result(standard, root, source)).filter(_ -> !standard.isExtended());
+    } catch (DmnRefusal _) {
+      return Optional.empty();
+    }
+  }
+
+  /** Returns the reason and the hint for one of {@link Translator#hiddenDecisions}. */
+  private static List<String> hidden(Decision decision, DmnEngine engine, String name) {
+    return List.of(
+        "%s: in %s, '%s' is a field of the message, and not the result of a required decision"
+            .formatted(decision.from().orElse(""), engine.title(), name),
+        "read the decision by %s, which no input may share; if the field is meant, write inputs { \"%s\": … }"
+            .formatted(
+                engine == DmnEngine.CAMUNDA_7 ? "the name of its output" : "its id or its variable",
+                name));
+  }
+
+  /** Says how the engine departs from the standard; empty if it does not, or that is intended. */
+  private static String change(Decision decision, Translator own, Translator.Result standard) {
+    List<String> ways = new ArrayList<>(own.departures().stream().limit(WAYS_SHOWN_MAX).toList());
+    if (!own.engine().enforcesValues() && Names.hasRestrictions(standard.faults())) {
+      ways.add("ignores lists of values");
+    }
+    return ways.isEmpty() || decision.comments().intends(DiagnosticCode.DMN_DEPARTURE.code())
+        ? ""
+        : "decision '%s' has other results than in the DMN standard and in earlier releases: %s %s"
+            .formatted(decision.name(), own.engine().title(), String.join(", and ", ways));
   }
 
   private static Translator.Result result(Translator translator, XmlElement root, DmnSource source)
@@ -125,20 +156,23 @@ public final class DmnFile {
       Translator translator,
       Translator.Result result,
       List<String> doubt,
+      String change,
       Diagnostics diagnostics) {
+    List<Expr.Entry> inputs = decision.dmn().orElseThrow().inputs();
     for (String name : translator.hiddenDecisions()) {
+      if (inputs.stream().noneMatch(it -> it.key().equals(name))) {
+        List<String> texts = hidden(decision, translator.engine(), name);
+        diagnostics.warning(
+            DiagnosticCode.DMN_HIDDEN_DECISION,
+            decision.span(),
+            "",
+            texts.getFirst(),
+            texts.getLast());
+      }
+    }
+    if (!change.isEmpty()) {
       diagnostics.warning(
-          DiagnosticCode.DMN_HIDDEN_DECISION,
-          decision.span(),
-          "",
-          "%s: in %s, '%s' is a field of the message, and not the required decision of this name"
-              .formatted(decision.from().orElse(""), translator.engine().title(), name),
-          "read the decision by %s; if the field is meant, write inputs { \"%s\": … }"
-              .formatted(
-                  translator.engine() == DmnEngine.CAMUNDA_7
-                      ? "the name of its output"
-                      : "its id or its variable",
-                  name));
+          DiagnosticCode.DMN_DEPARTURE, decision.span(), "", change, WrongResult.CHANGE_HINT);
     }
     for (String overlap : translator.overlaps()) {
       diagnostics.warning(
@@ -148,19 +182,21 @@ public final class DmnFile {
           decision.from().orElse("") + ": " + overlap + ", but the hit policy is UNIQUE",
           "narrow one of the rules; for such messages, '" + decision.name() + "' is missing");
     }
-    Expr value = Exprs.orElse(result.value().expr(), Exprs.MISSING);
-    if (!result.faults().isEmpty()) {
-      value =
-          Exprs.choice(Exprs.anyOf(List.copyOf(result.faults().keySet())), Exprs.MISSING, value);
-    }
     FeelType type = result.value().type();
     boolean known = type.isScalar() || type.kind() == FeelType.Kind.STRUCTURE;
     return new DmnSource.Translation(
-        value,
-        withFaults(result, doubt),
+        valueOf(result),
+        withFaults(result, doubt, change),
         translator.tables(),
         translator.searchable(),
         known ? Optional.of(List.copyOf(type.fields().keySet())) : Optional.empty());
+  }
+
+  private static Expr valueOf(Translator.Result result) {
+    Expr value = Exprs.orElse(result.value().expr(), Exprs.MISSING);
+    return result.faults().isEmpty()
+        ? value
+        : Exprs.choice(Exprs.anyOf(List.copyOf(result.faults().keySet())), Exprs.MISSING, value);
   }
 
   private static XmlElement used(XmlElement root, Optional<String> use) throws DmnRefusal {
@@ -229,7 +265,7 @@ public final class DmnFile {
   private static DmnSource source(XmlElement decision, String content, Translator translator)
       throws DmnRefusal {
     int tablesBefore = translator.tables().size();
-    Expr value = withFaults(translator.attempt(decision), List.of());
+    Expr value = withFaults(translator.attempt(decision), List.of(), "");
     List<Decision> tables = translator.tables().subList(tablesBefore, translator.tables().size());
     return new DmnSource(
         Optional.of(decision.label()),
@@ -252,7 +288,7 @@ public final class DmnFile {
     diagnostics.error(refusal.code(), span, "", message, refusal.hint());
   }
 
-  private static Expr withFaults(Translator.Result result, List<String> doubt) {
+  private static Expr withFaults(Translator.Result result, List<String> doubt, String change) {
     List<Expr> reasons = new ArrayList<>();
     result
         .faults()
@@ -263,6 +299,7 @@ public final class DmnFile {
         List.of(
             new Expr.Entry(DmnSource.VALUE, result.value().expr()),
             new Expr.Entry(DmnSource.FAULTS, Exprs.list(reasons)),
+            new Expr.Entry(WrongResult.DMN_CHANGE, Term.text(change).expr()),
             new Expr.Entry(
                 WrongResult.DMN_DOUBT,
                 Exprs.list(doubt.stream().map(it -> Term.text(it).expr()).toList()))),

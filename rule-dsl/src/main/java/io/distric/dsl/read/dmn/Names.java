@@ -40,6 +40,11 @@ record Names(
     return translator.engine();
   }
 
+  /** Notes that the engine does not give this decision its standard meaning. */
+  void depart(String how) {
+    translator.departures().add("%s in '%s'".formatted(how, owner.label()));
+  }
+
   Operators operators() {
     return new Operators(translator);
   }
@@ -184,7 +189,11 @@ record Names(
   /** Lets the decision fail if a value is neither null nor of a type. */
   Term require(Expr value, FeelType type, String what) throws DmnRefusal {
     if (type.equals(FeelType.ANY)) {
-      failIf(operators().expr(FeelOperation.IS_LIST, value), what + " is a list");
+      failIf(
+          translator.countsAsLevel7()
+              ? Exprs.and(Exprs.hasValue(value), Exprs.not(type.test(value)))
+              : operators().expr(FeelOperation.IS_LIST, value),
+          what + " is a list");
     } else if (type.kind() != FeelType.Kind.TEMPORAL) {
       failIf(
           Exprs.and(Exprs.hasValue(value), Exprs.not(type.test(value))),
@@ -212,6 +221,10 @@ record Names(
 
   /** Whether some values of a type cannot occur. */
   boolean hasRestrictions() {
+    return hasRestrictions(faults);
+  }
+
+  static boolean hasRestrictions(Map<Expr, String> faults) {
     return faults.values().stream().anyMatch(reason -> reason.endsWith(NOT_ALLOWED));
   }
 

@@ -66,7 +66,7 @@ record Operators(Translator translator) {
       result = FeelType.NUMBER;
     }
     FeelOperation rounded = ROUNDED.get(operator);
-    if (rounded != null && result.equals(FeelType.NUMBER)) {
+    if (rounded != null && result.equals(FeelType.NUMBER) && !translator.countsAsLevel7()) {
       return new Term(expr(rounded, left.operand(result), right.operand(result)), result);
     }
     Expr exact = Exprs.binary(operator, left.operand(result), right.operand(result));
@@ -156,7 +156,19 @@ record Operators(Translator translator) {
     if (!common.isScalar()) {
       return call(FeelOperation.EQUAL, FeelType.BOOLEAN, left, right).expr();
     }
-    return expr(FeelOperation.EQUAL, left.operand(common), right.operand(common));
+    return translator.countsAsLevel7()
+        ? equalOfLevel7(left, right, common)
+        : expr(FeelOperation.EQUAL, left.operand(common), right.operand(common));
+  }
+
+  private static Expr equalOfLevel7(Term left, Term right, FeelType type) throws DmnRefusal {
+    Expr equal = Exprs.binary(BinaryOperator.EQUAL, left.as(type), right.as(type));
+    if (right.constant() != null) {
+      return Exprs.choice(Exprs.isNull(left.expr()), Exprs.FALSE, equal);
+    }
+    Expr rightIsNull = Exprs.isNull(right.expr());
+    return Exprs.choice(
+        Exprs.isNull(left.expr()), rightIsNull, Exprs.and(Exprs.not(rightIsNull), equal));
   }
 
   Term between(Term value, Term low, Term high, Names names) throws DmnRefusal {

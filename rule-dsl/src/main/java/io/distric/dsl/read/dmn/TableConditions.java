@@ -75,8 +75,11 @@ final class TableConditions {
     for (int rule = 0; rule < rules.size(); rule++) {
       UnaryTests test = tests.get(rule);
       Optional<Cell> cell = test.cell(type);
-      if (cell.isPresent() && test.excludesOnlyValues() && !type.equals(FeelType.BOOLEAN)) {
-        names.translator().countNegation();
+      if (test.acceptsNull() && !test.excludesOnlyValues()) {
+        names.depart("lets null pass a negated cell");
+      }
+      boolean sharesColumn = !type.equals(FeelType.BOOLEAN) && !names.translator().countsAsLevel7();
+      if (cell.isPresent() && test.excludesOnlyValues() && sharesColumn) {
         withNull = withNull >= 0 ? withNull : withOtherForNull(label, type, value, tests);
         cells.get(rule).put(withNull, cell.get());
       } else if (cell.isEmpty() || test.acceptsNull()) {

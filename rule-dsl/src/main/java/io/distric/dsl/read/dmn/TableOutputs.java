@@ -68,8 +68,11 @@ final class TableOutputs {
     List<Term> values = new ArrayList<>();
     Names checks = names.branch();
     for (XmlElement output : outputs) {
-      Optional<XmlElement> entry =
-          output.first("defaultOutputEntry").filter(_ -> names.engine().usesDefaults());
+      Optional<XmlElement> written = output.first("defaultOutputEntry");
+      Optional<XmlElement> entry = written.filter(_ -> names.engine().usesDefaults());
+      if (entry.isEmpty() && written.filter(it -> !it.textOf("text").isBlank()).isPresent()) {
+        names.depart("ignores the default");
+      }
       values.add(entry.isPresent() ? value(entry.get(), values.size(), checks) : Term.NULL);
     }
     return values.stream().allMatch(Term.NULL::equals)

@@ -64,6 +64,11 @@ record TableResults(List<Outcome> outcomes, TableOutputs outputs, String policy,
     Map<String, Map<Integer, List<Expr>>> byReason = new LinkedHashMap<>();
     for (int i = 0; i < outcomes.size(); i++) {
       for (Map.Entry<Expr, String> fault : outcomes.get(i).faults().entrySet()) {
+        if (names.translator().countsAsLevel7()) {
+          Expr isHit = anyHit.apply(Exprs.binary(BinaryOperator.EQUAL, hit, Exprs.number(i)));
+          names.failIf(Exprs.and(fault.getKey(), isHit), fault.getValue());
+          continue;
+        }
         byReason
             .computeIfAbsent(fault.getValue(), _ -> new LinkedHashMap<>())
             .computeIfAbsent(i, _ -> new ArrayList<>())
@@ -87,6 +92,15 @@ record TableResults(List<Outcome> outcomes, TableOutputs outputs, String policy,
 
   Decided several(Expr hits, Optional<Outcome> fallback) throws DmnRefusal {
     check(Exprs.ELEMENT, fails -> Exprs.each("any", hits, fails));
+    if (outcomes.stream().anyMatch(it -> !it.skipped().isEmpty())) {
+      names.depart("skips empty outputs");
+    }
+    if (fallback.isEmpty() && givesNullWithoutHits() && !policy.matches("COLLECT (SUM|MIN|MAX)")) {
+      names.depart("gives null if no rule matches");
+    }
+    if (names.engine() == DmnEngine.DROOLS && policy.equals("COLLECT COUNT")) {
+      names.depart("counts only different outputs");
+    }
     Expr given = outputs.count() == 1 ? givenHits(hits, 0) : hits;
     Expr values = Exprs.each("map", given, Exprs.at(all(), Exprs.ELEMENT));
     boolean aggregates = policy.startsWith("COLLECT ");

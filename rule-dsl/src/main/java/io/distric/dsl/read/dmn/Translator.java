@@ -32,8 +32,9 @@ final class Translator {
   private final List<XmlElement> translated = new ArrayList<>();
   private final IdentityHashMap<XmlElement, Boolean> open = new IdentityHashMap<>();
   private final Set<String> hiddenDecisions = new LinkedHashSet<>();
+  private final Set<String> departures = new LinkedHashSet<>();
   private boolean extended;
-  private int negations;
+  private boolean countsAsLevel7;
 
   /**
    * A translated decision.
@@ -67,13 +68,18 @@ final class Translator {
     extended = true;
   }
 
-  /** Notes a cell such as {@code not("a")}, which those releases count as operations. */
-  void countNegation() {
-    negations++;
+  /** Chooses the longer expressions of those releases, so that the budget counts as theirs. */
+  void countAsLevel7() {
+    countsAsLevel7 = true;
   }
 
-  int negations() {
-    return negations;
+  boolean countsAsLevel7() {
+    return countsAsLevel7;
+  }
+
+  /** Says in which ways the engine departs from the standard meaning of this file. */
+  Set<String> departures() {
+    return departures;
   }
 
   boolean isExtended() {
@@ -258,6 +264,10 @@ final class Translator {
     if (engine.isCamunda() && other.name().equals("decision")) {
       return engine == DmnEngine.CAMUNDA_8 ? List.of(variableOf(other)) : List.of();
     }
+    return standardNames(other);
+  }
+
+  private List<String> standardNames(XmlElement other) {
     List<String> names = new ArrayList<>(namesOf(other));
     if (!declaresInputs()) {
       other.all("decisionTable").stream()
@@ -337,24 +347,41 @@ final class Translator {
                         .map(output -> output.attribute("name"))));
   }
 
-  /** Reads a variable of Camunda: a field of the message, unless a decision has set it. */
+  /**
+   * Reads a variable of Camunda: an output of a required decision, or else a field of the message.
+   * An output without a value is null, so that no sender can supply it, unless it is also an input.
+   */
   Term variable(String name, XmlElement reader) throws DmnRefusal {
     inputsRead.add(name);
     Set<Assignment> assignments = new LinkedHashSet<>();
     boolean namesDecision = false;
     for (XmlElement other : requiredDecisions(reader)) {
-      namesDecision |= other.label().equals(name) || other.attribute("id").equals(name);
+      namesDecision |= standardNames(other).contains(name) || other.attribute("id").equals(name);
       if (engine == DmnEngine.CAMUNDA_7) {
         assignments.addAll(decision(other).assignments());
       }
     }
-    Term unset = new Term(inputs.getOrDefault(name, Exprs.field(name)), FeelType.ANY);
-    Term value = unset;
+    Term unset = new Term(Exprs.NULL, FeelType.ANY);
+    Term output = assigned(name, unset, assignments);
+    boolean isInput =
+        inputs.containsKey(name)
+            || (!namesDecision
+                && root.all("inputData").stream().anyMatch(it -> namesOf(it).contains(name)));
+    if (!isInput && !output.equals(unset)) {
+      return output;
+    }
+    if (namesDecision) {
+      hiddenDecisions.add(name);
+    }
+    Term field = new Term(inputs.getOrDefault(name, Exprs.field(name)), FeelType.ANY);
+    return assigned(name, field, assignments);
+  }
+
+  private static Term assigned(String name, Term before, Set<Assignment> assignments)
+      throws DmnRefusal {
+    Term value = before;
     for (Assignment assignment : assignments) {
       value = assignment.after(name, value);
-    }
-    if (namesDecision && value.equals(unset) && !inputs.containsKey(name)) {
-      hiddenDecisions.add(name);
     }
     return value;
   }

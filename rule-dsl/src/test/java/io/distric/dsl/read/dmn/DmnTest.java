@@ -393,7 +393,7 @@ class DmnTest {
 
   static String decide(String rules, String dmn, String message) throws Exception {
     ReadResult read = read(rules, dmn);
-    read.diagnostics().forEach(it -> assertTrue(it.code().matches("R13[45]"), it.message()));
+    read.diagnostics().forEach(it -> assertTrue(it.code().matches("R13[456]"), it.message()));
     Model model = read.model();
     assertEquals(List.of(), Checker.check(model, new DeclarationFiles()));
     Matcher matcher = new MatcherCompiler(DecoderLimits.STANDARD, Dialects.NONE).compile(model, 1);

@@ -1,5 +1,9 @@
 package io.distric.dsl.read.dmn;
 
+import io.distric.dsl.ast.Expr;
+import io.distric.dsl.ast.Model;
+import io.distric.dsl.source.Diagnostic;
+import java.util.stream.IntStream;
 import static io.distric.dsl.read.dmn.DmnTest.RULES;
 import static io.distric.dsl.read.dmn.DmnTest.decide;
 import static io.distric.dsl.read.dmn.DmnTest.file;
@@ -120,11 +124,77 @@ class EnginesTest {
     String message = "{\"n\":1,\"score\":1,\"points\":2}";
 
     assertEquals("[1,10]", decide(seven, message));
-    assertEquals("[1,2]", decide(seven, message.replace("\"n\":1", "\"n\":0")));
+    String withoutRule = message.replace("\"n\":1", "\"n\":0");
+    assertEquals("[1,null]", decide(seven, withoutRule));
+    String given = RULES.replace("\"D\"", "\"D\" inputs { points: points }");
+    assertEquals("[1,2]", decide(given, seven, withoutRule));
     assertEquals("[10,2]", decide(of(DmnEngine.CAMUNDA_8, elements), message));
     assertEquals("R135", read(RULES, seven).diagnostics().getFirst().code());
     String intended = RULES.replace("\"D\"", "\"D\" inputs { score: score }");
     assertEquals(List.of(), read(intended, seven).diagnostics());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"CAMUNDA_7, score", "CAMUNDA_8, points"})
+  void shouldLetNoSenderSupplyTheResultOfADecision(DmnEngine engine, String name) throws Exception {
+    String points =
+        table("", "n", "", "> 0", "10")
+            .replace("'D'", "'score'")
+            .replace("<output>", "<output name='points'>");
+    String dmn = of(engine, points + literal("D", name, "score"));
+    String meant = RULES.replace("\"D\"", "\"D\" inputs { %1$s: %1$s }".formatted(name));
+
+    Model model = read(RULES, dmn).model();
+
+    String reason = WrongResult.in(model).getFirst().reason();
+    assertTrue(reason.contains("'" + name + "' is a field of the message"), reason);
+    Model standard = read(RULES, file(points + literal("D", name, "score"))).model();
+    assertEquals(valueOf(standard), valueOf(model));
+    assertEquals("1", decide(meant, dmn, "{\"n\":1,\"" + name + "\":1}"));
+  }
+
+  private static Expr valueOf(Model model) {
+    return model.decisions().getFirst().dmn().orElseThrow().translation().orElseThrow().value();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          CAMUNDA_7 | FIRST   | defaultOutputEntry | 1        | 7 | ignores the default in 'D'
+          CAMUNDA_8 | FIRST   | defaultOutputEntry | 1        | 7 |
+          CAMUNDA_8 | FIRST   | outputValues       | 1        | 7 | ignores lists of values
+          CAMUNDA_8 | FIRST   | outputValues       | 1        | 1 |
+          CAMUNDA_7 | COLLECT | description        | 1        |'' | skips empty outputs
+          CAMUNDA_8 | COLLECT | description        | 1        | 7 | gives null if no rule matches
+          DROOLS    | FIRST   | description        | not(< 5) | 7 | lets null pass
+          """)
+  void shouldReportResultsThatDifferFromTheStandard(
+      DmnEngine engine, String policy, String part, String cell, String result, String change) {
+    String output = "<%1$s>%2$s</%1$s>".formatted(part, text("1"));
+    String dmn = of(engine, table("hitPolicy='" + policy + "'", "n", output, cell, result));
+
+    ReadResult read = read(RULES, dmn);
+
+    List<String> found = WrongResult.changesIn(read.model());
+    assertTrue(change == null ? found.isEmpty() : found.toString().contains(change), found::toString);
+    assertEquals(found, read.diagnostics().stream().map(Diagnostic::message).toList());
+    String intended = RULES.replaceFirst("decision ", "// intended: R136\ndecision ");
+    assertEquals(List.of(), read(intended, dmn).diagnostics());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"11, false", "150, false", "400, true"})
+  void shouldCountNegatedCellsAsLevel7Does(int rules, boolean extended) {
+    String[] cells =
+        IntStream.range(0, rules * 2)
+            .mapToObj(i -> i % 2 == 0 ? "not(" + i + ")" : "1")
+            .toArray(String[]::new);
+
+    Model model = read(RULES, file(table("hitPolicy='FIRST'", "n", "", cells))).model();
+
+    assertEquals(extended, DmnFile.isExtended(model.decisions().getFirst()));
   }
 
   @Test

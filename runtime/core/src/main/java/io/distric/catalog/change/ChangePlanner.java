@@ -1,5 +1,7 @@
 package io.distric.catalog.change;
 
+import io.distric.dsl.expand.WrongResult;
+import io.distric.dsl.ast.DeclarationKind;
 import io.distric.access.Approvals;
 import io.distric.access.Proposal;
 import io.distric.api.ProblemCode;
@@ -49,6 +51,7 @@ public final class ChangePlanner {
   private final TaskTypes types;
   private final FolderMemory memory;
   private final Approvals approvals;
+  private final boolean allowsModelSettings;
 
   private final List<Diagnostic> diagnostics = new ArrayList<>();
 
@@ -65,7 +68,8 @@ public final class ChangePlanner {
       TaskTypes types,
       long now,
       FolderMemory memory,
-      Approvals approvals) {
+      Approvals approvals,
+      boolean allowsModelSettings) {
     this.view = view;
     this.base = base;
     this.notes = ItemNotes.of(view);
@@ -75,6 +79,7 @@ public final class ChangePlanner {
     this.types = types;
     this.memory = memory;
     this.approvals = approvals;
+    this.allowsModelSettings = allowsModelSettings;
   }
 
   public ChangePlan plan(CatalogChange change) throws RefusedException {
@@ -386,7 +391,8 @@ public final class ChangePlanner {
       if (!CatalogFault.isWrongResult(fault)) {
         found.add(fault);
       } else {
-        diagnostics.add(isUpload(change) ? fault : CatalogFault.asWarning(fault));
+        boolean refused = isUpload(change) && (allowsModelSettings || isOfEdited(fault, model));
+        diagnostics.add(refused ? fault : CatalogFault.asWarning(fault));
       }
     }
     diagnostics.addAll(CatalogFault.anyError(found) ? withoutOldErrors(found) : found);
@@ -404,6 +410,14 @@ public final class ChangePlanner {
             });
     RefusedException.ifErrors(diagnostics);
     return model;
+  }
+
+  /** Until the upgrade is finished, the correction of an unchanged item may be refused. */
+  private boolean isOfEdited(Diagnostic fault, Model model) {
+    return WrongResult.in(model).stream()
+        .filter(wrong -> wrong.message().equals(fault.message()))
+        .map(wrong -> new ItemKey(wrong.kind() == DeclarationKind.MODEL ? ItemKind.MODEL : ItemKind.DECISION, wrong.name()))
+        .anyMatch(edits.byKey()::containsKey);
   }
 
   /** Other changes bring files that an earlier release may have accepted, and must still load. */

@@ -67,6 +67,11 @@ public final class UpgradeGate {
     return available.test(EngineFeature.AUDIT_ARCHIVE);
   }
 
+  /** Returns whether all coordinators know the settings that correct a doubtful model. */
+  public boolean allowsModelSettings() {
+    return available.test(EngineFeature.MODEL_SETTINGS);
+  }
+
   /** Checks the items that a change creates or updates. */
   public void check(ChangePlan plan) throws RefusedException {
     if (!available.test(EngineFeature.LARGE_CATALOG_ITEMS)) {

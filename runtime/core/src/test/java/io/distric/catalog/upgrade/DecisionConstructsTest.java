@@ -1,5 +1,14 @@
 package io.distric.catalog.upgrade;
 
+import java.lang.reflect.Proxy;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicBoolean;
+import io.distric.catalog.item.CatalogItem;
+import io.distric.catalog.item.CatalogLanguage;
+import io.distric.catalog.item.ItemKey;
+import io.distric.catalog.item.ItemKind;
+import io.distric.dsl.expand.WrongResult;
+import java.util.List;
 import static io.distric.catalog.CatalogHarness.bundle;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -93,6 +102,70 @@ final class DecisionConstructsTest {
     harness.done(bundle(yaml));
 
     assertEquals(ProblemCode.UPGRADE_UNFINISHED.code(), problem.code(), problem.detail());
+  }
+
+  @Test
+  void shouldAcceptAnUnchangedDoubtfulModelBelowLevel8() {
+    String trees =
+        "tree\nobjective=regression\nfeature_names=a\nfeature_infos=-1:0:1\nTree=0\n"
+            + "split_feature=0\nthreshold=0\ndecision_type=1\nleft_child=-1\nright_child=-2\n"
+            + "leaf_value=1 2\ncat_boundaries=0 1\ncat_threshold=2\nend of trees\n"
+            + "pandas_categorical:[[1, \"1\"]]";
+    String model =
+        "models: [{name: m, from: m.txt, inputs: {a: a}, content: ['%s']}]\n"
+            .formatted(ModelFile.ofText(trees).pieces().getFirst());
+    AtomicBoolean isEarlierRelease = new AtomicBoolean(true);
+    try (CatalogHarness node = new CatalogHarness(withoutErrorsIf(isEarlierRelease))) {
+      node.level = 7;
+      node.done(bundle(model));
+      isEarlierRelease.set(false);
+
+      var warnings = node.done(bundle(model + "tables: [{name: x, key: k, live: true}]")).warnings();
+      Problem edited = node.refused(bundle(model.replace("{a: a}", "{a: b}")));
+      node.level = 8;
+      Problem finished = node.refused(bundle(model + "tables: [{name: y, key: k, live: true}]"));
+
+      assertTrue(warnings.toString().contains("R291"), warnings::toString);
+      assertTrue(edited.detail().contains("R291"), edited.detail());
+      assertTrue(finished.detail().contains("R291"), finished.detail());
+    }
+  }
+
+  private static CatalogLanguage withoutErrorsIf(AtomicBoolean lenient) {
+    CatalogLanguage real = new DslLanguage(NodeConfig.defaults().ingest(), Dialects.NONE);
+    return (CatalogLanguage)
+        Proxy.newProxyInstance(
+            CatalogLanguage.class.getClassLoader(),
+            new Class<?>[] {CatalogLanguage.class},
+            (_, method, arguments) ->
+                lenient.get() && method.getName().equals("check")
+                    ? List.of()
+                    : method.invoke(real, arguments));
+  }
+
+  @Test
+  void shouldReportChangedResultsOfAStoredDmnFileUntilTheyAreIntended() {
+    String table =
+        "<decisionTable><output><defaultOutputEntry><text>1</text></defaultOutputEntry></output>"
+            + "<rule><outputEntry><text>2</text></outputEntry></rule></decisionTable>";
+    String dmn =
+        DMN.replace('\n', ' ')
+            .replace("namespace=\"d\"", "namespace=\"camunda\"")
+            .replaceAll("<literalExpression>.*</literalExpression>", table);
+    String yaml = "decisions:\n%s  - name: d\n    from: d.dmn\n    content: '%s'\n";
+
+    harness.done(bundle(yaml.formatted("", dmn)));
+    assertEquals(1, changesAfterRestart().size());
+    harness.done(bundle(yaml.formatted("  # intended: R136\n", dmn)));
+    assertEquals(List.of(), changesAfterRestart());
+  }
+
+  private List<String> changesAfterRestart() {
+    CatalogItem stored = Objects.requireNonNull(harness.find(new ItemKey(ItemKind.DECISION, "d")));
+    CatalogLanguage language = new DslLanguage(NodeConfig.defaults().ingest(), Dialects.NONE);
+    List<String> changes = WrongResult.changesIn(new SourceReader().read(language.source(List.of(stored))).model());
+    assertEquals(changes, WrongResult.changesIn(harness.service.reference().get().model()));
+    return changes;
   }
 
   @Test

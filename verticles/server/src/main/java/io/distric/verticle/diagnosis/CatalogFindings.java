@@ -57,6 +57,15 @@ final class CatalogFindings {
                       report.name(),
                       check(report.health(), CatalogService.CHECK).getString("detail", "")),
               "correct these files, and apply them"));
+    } else if (metrics.sum("distric_catalog_changed_results") > 0) {
+      findings.add(
+          new Finding(
+              true,
+              "%s uses DMN files whose results have changed, in catalog %s"
+                  .formatted(
+                      report.name(),
+                      check(report.health(), CatalogService.CHECK).getString("detail", "")),
+              "correct or mark these decisions, and apply them"));
     }
     return findings;
   }

@@ -1,5 +1,7 @@
-package io.distric.dsl.check;
+package io.distric.dsl.read;
 
+import java.util.Set;
+import java.util.function.Predicate;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.dataformat.csv.CsvFactory;
@@ -13,15 +15,18 @@ import java.util.stream.IntStream;
  * The rows of the CSV file that verifies a model. Its last column has the library's score. Spaces
  * in a cell count, because they can belong to the name of a category.
  */
-record ScoreRows(List<Row> rows) {
+public record ScoreRows(List<Row> rows) {
 
   private static final int ROWS_MAX = 10_000;
   private static final int CELLS_MAX = 1_000_000;
-  private static final CsvFactory CSV =
-      CsvFactory.builder().enable(CsvParser.Feature.SKIP_EMPTY_LINES).build();
+
+  /** Copies the rows. */
+  public ScoreRows {
+    rows = List.copyOf(rows);
+  }
 
   /** The cells of a line, in the order of the declared inputs, and its score. */
-  record Row(int line, List<String> cells, double score) {}
+  public record Row(int line, List<String> cells, double score) {}
 
   /**
    * Reads a file.
@@ -29,19 +34,25 @@ record ScoreRows(List<Row> rows) {
    * @param byPosition whether the columns may have other names than the inputs
    * @throws IOException if the file does not have the form; the message says why
    */
-  static ScoreRows read(String csv, List<String> inputs, boolean byPosition) throws IOException {
-    try (CsvParser parser = CSV.createParser(csv.startsWith("\uFEFF") ? csv.substring(1) : csv)) {
-      List<String> header = parser.nextToken() == null ? List.of() : cells(parser);
+  public static ScoreRows read(String csv, List<String> inputs, boolean byPosition) throws IOException {
+    Set<String> wanted = Set.copyOf(inputs);
+    Predicate<String> isInput = it -> wanted.contains(it) || wanted.contains(joined(it));
+    try (CsvRows file =
+        CsvRows.withSpaces(
+            csv, line -> line.stream().anyMatch(isInput) && line.stream().filter(it -> !it.isBlank()).count() > 1)) {
+      List<String> header = new ArrayList<>(file.columns());
+      if (!header.isEmpty() && header.getLast().isBlank()) {
+        header.removeLast();
+      }
       List<Integer> columns = columns(header, inputs, byPosition);
       int rowsMax = Math.min(ROWS_MAX, CELLS_MAX / header.size());
       List<Row> rows = new ArrayList<>();
-      while (parser.nextToken() != null) {
-        int line = parser.currentLocation().getLineNr();
-        List<String> cells = cells(parser);
+      for (List<String> cells = file.next(); !cells.isEmpty(); cells = file.next()) {
+        int line = file.line();
         if (cells.size() != header.size()) {
           throw new IOException(
-              "line %d has %d cells, but the header has %d"
-                  .formatted(line, cells.size(), header.size()));
+              "line %d has %d cells, but the header has %d; the separator is %s"
+                  .formatted(line, cells.size(), header.size(), CsvRows.shown(file.separator())));
         }
         if (rows.size() == rowsMax) {
           throw new IOException("it has more than " + rowsMax + " rows");
@@ -57,25 +68,18 @@ record ScoreRows(List<Row> rows) {
     }
   }
 
-  private static List<String> cells(CsvParser parser) throws IOException {
-    List<String> cells = new ArrayList<>();
-    while (parser.nextToken() == JsonToken.VALUE_STRING) {
-      if (cells.size() == CELLS_MAX) {
-        throw new IOException("it has more than " + CELLS_MAX + " cells");
-      }
-      cells.add(parser.getText());
-    }
-    return cells;
+  /** LightGBM replaces the spaces in the names of its inputs. */
+  private static String joined(String name) {
+    return name.strip().replace(' ', '_');
   }
 
   private static List<Integer> columns(List<String> header, List<String> inputs, boolean byPosition)
       throws IOException {
     if (header.size() < 2) {
-      throw new IOException("its first line has no names of columns with commas between them");
+      throw new IOException("its first line has no names of columns");
     }
     List<String> names = header.subList(0, header.size() - 1);
-    // LightGBM replaces the spaces in the names of its inputs.
-    List<String> joined = names.stream().map(it -> it.strip().replace(' ', '_')).toList();
+    List<String> joined = names.stream().map(ScoreRows::joined).toList();
     List<Integer> columns =
         inputs.stream()
             .map(it -> names.contains(it) ? names.indexOf(it) : joined.indexOf(it))
@@ -96,7 +100,7 @@ record ScoreRows(List<Row> rows) {
 
   private static double score(List<String> cells, int line) throws IOException {
     try {
-      double score = Double.parseDouble(cells.getLast());
+      double score = Double.parseDouble(cells.getLast().replace(',', '.'));
       if (Double.isFinite(score)) {
         return score;
       }
