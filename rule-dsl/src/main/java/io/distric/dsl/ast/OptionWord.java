@@ -28,7 +28,8 @@ public enum OptionWord {
       Place.DEFAULTS),
   IDEMPOTENCY_KEY(
       Form.VALUE,
-      "Value by which other systems recognize repeated requests, such as `input.order`.",
+      "Value by which other systems recognize repeated requests, such as `input.order`. It has"
+          + " no effect in `defaults`.",
       Place.DEFAULTS),
   ISOLATION(
       Form.ISOLATION,

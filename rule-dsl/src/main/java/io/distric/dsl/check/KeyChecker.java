@@ -40,13 +40,21 @@ record KeyChecker(Model model, DeclaredNames declared, Rule rule, ItemDiagnostic
       ConstantKeys keys = new ConstantKeys(own);
       workflow.key().ifPresent(keys::key);
       workflow.labels().forEach(keys::label);
-      workflow.defaults().idempotencyKey().ifPresent(keys::idempotencyKey);
+      workflow.defaults().idempotencyKey().ifPresent(key -> warnOfDefault(key, own));
       new SharedKeys(own).check(workflow);
     }
     for (Schedule schedule : model.schedules()) {
       ConstantKeys keys = new ConstantKeys(diagnostics.apply(Sources.Part.SCHEDULE, schedule.id()));
       schedule.options().idempotencyKey().ifPresent(keys::idempotencyKey);
     }
+  }
+
+  private static void warnOfDefault(Expr key, ItemDiagnostics diagnostics) {
+    diagnostics.doubt(
+        DiagnosticCode.WITHOUT_EFFECT,
+        key.span(),
+        "idempotency_key has no effect in defaults, so the tasks get their default keys",
+        "remove it, or write it in 'with' of each task that needs it, or of the rule's 'run'");
   }
 
   private void check(Effect effect) {

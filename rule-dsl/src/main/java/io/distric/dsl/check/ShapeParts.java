@@ -93,6 +93,10 @@ record ShapeParts(ShapeWarnings warnings) {
     return ValueShape.Unknown.ANY;
   }
 
+  private ValueShape badPosition(Expr read, String reason, String hint) {
+    return warnings.missing(read, reason, DiagnosticCode.ALWAYS_MISSING.unlessIntended(hint));
+  }
+
   private void doubt(Expr read, String message, String hint) {
     DiagnosticCode code = DiagnosticCode.UNKNOWN_FIELD;
     warnings.warn(code, read, message, code.unlessIntended(hint));
@@ -135,7 +139,7 @@ record ShapeParts(ShapeWarnings warnings) {
     if (!key.kind().isOneOf(Kind.ANY, Kind.NUMBER, Kind.TEXT)) {
       // The keys of windows and live tables can have all types, and their shapes are unknown.
       return target.kind() == Kind.LIST || target.shape() == ValueShape.Unknown.DATA
-          ? warnings.missing(read, key.described(), "write a position, such as [0], or a name")
+          ? badPosition(read, key.described(), "write a position, such as [0], or a name")
           : ValueShape.Unknown.ANY;
     }
     if (target.kind() == Kind.MAP) {
@@ -144,13 +148,13 @@ record ShapeParts(ShapeWarnings warnings) {
     if (key.shape() instanceof ValueShape.Constant(Value.Num(var number))) {
       boolean mayBeList = target.kind() == Kind.LIST || target.shape() == ValueShape.Unknown.DATA;
       if (number.scale() > 0 && mayBeList) {
-        return warnings.missing(
+        return badPosition(
             read,
             "a position is a whole number",
             "write a position, such as [1], or the name of a field in quotes");
       }
       if (number.signum() < 0 && mayBeList && !read.countsFromEnd()) {
-        return warnings.missing(
+        return badPosition(
             read,
             "a position counts from the end only if it is written with a minus sign",
             "write [%s]".formatted(number.toPlainString()));

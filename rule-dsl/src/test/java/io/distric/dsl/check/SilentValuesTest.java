@@ -80,6 +80,7 @@ final class SilentValuesTest {
           R378 | key %s  task a: t.a | "input.id" | input.id
           R378 | labels { who: %s }  task a: t.a | "customer" | ONE
           R378 | task a: t.a with { idempotency_key: %s } | "input.id" | input.id
+          R408 | defaults { %s }  task a: t.a | idempotency_key: input.id | affinity: input.id
           R379 | foreach f: x in input.xs { task a: t.a with { idempotency_key: %s } } | input.id | x.id
           R379 | foreach f: x in input.xs { foreach g: y in %s { task a: t.a with { idempotency_key: y } } } | input.ys | x.ys
           R379 | repeat r: until a.result.ok with { every: 1d, max: 3 } { task a: t.a with { idempotency_key: %s } } | input.id | r.round
@@ -161,6 +162,14 @@ final class SilentValuesTest {
         """;
     assertEquals(1, check(new SourceText("a.yaml", yaml.formatted("R344"))).size());
     assertEquals(0, check(new SourceText("a.yaml", yaml.formatted("R344, R378"))).size());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1.5", "true", "LAST"})
+  void shouldSayHowToMarkAPositionAsIntended(String position) {
+    String rule = "rule r { when t == 1 reply { v: [1, 2][%s] } }".formatted(position);
+    String hint = check(new SourceText("a.distric", CATALOG + rule, Map.of())).getFirst().hint();
+    assertTrue(hint.contains("'intended: R250'"), hint);
   }
 
   private static void assertSlip(String code, String item, String wrong, String right) {

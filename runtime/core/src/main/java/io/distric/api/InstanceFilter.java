@@ -1,7 +1,6 @@
 package io.distric.api;
 
 import io.distric.command.Labels;
-import io.distric.command.Spellings;
 import io.distric.command.TaggedFields;
 import io.distric.dsl.value.Json;
 import io.distric.dsl.value.Value;
@@ -133,10 +132,9 @@ public record InstanceFilter(
         && matchesParent(instance.parent())
         && (waitingFor == null || waitsFor(instance, waitingFor))
         && (businessKey == null
-            || Spellings.finds(
-                businessKey, instance.fields().text(TaggedFields.Field.BUSINESS_KEY)))
+            || businessKey.equals(instance.fields().text(TaggedFields.Field.BUSINESS_KEY)))
         && (!paused || instance.fields().bytes(TaggedFields.Field.PAUSE) != null)
-        && labels.areIn(instance.fields(), true)
+        && labels.areIn(instance.fields())
         && (search == null
             || search.matches(instance.id(), instance.messageId(), instance.fields()))
         && (taskStatuses.isEmpty()

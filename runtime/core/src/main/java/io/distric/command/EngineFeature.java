@@ -300,8 +300,8 @@ public enum EngineFeature {
   WORKFLOW_KEYS(6),
 
   /**
-   * Labels and business keys that are declared as times or durations get their standard spelling,
-   * and each other spelling finds them.
+   * Labels that are declared as times or durations, and business keys that are declared as numbers,
+   * get their standard spelling, and each other spelling finds them.
    */
   TYPED_KEYS(8),
 

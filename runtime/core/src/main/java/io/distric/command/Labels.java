@@ -77,7 +77,7 @@ public record Labels(SortedMap<String, String> values) {
   }
 
   /**
-   * Returns for each label the {@link #pairs} that a search for it finds.
+   * Returns for each label the {@link #pairs} that a search for it can find.
    *
    * @param anySpelling see {@link Spellings}; false: only the given text
    */
@@ -91,8 +91,8 @@ public record Labels(SortedMap<String, String> values) {
     return searched;
   }
 
-  /** Returns whether the fields of an instance have all of these labels. */
-  public boolean areIn(TaggedFields fields, boolean anySpelling) {
+  /** Returns whether an instance has all of these labels. Its times can have any spelling. */
+  public boolean areIn(TaggedFields fields) {
     if (isEmpty()) {
       return true;
     }
@@ -100,9 +100,15 @@ public record Labels(SortedMap<String, String> values) {
     return values.entrySet().stream()
         .allMatch(
             it ->
-                anySpelling
-                    ? Spellings.finds(it.getValue(), stored.get(it.getKey()))
-                    : it.getValue().equals(stored.get(it.getKey())));
+                it.getValue().equals(stored.get(it.getKey()))
+                    || (timeNames(fields).contains(it.getKey())
+                        && Spellings.standard(it.getValue()).equals(stored.get(it.getKey()))));
+  }
+
+  /** Returns the names of the labels of an instance that are declared as times or durations. */
+  public static List<String> timeNames(TaggedFields fields) {
+    String names = fields.text(TaggedFields.Field.TIME_LABELS);
+    return names == null ? List.of() : List.of(names.split(" ", -1));
   }
 
   /** Returns the labels with the standard spellings of their times and durations. */

@@ -10,15 +10,13 @@ import java.math.BigDecimal;
 import java.util.List;
 import java.util.Objects;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The spellings of labels and business keys. A time, a duration and a number each have one standard
  * spelling, which {@link KeyText} writes.
  *
- * <p>A search for a time or a duration finds the given text and the standard spelling, because
- * stored values can have either. A number needs a declared type, because "1.10" and "1.1" can be
- * different texts.
+ * <p>Another spelling counts only for a value with a declared type, because "1.10" and "1.1", or
+ * "60m" and "PT1H", can be different texts. A business key cannot be declared as a time.
  */
 public final class Spellings {
 
@@ -37,20 +35,15 @@ public final class Spellings {
         : Objects.requireNonNull(KeyText.of(TimeOperands.convert(new Value.Text(text))));
   }
 
-  /** Returns the stored texts that a search finds: one or two. */
+  /** Returns the stored texts that a search for a label can find: one or two. */
   public static List<String> of(String searched) {
     String standard = standard(searched);
     return standard.equals(searched) ? List.of(searched) : List.of(searched, standard);
   }
 
-  /** Returns whether a search finds a stored text. */
-  public static boolean finds(String searched, @Nullable String stored) {
-    return searched.equals(stored) || (isStandardTime(stored) && standard(searched).equals(stored));
-  }
-
-  /** A quick test that spares most texts the conversion. */
-  private static boolean isStandardTime(@Nullable String text) {
-    return text != null && (text.endsWith("Z") || text.startsWith("PT"));
+  /** Returns false for most texts that are not the standard spelling of a time or a duration. */
+  public static boolean mayBeStandardTime(String text) {
+    return text.endsWith("Z") || text.startsWith("PT");
   }
 
   /** Returns the standard spelling of a number, and each other text unchanged. */

@@ -122,6 +122,9 @@ public final class TaggedFields {
     /** Why an instance lacks labels that its workflow declares, see {@link ViolationText}. */
     LABEL_FAULTS(141),
 
+    /** Names of the labels that are declared as times or durations, separated by spaces. */
+    TIME_LABELS(142),
+
     /** The pause for which an open instance waits, see {@link PauseMark}. */
     PAUSE(170, true),
     /** Why an open instance has not started, in query results. */

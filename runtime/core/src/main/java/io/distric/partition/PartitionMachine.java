@@ -10,9 +10,9 @@ import io.distric.protocol.EventBatch;
 import io.distric.replica.LogMachine;
 import io.distric.storage.EventJournal;
 import io.distric.storage.StoredRetention;
-import io.distric.workflow.GraphStep;
 import io.distric.workflow.InstanceLists;
 import io.distric.workflow.PartitionEngine;
+import io.distric.workflow.StepGraph;
 import io.distric.workflow.decide.Applied;
 import io.distric.workflow.state.EngineGauges;
 import io.distric.workflow.state.InstanceFiles;
@@ -284,7 +284,7 @@ public final class PartitionMachine implements LogMachine {
   }
 
   /** Returns the steps of an instance. Any thread. */
-  synchronized List<GraphStep> graph(InstanceRecord instance, @Nullable String withInput) {
+  synchronized Optional<StepGraph> graph(InstanceRecord instance, @Nullable String withInput) {
     return engine.graph(instance, withInput);
   }
 

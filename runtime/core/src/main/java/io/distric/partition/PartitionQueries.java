@@ -9,9 +9,9 @@ import io.distric.command.EngineFeature;
 import io.distric.command.TaskLimit;
 import io.distric.storage.HistoryStore;
 import io.distric.storage.HistoryStore.Page;
-import io.distric.workflow.GraphStep;
 import io.distric.workflow.InstanceLists;
 import io.distric.workflow.InstanceQueries;
+import io.distric.workflow.StepGraph;
 import io.distric.workflow.decide.UnrecordedAnswer;
 import io.distric.workflow.state.DeadLetter;
 import io.distric.workflow.state.DeadLetterFilter;
@@ -226,15 +226,14 @@ public final class PartitionQueries implements InstanceQueries {
   }
 
   @Override
-  public List<GraphStep> graph(InstanceRecord instance, @Nullable String withInput) {
+  public Optional<StepGraph> graph(InstanceRecord instance, @Nullable String withInput) {
     OptionalInt own = partition(instance.id());
     List<PartitionMachine> asked =
         own.isPresent() ? List.of(machines.get(own.getAsInt())) : machines;
     return asked.stream()
-        .map(machine -> machine.graph(instance, withInput))
-        .filter(steps -> !steps.isEmpty())
-        .findFirst()
-        .orElse(List.of());
+        .flatMap(machine -> machine.graph(instance, withInput).stream())
+        .filter(graph -> !graph.steps().isEmpty())
+        .findFirst();
   }
 
   @Override

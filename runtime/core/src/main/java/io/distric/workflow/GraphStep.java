@@ -29,6 +29,11 @@ public record GraphStep(
     conditions = List.copyOf(conditions);
   }
 
+  /** Returns the step with other conditions. */
+  GraphStep with(List<String> lines) {
+    return new GraphStep(id, type, part, after, lines, undo, progress, input);
+  }
+
   /** The number of completed elements of a loop, and the number of all elements. */
   public record Progress(int completed, int total) {}
 }

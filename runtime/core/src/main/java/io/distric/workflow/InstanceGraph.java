@@ -2,12 +2,10 @@ package io.distric.workflow;
 
 import io.distric.api.InstanceRecord;
 import io.distric.api.SentInputs;
-import io.distric.dsl.flow.Flow;
 import io.distric.dsl.flow.FlowText;
 import io.distric.workflow.decide.DryRuns;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.plan.WorkflowPlan;
-import io.distric.workflow.state.DeepStack;
 import io.distric.workflow.state.EngineState;
 import io.distric.workflow.state.InstanceRecords;
 import io.distric.workflow.state.InstanceState;
@@ -22,9 +20,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Describes the steps of an instance and their order. Changes nothing. */
 final class InstanceGraph {
-
-  /** Maximum number of conditions of a step. All of them can grow with the square of the steps. */
-  private static final int CONDITIONS_MAX = 12;
 
   private final WorkflowPlan plan;
 
@@ -100,30 +95,25 @@ final class InstanceGraph {
    *
    * @param withInput id of the step whose input is wanted, or null
    */
-  List<GraphStep> steps(@Nullable String withInput) {
-    return steps(withInput, conditions(plan));
+  StepGraph read(@Nullable String withInput) {
+    return new StepGraph(
+        Arrays.stream(plan.nodes).map(node -> step(node, node.id().equals(withInput))).toList(),
+        plan.conditions);
   }
 
-  /** Returns the steps, with the {@link #conditions} of their workflow. */
-  List<GraphStep> steps(@Nullable String withInput, FlowText flow) {
-    return Arrays.stream(plan.nodes)
-        .map(node -> step(node, node.id().equals(withInput), flow))
-        .toList();
+  /** Returns the steps, with their conditions in an analysis of their workflow. */
+  List<GraphStep> steps(FlowText flow) {
+    return read(null).steps().stream().map(it -> it.with(flow.conditions(it.id()))).toList();
   }
 
-  /** Analyses the whole workflow of a plan. */
-  static FlowText conditions(WorkflowPlan plan) {
-    return new FlowText(DeepStack.get(() -> new Flow(plan.source)), CONDITIONS_MAX);
-  }
-
-  private GraphStep step(PlanNode node, boolean withInput, FlowText flow) {
+  private GraphStep step(PlanNode node, boolean withInput) {
     int undo = node.work() instanceof PlanNode.RunTask task ? task.undo() : -1;
     return new GraphStep(
         node.id(),
         node.work() instanceof PlanNode.Choose ? "switch" : InstanceRecords.type(node),
         node.part().name().toLowerCase(Locale.ROOT),
         Arrays.stream(node.before()).mapToObj(before -> plan.node(before).id()).toList(),
-        flow.conditions(node.id()),
+        List.of(),
         undo < 0 ? null : plan.node(undo).id(),
         progress(node),
         withInput ? input(node) : null);

@@ -107,8 +107,8 @@ public interface InstanceQueries {
    *
    * @param withInput id of the step whose input is wanted, or null
    */
-  default List<GraphStep> graph(InstanceRecord instance, @Nullable String withInput) {
-    return List.of();
+  default Optional<StepGraph> graph(InstanceRecord instance, @Nullable String withInput) {
+    return Optional.empty();
   }
 
   /**

@@ -262,10 +262,9 @@ public final class PartitionEngine {
   }
 
   /** Returns the steps of an instance, see {@link InstanceQueries#graph}. */
-  public List<GraphStep> graph(InstanceRecord instance, @Nullable String withInput) {
+  public Optional<StepGraph> graph(InstanceRecord instance, @Nullable String withInput) {
     return InstanceGraph.of(instance, state, dryRuns())
-        .map(graph -> atLevel(() -> graph.steps(withInput)))
-        .orElse(List.of());
+        .map(graph -> atLevel(() -> graph.read(withInput)));
   }
 
   /** Adds the logs that have arrived after the end of an instance to its record. Any thread. */

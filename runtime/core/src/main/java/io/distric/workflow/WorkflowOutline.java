@@ -7,6 +7,7 @@ import io.distric.dsl.print.ModelPrinter;
 import io.distric.workflow.decide.DryRuns;
 import io.distric.workflow.plan.PlanBuilder;
 import io.distric.workflow.plan.PlanNode;
+import io.distric.workflow.plan.StepConditions;
 import io.distric.workflow.plan.WorkflowLanguage;
 import io.distric.workflow.plan.WorkflowPlan;
 import io.distric.workflow.state.DeepStack;
@@ -39,10 +40,10 @@ public record WorkflowOutline(
         DeepStack.get(() -> PlanBuilder.build(definition, language, EngineFeature.LEVEL_MAX));
     DryRuns unused = new DryRuns(0, language, new EngineState(language));
     SortedMap<String, List<GraphStep>> bodies = new TreeMap<>();
-    FlowText flow = InstanceGraph.conditions(plan);
+    FlowText flow = DeepStack.get(() -> StepConditions.analyse(plan.source));
     addBodies(plan, unused, flow, bodies);
     return new WorkflowOutline(
-        InstanceGraph.of(plan, unused).steps(null, flow),
+        InstanceGraph.of(plan, unused).steps(flow),
         Collections.unmodifiableSortedMap(bodies),
         language.print(ModelPrinter.fields(plan.inputs)),
         plan.inputDefaults.complete(new byte[] {'{', '}'}, language));
@@ -57,7 +58,7 @@ public record WorkflowOutline(
       InstanceGraph.body(node)
           .ifPresent(
               body -> {
-                bodies.put(node.id(), InstanceGraph.of(body, dryRuns).steps(null, flow));
+                bodies.put(node.id(), InstanceGraph.of(body, dryRuns).steps(flow));
                 addBodies(body, dryRuns, flow, bodies);
               });
     }

@@ -2,7 +2,9 @@ package io.distric.qa.workflows;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.distric.client.BulkRequest;
 import io.distric.client.Client;
+import io.distric.client.DeadLetters;
 import io.distric.client.InstanceFilter;
 import io.distric.client.model.CancellationReceipt;
 import io.distric.client.model.Instance;
@@ -35,7 +37,9 @@ final class LabelsNodeTest {
           when: type == "fraud"
           actions: [{cancel: dunning, labels: {region: eu, customer: {ref: customer}}}]
         - {id: book, when: slot is present, actions: [{workflow: slot, params: {at: {ref: slot}, price: {ref: price}}}]}
+        - {id: bill, when: bill is present, actions: [{workflow: bill, params: {n: {ref: bill}}}]}
       workflows:
+        - {id: bill, input: {n: decimal}, key: {ref: input.n}, tasks: [{id: a, task: core.fail}]}
         - id: slot
           input: {at: timestamp, price: decimal}
           key: {ref: input.price}
@@ -100,6 +104,25 @@ final class LabelsNodeTest {
     assertEquals(
         List.of(Map.of("at", "2026-01-15T11:00:00Z", "price", "10.5")),
         found.stream().map(Instance::labels).toList());
+  }
+
+  @Test
+  void shouldSelectDeadLettersByAnotherSpellingOfANumber() throws Exception {
+    // given
+    node.send("{\"bill\": 7.5}");
+    DeadLetters.Filter filter = DeadLetters.Filter.ALL.businessKey("7.50");
+    LocalCluster.await(
+        "the dead letter", () -> client.deadLetters().list(filter).toList().size() == 1);
+    assertEquals(1, client.deadLetters().listOldestFirst(filter).toList().size());
+    assertEquals(1, client.deadLetters().causes(filter).size());
+    BulkRequest discard = BulkRequest.discard().where(filter).id("once");
+
+    // when
+    String id = client.bulkActions().start(discard).id();
+
+    // then
+    LocalCluster.await("the discard", () -> client.deadLetters().list(filter).toList().isEmpty());
+    assertEquals(id, client.bulkActions().start(discard).id());
   }
 
   @Test

@@ -174,7 +174,7 @@ final class BroadcastProcessor {
     for (InstanceHeader candidate : candidates.subList(0, Math.min(limit, candidates.size()))) {
       // An earlier receiver may have ended this one.
       InstanceState instance = state.instances.get(candidate.high, candidate.low);
-      boolean selected = instance != null && rest.selects(instance, state.findsAnySpelling());
+      boolean selected = instance != null && rest.selects(instance);
       if (instance != null && selected) {
         if (waitsForAudit(rest, instance)) {
           return rest.dueAt(state.now + PAUSE_MILLIS);

@@ -45,7 +45,7 @@ final class Cancellations {
   /** Returns whether a broadcast is going to cancel an instance that waits for its start. */
   boolean isAhead(Broadcast broadcast, InstanceState pending) {
     return broadcast.reach().cancels()
-        && broadcast.isOnItsWayTo(pending, state.findsAnySpelling())
+        && broadcast.isOnItsWayTo(pending)
         && Guards.signal(pending.header.plan, broadcast.routed().signal().requester()) == null;
   }
 

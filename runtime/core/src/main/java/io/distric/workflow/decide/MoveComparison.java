@@ -7,7 +7,6 @@ import io.distric.api.Status;
 import io.distric.command.ChildWorkflows;
 import io.distric.command.EngineFeature;
 import io.distric.command.PauseMark;
-import io.distric.command.Spellings;
 import io.distric.command.TaggedFields;
 import io.distric.command.ViolationText;
 import io.distric.dsl.value.Value;
@@ -170,7 +169,7 @@ final class MoveComparison {
             && !Objects.equals(declared, old.start.key())
             && !(declared != null
                 && EngineFeature.TYPED_KEYS.isIn(level)
-                && Spellings.finds(declared, old.start.key()));
+                && DeclaredKey.standard(moved.plan, declared).equals(old.start.key()));
     if (differs && old.plan.body == null) {
       String place = place(Objects.requireNonNull(before.get(old.id())));
       String detail =

@@ -7,7 +7,7 @@ import io.distric.command.EngineFeature;
 import io.distric.command.MessageSignals;
 import io.distric.command.MessageSignals.RuleSignal;
 import io.distric.command.Reach;
-import io.distric.command.Spellings;
+import io.distric.workflow.plan.DeclaredKey;
 import io.distric.workflow.state.Broadcast;
 import io.distric.workflow.state.EngineState;
 import io.distric.workflow.state.InstanceHeader;
@@ -127,9 +127,9 @@ final class RuleSignals {
   private boolean isFor(RoutedSignal routed, InstanceHeader instance) {
     String key = routed.key();
     return key != null
-        && (state.findsAnySpelling()
-            ? Spellings.finds(key, instance.start.key())
-            : key.equals(instance.start.key()))
+        && (key.equals(instance.start.key())
+            || (state.findsAnySpelling()
+                && DeclaredKey.standard(instance.plan, key).equals(instance.start.key())))
         && routed.workflow().equals(instance.plan.workflow);
   }
 

@@ -3,13 +3,10 @@ package io.distric.workflow.plan;
 import io.distric.command.EngineFeature;
 import io.distric.command.KeyText;
 import io.distric.command.Spellings;
-import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Workflow;
-import io.distric.dsl.expand.TimeType;
 import io.distric.dsl.value.Scope;
 import io.distric.dsl.value.Value;
 import java.time.Instant;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Computes the business key that a workflow declares, before its instance exists. */
@@ -43,18 +40,14 @@ public final class DeclaredKey implements Scope {
         : KeyText.of(plan.key.evaluate(new DeclaredKey(plan, language, start)));
   }
 
-  /** Returns the standard spelling of a key, if the workflow declares it as a time or duration. */
+  /** Returns the standard spelling of a key, if the workflow declares it as a number. */
   public static String standard(WorkflowPlan plan, String key) {
-    return plan.source.key().map(declared -> standard(plan, declared, key)).orElse(key);
+    return isNumber(plan) ? Spellings.ofNumber(key) : key;
   }
 
-  /** Returns the standard spelling of a text, if the expression that gives it is a time. */
-  static String standard(WorkflowPlan plan, Expr declared, String text) {
-    String standard = Spellings.standard(text);
-    return standard.equals(text)
-            || plan.types.alone().rewriter(List.of()).type(declared) == TimeType.Scalar.TIME
-        ? standard
-        : text;
+  /** Returns whether a workflow declares its key as a number. */
+  public static boolean isNumber(WorkflowPlan plan) {
+    return plan.source.key().filter(key -> Spellings.isNumber(plan.source, key)).isPresent();
   }
 
   /**

@@ -2,11 +2,13 @@ package io.distric.workflow.plan;
 
 import io.distric.command.EngineFeature;
 import io.distric.command.Labels;
+import io.distric.command.Spellings;
 import io.distric.command.TaggedFields;
 import io.distric.command.ViolationText;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Label;
 import io.distric.dsl.compile.CompiledExpression;
+import io.distric.dsl.expand.TimeType;
 import io.distric.dsl.match.Violation;
 import io.distric.dsl.value.Scope;
 import io.distric.dsl.value.Value;
@@ -54,7 +56,10 @@ public final class DeclaredLabels {
       WorkflowLanguage language,
       DeclaredKey.Start start) {
     TaggedFields others =
-        fields.without(TaggedFields.Field.LABELS).without(TaggedFields.Field.LABEL_FAULTS);
+        fields
+            .without(TaggedFields.Field.LABELS)
+            .without(TaggedFields.Field.LABEL_FAULTS)
+            .without(TaggedFields.Field.TIME_LABELS);
     return plan.labels.isEmpty()
         ? others
         : plan.labels.addTo(others, plan, level, new DeclaredKey(plan, language, start));
@@ -63,6 +68,7 @@ public final class DeclaredLabels {
   private TaggedFields addTo(TaggedFields fields, WorkflowPlan plan, int level, Scope start) {
     SortedMap<String, String> valid = new TreeMap<>();
     List<Violation> faults = new ArrayList<>(0);
+    List<String> times = new ArrayList<>(0);
     for (int i = 0; i < names.size(); i++) {
       Value value = values.get(i).evaluate(start);
       String text = Label.text(value);
@@ -71,14 +77,23 @@ public final class DeclaredLabels {
             new Violation(
                 "/labels/" + names.get(i),
                 Label.fault(value) + ", so the instance lacks this label"));
+      } else if (EngineFeature.TYPED_KEYS.isIn(level) && isTime(plan, i, text)) {
+        times.add(names.get(i));
+        valid.put(names.get(i), Spellings.standard(text));
       } else {
-        Expr declared = plan.source.labels().get(i).value();
-        boolean hasTypes = EngineFeature.TYPED_KEYS.isIn(level);
-        valid.put(names.get(i), hasTypes ? DeclaredKey.standard(plan, declared, text) : text);
+        valid.put(names.get(i), text);
       }
     }
     return new Labels(valid)
         .addTo(fields)
+        .with(TaggedFields.Field.TIME_LABELS, times.isEmpty() ? null : String.join(" ", times))
         .with(TaggedFields.Field.LABEL_FAULTS, ViolationText.write(faults));
+  }
+
+  /** Tests the text first, which spares most labels the search for their type. */
+  private static boolean isTime(WorkflowPlan plan, int label, String text) {
+    Expr declared = plan.source.labels().get(label).value();
+    return Spellings.mayBeStandardTime(Spellings.standard(text))
+        && plan.types.alone().rewriter(List.of()).type(declared) == TimeType.Scalar.TIME;
   }
 }

@@ -38,6 +38,8 @@ public final class WorkflowPlan {
   /** The declaration. The body of a loop has that of its workflow. */
   public final Workflow source;
 
+  public final StepConditions conditions;
+
   public final Options defaults;
 
   /** Whether compensation runs after a failure. */
@@ -102,6 +104,7 @@ public final class WorkflowPlan {
     this.source = source;
     this.version = version;
     this.nodes = nodes;
+    this.conditions = new StepConditions(source, nodes);
     this.defaults = source.defaults();
     this.compensates = source.onFailure().map(Workflow.OnFailure::compensate).orElse(false);
     this.readsMessage = readsMessage;

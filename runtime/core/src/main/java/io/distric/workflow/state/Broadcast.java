@@ -32,12 +32,8 @@ public record Broadcast(RoutedSignal routed, Reach reach, Position position) {
     return new Broadcast(routed, reach, new Position(sequenceEnd, last, false, now));
   }
 
-  /**
-   * Returns whether the action is for a candidate in its current state.
-   *
-   * @param anySpelling see {@link EngineState#findsAnySpelling}
-   */
-  public boolean selects(InstanceState instance, boolean anySpelling) {
+  /** Returns whether the action is for a candidate in its current state. */
+  public boolean selects(InstanceState instance) {
     InstanceHeader header = instance.header;
     // A cancellation would stop the steps of on_failure in an instance that is already ending.
     boolean open =
@@ -47,20 +43,18 @@ public record Broadcast(RoutedSignal routed, Reach reach, Position position) {
     return open
         && header.plan.body == null
         && header.sequence < position.sequenceEnd
-        && reach.labels().areIn(header.fields, anySpelling);
+        && reach.labels().areIn(header.fields);
   }
 
   /** Returns whether the broadcast has yet to visit an instance, and would select it. */
-  public boolean isOnItsWayTo(InstanceState instance, boolean anySpelling) {
+  public boolean isOnItsWayTo(InstanceState instance) {
     InstanceHeader header = instance.header;
     String key = routed.key();
     boolean candidate =
         key == null
             ? !reach.labels().isEmpty() && header.id().compareTo(position.idEnd) < 0
             : key.equals(header.start.key());
-    return candidate
-        && routed.workflow().equals(header.plan.workflow)
-        && selects(instance, anySpelling);
+    return candidate && routed.workflow().equals(header.plan.workflow) && selects(instance);
   }
 
   /** Returns the broadcast after a candidate. */

@@ -3,7 +3,7 @@ package io.distric.workflow.state;
 import io.distric.command.KeyLimit;
 import io.distric.command.KeyLimit.OnRunning;
 import io.distric.command.Spellings;
-import io.distric.dsl.ast.Workflow;
+import io.distric.workflow.plan.DeclaredKey;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -114,20 +114,13 @@ public final class BusinessKeys {
 
   /** Returns the standard spelling of a key if only that has open instances, else the key. */
   String spelling(String workflow, String key) {
-    String time = Spellings.standard(key);
-    String standard = time.equals(key) ? Spellings.ofNumber(key) : time;
+    String standard = Spellings.ofNumber(key);
     if (standard.equals(key) || find(workflow, key) != null) {
       return key;
     }
-    return first(workflow, standard, 1).stream()
-            .map(header -> header.plan.source)
-            .anyMatch(it -> !time.equals(key) || hasNumberAsKey(it))
+    return first(workflow, standard, 1).stream().anyMatch(it -> DeclaredKey.isNumber(it.plan))
         ? standard
         : key;
-  }
-
-  private static boolean hasNumberAsKey(Workflow workflow) {
-    return workflow.key().filter(key -> Spellings.isNumber(workflow, key)).isPresent();
   }
 
   /** Returns the first open instances with a key, in the order of {@link #find}. */

@@ -140,7 +140,8 @@ public final class EngineState {
   }
 
   /**
-   * Returns whether a search for a time also finds its standard spelling, see {@link Spellings}.
+   * Returns whether a search also finds the standard spelling of a typed value, see {@link
+   * Spellings}.
    */
   public boolean findsAnySpelling() {
     return has(EngineFeature.TYPED_KEYS);

@@ -3,7 +3,7 @@ package io.distric.workflow.state;
 import io.distric.codec.WireReader;
 import io.distric.codec.WireWriter;
 import io.distric.command.Spellings;
-import io.distric.dsl.value.EarlierMeaning;
+import io.distric.workflow.plan.DeclaredKey;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
@@ -26,7 +26,7 @@ public final class KeptSignals implements StatePart<KeptSignals.Change> {
           Comparator.<Kept>comparingLong(kept -> kept.routed.expiresAt())
               .thenComparing(Kept::position));
 
-  /** The signals whose keys are other spellings of times, see {@link #respelt}. */
+  /** The signals whose keys are other spellings of numbers, see {@link #respelt}. */
   private final TreeMap<Position, Kept> byStandardKey = new TreeMap<>();
 
   private final TreeMap<String, Long> bytesBySender = new TreeMap<>();
@@ -79,7 +79,10 @@ public final class KeptSignals implements StatePart<KeptSignals.Change> {
     }
     String workflow = instance.plan.workflow;
     var first = of(workflow, key).firstEntry();
-    if (first == null && anySpelling && !byStandardKey.isEmpty()) {
+    if (first == null
+        && anySpelling
+        && !byStandardKey.isEmpty()
+        && DeclaredKey.isNumber(instance.plan)) {
       Position from = new Position(workflow, key + '\0', 0);
       first =
           byStandardKey
@@ -91,8 +94,7 @@ public final class KeptSignals implements StatePart<KeptSignals.Change> {
 
   /** Puts the standard spelling in front of a key that has another one. */
   private static Optional<Position> respelt(Position position) {
-    // The index must be the same after a restore, whatever the level at the arrival was.
-    String standard = EarlierMeaning.call(false, () -> Spellings.standard(position.key));
+    String standard = Spellings.ofNumber(position.key);
     return standard.equals(position.key)
         ? Optional.empty()
         : Optional.of(

@@ -93,6 +93,7 @@ final class SentValuesTest {
 
   private static String input(MoveRig rig, InstanceRecord instance, String step) {
     return rig.world.rig.engine.graph(instance, step).stream()
+        .flatMap(graph -> graph.steps().stream())
         .flatMap(it -> Stream.ofNullable(it.input()))
         .map(EngineRig::text)
         .collect(Collectors.joining());

@@ -1,15 +1,17 @@
 package io.distric.workflow.decide;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.distric.api.InstanceFilter;
+import io.distric.api.InstanceRecord;
 import io.distric.command.Command;
 import io.distric.command.EngineFeature;
 import io.distric.command.Labels;
 import io.distric.command.MessageSignals.RuleSignal;
 import io.distric.command.Reach;
-import io.distric.command.TaggedFields;
 import io.distric.workflow.SignalRig;
 import io.distric.workflow.TestWorld;
 import java.util.List;
@@ -28,7 +30,7 @@ final class TypedKeysTest {
       """
       workflow main {
         input { v: %s }
-        key input.v
+        %s
         labels { v: input.v }
         wait end: signal("go")
       }
@@ -44,39 +46,59 @@ final class TypedKeysTest {
     "duration,  90m,                       1h30m,                    PT1H30M",
     "string,    2026-01-15T11:00:00.000Z,  2026-01-15T11:00:00.000Z, 2026-01-15T11:00:00.000Z"
   })
-  void shouldFindAValueByEachSpelling(String type, String given, String searched, String stored) {
-    for (RuleSignal action : List.of(signal(searched, 0), byLabel(searched), cancel(searched))) {
-      // given
-      rig = rig(type, LEVEL);
-      start("'" + given + "'");
+  void shouldFindALabelByEachSpelling(String type, String given, String searched, String stored) {
+    // given
+    rig = rig(type, LEVEL);
+    start("'" + given + "'");
 
-      // when
-      List<String> statuses = SignalRig.statuses(rig.send(action));
+    // when
+    List<String> statuses = SignalRig.statuses(rig.send(byLabel(searched)));
 
-      // then
-      assertEquals(List.of("delivered"), statuses);
-      TaggedFields fields = rig.world.end().fields();
-      assertEquals(stored, fields.text(TaggedFields.Field.BUSINESS_KEY));
-      assertEquals(List.of("v:" + stored), Labels.of(fields).pairs());
-    }
+    // then
+    assertEquals(List.of("delivered"), statuses);
+    assertEquals(List.of("v:" + stored), Labels.of(rig.world.end().fields()).pairs());
+    assertTrue(InstanceFilter.ALL.with(null, label(searched)).matches(rig.world.end()));
   }
 
-  @Test
-  void shouldCompareTextsBelowTheLevel() {
+  @ParameterizedTest
+  @CsvSource({"2026-01-15T00:00:00Z, 2026-01-15", "PT1H, 60m", "10.5, 10.50"})
+  void shouldFindAStringOnlyByItsText(String stored, String other) {
     // given
-    rig = rig("timestamp", LEVEL - 1);
-    start("'" + STANDARD + "'");
+    rig = rig("string", LEVEL);
+    rig.send(signal(other, 60_000));
+    start("'" + stored + "'");
 
     // when
     List<String> statuses =
-        SignalRig.statuses(rig.send(signal(LOCAL, 0), byLabel(LOCAL), cancel(LOCAL)));
+        SignalRig.statuses(rig.send(signal(other, 0), byLabel(other), cancel(other)));
+
+    // then
+    assertEquals(List.of("unmatched", "unmatched", "unmatched"), statuses);
+    assertEquals(1, rig.kept());
+    InstanceRecord open = rig.world.rig.engine.find(rig.world.instance()).orElseThrow();
+    assertFalse(InstanceFilter.ALL.with(other, Labels.NONE).matches(open));
+    assertFalse(InstanceFilter.ALL.with(null, label(other)).matches(open));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      quoteCharacter = '~',
+      value = {"timestamp, '" + STANDARD + "', " + LOCAL, "decimal, 10.5, 10.50"})
+  void shouldCompareTextsBelowTheLevel(String type, String given, String other) {
+    // given
+    rig = rig(type, LEVEL - 1);
+    start(given);
+
+    // when
+    List<String> statuses =
+        SignalRig.statuses(rig.send(signal(other, 0), byLabel(other), cancel(other)));
 
     // then
     assertEquals(List.of("unmatched", "unmatched", "unmatched"), statuses);
   }
 
   @Test
-  void shouldFindTheSpellingOfAnEarlierLevel() {
+  void shouldFindALabelOfAnEarlierLevelByItsText() {
     // given
     rig = rig("timestamp", LEVEL - 1);
     start("'" + LOCAL + "'");
@@ -84,8 +106,6 @@ final class TypedKeysTest {
     start("'" + LOCAL + "'");
 
     // when
-    assertNull(rig.world.rig.engine.withKey("main", STANDARD), "both have one key");
-    assertNotNull(rig.world.rig.engine.withKey("main", LOCAL));
     rig.send(byLabel(LOCAL));
 
     // then
@@ -93,31 +113,54 @@ final class TypedKeysTest {
   }
 
   @Test
+  void shouldKeepTheSpellingOfAKeyWhileAnInstanceOfAnEarlierLevelHasIt() {
+    // given
+    rig = rig("decimal", LEVEL - 1);
+    rig.start("10.50");
+    rig.world.run(new Command.RaiseLevel(LEVEL));
+
+    // when
+    rig.start("10.50");
+
+    // then
+    assertNull(rig.world.rig.engine.withKey("main", "10.5"));
+  }
+
+  @Test
   void shouldHandOverASignalThatWasKeptWithAnotherSpelling() {
     // given
-    rig.send(signal(LOCAL, 60_000));
+    rig = rig("decimal", LEVEL);
+    rig.send(signal("10.50", 60_000));
     rig.world.rig.engine = rig.world.rig.restored();
 
     // when
-    start("'2026-01-15T11:00:00.000Z'");
+    start("10.5");
 
     // then
     assertEquals(0, rig.kept());
     assertEquals("completed", rig.world.status());
   }
 
+  @Test
+  void shouldFindANumberByAnotherSpelling() {
+    for (RuleSignal action : List.of(signal("10.50", 0), cancel("10.50"))) {
+      rig = rig("decimal", LEVEL);
+      start("10.5");
+      assertEquals(List.of("delivered"), SignalRig.statuses(rig.send(action)));
+    }
+  }
+
   @ParameterizedTest
-  @CsvSource(
-      quoteCharacter = '~',
-      value = {"decimal, 10.50, true", "string, '10.5', false"})
-  void shouldFindOnlyADeclaredNumberByAnotherSpelling(String type, String given, boolean found) {
+  @CsvSource({"decimal, true", "string, false"})
+  void shouldRespellTheKeyOfAStartOnlyForANumber(String type, boolean respelt) {
     rig = rig(type, LEVEL);
-    start(given);
-    assertEquals(found, rig.world.rig.engine.withKey("main", "10.50") != null);
+    rig.start("10.50");
+    assertEquals(respelt, rig.world.rig.engine.withKey("main", "10.5") != null);
   }
 
   private static SignalRig rig(String type, int level) {
-    return new SignalRig(new TestWorld(WORKFLOW.formatted(type), level));
+    String key = type.equals("decimal") || type.equals("string") ? "key input.v" : "";
+    return new SignalRig(new TestWorld(WORKFLOW.formatted(type, key), level));
   }
 
   private void start(String value) {
@@ -129,7 +172,11 @@ final class TypedKeysTest {
   }
 
   private static RuleSignal byLabel(String value) {
-    return action(null, new Reach(false, Labels.parse(List.of("v:" + value)), null));
+    return action(null, new Reach(false, label(value), null));
+  }
+
+  private static Labels label(String value) {
+    return Labels.parse(List.of("v:" + value));
   }
 
   private static RuleSignal cancel(String key) {

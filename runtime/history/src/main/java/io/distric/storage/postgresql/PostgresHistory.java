@@ -280,11 +280,11 @@ final class PostgresHistory implements HistoryBackend {
 
   @Override
   public Found newest(InstanceFilter filter, UUID before, int limit) throws IOException {
-    // No column answers a search, so that the rows are compared here.
+    // No column answers a search or has the type of a label, so that the rows are compared here.
     int rows = filter.search() == null ? limit : Math.max(limit, SEARCHED_MAX);
     SelectText select = SelectText.of(filter, before, rows, prepare());
     List<InstanceRecord> read = instances(database.run(select.text(), select.parameters()));
-    if (filter.search() == null) {
+    if (filter.search() == null && filter.labels().isEmpty()) {
       return new Found(read, null);
     }
     List<InstanceRecord> found = read.stream().filter(filter::matches).limit(limit).toList();

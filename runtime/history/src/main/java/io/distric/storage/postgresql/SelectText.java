@@ -25,11 +25,7 @@ record SelectText(String text, Tuple parameters) {
     equal(where, values, text, "rule_id", filter.ruleId());
     equal(where, values, text, "message_id", filter.messageId());
     equal(where, values, text, "error_code", filter.errorCode());
-    String key = filter.businessKey();
-    if (key != null) {
-      where.append(" and business_key");
-      spellings(where, values, text, key);
-    }
+    equal(where, values, text, "business_key", filter.businessKey());
     for (var label : filter.labels().values().entrySet()) {
       add(
           where,

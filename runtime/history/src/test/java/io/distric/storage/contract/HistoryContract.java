@@ -195,25 +195,30 @@ public interface HistoryContract {
   }
 
   @Test
-  default void shouldSelectATimeByItsTextAndByItsStandardSpelling() throws Exception {
+  default void shouldSelectOnlyADeclaredTimeByAnotherSpelling() throws Exception {
     try (TestHistory history = open()) {
       // given
       String local = "2026-01-15T12:00:00+01:00";
       List<InstanceRecord> ended = new ArrayList<>();
-      for (String time : List.of(local, "2026-01-15T11:00:00Z", local, "2026-01-15T12:00:00Z")) {
+      String standard = "2026-01-15T11:00:00Z";
+      for (String time : List.of(local, standard, local, "2026-01-15T12:00:00Z")) {
         InstanceRecord keyed = TestInstances.withKey(ended.size(), time);
-        ended.add(TestInstances.labelled(keyed, "at:" + time, "plan:1"));
+        InstanceRecord labelled = TestInstances.labelled(keyed, "at:" + time, "plan:1");
+        ended.add(time.equals(local) ? labelled : TestInstances.withTimeLabel(labelled, "at"));
+      }
+      while (ended.size() < 7) {
+        InstanceRecord keyed = TestInstances.withKey(ended.size(), standard);
+        ended.add(TestInstances.labelled(keyed, "at:" + standard, "plan:1"));
       }
       history.end(ended);
       history.awaitStored();
 
       // when, then
-      for (InstanceFilter filter :
-          List.of(
-              withLabels(Labels.parse(List.of("at:" + local, "plan:1"))),
-              InstanceFilter.ALL.with(local, Labels.NONE))) {
-        assertEquals(newestFirst(ended.subList(0, 3)), ids(history.list(filter, 2)));
-      }
+      InstanceFilter byLabel = withLabels(Labels.parse(List.of("at:" + local, "plan:1")));
+      assertEquals(newestFirst(ended.subList(0, 3)), ids(history.list(byLabel, 2)));
+      assertEquals(
+          newestFirst(List.of(ended.get(0), ended.get(2))),
+          ids(history.list(InstanceFilter.ALL.with(local, Labels.NONE), 2)));
     }
   }
 

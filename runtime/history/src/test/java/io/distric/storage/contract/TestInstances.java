@@ -81,6 +81,11 @@ public final class TestInstances {
     return with(plain, Labels.parse(List.of(labels)).addTo(plain.fields()));
   }
 
+  /** Returns an instance one of whose labels is declared as a time. */
+  public static InstanceRecord withTimeLabel(InstanceRecord plain, String name) {
+    return with(plain, plain.fields().with(TaggedFields.Field.TIME_LABELS, name));
+  }
+
   private static InstanceRecord with(InstanceRecord plain, TaggedFields fields) {
     return new InstanceRecord(
         plain.id(),

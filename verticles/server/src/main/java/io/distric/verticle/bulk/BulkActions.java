@@ -127,22 +127,24 @@ final class BulkActions {
     String id = Sha256.hex(unique).substring(0, ID_LENGTH);
     Optional<BulkOrder> earlier = BulkOrder.find(table.values(), id);
     if (earlier.isPresent()) {
-      return repeated(earlier.get(), body);
+      return repeated(earlier.get(), request, body);
     }
     requireRoom();
     UUID before = InstanceIds.lowestAt(engineTime.getAsLong() + 1);
     filters.check(request, allowed, before);
+    String stored = filters.bodyToStore(request, body, allowed, before);
     BulkOrder order =
         new BulkOrder(
-            id, body, sender, clock.millis(), before, commands.versions(request.operation()));
+            id, stored, sender, clock.millis(), before, commands.versions(request.operation()));
     String position =
         gateway.submit(
             ClusterTable.PARTITION, new Command.SetValue(order.key(), order.toBytes(), null));
     return new Changed<>(Action.of(order, table.values()), position);
   }
 
-  private Changed<Action> repeated(BulkOrder earlier, String body) {
-    if (!earlier.body().equals(body)) {
+  private Changed<Action> repeated(BulkOrder earlier, BulkRequest request, String body) {
+    if (!earlier.body().equals(body)
+        && !earlier.body().equals(filters.withNumbers(request, body))) {
       throw new RefusedException(
           ProblemCode.KEY_REUSED.problem(
               "bulk action %s has the same idempotency key, but another body; use a new key"

@@ -17,9 +17,11 @@ import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -69,7 +71,29 @@ final class BulkBody {
 
   /** Reads a body that a node has stored. */
   static BulkRequest parse(String json) {
-    return read(new JsonBody((Value.Fields) Json.trusted(json.getBytes(StandardCharsets.UTF_8))));
+    return read(new JsonBody(object(json)));
+  }
+
+  private static Value.Fields object(String json) {
+    return (Value.Fields) Json.trusted(json.getBytes(StandardCharsets.UTF_8));
+  }
+
+  /** Returns a valid body with the business key and the labels of another filter. */
+  static String withValuesOf(InstanceFilter other, String json) {
+    SequencedMap<String, Value> body = new LinkedHashMap<>(object(json).fields());
+    SequencedMap<String, Value> filter =
+        new LinkedHashMap<>(((Value.Fields) Objects.requireNonNull(body.get("filter"))).fields());
+    String key = other.businessKey();
+    if (key != null) {
+      filter.put("business_key", new Value.Text(key));
+    }
+    if (!other.labels().isEmpty()) {
+      filter.put(
+          "label",
+          new Value.Items(other.labels().pairs().stream().<Value>map(Value.Text::new).toList()));
+    }
+    body.put("filter", new Value.Fields(filter));
+    return Json.text(new Value.Fields(body));
   }
 
   static BulkRequest read(JsonBody body) {

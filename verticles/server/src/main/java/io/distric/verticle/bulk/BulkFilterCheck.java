@@ -12,12 +12,10 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Supplier;
 
-/**
- * Refuses a bulk action whose filter matches nothing because of a name or a spelling. Thread-safe.
- */
+/** Handles a filter that matches nothing because of a name or a spelling. Thread-safe. */
 record BulkFilterCheck(FilterNames names, InstanceQueries queries, Supplier<Reasons> reasons) {
 
-  /** Only the instances with ids below {@code before} count. */
+  /** Refuses unknown names. Only the instances with ids below {@code before} count. */
   void check(BulkRequest request, NamePatterns allowed, UUID before) throws IOException {
     DeadLetterSelection failure = request.failure();
     Optional<FilterNames.Unknown> unknown =
@@ -27,15 +25,24 @@ record BulkFilterCheck(FilterNames names, InstanceQueries queries, Supplier<Reas
       throw RefusedException.badParameter(
           "no instance matches, and " + unknown.get().message(), unknown.get().parameter());
     }
-    // The stored filter must not depend on the catalog, so it is not corrected.
+  }
+
+  /**
+   * Returns the body to store, whose meaning must not depend on the catalog. An instance can have a
+   * text in place of a declared number, so the given spelling wins.
+   */
+  String bodyToStore(BulkRequest request, String body, NamePatterns allowed, UUID before)
+      throws IOException {
+    String standard = withNumbers(request, body);
+    return standard.equals(body)
+            || !new BulkSelection(queries, reasons.get(), request, allowed).isEmpty(before)
+        ? body
+        : standard;
+  }
+
+  /** Returns a body with the standard spelling of the declared numbers in its filter. */
+  String withNumbers(BulkRequest request, String body) {
     InstanceFilter standard = names.withNumbers(request.filter());
-    if (!standard.equals(request.filter())
-        && new BulkSelection(queries, reasons.get(), request, allowed).isEmpty(before)) {
-      boolean isKey = standard.labels().equals(request.filter().labels());
-      throw RefusedException.badParameter(
-          "no instance matches, because numbers are stored without needless zeros; write "
-              + (isKey ? standard.businessKey() : String.join(", ", standard.labels().pairs())),
-          isKey ? "business_key" : "label");
-    }
+    return standard.equals(request.filter()) ? body : BulkBody.withValuesOf(standard, body);
   }
 }

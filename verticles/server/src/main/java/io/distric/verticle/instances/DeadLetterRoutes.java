@@ -31,7 +31,8 @@ import org.jspecify.annotations.Nullable;
  * Routes for dead letters: workflow instances that ended as {@code failed}, and were neither
  * retried nor discarded. Thread-safe.
  */
-record DeadLetterRoutes(DeadLetters deadLetters, BlockingReads threads) implements Routes {
+record DeadLetterRoutes(DeadLetters deadLetters, BlockingReads threads, FilterNames names)
+    implements Routes {
 
   private static final int BODY_BYTES_MAX = 64 << 10;
 
@@ -56,7 +57,7 @@ record DeadLetterRoutes(DeadLetters deadLetters, BlockingReads threads) implemen
   private JsonText causes(DeadLetterSelection filter, NamePatterns allowed) {
     JsonText out = new JsonText(1024).object();
     out.name("causes").list();
-    for (DeadLetterGroup group : deadLetters.groups(filter, allowed)) {
+    for (DeadLetterGroup group : deadLetters.groups(withNumber(filter, allowed), allowed)) {
       DeadLetter newest = group.newest();
       out.object();
       out.name("workflow_id").text(newest.workflow());
@@ -83,14 +84,16 @@ record DeadLetterRoutes(DeadLetters deadLetters, BlockingReads threads) implemen
               cursor,
               DeadLetter.Creation.START,
               (number, id) -> new DeadLetter.Creation(id, number));
-      Predicate<DeadLetter> shown = it -> allowed.allows(it.workflow()) && filter.matches(it);
       threads.json(
           call,
-          () ->
-              page(
-                  deadLetters.oldest(after).filter(shown).limit(limit + 1).toList(),
-                  limit,
-                  DeadLetter::sequence));
+          () -> {
+            DeadLetterSelection spelt = withNumber(filter, allowed);
+            Predicate<DeadLetter> shown = it -> allowed.allows(it.workflow()) && spelt.matches(it);
+            return page(
+                deadLetters.oldest(after).filter(shown).limit(limit + 1).toList(),
+                limit,
+                DeadLetter::sequence);
+          });
     } else {
       DeadLetter.Position after =
           position(cursor, DeadLetter.Position.START, DeadLetter.Position::new);
@@ -98,10 +101,23 @@ record DeadLetterRoutes(DeadLetters deadLetters, BlockingReads threads) implemen
           call,
           () ->
               page(
-                  deadLetters.list(filter, allowed, after, limit + 1),
+                  deadLetters.list(withNumber(filter, allowed), allowed, after, limit + 1),
                   limit,
                   DeadLetter::failedAt));
     }
+  }
+
+  /** An instance can have a text in place of a declared number, so the given spelling wins. */
+  private DeadLetterSelection withNumber(DeadLetterSelection filter, NamePatterns allowed) {
+    String key = filter.businessKey();
+    if (key == null) {
+      return filter;
+    }
+    String standard = names.standardKey(filter.cause().workflow(), key);
+    return standard.equals(key)
+            || !deadLetters.list(filter, allowed, DeadLetter.Position.START, 1).isEmpty()
+        ? filter
+        : filter.withKey(standard);
   }
 
   /** Returns the position of the last dead letter on the previous page. */

@@ -1,7 +1,6 @@
 package io.distric.verticle.instances;
 
 import io.distric.api.InstanceSearch;
-import io.distric.command.Spellings;
 import io.distric.workflow.state.DeadLetter;
 import io.distric.workflow.state.DeadLetterFilter;
 import java.util.Locale;
@@ -27,10 +26,15 @@ public record DeadLetterSelection(
     return equals(new DeadLetterSelection(cause, null, null, null, 0, Long.MAX_VALUE));
   }
 
+  /** Returns the selection with another business key. */
+  DeadLetterSelection withKey(String key) {
+    return new DeadLetterSelection(cause, key, search, errorText, failedFrom, failedBefore);
+  }
+
   /** Returns whether a dead letter meets all conditions. */
   public boolean matches(DeadLetter letter) {
     return cause.matches(letter.cause())
-        && (businessKey == null || Spellings.finds(businessKey, letter.businessKey()))
+        && (businessKey == null || businessKey.equals(letter.businessKey()))
         && (search == null
             || search.matches(letter.instance(), letter.messageId(), letter.fields()))
         && (errorText == null || lower(letter.error().message()).contains(lower(errorText)))

@@ -81,19 +81,26 @@ public record FilterNames(Supplier<List<Workflow>> catalog) {
     }
     SortedMap<String, String> labels = new TreeMap<>(filter.labels().values());
     labels.replaceAll(
-        (name, value) -> spelt(filter, value, it -> TaskConnection.find(it.labels(), name)));
-    return filter.with(key == null ? null : spelt(filter, key, Workflow::key), new Labels(labels));
+        (name, value) ->
+            spelt(filter.workflow(), value, it -> TaskConnection.find(it.labels(), name)));
+    return filter.with(
+        key == null ? null : standardKey(filter.workflow(), key), new Labels(labels));
+  }
+
+  /** Returns the spelling of a key as in {@link #withNumbers}, for one workflow or for all. */
+  String standardKey(@Nullable String workflow, String key) {
+    return spelt(workflow, key, Workflow::key);
   }
 
   private String spelt(
-      InstanceFilter filter, String value, Function<Workflow, Optional<Expr>> declared) {
+      @Nullable String workflow, String value, Function<Workflow, Optional<Expr>> declared) {
     String number = Spellings.ofNumber(value);
     if (number.equals(value)) {
       return value;
     }
     List<Boolean> areNumbers =
         catalog.get().stream()
-            .filter(it -> filter.workflow() == null || it.id().equals(filter.workflow()))
+            .filter(it -> workflow == null || it.id().equals(workflow))
             .flatMap(it -> declared.apply(it).map(expr -> Spellings.isNumber(it, expr)).stream())
             .distinct()
             .toList();

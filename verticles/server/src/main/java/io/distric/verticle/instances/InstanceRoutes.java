@@ -22,6 +22,7 @@ import io.distric.verticle.route.PositionJson;
 import io.distric.verticle.route.Routes;
 import io.distric.verticle.workers.ConnectedWorkers;
 import io.distric.workflow.InstanceQueries;
+import io.distric.workflow.StepGraph;
 import io.distric.workflow.state.InstanceCounts;
 import io.distric.workflow.state.InstanceIds;
 import java.io.IOException;
@@ -83,7 +84,13 @@ public final class InstanceRoutes implements Routes {
     String withInput = call.request().getParam("input_of");
     UUID id = PathIds.parse(call.pathParam("id"));
     reads.json(
-        call, () -> GraphJson.of(queries.graph(instances.findFor(call.client(), id), withInput)));
+        call,
+        () ->
+            GraphJson.of(
+                queries
+                    .graph(instances.findFor(call.client(), id), withInput)
+                    .map(StepGraph::withConditions)
+                    .orElse(List.of())));
   }
 
   private void count(Call call) {
@@ -162,6 +169,7 @@ public final class InstanceRoutes implements Routes {
   /** The record of an ended instance has the inputs, also if no partition has its definition. */
   private byte @Nullable [] input(InstanceRecord instance, TaskRecord task) {
     return queries.graph(instance, task.step()).stream()
+        .flatMap(graph -> graph.steps().stream())
         .flatMap(step -> Stream.ofNullable(step.input()))
         .findFirst()
         .orElseGet(() -> SentInputs.find(instance, task.step()));

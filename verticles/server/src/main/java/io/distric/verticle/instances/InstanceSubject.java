@@ -51,7 +51,7 @@ public final class InstanceSubject implements Subject {
             id -> namespace.activeCatalog().signals(id),
             namespace.clients.gate().rates(),
             reads),
-        new DeadLetterRoutes(deadLetters(), reads));
+        new DeadLetterRoutes(deadLetters(), reads, filterNames()));
   }
 
   public Instances instances() {

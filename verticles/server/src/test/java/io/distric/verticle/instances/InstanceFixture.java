@@ -36,7 +36,7 @@ public final class InstanceFixture {
             id -> Set.of(),
             new RateLimits(0, 1),
             reads),
-        new DeadLetterRoutes(new DeadLetters(gateway, queries), reads));
+        new DeadLetterRoutes(new DeadLetters(gateway, queries), reads, new FilterNames(List::of)));
   }
 
   public static Instances instances(PartitionGateway gateway, InstanceQueries queries) {

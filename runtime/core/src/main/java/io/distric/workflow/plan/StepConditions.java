@@ -1,0 +1,47 @@
+package io.distric.workflow.plan;
+
+import io.distric.dsl.ast.Workflow;
+import io.distric.dsl.flow.Flow;
+import io.distric.dsl.flow.FlowText;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * When the steps of a plan run, for people. The first reader analyses the workflow, which can take
+ * long, so no reader may hold the lock of a partition. Thread-safe.
+ */
+public final class StepConditions {
+
+  /** Maximum number of conditions of a step. All of them can grow with the square of the steps. */
+  private static final int LINES_MAX = 12;
+
+  private final Workflow source;
+  private final PlanNode[] nodes;
+  private @Nullable Map<String, List<String>> lines;
+
+  StepConditions(Workflow source, PlanNode[] nodes) {
+    this.source = source;
+    this.nodes = nodes;
+  }
+
+  /** Analyses a whole workflow, with the bodies of its loops. */
+  public static FlowText analyse(Workflow workflow) {
+    return new FlowText(new Flow(workflow), LINES_MAX);
+  }
+
+  /** Returns the conditions by the id of their step. */
+  public synchronized Map<String, List<String>> byStep() {
+    if (lines == null) {
+      FlowText flow = analyse(source);
+      lines =
+          Arrays.stream(nodes)
+              .map(PlanNode::id)
+              .distinct()
+              .collect(Collectors.toUnmodifiableMap(id -> id, flow::conditions));
+    }
+    return lines;
+  }
+}
