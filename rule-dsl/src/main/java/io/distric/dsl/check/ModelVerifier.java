@@ -1,10 +1,10 @@
 package io.distric.dsl.check;
 
-import io.distric.dsl.read.ScoreRows;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.ModelFile;
 import io.distric.dsl.ast.TrainedModel;
 import io.distric.dsl.expand.Prediction;
+import io.distric.dsl.read.ScoreRows;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.trees.ModelSettings.Rounds;
 import io.distric.dsl.trees.TreeModel;

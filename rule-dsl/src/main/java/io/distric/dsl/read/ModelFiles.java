@@ -1,12 +1,12 @@
 package io.distric.dsl.read;
 
-import io.distric.dsl.source.DiagnosticCode;
-import io.distric.dsl.source.Diagnostics;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.ModelFile;
 import io.distric.dsl.ast.TrainedModel;
+import io.distric.dsl.source.DiagnosticCode;
+import io.distric.dsl.source.Diagnostics;
 import io.distric.dsl.source.SourceText;
 import java.util.Base64;
 import java.util.List;

@@ -1,14 +1,11 @@
 package io.distric.dsl.read;
 
-import java.util.Set;
-import java.util.function.Predicate;
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.dataformat.csv.CsvFactory;
-import com.fasterxml.jackson.dataformat.csv.CsvParser;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
@@ -34,12 +31,16 @@ public record ScoreRows(List<Row> rows) {
    * @param byPosition whether the columns may have other names than the inputs
    * @throws IOException if the file does not have the form; the message says why
    */
-  public static ScoreRows read(String csv, List<String> inputs, boolean byPosition) throws IOException {
+  public static ScoreRows read(String csv, List<String> inputs, boolean byPosition)
+      throws IOException {
     Set<String> wanted = Set.copyOf(inputs);
     Predicate<String> isInput = it -> wanted.contains(it) || wanted.contains(joined(it));
     try (CsvRows file =
         CsvRows.withSpaces(
-            csv, line -> line.stream().anyMatch(isInput) && line.stream().filter(it -> !it.isBlank()).count() > 1)) {
+            csv,
+            line ->
+                line.stream().anyMatch(isInput)
+                    && line.stream().filter(it -> !it.isBlank()).count() > 1)) {
       List<String> header = new ArrayList<>(file.columns());
       if (!header.isEmpty() && header.getLast().isBlank()) {
         header.removeLast();

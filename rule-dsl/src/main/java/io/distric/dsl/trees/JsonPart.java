@@ -33,7 +33,8 @@ record JsonPart(String text, boolean isNumber, List<JsonPart> items, Map<String,
     }
   }
 
-  private static JsonPart read(JsonParser parser, JsonToken token, JsonParts parts) throws IOException {
+  private static JsonPart read(JsonParser parser, JsonToken token, JsonParts parts)
+      throws IOException {
     if (token == JsonToken.START_OBJECT) {
       Map<String, JsonPart> fields = new HashMap<>();
       for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {

@@ -4,7 +4,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Builds and counts the parts of one file. Equal parts are often shared. Confined to one thread. */
+/**
+ * Builds and counts the parts of one file. Equal parts are often shared. Confined to one thread.
+ */
 final class JsonParts {
 
   /** XGBoost writes at least three bytes of JSON for a part, so 64 MiB have fewer. */

@@ -17,16 +17,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** A position counts from the end only with a minus sign, wherever its value comes from. */
 final class NegativePositionsTest {
 
-  private static final String RULE =
-      """
-      const XS = [5, 10, 20]
-      const LAST = -1
-      macro pick(i) = XS[i]
-      macro back(i) = XS[-i]
-      rule r { let fixed = -1  let minus = -one  when (%1$s ?? 0) == %2$d  reply { v: %1$s ?? 0 } }
-      test "t" { given { level: 0, one: 1 }  expect reply { v: %2$d } }
-      """;
-
   @ParameterizedTest
   @CsvSource({
     "XS[level - 1], 0",
@@ -50,7 +40,18 @@ final class NegativePositionsTest {
   })
   void shouldReadTheElement(String read, int expected) {
     // given
-    SourceText source = new SourceText("a.distric", RULE.formatted(read, expected));
+    SourceText source =
+        new SourceText(
+            "a.distric",
+            """
+            const XS = [5, 10, 20]
+            const LAST = -1
+            macro pick(i) = XS[i]
+            macro back(i) = XS[-i]
+            rule r { let fixed = -1  let minus = -one  when (%1$s ?? 0) == %2$d  reply { v: %1$s ?? 0 } }
+            test "t" { given { level: 0, one: 1 }  expect reply { v: %2$d } }
+            """
+                .formatted(read, expected));
     ReadResult result = new SourceReader().read(source);
     assertEquals(List.of(), result.diagnostics());
     Model model = result.model();

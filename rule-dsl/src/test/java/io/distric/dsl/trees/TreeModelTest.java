@@ -1,21 +1,21 @@
 package io.distric.dsl.trees;
 
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
-import java.util.Map;
-import java.util.Set;
-import static org.junit.jupiter.api.Assertions.assertSame;
 import static java.lang.Double.NaN;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Small models whose results follow by hand. {@code scripts/model-check} asks the libraries. */
@@ -226,7 +226,8 @@ class TreeModelTest {
     ModelException refusal =
         assertThrows(ModelException.class, () -> TreeModel.read(file.array(), ModelSettings.NONE));
 
-    assertEquals("it has more than 25000000 values; train fewer or smaller trees", refusal.getMessage());
+    assertEquals(
+        "it has more than 25000000 values; train fewer or smaller trees", refusal.getMessage());
   }
 
   private static double predict(String model, double... inputs) {

@@ -1,7 +1,5 @@
 package io.distric.catalog;
 
-import java.util.List;
-import java.util.stream.Stream;
 import io.distric.api.LiveEvent;
 import io.distric.catalog.change.WorkflowDefinitions;
 import io.distric.catalog.item.CatalogLanguage;
@@ -24,11 +22,13 @@ import io.distric.message.ProtobufTypes;
 import io.distric.telemetry.Health;
 import java.time.InstantSource;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

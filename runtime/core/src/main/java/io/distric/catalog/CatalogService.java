@@ -158,7 +158,10 @@ public final class CatalogService implements AutoCloseable {
     registry.gauge(Metrics.CATALOG_KEY_LIMITS, reference, it -> KeyLimits.count(it.get().model()));
     registry.gauge(
         Metrics.CATALOG_WRONG_RESULTS, reference, it -> WrongResult.in(it.get().model()).size());
-    registry.gauge(Metrics.CATALOG_CHANGED_RESULTS, reference, it -> WrongResult.changesIn(it.get().model()).size());
+    registry.gauge(
+        Metrics.CATALOG_CHANGED_RESULTS,
+        reference,
+        it -> WrongResult.changesIn(it.get().model()).size());
     registry.gauge(Metrics.CATALOG_LAYERS, reference, it -> language.layers(it.get().matcher()));
     registry.gauge(Metrics.CATALOG_QUEUE, writing, it -> it.getQueue().size());
   }

@@ -268,7 +268,15 @@ final class CatalogWriter {
 
   private ChangePlanner planner(CatalogView view, CatalogItems base, Model model) {
     return new ChangePlanner(
-        view, base, model, language, types, clock.millis(), memory, proposals.approvals(), upgrade.allowsModelSettings());
+        view,
+        base,
+        model,
+        language,
+        types,
+        clock.millis(),
+        memory,
+        proposals.approvals(),
+        upgrade.allowsModelSettings());
   }
 
   private void remember(CatalogChange change, ChangePlan plan, long version, boolean dryRun) {

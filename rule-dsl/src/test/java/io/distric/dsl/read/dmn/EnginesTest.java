@@ -1,9 +1,5 @@
 package io.distric.dsl.read.dmn;
 
-import io.distric.dsl.ast.Expr;
-import io.distric.dsl.ast.Model;
-import io.distric.dsl.source.Diagnostic;
-import java.util.stream.IntStream;
 import static io.distric.dsl.read.dmn.DmnTest.RULES;
 import static io.distric.dsl.read.dmn.DmnTest.decide;
 import static io.distric.dsl.read.dmn.DmnTest.file;
@@ -14,10 +10,14 @@ import static io.distric.dsl.read.dmn.DmnTest.text;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.distric.dsl.ast.Expr;
+import io.distric.dsl.ast.Model;
 import io.distric.dsl.expand.WrongResult;
 import io.distric.dsl.feel.DmnEngine;
 import io.distric.dsl.read.ReadResult;
+import io.distric.dsl.source.Diagnostic;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -178,7 +178,8 @@ class EnginesTest {
     ReadResult read = read(RULES, dmn);
 
     List<String> found = WrongResult.changesIn(read.model());
-    assertTrue(change == null ? found.isEmpty() : found.toString().contains(change), found::toString);
+    assertTrue(
+        change == null ? found.isEmpty() : found.toString().contains(change), found::toString);
     assertEquals(found, read.diagnostics().stream().map(Diagnostic::message).toList());
     String intended = RULES.replaceFirst("decision ", "// intended: R136\ndecision ");
     assertEquals(List.of(), read(intended, dmn).diagnostics());

@@ -1,7 +1,5 @@
 package io.distric.catalog.change;
 
-import io.distric.dsl.expand.WrongResult;
-import io.distric.dsl.ast.DeclarationKind;
 import io.distric.access.Approvals;
 import io.distric.access.Proposal;
 import io.distric.api.ProblemCode;
@@ -22,9 +20,11 @@ import io.distric.catalog.log.ItemNotes;
 import io.distric.catalog.tasks.IsolationSupport;
 import io.distric.catalog.tasks.TaskChecker;
 import io.distric.catalog.tasks.TaskTypes;
+import io.distric.dsl.ast.DeclarationKind;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Rule;
 import io.distric.dsl.ast.Workflow;
+import io.distric.dsl.expand.WrongResult;
 import io.distric.dsl.source.Diagnostic;
 import io.distric.dsl.source.Span;
 import java.util.ArrayList;
@@ -416,7 +416,11 @@ public final class ChangePlanner {
   private boolean isOfEdited(Diagnostic fault, Model model) {
     return WrongResult.in(model).stream()
         .filter(wrong -> wrong.message().equals(fault.message()))
-        .map(wrong -> new ItemKey(wrong.kind() == DeclarationKind.MODEL ? ItemKind.MODEL : ItemKind.DECISION, wrong.name()))
+        .map(
+            wrong ->
+                new ItemKey(
+                    wrong.kind() == DeclarationKind.MODEL ? ItemKind.MODEL : ItemKind.DECISION,
+                    wrong.name()))
         .anyMatch(edits.byKey()::containsKey);
   }
 

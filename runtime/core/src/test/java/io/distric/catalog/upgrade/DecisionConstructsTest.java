@@ -1,14 +1,5 @@
 package io.distric.catalog.upgrade;
 
-import java.lang.reflect.Proxy;
-import java.util.Objects;
-import java.util.concurrent.atomic.AtomicBoolean;
-import io.distric.catalog.item.CatalogItem;
-import io.distric.catalog.item.CatalogLanguage;
-import io.distric.catalog.item.ItemKey;
-import io.distric.catalog.item.ItemKind;
-import io.distric.dsl.expand.WrongResult;
-import java.util.List;
 import static io.distric.catalog.CatalogHarness.bundle;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -17,14 +8,23 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.distric.api.Problem;
 import io.distric.api.ProblemCode;
 import io.distric.catalog.CatalogHarness;
+import io.distric.catalog.item.CatalogItem;
+import io.distric.catalog.item.CatalogLanguage;
 import io.distric.catalog.item.DslLanguage;
+import io.distric.catalog.item.ItemKey;
+import io.distric.catalog.item.ItemKind;
 import io.distric.command.EngineFeature;
 import io.distric.config.NodeConfig;
 import io.distric.dsl.ast.Dialects;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.ModelFile;
+import io.distric.dsl.expand.WrongResult;
 import io.distric.dsl.read.SourceReader;
 import io.distric.dsl.source.SourceText;
+import java.lang.reflect.Proxy;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -120,7 +120,8 @@ final class DecisionConstructsTest {
       node.done(bundle(model));
       isEarlierRelease.set(false);
 
-      var warnings = node.done(bundle(model + "tables: [{name: x, key: k, live: true}]")).warnings();
+      var warnings =
+          node.done(bundle(model + "tables: [{name: x, key: k, live: true}]")).warnings();
       Problem edited = node.refused(bundle(model.replace("{a: a}", "{a: b}")));
       node.level = 8;
       Problem finished = node.refused(bundle(model + "tables: [{name: y, key: k, live: true}]"));
@@ -163,7 +164,8 @@ final class DecisionConstructsTest {
   private List<String> changesAfterRestart() {
     CatalogItem stored = Objects.requireNonNull(harness.find(new ItemKey(ItemKind.DECISION, "d")));
     CatalogLanguage language = new DslLanguage(NodeConfig.defaults().ingest(), Dialects.NONE);
-    List<String> changes = WrongResult.changesIn(new SourceReader().read(language.source(List.of(stored))).model());
+    List<String> changes =
+        WrongResult.changesIn(new SourceReader().read(language.source(List.of(stored))).model());
     assertEquals(changes, WrongResult.changesIn(harness.service.reference().get().model()));
     return changes;
   }

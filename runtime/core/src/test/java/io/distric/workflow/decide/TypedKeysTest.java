@@ -26,15 +26,6 @@ final class TypedKeysTest {
   private static final int LEVEL = EngineFeature.TYPED_KEYS.level();
   private static final String LOCAL = "2026-01-15T12:00:00+01:00";
   private static final String STANDARD = "2026-01-15T11:00:00Z";
-  private static final String WORKFLOW =
-      """
-      workflow main {
-        input { v: %s }
-        %s
-        labels { v: input.v }
-        wait end: signal("go")
-      }
-      """;
 
   private SignalRig rig = rig("timestamp", LEVEL);
 
@@ -160,7 +151,18 @@ final class TypedKeysTest {
 
   private static SignalRig rig(String type, int level) {
     String key = type.equals("decimal") || type.equals("string") ? "key input.v" : "";
-    return new SignalRig(new TestWorld(WORKFLOW.formatted(type, key), level));
+    return new SignalRig(
+        new TestWorld(
+            """
+            workflow main {
+              input { v: %s }
+              %s
+              labels { v: input.v }
+              wait end: signal("go")
+            }
+            """
+                .formatted(type, key),
+            level));
   }
 
   private void start(String value) {
