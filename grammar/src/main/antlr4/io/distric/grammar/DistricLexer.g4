@@ -106,6 +106,7 @@ REQUEST: 'request';
 ALLOW: 'allow';
 LABELS: 'labels';
 WHILE: 'while';
+FINISH: 'finish';
 FAIL: 'fail';
 
 EQUAL: '==';

@@ -113,6 +113,7 @@ step
   | REPEAT id COLON UNTIL expr stepPart* block                              # repeatStep
   | WAIT id COLON expr stepPart* (WHILE block)?                             # waitStep
   | FAIL id COLON expr stepPart*                                            # failStep
+  | FINISH id COLON map stepPart*                                           # finishStep
   ;
 
 stepPart
@@ -256,7 +257,7 @@ name: reference | AND | OR | NOT | IN | IS | NULL | TRUE | FALSE;
 
 word
   : NAME | ENDPOINT | CONNECTION | DECISION | WINDOW | LIVE | SIGNAL | REPLY | ADD | REQUEST | ALLOW | LABELS
-  | MODEL | UNCOUNT | INPUTS | CANCEL | WHILE | FAIL
+  | MODEL | UNCOUNT | INPUTS | CANCEL | WHILE | FINISH | FAIL
   ;
 
 declarationWord

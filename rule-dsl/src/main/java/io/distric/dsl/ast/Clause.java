@@ -126,6 +126,12 @@ public enum Clause {
       "fail",
       "fail",
       "Fails the workflow with an error code: `fail id: \"code\" if condition`."),
+  FINISH(
+      Parent.STEPS,
+      "finish",
+      "finish",
+      "Completes the workflow early with an output: `finish id: { outcome: \"declined\" } if"
+          + " condition`."),
   CHILD(
       Parent.STEPS,
       "workflow",
@@ -204,7 +210,7 @@ public enum Clause {
                   .map(DeclarationKind::keyword),
               Stream.of(
                   "live", "signal", "cancel", "reply", "add", "uncount", "request", "allow",
-                  "labels", "inputs", "while", "fail"))
+                  "labels", "inputs", "while", "finish", "fail"))
           .collect(Collectors.toUnmodifiableSet());
 
   /** The clauses of a rule that are actions. Each has a record in {@link Effect}. */

@@ -150,7 +150,7 @@ public final class CommentPlaces {
         case Step.Foreach loop -> steps(at + "/tasks/", loop.steps(), places);
         case Step.Repeat loop -> steps(at + "/tasks/", loop.steps(), places);
         case Step.Wait pause -> pause.inside().forEach(it -> steps(at + "/while/", it, places));
-        case Step.Task _, Step.Child _, Step.Fail _ -> {}
+        case Step.Task _, Step.Child _, Step.Detached _, Step.Fail _, Step.Finish _ -> {}
       }
     }
   }

@@ -112,7 +112,10 @@ public enum OptionWord {
       Form.COUNT,
       "Maximum number of `foreach` elements that run at the same time.",
       Place.FOREACH),
-  EVERY(Form.DURATION, "Pause between the repetitions of a `repeat`: `10s`.", Place.REPEAT),
+  EVERY(
+      Form.DURATION,
+      "Pause between the repetitions of a `repeat`: `10s`. Not needed if its rounds wait.",
+      Place.REPEAT),
   MAX(Form.COUNT, "Maximum number of repetitions of a `repeat`.", Place.REPEAT),
   OPTIONAL(
       Form.BOOLEAN,
@@ -154,6 +157,10 @@ public enum OptionWord {
       "`true`: a `wait` also completes when the steps of its `while` have ended.",
       Place.WAIT),
   MESSAGE(Form.VALUE, "Message of the error of a `fail`.", Place.FAIL),
+  DETACHED(
+      Form.BOOLEAN,
+      "`true`: a step `workflow` only starts the other workflow, which lives on its own.",
+      Place.CHILD),
 
   ALLOW_START(
       "start",

@@ -79,11 +79,7 @@ public sealed interface Step {
     }
   }
 
-  /**
-   * Runs the steps of the first case whose value equals an expression.
-   *
-   * @param otherwise steps to run if no case is equal
-   */
+  /** Runs the steps of the first case whose value equals an expression, or else the others. */
   record Switch(
       String id,
       Expr on,
@@ -111,11 +107,7 @@ public sealed interface Step {
     }
   }
 
-  /**
-   * A case of a {@link Switch}.
-   *
-   * @param is values of the case; one of them must be equal
-   */
+  /** A case of a {@link Switch}. One of its values must be equal. */
   record Case(List<Expr> is, List<Step> steps) {
     public Case {
       is = List.copyOf(is);
@@ -437,6 +429,32 @@ public sealed interface Step {
           && text.length() <= CODE_LENGTH_MAX
           && text.chars().noneMatch(Character::isISOControl)
           && !text.equals("compensation_failed");
+    }
+  }
+
+  /** Completes the workflow with this output, and stops its other steps. */
+  record Finish(
+      String id, List<Expr.Entry> output, List<String> after, Optional<Expr> condition, Span span)
+      implements Step {
+    public Finish {
+      output = List.copyOf(output);
+      after = List.copyOf(after);
+    }
+  }
+
+  /** Starts another workflow, which lives on its own. The result is the id of its instance. */
+  record Detached(
+      String id,
+      String workflow,
+      List<Expr.Entry> params,
+      List<String> after,
+      Optional<Expr> condition,
+      boolean optional,
+      Span span)
+      implements Step {
+    public Detached {
+      params = List.copyOf(params);
+      after = List.copyOf(after);
     }
   }
 

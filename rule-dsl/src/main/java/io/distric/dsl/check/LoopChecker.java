@@ -54,6 +54,7 @@ record LoopChecker(
    */
   void repeat(Step.Repeat loop, Runnable steps) {
     checkNotEmpty(loop);
+    checkPause(loop);
     scope.enterLoop(loop);
     steps.run();
     // The condition is evaluated after the steps inside have ended.
@@ -74,6 +75,18 @@ record LoopChecker(
           "the condition of '%s' never changes, because it reads no task inside the loop"
               .formatted(loop.id()),
           "read a result of the last round, such as %s.result".formatted(inside.iterator().next()));
+    }
+  }
+
+  private void checkPause(Step.Repeat loop) {
+    if (loop.every().isZero()
+        && loop.computedEvery().isEmpty()
+        && Step.all(loop.steps()).stream().noneMatch(Step.Wait.class::isInstance)) {
+      diagnostics.error(
+          DiagnosticCode.MISSING_KEY,
+          loop.span(),
+          "'%s' needs a pause, because its rounds have no 'wait'".formatted(loop.id()),
+          "add every: 10s beside max");
     }
   }
 

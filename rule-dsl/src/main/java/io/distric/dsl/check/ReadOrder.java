@@ -90,6 +90,8 @@ final class ReadOrder {
         expressions.add(failure.code());
         failure.message().ifPresent(expressions::add);
       }
+      case Step.Finish end -> end.output().forEach(entry -> expressions.add(entry.value()));
+      case Step.Detached start -> start.params().forEach(entry -> expressions.add(entry.value()));
       case Step.Child child -> child.params().forEach(entry -> expressions.add(entry.value()));
     }
     return expressions;

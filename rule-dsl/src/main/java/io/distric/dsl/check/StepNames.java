@@ -49,7 +49,13 @@ final class StepNames {
           switch (step) {
             case Step.Task task -> Optional.of(task.type());
             case Step.Wait pause -> pause.signal();
-            case Step.Switch _, Step.Foreach _, Step.Repeat _, Step.Child _, Step.Fail _ ->
+            case Step.Switch _,
+                Step.Foreach _,
+                Step.Repeat _,
+                Step.Child _,
+                Step.Detached _,
+                Step.Fail _,
+                Step.Finish _ ->
                 Optional.empty();
           };
       if (step instanceof Step.Wait pause) {

@@ -116,7 +116,9 @@ final class WorkflowChecker {
       case Step.Repeat loop -> loops.repeat(loop, () -> loop.steps().forEach(this::step));
       case Step.Wait pause -> pause(pause);
       case Step.Fail failure -> new FailChecker(expressions, diagnostics).check(failure);
-      case Step.Child child -> child(child);
+      case Step.Finish end -> finish(end);
+      case Step.Child child -> start(child, child.workflow(), child.params());
+      case Step.Detached start -> start(start, start.workflow(), start.params());
     }
   }
 
@@ -151,22 +153,33 @@ final class WorkflowChecker {
     return optional && !tested ? Optional.of(value) : Optional.empty();
   }
 
-  private void child(Step.Child child) {
+  private void finish(Step.Finish end) {
+    expressions.entries(end.output());
+    if (graph.runsOnFailure(end.id())) {
+      diagnostics.error(
+          DiagnosticCode.NOT_IN_WORKFLOW,
+          end.span(),
+          "'%s' cannot complete workflow '%s', because it runs after a failure"
+              .formatted(end.id(), workflow.id()),
+          "make the step that can fail optional, and put the 'finish' after it");
+    }
+  }
 
-    Optional<Workflow> called = declared.workflow(child.workflow());
+  private void start(Step child, String other, List<Expr.Entry> params) {
+    Optional<Workflow> called = declared.workflow(other);
     if (called.isPresent()) {
       new InputChecker(called.get(), expressions, diagnostics)
-          .check(child.params(), child.span(), "'" + child.id() + "'");
+          .check(params, child.span(), "'" + child.id() + "'");
       InputChecker.checkPresent(
-          called.get(), child.params(), /* isItem= */ false, this::untestedInput, diagnostics);
+          called.get(), params, /* isItem= */ false, this::untestedInput, diagnostics);
       return;
     }
-    expressions.entries(child.params());
+    expressions.entries(params);
     diagnostics.error(
         DiagnosticCode.UNKNOWN_WORKFLOW,
         child.span(),
-        "'%s' starts workflow '%s', which does not exist".formatted(child.id(), child.workflow()),
-        Suggestion.hint(child.workflow(), declared.workflowIds()));
+        "'%s' starts workflow '%s', which does not exist".formatted(child.id(), other),
+        Suggestion.hint(other, declared.workflowIds()));
   }
 
   private void task(Step.Task task) {

@@ -55,7 +55,11 @@ final class WorkflowShapes implements ShapeNames {
     shapes.entries(workflow.labels());
     workflow.steps().forEach(this::step);
     workflow.onFailure().ifPresent(failure -> failure.steps().forEach(this::step));
-    return shapes.entries(workflow.output()).asJson();
+    ValueShape output = shapes.entries(workflow.output()).asJson();
+    // Each 'finish' has an output of its own.
+    return steps.values().stream().anyMatch(Step.Finish.class::isInstance)
+        ? ValueShape.Unknown.DATA
+        : output;
   }
 
   @Override
@@ -92,7 +96,8 @@ final class WorkflowShapes implements ShapeNames {
       case Step.Foreach loop -> new ValueShape.Items(resultsOf(loop.steps()), true);
       case Step.Repeat loop -> resultsOf(loop.steps());
       case Step.Switch _ -> ValueShape.Unknown.ANY;
-      case Step.Fail _ -> ValueShape.Unknown.DATA;
+      case Step.Detached _ -> ValueShape.of(Kind.TEXT);
+      case Step.Fail _, Step.Finish _ -> ValueShape.Unknown.DATA;
     };
   }
 
@@ -140,6 +145,11 @@ final class WorkflowShapes implements ShapeNames {
       case Step.Fail failure -> {
         shapes.of(failure.code());
         failure.message().ifPresent(shapes::of);
+      }
+      case Step.Finish end -> shapes.entries(end.output());
+      case Step.Detached start -> {
+        shapes.entries(start.params());
+        passed.toWorkflow(start.workflow(), start.params());
       }
       case Step.Child child -> {
         shapes.entries(child.params());

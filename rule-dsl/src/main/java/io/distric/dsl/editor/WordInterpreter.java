@@ -259,11 +259,13 @@ record WordInterpreter(DocumentScanner scan) {
     }
   }
 
-  /** A step, a constant or a task type can be called {@code fail}. */
+  /** A step, a constant or a task type can be called {@code fail} or {@code finish}. */
   private boolean beginsStep(Lexeme lexeme) {
     return Vocabulary.has(Vocabulary.STEPS, lexeme.text())
         && !scan.ahead(1).is(".")
-        && (!lexeme.is("fail") || scan.ahead(2).is(":") || scan.isFirstOfLine(lexeme));
+        && (!(lexeme.is("fail") || lexeme.is("finish"))
+            || scan.ahead(2).is(":")
+            || scan.isFirstOfLine(lexeme));
   }
 
   /** A step, a task type or a workflow can be called {@code allow} or {@code labels}. */

@@ -146,7 +146,9 @@ public final class WorkflowConstants {
           Stream.concat(pause.times().stream(), pause.answer().where().stream());
       case Step.Fail failure ->
           Stream.concat(Stream.of(failure.code()), failure.message().stream());
+      case Step.Finish end -> values(end.output());
       case Step.Child child -> values(child.params());
+      case Step.Detached start -> values(start.params());
     };
   }
 

@@ -79,11 +79,7 @@ record WorkflowPrinter(OptionsPrinter options) {
                   "repeat",
                   new MapBuilder()
                       .put("until", Parameters.expression(loop.until()))
-                      .put(
-                          "every",
-                          loop.computedEvery()
-                              .map(Parameters::computed)
-                              .orElse(OptionsPrinter.duration(loop.every())))
+                      .putIfPresent("every", every(loop))
                       .put("max", loop.max())
                       .done())
               .put("tasks", steps(loop.steps()));
@@ -92,6 +88,12 @@ record WorkflowPrinter(OptionsPrinter options) {
           builder
               .put("fail", Parameters.value(failure.code()))
               .putIfPresent("message", failure.message().map(Parameters::value));
+      case Step.Finish end -> builder.put("finish", Parameters.entries(end.output()));
+      case Step.Detached start ->
+          builder
+              .put("workflow", start.workflow())
+              .putUnlessEmpty("params", Parameters.entries(start.params()))
+              .put("detached", Value.Bool.TRUE);
       case Step.Child child ->
           builder
               .put("workflow", child.workflow())
@@ -105,6 +107,12 @@ record WorkflowPrinter(OptionsPrinter options) {
       }
     }
     return builder.putUnlessEmpty("after", MapBuilder.texts(step.after())).done();
+  }
+
+  private static Optional<Value> every(Step.Repeat loop) {
+    return loop.every().isZero()
+        ? loop.computedEvery().map(Parameters::computed)
+        : Optional.of(OptionsPrinter.duration(loop.every()));
   }
 
   private void task(Step.Task task, MapBuilder builder) {

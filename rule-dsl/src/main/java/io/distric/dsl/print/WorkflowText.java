@@ -82,13 +82,14 @@ record WorkflowText(LanguageLines lines) {
               condition(task.condition()),
               MapText.with(task.options()),
               task.undo().map(WorkflowText::undo));
-      case Step.Child child ->
+      case Step.Child child -> start(head, child, child.workflow(), child.params());
+      case Step.Detached start -> start(head, start, start.workflow(), start.params());
+      case Step.Finish end ->
           lines.clause(
-              "workflow" + head + PrintedNames.qualified(child.workflow()),
-              MapText.entries(child.params()),
-              after(child),
-              condition(child.condition()),
-              MapText.with(optional(child)));
+              "finish" + head.stripTrailing(),
+              MapText.entries(end.output()).or(() -> Optional.of(Part.of("{}"))),
+              after(end),
+              condition(end.condition()));
       case Step.Switch choice ->
           lines.body(
               "switch" + head + ExpressionPrinter.print(choice.on()) + tail(choice, List.of()),
@@ -100,9 +101,8 @@ record WorkflowText(LanguageLines lines) {
             "foreach" + head + in + tail(loop, with), () -> steps(loop.steps(), place + "/tasks/"));
       }
       case Step.Repeat loop -> {
-        String every =
-            loop.computedEvery().map(ExpressionPrinter::print).orElse(Times.spell(loop.every()));
-        List<String> with = List.of("every: " + every, "max: " + loop.max());
+        List<String> with =
+            Stream.concat(every(loop).stream(), Stream.of("max: " + loop.max())).toList();
         String until = "until " + ExpressionPrinter.print(loop.until());
         lines.body(
             "repeat" + head + until + tail(loop, with),
@@ -118,6 +118,25 @@ record WorkflowText(LanguageLines lines) {
                   failure.message().map(it -> "message: " + ExpressionPrinter.print(it)).stream()
                       .toList()));
     }
+  }
+
+  private void start(String head, Step step, String workflow, List<Expr.Entry> params) {
+    List<String> with = new ArrayList<>(optional(step));
+    if (step instanceof Step.Detached) {
+      with.addFirst("detached: true");
+    }
+    lines.clause(
+        "workflow" + head + PrintedNames.qualified(workflow),
+        MapText.entries(params),
+        after(step),
+        condition(step.condition()),
+        MapText.with(with));
+  }
+
+  private static Optional<String> every(Step.Repeat loop) {
+    return loop.every().isZero()
+        ? loop.computedEvery().map(it -> "every: " + ExpressionPrinter.print(it))
+        : Optional.of("every: " + Times.spell(loop.every()));
   }
 
   private void pause(String head, Step.Wait pause, String place) {

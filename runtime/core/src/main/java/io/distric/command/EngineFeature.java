@@ -424,6 +424,18 @@ public enum EngineFeature {
   /** The record of an ended instance has the inputs that its tasks were sent. */
   SENT_INPUTS(7),
 
+  /** Workflows can have the step {@code finish}. */
+  FINISH(8),
+
+  /** A step can start a workflow that lives on its own. */
+  DETACHED_STARTS(8),
+
+  /** Workflows can call {@code clock()}, and all expressions {@code add_months()}. */
+  CLOCK(8),
+
+  /** A {@code repeat} needs no {@code every}, and errors count its rounds as addresses do. */
+  ROUNDS(8),
+
   /** Expressions can have {@code **} and {@code sqrt}. */
   POWERS(7),
 

@@ -12,6 +12,7 @@ import io.distric.dsl.read.mapping.Keys;
 import io.distric.dsl.read.mapping.ParameterReader;
 import io.distric.dsl.read.mapping.WaitReader;
 import io.distric.dsl.source.DiagnosticCode;
+import io.distric.dsl.source.Span;
 import io.distric.dsl.value.Value;
 import io.distric.grammar.DistricParser;
 import java.time.Duration;
@@ -54,6 +55,7 @@ record StepBuilder(ClauseParts parts, ClauseComments comments) {
       case DistricParser.RepeatStepContext it -> repeat(it, place);
       case DistricParser.WaitStepContext it -> pause(it, place);
       case DistricParser.FailStepContext it -> failure(it);
+      case DistricParser.FinishStepContext it -> finish(it);
       default -> throw ExpressionBuilder.unknown("step", tree);
     };
   }
@@ -85,14 +87,15 @@ record StepBuilder(ClauseParts parts, ClauseComments comments) {
 
   private Step child(DistricParser.ChildStepContext tree) {
     StepParts more = StepParts.of(tree.stepPart(), "a step with workflow", "with", parts);
-    return new Step.Child(
-        id(tree.id()),
-        parts.name(tree.qualified()),
-        parts.entries(tree.map()),
-        more.after(),
-        more.condition(),
-        parts.with(more.with(), "a step with workflow", CHILD).isTrue(Options.OPTIONAL),
-        parts.span(tree));
+    String id = id(tree.id());
+    String workflow = parts.name(tree.qualified());
+    List<Expr.Entry> params = parts.entries(tree.map());
+    CheckedMap with = parts.with(more.with(), "a step with workflow", CHILD);
+    boolean optional = with.isTrue(Options.OPTIONAL);
+    Span span = parts.span(tree);
+    return with.isTrue("detached")
+        ? new Step.Detached(id, workflow, params, more.after(), more.condition(), optional, span)
+        : new Step.Child(id, workflow, params, more.after(), more.condition(), optional, span);
   }
 
   private Step choice(DistricParser.SwitchStepContext tree, String place) {
@@ -139,11 +142,11 @@ record StepBuilder(ClauseParts parts, ClauseComments comments) {
   private Step repeat(DistricParser.RepeatStepContext tree, String place) {
     StepParts more = StepParts.of(tree.stepPart(), "repeat", "with", parts);
     CheckedMap with = parts.with(more.with(), "repeat", REPEAT);
-    if (!with.has("every") || !with.has("max")) {
+    if (!with.has("max")) {
       parts.report(
           DiagnosticCode.MISSING_KEY,
           tree.getStart(),
-          "'repeat' needs a pause and a maximum number of rounds",
+          "'repeat' needs a maximum number of rounds",
           "add with { every: 10s, max: 30 }");
     }
     return new Step.Repeat(
@@ -169,6 +172,12 @@ record StepBuilder(ClauseParts parts, ClauseComments comments) {
         more.after(),
         more.condition(),
         parts.span(tree));
+  }
+
+  private Step finish(DistricParser.FinishStepContext tree) {
+    StepParts more = StepParts.of(tree.stepPart(), "finish", "", parts);
+    return new Step.Finish(
+        id(tree.id()), parts.entries(tree.map()), more.after(), more.condition(), parts.span(tree));
   }
 
   private Step pause(DistricParser.WaitStepContext tree, String place) {

@@ -6,6 +6,7 @@ import io.distric.dsl.ast.OptionWord.Place;
 import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.source.DiagnosticCode;
+import io.distric.dsl.source.Span;
 import io.distric.dsl.value.Value;
 import java.time.Duration;
 import java.util.List;
@@ -38,14 +39,15 @@ record StepReader(
       Keys.joined(COMMON, Keys.of("wait", "while"), OptionWord.words(Place.WAIT));
   private static final Set<String> FAIL =
       Keys.joined(COMMON, Keys.of("fail"), OptionWord.words(Place.FAIL));
+  private static final Set<String> FINISH = Keys.joined(COMMON, Keys.of("finish"));
   private static final Set<String> CHILD =
       Keys.joined(COMMON, Keys.of("workflow", "params"), OptionWord.words(Place.CHILD));
   private static final Set<String> UNDO =
       Keys.joined(Keys.of("id", "task", "params"), Keys.UNDO_OPTIONS);
   private static final Set<String> ALL =
-      Keys.joined(TASK, SWITCH, FOREACH, REPEAT, WAIT, FAIL, CHILD);
+      Keys.joined(TASK, SWITCH, FOREACH, REPEAT, WAIT, FAIL, FINISH, CHILD);
   private static final List<String> KINDS =
-      List.of("task", "switch", "foreach", "repeat", "wait", "fail", "workflow");
+      List.of("task", "switch", "foreach", "repeat", "wait", "fail", "finish", "workflow");
 
   List<Step> steps(Node node) {
     return context.list(node, "tasks", "a list", this::step);
@@ -74,6 +76,7 @@ record StepReader(
       case "repeat" -> of(node, "a task with repeat", REPEAT).map(this::repeat);
       case "wait" -> of(node, "a task with wait", WAIT).map(this::pause);
       case "fail" -> of(node, "a task with fail", FAIL).map(this::failure);
+      case "finish" -> of(node, "a task with finish", FINISH).map(this::finish);
       default -> of(node, "a task with workflow", CHILD).map(this::child);
     };
   }
@@ -185,8 +188,7 @@ record StepReader(
         head.flatMap(s -> s.require("until", "repeat"))
             .map(conditions::condition)
             .orElse(new Expr.ListOf(List.of(), section.node().span())),
-        head.flatMap(s -> s.require("every", "repeat").flatMap(_ -> s.literalDuration("every")))
-            .orElse(Duration.ZERO),
+        head.flatMap(s -> s.literalDuration("every")).orElse(Duration.ZERO),
         head.flatMap(s -> s.computed("every")),
         head.flatMap(s -> s.require("max", "repeat"))
             .map(n -> context.integer(n, "max", 1, Integer.MAX_VALUE))
@@ -234,13 +236,24 @@ record StepReader(
   }
 
   private Step child(CheckedMap section) {
-    return new Step.Child(
+    String id = id(section);
+    String workflow = section.name("workflow");
+    List<Expr.Entry> params = parameters.entries(section, "params");
+    List<String> after = section.names("after");
+    Optional<Expr> condition = condition(section);
+    boolean optional = section.isTrue(Options.OPTIONAL);
+    Span span = section.node().span();
+    return section.isTrue("detached")
+        ? new Step.Detached(id, workflow, params, after, condition, optional, span)
+        : new Step.Child(id, workflow, params, after, condition, optional, span);
+  }
+
+  private Step finish(CheckedMap section) {
+    return new Step.Finish(
         id(section),
-        section.name("workflow"),
-        parameters.entries(section, "params"),
+        parameters.entries(section, "finish"),
         section.names("after"),
         condition(section),
-        section.isTrue(Options.OPTIONAL),
         section.node().span());
   }
 

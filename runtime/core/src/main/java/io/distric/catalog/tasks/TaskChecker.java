@@ -76,7 +76,7 @@ public final class TaskChecker {
         case Step.Foreach it -> steps(it.steps());
         case Step.Repeat it -> steps(it.steps());
         case Step.Wait it -> it.inside().forEach(this::steps);
-        case Step.Child _, Step.Fail _ -> {
+        case Step.Child _, Step.Detached _, Step.Fail _, Step.Finish _ -> {
           // These steps have no task of their own.
         }
       }

@@ -154,6 +154,18 @@ public record Construct(
               Schedule.class,
               it -> computesTime(it.options())),
           step(EngineFeature.CONDITIONS_AND_FAIL, "fail", Step.Fail.class::isInstance),
+          step(EngineFeature.FINISH, "finish", Step.Finish.class::isInstance),
+          step(
+              EngineFeature.DETACHED_STARTS,
+              "the option 'detached'",
+              Step.Detached.class::isInstance),
+          step(
+              EngineFeature.ROUNDS,
+              "a repeat without 'every'",
+              step ->
+                  step instanceof Step.Repeat loop
+                      && loop.every().isZero()
+                      && loop.computedEvery().isEmpty()),
           step(
               EngineFeature.CONDITIONS_AND_FAIL,
               "'if' on a wait, a loop or a switch",
@@ -262,7 +274,13 @@ public record Construct(
               || task.undo().filter(it -> computesTime(it.options())).isPresent();
       case Step.Wait wait -> !wait.limit().equals(Step.Limit.NONE);
       case Step.Repeat loop -> loop.computedEvery().isPresent();
-      case Step.Switch _, Step.Foreach _, Step.Child _, Step.Fail _ -> false;
+      case Step.Switch _,
+          Step.Foreach _,
+          Step.Child _,
+          Step.Detached _,
+          Step.Fail _,
+          Step.Finish _ ->
+          false;
     };
   }
 

@@ -208,7 +208,7 @@ final class ValueFlow {
           }
         }
       }
-      case Step.Fail _ -> {}
+      case Step.Fail _, Step.Finish _, Step.Detached _ -> {}
     }
     if (inner != null) {
       nest(value.key, inner);

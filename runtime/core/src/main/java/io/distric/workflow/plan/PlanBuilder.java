@@ -176,6 +176,8 @@ public final class PlanBuilder {
       case Step.Wait pause -> addWait(pause, part, guard);
       case Step.Fail failure -> addFail(failure, part, guard);
       case Step.Child child -> addChild(child, part, guard);
+      case Step.Finish _, Step.Detached _ ->
+          throw new BadDefinitionException("step '" + step.id() + "' cannot run");
     }
   }
 

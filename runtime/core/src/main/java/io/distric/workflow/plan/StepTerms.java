@@ -196,7 +196,7 @@ public final class StepTerms {
           case Step.Switch choice -> hash("switch", List.of(choice.on()));
           case Step.Wait _ -> timeout(id);
           case Step.Repeat loop -> loop.max();
-          case Step.Foreach _, Step.Child _, Step.Fail _ -> 0;
+          case Step.Foreach _, Step.Child _, Step.Detached _, Step.Fail _, Step.Finish _ -> 0;
         };
     long terms = Mix.mix(Mix.mix(condition(id), settings(id)), own);
     return Mix.mix(terms, String.join("\n", withInner(id)));
@@ -297,7 +297,7 @@ public final class StepTerms {
           "workflow " + child.workflow() + child.params().stream().map(Expr.Entry::key).toList();
       case Step.Foreach loop -> "foreach " + loop.as();
       case Step.Repeat _ -> "repeat";
-      case Step.Task _, Step.Switch _, Step.Fail _ -> "";
+      case Step.Task _, Step.Switch _, Step.Fail _, Step.Finish _, Step.Detached _ -> "";
     };
   }
 
@@ -307,7 +307,7 @@ public final class StepTerms {
       case Step.Child child -> child.params().stream().map(Expr.Entry::value).toList();
       case Step.Foreach loop -> List.of(loop.in());
       case Step.Repeat loop -> List.of(loop.until());
-      case Step.Task _, Step.Switch _, Step.Fail _ -> List.of();
+      case Step.Task _, Step.Switch _, Step.Fail _, Step.Finish _, Step.Detached _ -> List.of();
     };
   }
 

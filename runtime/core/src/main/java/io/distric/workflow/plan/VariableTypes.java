@@ -103,7 +103,7 @@ final class VariableTypes {
         yield TimeType.declared(pause.answer().payload());
       }
       case Step.Child child -> children.getOrDefault(child.workflow(), NONE);
-      case Step.Fail _ -> NONE;
+      case Step.Fail _, Step.Finish _, Step.Detached _ -> NONE;
       case Step.Switch choice -> {
         choice.inside().forEach(steps -> add(steps, loops));
         yield rewriter(loops).type(choice.on());
