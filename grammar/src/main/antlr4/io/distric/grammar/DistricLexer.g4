@@ -105,6 +105,7 @@ UNCOUNT: 'uncount';
 REQUEST: 'request';
 ALLOW: 'allow';
 LABELS: 'labels';
+STATE: 'state';
 WHILE: 'while';
 FINISH: 'finish';
 FAIL: 'fail';

@@ -101,6 +101,7 @@ workflowClause
   | OUTPUT map                                                              # workflowOutput
   | ALLOW map                                                               # workflowAllow
   | LABELS map                                                              # workflowLabels
+  | STATE map                                                               # workflowState
   | KEY expr                                                                # workflowKey
   | step                                                                    # workflowStep
   ;
@@ -257,7 +258,7 @@ name: reference | AND | OR | NOT | IN | IS | NULL | TRUE | FALSE;
 
 word
   : NAME | ENDPOINT | CONNECTION | DECISION | WINDOW | LIVE | SIGNAL | REPLY | ADD | REQUEST | ALLOW | LABELS
-  | MODEL | UNCOUNT | INPUTS | CANCEL | WHILE | FINISH | FAIL
+  | STATE | MODEL | UNCOUNT | INPUTS | CANCEL | WHILE | FINISH | FAIL
   ;
 
 declarationWord

@@ -98,7 +98,8 @@ public enum Clause {
       Parent.WORKFLOW,
       "allow",
       "allow",
-      "Roles that may start the workflow without a rule (`start`), or signal it (`signal`)."),
+      "Roles that may start the workflow without a rule (`start`), signal it (`signal`), or read"
+          + " its state (`read`)."),
   CONFIGURATION(
       Parent.WORKFLOW,
       "configuration",
@@ -111,6 +112,11 @@ public enum Clause {
       "on_failure",
       "`on failure { … }` runs after a task has failed and has no retries left."),
   OUTPUT(Parent.WORKFLOW, "output", "output", "Result of the workflow."),
+  STATE(
+      Parent.WORKFLOW,
+      "state",
+      "state",
+      "Values that an instance shows of itself: `state { balance: book.result.balance }`."),
 
   TASK(Parent.STEPS, "task", "task", "Runs a task: `task id: type { parameters }`."),
   SWITCH(
@@ -210,7 +216,7 @@ public enum Clause {
                   .map(DeclarationKind::keyword),
               Stream.of(
                   "live", "signal", "cancel", "reply", "add", "uncount", "request", "allow",
-                  "labels", "inputs", "while", "finish", "fail"))
+                  "labels", "state", "inputs", "while", "finish", "fail"))
           .collect(Collectors.toUnmodifiableSet());
 
   /** The clauses of a rule that are actions. Each has a record in {@link Effect}. */

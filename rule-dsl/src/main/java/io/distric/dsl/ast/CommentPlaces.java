@@ -68,13 +68,13 @@ public final class CommentPlaces {
     if (!workflow.labels().isEmpty()) {
       places.add("labels");
     }
-    if (workflow.allow().restricts()) {
+    if (workflow.allow().restricts() || workflow.readers().isPresent()) {
       places.add("allow");
     }
     if (!workflow.configuration().isEmpty()) {
       places.add("configuration");
     }
-    if (!workflow.defaults().equals(Options.NONE)) {
+    if (!workflow.taskDefaults().equals(Options.NONE)) {
       places.add("defaults");
     }
     steps("tasks/", workflow.steps(), places);
@@ -87,6 +87,9 @@ public final class CommentPlaces {
             });
     if (!workflow.output().isEmpty()) {
       places.add("output");
+    }
+    if (!workflow.state().isEmpty()) {
+      places.add("state");
     }
   }
 

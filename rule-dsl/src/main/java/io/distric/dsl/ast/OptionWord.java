@@ -170,6 +170,8 @@ public enum OptionWord {
       Place.ALLOW),
   ALLOW_SIGNAL(
       "signal", Form.NAMES, "The sender of each signal needs one of these roles.", Place.ALLOW),
+  ALLOW_READ(
+      "read", Form.NAMES, "These roles may also read the `state` of each instance.", Place.ALLOW),
 
   ATTEMPTS(Form.COUNT, "Maximum number of attempts, including the first one.", Place.RETRY),
   BACKOFF(Form.BACKOFF, "`exponential(first, longest)` or `fixed(pause)`.", Place.RETRY),

@@ -326,7 +326,8 @@ public record Test(
      *
      * @param ending expected status
      * @param error expected error code; empty: any
-     * @param output expected output; the workflow may have other output too
+     * @param output the {@link #expectedOutput}. It also holds the {@link #expectedState}, under a
+     *     name that no file can use
      * @param ran steps that must have run
      * @param notRun steps that must not have run
      * @param times the exact number of such instances; empty: at least one
@@ -343,6 +344,10 @@ public record Test(
         Optional<Expr> at,
         Span span)
         implements Expectation {
+
+      /** The key of the entry of {@code output} that holds the expected state. */
+      public static final String STATE = "\0state";
+
       public Ended {
         output = List.copyOf(output);
         ran = List.copyOf(ran);
@@ -360,6 +365,19 @@ public record Test(
           Span span) {
         this(
             workflow, ending, error, output, ran, notRun, Optional.empty(), Optional.empty(), span);
+      }
+
+      /** Returns the expected fields of the output; the instance may have others too. */
+      public List<Expr.Entry> expectedOutput() {
+        return output.stream().filter(it -> !it.key().equals(STATE)).toList();
+      }
+
+      /** Returns the expected fields of the state, at the end or at the time {@code at}. */
+      public List<Expr.Entry> expectedState() {
+        return output.stream()
+            .filter(it -> it.key().equals(STATE))
+            .flatMap(it -> ((Expr.MapOf) it.value()).entries().stream())
+            .toList();
       }
     }
 

@@ -1,6 +1,7 @@
 package io.distric.dsl.ast;
 
 import io.distric.dsl.source.Span;
+import io.distric.dsl.value.Value;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -12,7 +13,8 @@ import java.util.Optional;
  * @param title for people, may be empty
  * @param inputs declared parameters; empty: any
  * @param configuration constant values, which expressions read as {@code configuration.KEY}
- * @param defaults defaults for tasks without their own options
+ * @param defaults the {@link #taskDefaults}. Its other options also hold {@link #state} and {@link
+ *     #readers}, under names that no file can use
  * @param steps the steps in the order of the source; {@link Step#after} contains the edges
  * @param onFailure what happens when a task has failed for good
  * @param output output of the workflow; it can use the input, the message and the results of steps
@@ -38,6 +40,9 @@ public record Workflow(
     Comments comments,
     Span span)
     implements Commented<Workflow> {
+
+  private static final String STATE = "\0state";
+  private static final String READERS = "\0readers";
 
   public Workflow {
     inputs = List.copyOf(inputs);
@@ -162,6 +167,52 @@ public record Workflow(
       List<Expr.Entry> output,
       Span span) {
     this(id, title, inputs, defaults, steps, onFailure, output, Comments.NONE, span);
+  }
+
+  /** Returns the defaults for tasks without their own options. */
+  public Options taskDefaults() {
+    return defaults.withMore(
+        defaults.more().stream()
+            .filter(it -> !it.key().equals(STATE) && !it.key().equals(READERS))
+            .toList());
+  }
+
+  /** Returns the values that an instance shows of itself; empty without a clause {@code state}. */
+  public List<Expr.Entry> state() {
+    return defaults.find(STATE).orElse(null) instanceof Expr.MapOf map ? map.entries() : List.of();
+  }
+
+  /** Returns the roles of {@code allow.read}, which may read the state of each instance. */
+  public Optional<List<String>> readers() {
+    return defaults.find(READERS).orElse(null) instanceof Expr.Literal(Value.Items(var roles), _)
+        ? Optional.of(roles.stream().map(role -> ((Value.Text) role).value()).toList())
+        : Optional.empty();
+  }
+
+  /** Returns the workflow with another {@link #state} and other {@link #readers}. */
+  public Workflow withState(List<Expr.Entry> state, Optional<List<String>> readers) {
+    List<Expr.Entry> more = new ArrayList<>(taskDefaults().more());
+    if (!state.isEmpty()) {
+      more.add(new Expr.Entry(STATE, new Expr.MapOf(state, Span.NONE)));
+    }
+    readers
+        .map(roles -> new Value.Items(roles.stream().<Value>map(Value.Text::new).toList()))
+        .ifPresent(roles -> more.add(new Expr.Entry(READERS, new Expr.Literal(roles, Span.NONE))));
+    return new Workflow(
+        id,
+        title,
+        inputs,
+        configuration,
+        defaults.withMore(more),
+        steps,
+        onFailure,
+        output,
+        key,
+        labels,
+        allow,
+        constants,
+        comments,
+        span);
   }
 
   /** Returns all steps, including those inside others and those that run after a failure. */

@@ -104,9 +104,15 @@ record StoryChecker(
           "expect the time of its first step, as in expect task order.charge with { at: 1h }");
     }
     if (ended.ending() == Test.Ending.OPEN
-        && (ended.error().isPresent() || !ended.output().isEmpty())) {
+        && (ended.error().isPresent() || !ended.expectedOutput().isEmpty())) {
       wrong(ended.span(), "an open instance has no output and no error", "remove them");
     }
+    declared
+        .workflow(ended.workflow())
+        .ifPresent(
+            it ->
+                checkFields(
+                    ended.expectedState(), it.state(), "workflow '" + it.id() + "' has no state"));
     if (!ended.times().equals(Optional.of(0))) {
       if (declared.workflow(ended.workflow()).isEmpty()) {
         diagnostics.warning(
@@ -121,7 +127,9 @@ record StoryChecker(
         .ifPresent(
             it ->
                 checkFields(
-                    ended.output(), it.output(), "workflow '" + it.id() + "' has no output"));
+                    ended.expectedOutput(),
+                    it.output(),
+                    "workflow '" + it.id() + "' has no output"));
   }
 
   void check(Expectation.Task task) {

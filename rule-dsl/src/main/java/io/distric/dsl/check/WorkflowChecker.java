@@ -49,7 +49,7 @@ final class WorkflowChecker {
     workflow.key().ifPresent(this::key);
     new LabelChecker(expressions, diagnostics).checkDeclared(workflow, scope);
     new AllowChecker(diagnostics).check(workflow);
-    options.check(workflow.defaults(), "", workflow.span());
+    options.check(workflow.taskDefaults(), "", workflow.span());
     ComputedTimes.of(workflow.defaults()).forEach(this::defaultTime);
     InputChecker.checkStrict(workflow, diagnostics);
     workflow.steps().forEach(this::step);
@@ -57,6 +57,7 @@ final class WorkflowChecker {
     workflow.onFailure().ifPresent(f -> f.steps().forEach(this::step));
     scope.leave();
     expressions.entries(workflow.output());
+    expressions.entries(workflow.state());
   }
 
   private void key(Expr key) {

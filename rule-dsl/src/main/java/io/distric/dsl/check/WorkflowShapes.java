@@ -55,6 +55,7 @@ final class WorkflowShapes implements ShapeNames {
     shapes.entries(workflow.labels());
     workflow.steps().forEach(this::step);
     workflow.onFailure().ifPresent(failure -> failure.steps().forEach(this::step));
+    shapes.entries(workflow.state());
     ValueShape output = shapes.entries(workflow.output()).asJson();
     // Each 'finish' has an output of its own.
     return steps.values().stream().anyMatch(Step.Finish.class::isInstance)

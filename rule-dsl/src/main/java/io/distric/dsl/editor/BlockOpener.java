@@ -97,7 +97,7 @@ record BlockOpener(DocumentScanner scan) {
               ? new OpenBlock(OpenBlock.Kind.PARAMS, workflowId(block), node, null)
               : new OpenBlock(OpenBlock.Kind.MAP, TaskProposals.PARAMS + taskType(), node, null);
       case "configuration" -> new OpenBlock(OpenBlock.Kind.MAP, "configuration", node, null);
-      case "labels", "output" -> new OpenBlock(OpenBlock.Kind.MAP, "", node, null);
+      case "labels", "output", "state" -> new OpenBlock(OpenBlock.Kind.MAP, "", node, null);
       default ->
           block.step.equals("switch")
               ? new OpenBlock(OpenBlock.Kind.SWITCH, "", node, null)

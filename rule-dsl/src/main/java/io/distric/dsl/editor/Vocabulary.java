@@ -106,6 +106,7 @@ public final class Vocabulary {
           new Word("after", "Only runs of the step at this time or later count."),
           new Word("before", "Only runs of the step before this time count."),
           new Word("output", "Some fields of the output of the instance."),
+          new Word("state", "Some fields of the state of the instance."),
           new Word("error", "Error code of the instance."),
           new Word("ran", "Steps that the instance has run."),
           new Word("not_run", "Steps that the instance has not run."));

@@ -43,7 +43,7 @@ record WordInterpreter(DocumentScanner scan) {
 
   /** Clauses of workflows that consist of a block. */
   private static final Set<String> WITH_BLOCK =
-      Set.of("input", "labels", "allow", "configuration", "defaults", "output");
+      Set.of("input", "labels", "allow", "configuration", "defaults", "output", "state");
 
   void name(Lexeme lexeme) {
     OpenBlock block = scan.block();

@@ -126,7 +126,9 @@ public final class WorkflowConstants {
   private static Stream<Expr> outsideSteps(Workflow workflow) {
     Stream<Expr> atStart =
         Stream.concat(workflow.key().stream(), workflow.labels().stream().map(Expr.Entry::value));
-    return Stream.concat(values(workflow.output(), workflow.defaults()), atStart);
+    return Stream.of(
+            values(workflow.output(), workflow.defaults()), atStart, values(workflow.state()))
+        .flatMap(values -> values);
   }
 
   /** Returns the expressions of a step, without its condition and the steps in it. */

@@ -1,5 +1,6 @@
 package io.distric.dsl.print;
 
+import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Test;
 import io.distric.dsl.value.Times;
 import java.util.ArrayList;
@@ -156,13 +157,18 @@ final class TestText {
 
   private static List<String> pairs(Test.Expectation.Ended ended) {
     List<String> pairs = new ArrayList<>();
-    if (!ended.output().isEmpty()) {
-      pairs.add("output: " + MapText.map("", MapText.pairs(ended.output())).inline());
-    }
+    addMap("output", ended.expectedOutput(), pairs);
+    addMap("state", ended.expectedState(), pairs);
     ended.error().ifPresent(code -> pairs.add("error: " + TextLiterals.literal(code)));
     addTexts("ran", ended.ran(), pairs);
     addTexts("not_run", ended.notRun(), pairs);
     return pairs;
+  }
+
+  private static void addMap(String key, List<Expr.Entry> entries, List<String> pairs) {
+    if (!entries.isEmpty()) {
+      pairs.add(key + ": " + MapText.map("", MapText.pairs(entries)).inline());
+    }
   }
 
   private static void addTexts(String key, List<String> texts, List<String> pairs) {

@@ -29,21 +29,22 @@ record WorkflowPrinter(OptionsPrinter options) {
         .putUnlessEmpty("input", SchemaPrinter.fields(workflow.inputs()))
         .putIfPresent("key", workflow.key().map(Parameters::value))
         .putUnlessEmpty("labels", Parameters.entries(workflow.labels()))
-        .putIfPresent(
-            "allow",
-            Optional.of(workflow.allow()).filter(Allow::restricts).map(WorkflowPrinter::allow))
+        .putUnlessEmpty("allow", allow(workflow))
         .putUnlessEmpty("configuration", Parameters.entries(workflow.configuration()))
-        .putUnlessEmpty("defaults", options.print(workflow.defaults()))
+        .putUnlessEmpty("defaults", options.print(workflow.taskDefaults()))
         .put("tasks", steps(workflow.steps()))
         .putIfPresent("on_failure", workflow.onFailure().map(this::onFailure))
         .putUnlessEmpty("output", Parameters.entries(workflow.output()))
+        .putUnlessEmpty("state", Parameters.entries(workflow.state()))
         .done();
   }
 
-  private static Value.Fields allow(Allow allow) {
+  private static Value.Fields allow(Workflow workflow) {
+    Allow allow = workflow.allow();
     return new MapBuilder()
         .putIfPresent("start", allow.start().map(it -> new Value.Items(MapBuilder.texts(it))))
         .putIfPresent("signal", allow.signal().map(it -> new Value.Items(MapBuilder.texts(it))))
+        .putIfPresent("read", workflow.readers().map(it -> new Value.Items(MapBuilder.texts(it))))
         .done();
   }
 

@@ -28,20 +28,23 @@ record WorkflowText(LanguageLines lines) {
           lines.printComment("key");
           workflow.key().ifPresent(key -> lines.line("key " + ExpressionPrinter.print(key)));
           map("labels", MapText.pairs(workflow.labels()));
-          map("allow", pairs(workflow.allow()));
+          map("allow", allowed(workflow));
           map("configuration", MapText.pairs(workflow.configuration()));
-          map("defaults", MapText.options(workflow.defaults()));
+          map("defaults", MapText.options(workflow.taskDefaults()));
           steps(workflow.steps(), "tasks/");
           lines.printComment("on_failure");
           workflow.onFailure().ifPresent(this::onFailure);
           map("output", MapText.pairs(workflow.output()));
+          map("state", MapText.pairs(workflow.state()));
         });
   }
 
-  private static List<String> pairs(Allow allow) {
+  private static List<String> allowed(Workflow workflow) {
+    Allow allow = workflow.allow();
     List<String> pairs = new ArrayList<>();
     allow.start().ifPresent(roles -> pairs.add("start: [" + texts(roles) + "]"));
     allow.signal().ifPresent(roles -> pairs.add("signal: [" + texts(roles) + "]"));
+    workflow.readers().ifPresent(roles -> pairs.add("read: [" + texts(roles) + "]"));
     return pairs;
   }
 

@@ -10,6 +10,7 @@ import io.distric.dsl.value.Value;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -97,6 +98,7 @@ record WorkflowExpectations(PlayedStory story) {
     if (!isOpen) {
       details.addAll(result(expected, run));
     }
+    details.addAll(state(expected, run, until));
     if (isOpen
         ? run.from() > at || run.until() <= at
         : expected.at().isPresent() && run.until() != at) {
@@ -123,9 +125,27 @@ record WorkflowExpectations(PlayedStory story) {
         ended.output() instanceof Value.Fields fields ? fields : TestExpressions.EMPTY;
     return Stream.concat(
             ending(expected, ended).stream(),
-            ExpectationChecker.differences(expected.output(), story.expected(expected, run), output)
+            ExpectationChecker.differences(
+                    expected.expectedOutput(), story.expected(expected, run), output)
                 .stream()
                 .map(difference -> "output." + difference))
+        .toList();
+  }
+
+  private List<String> state(Expectation.Ended expected, Run run, long at) throws MalformedMessage {
+    if (expected.expectedState().isEmpty()
+        || !(story.expected(expected, run).fields().get(Expectation.Ended.STATE)
+            instanceof Value.Fields wanted)) {
+      return List.of();
+    }
+    Map.Entry<Long, Value> last = run.states().floorEntry(at);
+    if (last != null && last.getValue() instanceof Value.Text(String error)) {
+      return List.of(error);
+    }
+    Value.Fields found =
+        last != null && last.getValue() instanceof Value.Fields it ? it : TestExpressions.EMPTY;
+    return ExpectationChecker.differences(expected.expectedState(), wanted, found).stream()
+        .map(difference -> "state." + difference)
         .toList();
   }
 

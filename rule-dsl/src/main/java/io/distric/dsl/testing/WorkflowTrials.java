@@ -9,6 +9,7 @@ import io.distric.dsl.value.Value;
 import io.distric.dsl.window.LiveRows;
 import java.util.Collection;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.function.LongFunction;
 
@@ -118,6 +119,8 @@ public interface WorkflowTrials {
    * @param steps the steps that the instance and its children have run, in the order of their
    *     starts
    * @param requests each attempt that the instance or a child has sent through a connection
+   * @param states the values of the clause {@code state} from each time on; a text says why they
+   *     could not be computed
    */
   record Run(
       int message,
@@ -127,7 +130,8 @@ public interface WorkflowTrials {
       long until,
       Trial trial,
       List<StepRun> steps,
-      List<Request> requests) {}
+      List<Request> requests,
+      NavigableMap<Long, Value> states) {}
 
   /**
    * One run of a step, with all its attempts.

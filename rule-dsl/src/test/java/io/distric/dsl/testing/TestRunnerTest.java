@@ -13,6 +13,7 @@ import io.distric.dsl.source.SourceText;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 final class TestRunnerTest {
@@ -31,7 +32,8 @@ final class TestRunnerTest {
                               0,
                               new WorkflowTrials.Trial.Refused("workflows cannot run here"),
                               List.of(),
-                              List.of()))
+                              List.of(),
+                              new TreeMap<>()))
                   .toList(),
               List.of());
 

@@ -296,6 +296,12 @@ public enum EngineFeature {
   /** A workflow can declare labels. Rules can signal by labels, and cancel instances. */
   LABELS(7),
 
+  /**
+   * Workflows can have {@code state} and {@code allow.read}. An instance notes which signals its
+   * steps still work on, and its record has its last state.
+   */
+  SHOWN_STATE(8),
+
   /** A workflow can declare its business key. */
   WORKFLOW_KEYS(6),
 

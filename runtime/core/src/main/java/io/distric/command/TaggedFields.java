@@ -108,6 +108,14 @@ public final class TaggedFields {
     SENT_INPUTS(165),
     /** The effects of an instance that stand, see {@code StandingEffects}. */
     EFFECTS(180),
+    /** The state of an ended instance as JSON, see {@code ShownState}. */
+    STATE(210),
+    /** Why the state of an ended instance could not be computed. */
+    STATE_ERROR(211),
+    /** The ids of the signals that an instance held at its end, see {@code SignalProgress}. */
+    HELD_SIGNALS(212),
+    /** The ids of the signals on which an instance was working at its end. */
+    TAKEN_SIGNALS(213),
     /** The client that retries an instance by a new start. */
     RETRIED_BY(114),
     /** The approvals that an ended instance has not passed, see {@code Protection}. */

@@ -2,6 +2,7 @@ package io.distric.partition;
 
 import io.distric.api.InstanceFilter;
 import io.distric.api.InstanceRecord;
+import io.distric.api.ShownState;
 import io.distric.api.Status;
 import io.distric.api.TaskDemand;
 import io.distric.command.Command;
@@ -22,6 +23,7 @@ import io.distric.workflow.state.OpenStep;
 import io.distric.workflow.state.Pauses;
 import io.distric.workflow.state.PlannedTimes;
 import io.distric.workflow.state.SentSignal;
+import io.distric.workflow.state.SignalProgress;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -197,6 +199,33 @@ public final class PartitionQueries implements InstanceQueries {
   }
 
   @Override
+  public Optional<ShownState> state(InstanceRecord instance) throws IOException {
+    if (instance.status().terminal() && instance.status() != Status.FAILED) {
+      return ShownState.of(instance);
+    }
+    for (PartitionMachine machine : machines) {
+      Optional<ShownState> state =
+          machine.read(lists -> machine.engine().state(lists, instance.id()));
+      if (state.isPresent()) {
+        return state;
+      }
+    }
+    // The instance can have ended since its record was read.
+    return find(instance.id()).flatMap(ShownState::of);
+  }
+
+  @Override
+  public Optional<SignalProgress> progress(UUID instance, long signal) throws IOException {
+    for (PartitionMachine machine : machines) {
+      Optional<SignalProgress> open = machine.read(lists -> lists.progress(instance, signal));
+      if (open.isPresent()) {
+        return open;
+      }
+    }
+    return history.find(instance).map(ended -> SignalProgress.of(ended, signal));
+  }
+
+  @Override
   public boolean awaitsApproval(UUID instance) {
     return machines.stream().anyMatch(it -> it.read(lists -> lists.awaitsApproval(instance)));
   }
@@ -207,7 +236,9 @@ public final class PartitionQueries implements InstanceQueries {
     for (PartitionMachine machine : machines) {
       machine
           .read(lists -> lists.deadLetterGroups(filter))
-          .forEach(group -> groups.merge(group.newest().cause(), group, DeadLetterGroup::plus));
+          .forEach(
+              group ->
+                  groups.merge(group.newest().cause().innermost(), group, DeadLetterGroup::plus));
     }
     return groups.values().stream()
         .sorted(Comparator.comparing(DeadLetterGroup::newest, DeadLetter.NEWEST_FIRST))

@@ -16,6 +16,7 @@ import io.distric.workflow.state.InstanceRecords;
 import io.distric.workflow.state.Lineage;
 import io.distric.workflow.state.OpenStep;
 import io.distric.workflow.state.OpenSteps;
+import io.distric.workflow.state.SignalProgress;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -123,6 +124,15 @@ public final class InstanceLists {
   /** Returns whether an open instance, or one that it contains, waits for an approval. */
   public boolean awaitsApproval(UUID instance) {
     return AwaitedSignals.includesApproval(instance, state.instances);
+  }
+
+  /** Returns how far an open instance or dead letter is with a signal; empty if there is none. */
+  public Optional<SignalProgress> progress(UUID instance, long signal) {
+    return SignalProgress.of(instance, signal, state);
+  }
+
+  EngineState state() {
+    return state;
   }
 
   /** Returns the steps that keep an instance from ending, see {@link OpenSteps}. */

@@ -2,6 +2,7 @@ package io.distric.workflow;
 
 import io.distric.api.InstanceFilter;
 import io.distric.api.InstanceRecord;
+import io.distric.api.ShownState;
 import io.distric.api.TaskDemand;
 import io.distric.command.Command;
 import io.distric.command.EngineFeature;
@@ -15,6 +16,7 @@ import io.distric.workflow.state.OpenStep;
 import io.distric.workflow.state.Pauses;
 import io.distric.workflow.state.PlannedTimes;
 import io.distric.workflow.state.SentSignal;
+import io.distric.workflow.state.SignalProgress;
 import java.io.IOException;
 import java.util.Collections;
 import java.util.List;
@@ -82,6 +84,19 @@ public interface InstanceQueries {
   /** Returns the steps that keep an instance from ending, also those of its nested instances. */
   default List<OpenStep> openSteps(UUID instance) {
     return List.of();
+  }
+
+  /** Returns the current state of an instance; empty if its workflow declares none. */
+  default Optional<ShownState> state(InstanceRecord instance) throws IOException {
+    return ShownState.of(instance);
+  }
+
+  /**
+   * Returns how far an instance is with a signal that it has got; empty if the instance is unknown.
+   * This node must have applied the entry with the signal.
+   */
+  default Optional<SignalProgress> progress(UUID instance, long signal) throws IOException {
+    return Optional.empty();
   }
 
   /** Returns whether an open instance, or one that it contains, waits for an approval. */

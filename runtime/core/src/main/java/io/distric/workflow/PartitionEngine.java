@@ -1,6 +1,7 @@
 package io.distric.workflow;
 
 import io.distric.api.InstanceRecord;
+import io.distric.api.ShownState;
 import io.distric.command.Command;
 import io.distric.command.EngineFeature;
 import io.distric.command.Entry;
@@ -265,6 +266,20 @@ public final class PartitionEngine {
   public Optional<StepGraph> graph(InstanceRecord instance, @Nullable String withInput) {
     return InstanceGraph.of(instance, state, dryRuns())
         .map(graph -> atLevel(() -> graph.read(withInput)));
+  }
+
+  /**
+   * Computes the state of an open instance or dead letter. Empty if there is none, or if its
+   * workflow declares no state.
+   *
+   * @param lists the current {@link #lists}, or earlier ones
+   */
+  public Optional<ShownState> state(InstanceLists lists, UUID id) {
+    EngineState read = lists.state();
+    return Optional.ofNullable(read.instances.get(id))
+        .or(() -> Optional.ofNullable(read.deadLetters.get(id)))
+        .filter(instance -> instance.header.plan.state != null)
+        .flatMap(it -> atLevel(() -> new DryRuns(partition, language, read).state(it)));
   }
 
   /** Adds the logs that have arrived after the end of an instance to its record. Any thread. */

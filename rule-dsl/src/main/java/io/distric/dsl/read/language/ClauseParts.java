@@ -1,6 +1,5 @@
 package io.distric.dsl.read.language;
 
-import io.distric.dsl.ast.Allow;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.OptionWord;
 import io.distric.dsl.ast.Options;
@@ -161,7 +160,7 @@ record ClauseParts(ExpressionBuilder expressions, SyntaxErrors errors, ReadConte
     return options(CheckedMap.check(fields(tree), "defaults", Keys.OPTIONS, context));
   }
 
-  Allow allow(DistricParser.MapContext tree) {
+  AllowReader.Allowed allow(DistricParser.MapContext tree) {
     return new AllowReader(context).allow(fields(tree));
   }
 

@@ -1,12 +1,12 @@
 package io.distric.dsl.read.language;
 
-import io.distric.dsl.ast.Allow;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.Schema;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.read.expression.ExpressionBuilder;
+import io.distric.dsl.read.mapping.AllowReader.Allowed;
 import io.distric.grammar.DistricParser;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -28,7 +28,8 @@ record WorkflowBuilder(ClauseParts parts, ClauseComments comments) {
     List<Expr.Entry> output = List.of();
     Optional<Expr> key = Optional.empty();
     List<Expr.Entry> labels = List.of();
-    Allow allow = Allow.ANYONE;
+    List<Expr.Entry> state = List.of();
+    Allowed allowed = Allowed.NONE;
     for (DistricParser.WorkflowClauseContext clause : tree.workflowClause()) {
       // One error is reported for each clause, and one for the rest.
       parts.errors().beginPart();
@@ -46,12 +47,14 @@ record WorkflowBuilder(ClauseParts parts, ClauseComments comments) {
             onFailure = Optional.of(failure(once("on_failure", it, seen), steps));
         case DistricParser.WorkflowOutputContext it ->
             output = parts.entries(once("output", it, seen).map());
+        case DistricParser.WorkflowStateContext it ->
+            state = parts.entries(once("state", it, seen).map());
         case DistricParser.WorkflowKeyContext it ->
             key = Optional.of(parts.expr(once("key", it, seen).expr()));
         case DistricParser.WorkflowLabelsContext it ->
             labels = parts.entries(once("labels", it, seen).map());
         case DistricParser.WorkflowAllowContext it ->
-            allow = parts.allow(once("allow", it, seen).map());
+            allowed = parts.allow(once("allow", it, seen).map());
         case DistricParser.WorkflowStepContext it ->
             all.add(steps.step(it.step(), "tasks/" + all.size()));
         default -> throw ExpressionBuilder.unknown("clause", clause);
@@ -59,20 +62,21 @@ record WorkflowBuilder(ClauseParts parts, ClauseComments comments) {
     }
     parts.errors().beginPart();
     return new Workflow(
-        parts.id(tree.id(), "a workflow"),
-        parts.title(tree.plainText()),
-        inputs,
-        configuration,
-        defaults,
-        all,
-        onFailure,
-        output,
-        key,
-        labels,
-        allow,
-        List.of(),
-        comments.byClause(),
-        parts.span(tree));
+            parts.id(tree.id(), "a workflow"),
+            parts.title(tree.plainText()),
+            inputs,
+            configuration,
+            defaults,
+            all,
+            onFailure,
+            output,
+            key,
+            labels,
+            allowed.allow(),
+            List.of(),
+            comments.byClause(),
+            parts.span(tree))
+        .withState(state, allowed.readers());
   }
 
   private List<Schema.Field> inputs(DistricParser.WorkflowInputContext tree) {

@@ -5,6 +5,7 @@ import io.distric.dsl.ast.Test;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.Span;
 import io.distric.dsl.source.Suggestion;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -17,7 +18,7 @@ public record EndingReader(ReadContext context, ParameterReader parameters) {
 
   /** Keys of an expected end. */
   public static final Set<String> KEYS =
-      Keys.of("output", "error", "ran", "not_run", "times", "at");
+      Keys.of("output", "state", "error", "ran", "not_run", "times", "at");
 
   /** Options of an expected run of a step. */
   public static final Set<String> TASK_KEYS =
@@ -34,7 +35,7 @@ public record EndingReader(ReadContext context, ParameterReader parameters) {
         workflow,
         ending,
         keys.get("error").map(n -> context.name(n, "error")),
-        keys.get("output").map(this::entries).orElse(List.of()),
+        values(keys),
         keys.names("ran"),
         keys.names("not_run"),
         times(keys, none),
@@ -65,10 +66,24 @@ public record EndingReader(ReadContext context, ParameterReader parameters) {
     return Optional.of(0);
   }
 
-  private List<Expr.Entry> entries(Node node) {
+  private List<Expr.Entry> values(CheckedMap keys) {
+    List<Expr.Entry> values = new ArrayList<>(entries(keys, "output"));
+    List<Expr.Entry> state = entries(keys, "state");
+    if (!state.isEmpty()) {
+      Expr map = new Expr.MapOf(state, keys.get("state").orElseThrow().span());
+      values.add(new Expr.Entry(Test.Expectation.Ended.STATE, map));
+    }
+    return values;
+  }
+
+  private List<Expr.Entry> entries(CheckedMap keys, String key) {
+    return keys.get(key).map(node -> entries(node, key)).orElse(List.of());
+  }
+
+  private List<Expr.Entry> entries(Node node, String key) {
     return node instanceof Node.Written(Expr.MapOf map, _)
         ? map.entries()
-        : parameters.entries(node, "output");
+        : parameters.entries(node, key);
   }
 
   /** A hint for an unknown status. */

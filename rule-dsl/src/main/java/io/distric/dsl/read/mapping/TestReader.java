@@ -206,7 +206,17 @@ record TestReader(ReadContext context, ParameterReader parameters, ConditionRead
       case "connection" ->
           only(node, "connection", "request", "values", "times").map(this::request);
       case "workflow" ->
-          only(node, "workflow", "status", "output", "error", "ran", "not_run", "times", "at")
+          only(
+                  node,
+                  "workflow",
+                  "status",
+                  "output",
+                  "state",
+                  "error",
+                  "ran",
+                  "not_run",
+                  "times",
+                  "at")
               .map(this::ended);
       case "task" ->
           only(node, "task", "of", "params", "times", "at", "after", "before").map(this::task);

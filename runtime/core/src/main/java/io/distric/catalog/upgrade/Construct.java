@@ -194,6 +194,12 @@ public record Construct(
               Workflow.class,
               workflow -> workflow.defaults().find(Options.STRICT_VALUES).isPresent()),
           item(EngineFeature.LABELS, "labels", Workflow.class, it -> !it.labels().isEmpty()),
+          item(EngineFeature.SHOWN_STATE, "state", Workflow.class, it -> !it.state().isEmpty()),
+          item(
+              EngineFeature.SHOWN_STATE,
+              "allow.read",
+              Workflow.class,
+              it -> it.readers().isPresent()),
           item(EngineFeature.GUARDS, "allow", Workflow.class, it -> it.allow().restricts()),
           step(
               EngineFeature.GUARDS,

@@ -1,6 +1,7 @@
 package io.distric.workflow.decide;
 
 import io.distric.api.InstanceRecord;
+import io.distric.api.ShownState;
 import io.distric.api.Status;
 import io.distric.command.Command;
 import io.distric.dsl.value.ValueTooLargeException;
@@ -17,6 +18,7 @@ import io.distric.workflow.state.WorkerRef;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -67,6 +69,11 @@ public final class DryRuns {
   /** Returns the input that the last attempt of a task was sent, or null if it is unknown. */
   public byte @Nullable [] sentInput(InstanceState instance, PlanNode node) {
     return SentValues.of(draft(instance), node);
+  }
+
+  /** Computes the state of an instance; empty if its workflow declares none. */
+  public Optional<ShownState> state(InstanceState instance) {
+    return StateScope.compute(draft(instance));
   }
 
   /** Returns the result that each move would have at a time. */

@@ -154,6 +154,9 @@ sealed interface FollowUp {
   /** Completes a step that waits for a signal, if the signal has already arrived. */
   record TakeSignal(UUID instance, int ordinal) implements FollowUp {}
 
+  /** Tells the instances around a wait that it has begun, see {@link SignalWork}. */
+  record WaitBegan(UUID instance, int ordinal) implements FollowUp {}
+
   /** Gives a new instance the first signal that was kept for its business key. */
   record TakeKept(UUID instance) implements FollowUp {}
 }

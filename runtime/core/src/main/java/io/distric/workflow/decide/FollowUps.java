@@ -56,6 +56,10 @@ final class FollowUps {
       new PauseMarks(state, decision).review(target, Pauses.own(target), review.changed());
       return;
     }
+    if (followUp instanceof FollowUp.WaitBegan began) {
+      SignalWork.waitBegan(decision, target, began.ordinal());
+      return;
+    }
     decision.followUp = followUp;
     InstanceDraft instance = decision.draft(target);
     switch (followUp) {
@@ -102,7 +106,7 @@ final class FollowUps {
       case FollowUp.TakeSignal take -> takeSignal(instance, target, take.ordinal());
       case FollowUp.ApplyPauses apply ->
           new PauseMarks(state, decision).apply(instance, target, apply.replaced());
-      case FollowUp.TakeKept _, FollowUp.ReviewPauses _ -> {}
+      case FollowUp.TakeKept _, FollowUp.ReviewPauses _, FollowUp.WaitBegan _ -> {}
     }
   }
 

@@ -336,6 +336,7 @@ final class InstanceDraft {
     finished =
         InstanceRecords.of(new Lineage(List.of(toState())), status, output, context.now(), null);
     finished = SentValues.atEnd(this).addTo(finished);
+    finished = StateScope.addTo(finished, this);
     emit(status, output, status == Status.COMPLETED ? null : error);
     rules().end(this, status, output);
   }

@@ -275,7 +275,11 @@ final class RuleSignals {
 
   private static SignalReceipt deliver(
       EngineState state, Decision decision, InstanceState receiver, RoutedSignal routed) {
-    SignalProcessor.deliver(state, decision, receiver, routed.signal());
+    Signal signal = routed.signal();
+    if (decision.context.has(EngineFeature.SHOWN_STATE)) {
+      signal = signal.withId(Signal.idOfMessage(signal.sender(), routed.messageId()));
+    }
+    SignalProcessor.deliver(state, decision, receiver, signal);
     UUID id = receiver.header.id();
     if (decision.outcome instanceof Outcome.Rejection(var _, String reason)) {
       decision.outcome = Outcome.Done.DONE;

@@ -42,7 +42,12 @@ final class SignalProcessor {
     }
     List<String> roles =
         decision.context.has(EngineFeature.APPROVALS) ? command.roles() : List.of();
-    Signal signal = new Signal(command.name(), command.payload(), command.sender(), roles);
+    long signalId =
+        command.key() != null && decision.context.has(EngineFeature.SHOWN_STATE)
+            ? Signal.idOfKey(command.sender(), command.key())
+            : Signal.NO_ID;
+    Signal signal =
+        new Signal(command.name(), command.payload(), command.sender(), roles, signalId);
     String backlog = UnrecordedAnswer.noRoom(state, receiver, signal);
     if (backlog != null) {
       decision.rejected(Outcome.Reason.OVERLOADED, backlog);

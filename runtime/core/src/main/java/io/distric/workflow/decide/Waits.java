@@ -44,7 +44,10 @@ final class Waits {
     instance.emit(ordinal, Status.PENDING, null, null);
     if (end.failure() != null) {
       instance.decision.followUps.add(new FollowUp.Fail(instance.id(), ordinal, end.failure()));
-    } else if (!work.signals().isEmpty()) {
+      return;
+    }
+    SignalWork.waitBegins(instance, ordinal);
+    if (!work.signals().isEmpty()) {
       instance.decision.followUps.add(new FollowUp.TakeSignal(instance.id(), ordinal));
     }
   }
@@ -180,6 +183,7 @@ final class Waits {
       String wait = Protection.key(instance.plan.workflow, instance.plan.node(ordinal).id());
       instance.keep(instance.toState().attempts.approvals().withUnidentified(wait));
     }
+    SignalWork.taken(instance, ordinal, signal);
     String name = instance.context.has(EngineFeature.SIGNAL_CHOICE) ? signal.name() : "";
     instance.tasks[ordinal] = instance.task(ordinal).signalled(signal.sender(), name);
     Flow.completed(instance, ordinal, signal.payload());

@@ -115,6 +115,8 @@ public final class PlanBuilder {
         .ifPresent(onFailure -> onFailure.steps().forEach(s -> add(s, Part.ON_FAILURE, null)));
     ownNames.addEntries(workflow.output());
     Supplier<Binding> output = expressions.addParams(workflow.output());
+    ownNames.addEntries(workflow.state());
+    Supplier<Binding> state = expressions.addParams(workflow.state());
     Supplier<InputDefaults> inputDefaults = inputDefaults(workflow.inputs());
     Optional<Supplier<CompiledExpression>> key = expressions.add(workflow.key());
     Optional<Expr> limit = workflow.defaults().find(ComputedTimes.DEADLINE);
@@ -131,6 +133,7 @@ public final class PlanBuilder {
         new PlanEdges(workflow.id(), drafts).resolve(),
         ownNames.names().contains(WorkflowPlan.MESSAGE),
         workflow.output().isEmpty() ? null : output.get(),
+        workflow.state().isEmpty() ? null : state.get(),
         inputDefaults.get(),
         key.map(Supplier::get).orElse(null),
         labels.get(),
@@ -156,6 +159,7 @@ public final class PlanBuilder {
         version,
         new PlanEdges(workflow.id(), drafts).resolve(),
         false,
+        null,
         null,
         new InputDefaults(List.of(), List.of()),
         null,

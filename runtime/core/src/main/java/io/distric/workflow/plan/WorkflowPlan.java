@@ -50,6 +50,9 @@ public final class WorkflowPlan {
 
   public final @Nullable Binding output;
 
+  /** Computes the clause {@code state}; null without one, and for the body of a loop. */
+  public final @Nullable Binding state;
+
   /** The declared inputs; empty if the workflow accepts all. */
   public final List<Schema.Field> inputs;
 
@@ -92,6 +95,7 @@ public final class WorkflowPlan {
       PlanNode[] nodes,
       boolean readsMessage,
       @Nullable Binding output,
+      @Nullable Binding state,
       InputDefaults inputDefaults,
       @Nullable CompiledExpression key,
       DeclaredLabels labels,
@@ -105,10 +109,11 @@ public final class WorkflowPlan {
     this.version = version;
     this.nodes = nodes;
     this.conditions = new StepConditions(source, nodes);
-    this.defaults = source.defaults();
+    this.defaults = source.taskDefaults();
     this.compensates = source.onFailure().map(Workflow.OnFailure::compensate).orElse(false);
     this.readsMessage = readsMessage;
     this.output = output;
+    this.state = state;
     this.inputs = source.inputs();
     this.inputDefaults = inputDefaults;
     this.key = key;
@@ -151,6 +156,7 @@ public final class WorkflowPlan {
         version,
         new PlanNode[0],
         false,
+        null,
         null,
         new InputDefaults(List.of(), List.of()),
         null,

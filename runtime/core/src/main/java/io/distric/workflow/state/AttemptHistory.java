@@ -15,39 +15,45 @@ import java.util.List;
  * @param approvals empty unless the instance is an outermost one
  * @param inputs the inputs of tasks that the instance cannot compute again
  * @param faults the first different faults of its conditions, and of those in its loops
+ * @param taken empty unless the workflow declares a state
  */
 public record AttemptHistory(
     List<PastAttempt> past,
     AttemptLogs logs,
     ApprovalHistory approvals,
     SentInputs inputs,
-    List<ConditionFault> faults) {
+    List<ConditionFault> faults,
+    TakenSignals taken) {
 
   public static final AttemptHistory NONE =
       new AttemptHistory(
-          List.of(), AttemptLogs.NONE, ApprovalHistory.NONE, SentInputs.NONE, List.of());
+          List.of(), AttemptLogs.NONE, ApprovalHistory.NONE, SentInputs.NONE, List.of(), TakenSignals.NONE);
 
   /** Adds the last attempt of a task, see {@link PastAttempt#add}. */
   public AttemptHistory withPast(String step, TaskState task, long now, Event.Failure error) {
     return new AttemptHistory(
-        PastAttempt.add(past, step, task, now, error), logs, approvals, inputs, faults);
+        PastAttempt.add(past, step, task, now, error), logs, approvals, inputs, faults, taken);
   }
 
   public AttemptHistory withLog(AttemptLogs.Entry log) {
     return new AttemptHistory(
-        past, logs.with(log).limited(this::isPast), approvals, inputs, faults);
+        past, logs.with(log).limited(this::isPast), approvals, inputs, faults, taken);
   }
 
   public AttemptHistory with(ApprovalHistory changed) {
-    return new AttemptHistory(past, logs, changed, inputs, faults);
+    return new AttemptHistory(past, logs, changed, inputs, faults, taken);
   }
 
   public AttemptHistory with(SentInputs changed) {
-    return new AttemptHistory(past, logs, approvals, changed, faults);
+    return new AttemptHistory(past, logs, approvals, changed, faults, taken);
   }
 
   public AttemptHistory withFaults(List<ConditionFault> more) {
-    return new AttemptHistory(past, logs, approvals, inputs, ConditionFault.joined(faults, more));
+    return new AttemptHistory(past, logs, approvals, inputs, ConditionFault.joined(faults, more), taken);
+  }
+
+  public AttemptHistory with(TakenSignals changed) {
+    return new AttemptHistory(past, logs, approvals, inputs, faults, changed);
   }
 
   private boolean isPast(AttemptLogs.Entry log) {
@@ -57,7 +63,7 @@ public record AttemptHistory(
 
   /** Returns the estimated memory in bytes. */
   long bytes() {
-    long bytes = logs.bytes() + approvals.bytes() + inputs.bytes();
+    long bytes = logs.bytes() + approvals.bytes() + inputs.bytes() + taken.bytes();
     for (PastAttempt attempt : past) {
       bytes += attempt.bytes();
     }

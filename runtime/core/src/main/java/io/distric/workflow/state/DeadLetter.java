@@ -3,9 +3,12 @@ package io.distric.workflow.state;
 import io.distric.api.Event;
 import io.distric.command.TaggedFields;
 import io.distric.workflow.plan.PlanNode;
+import java.util.Arrays;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param sequence number of the instance in its partition, in the order of creation
  * @param step id of the step that failed; empty if no step did, for example after a deadline
+ * @param inner the failed steps inside {@code step}, from the outermost to the innermost
  * @param error failure of the instance
  * @param createdAt start in milliseconds since the epoch
  * @param failedAt end in milliseconds since the epoch
@@ -25,6 +29,7 @@ public record DeadLetter(
     String workflow,
     long version,
     String step,
+    List<InnerStep> inner,
     Event.Failure error,
     long createdAt,
     long failedAt,
@@ -40,15 +45,20 @@ public record DeadLetter(
   /**
    * Why an instance failed.
    *
-   * @param step id of the step that failed; empty if no step did
+   * @param steps the {@link DeadLetter#step}, and the failed steps inside it
    */
-  public record Cause(String workflow, String step, String errorCode) {
+  public record Cause(String workflow, List<String> steps, String errorCode) {
 
     /** Sorts causes by their names. */
     public static final Comparator<Cause> ORDER =
         Comparator.comparing(Cause::workflow)
-            .thenComparing(Cause::step)
+            .thenComparing(cause -> cause.steps.toArray(String[]::new), Arrays::compare)
             .thenComparing(Cause::errorCode);
+
+    /** Returns the cause without the steps around the one that failed. Groups have this form. */
+    public Cause innermost() {
+      return new Cause(workflow, List.of(steps.getLast()), errorCode);
+    }
   }
 
   /**
@@ -92,7 +102,13 @@ public record DeadLetter(
 
   /** Returns why the instance failed. */
   public Cause cause() {
-    return new Cause(workflow, step, error.code());
+    List<String> steps = Stream.concat(Stream.of(step), inner.stream().map(InnerStep::id)).toList();
+    return new Cause(workflow, steps, error.code());
+  }
+
+  /** Returns the step that failed by itself, which can be in a loop, a block or a child. */
+  public String innermostStep() {
+    return inner.isEmpty() ? step : inner.getLast().id();
   }
 
   /** Returns the business key of the instance, or null. */
@@ -113,6 +129,7 @@ public record DeadLetter(
         header.plan.workflow,
         header.plan.version,
         failed.failedTask < 0 ? "" : header.plan.node(failed.failedTask).id(),
+        failed.failedTask < 0 ? List.of() : InnerStep.allIn(failed.tasks[failed.failedTask]),
         Objects.requireNonNullElse(failed.error, UNKNOWN),
         header.createdAt,
         endedAt(failed),

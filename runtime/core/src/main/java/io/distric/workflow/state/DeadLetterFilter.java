@@ -17,7 +17,7 @@ public record DeadLetterFilter(
   /** Returns whether a cause meets all conditions. */
   public boolean matches(DeadLetter.Cause cause) {
     return (workflow == null || workflow.equals(cause.workflow()))
-        && (step == null || step.equals(cause.step()))
+        && (step == null || cause.steps().contains(step))
         && (errorCode == null || errorCode.equals(cause.errorCode()));
   }
 }

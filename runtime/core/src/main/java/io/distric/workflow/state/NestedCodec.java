@@ -36,6 +36,12 @@ final class NestedCodec {
   /** Added to the number of past attempts if the faults of conditions follow. */
   private static final int FAULTS = 2 * INPUTS;
 
+  /** Added to the number of past attempts if {@link TakenSignals} follow. */
+  private static final int TAKEN = 2 * FAULTS;
+
+  /** Precedes the id of a signal, which follows its roles. No role is empty. */
+  private static final String SIGNAL_ID = "\n\n";
+
   /** Flag of a step for {@link NestedRuns#isReduced}. */
   private static final int REDUCED = 1;
 
@@ -79,14 +85,23 @@ final class NestedCodec {
     out.bytes(signal.payload());
     StringBuilder sender = new StringBuilder(signal.sender());
     signal.roles().forEach(role -> sender.append('\n').append(role));
+    if (signal.id() != Signal.NO_ID) {
+      sender.append(SIGNAL_ID).append(signal.id());
+    }
     out.text(sender.toString());
   }
 
   static Signal readSignal(WireReader in) {
     String name = in.text();
     byte[] payload = in.bytes();
-    List<String> sender = List.of(in.text().split("\n", -1));
-    return new Signal(name, payload, sender.getFirst(), sender.subList(1, sender.size()));
+    String[] parts = in.text().split(SIGNAL_ID, 2);
+    List<String> sender = List.of(parts[0].split("\n", -1));
+    try {
+      long id = parts.length == 1 ? Signal.NO_ID : Long.parseLong(parts[1]);
+      return new Signal(name, payload, sender.getFirst(), sender.subList(1, sender.size()), id);
+    } catch (NumberFormatException _) {
+      throw in.damaged("the id of a signal is no number");
+    }
   }
 
   static List<Signal> readSignals(WireReader in) {
@@ -99,8 +114,9 @@ final class NestedCodec {
             || attempts.past().stream().anyMatch(past -> !past.error().details().isEmpty());
     boolean approvals = !attempts.approvals().isEmpty();
     int inputs = attempts.inputs().isEmpty() ? 0 : INPUTS;
+    int taken = attempts.taken().isEmpty() ? 0 : TAKEN;
     int faults = attempts.faults().isEmpty() ? 0 : FAULTS;
-    int parts = (extended ? EXTENDED : 0) + (approvals ? APPROVALS : 0) + inputs + faults;
+    int parts = (extended ? EXTENDED : 0) + (approvals ? APPROVALS : 0) + inputs + faults + taken;
     out.varint(attempts.past().size() + parts);
     for (PastAttempt past : attempts.past()) {
       out.text(past.step());
@@ -126,10 +142,13 @@ final class NestedCodec {
     if (faults > 0) {
       ConditionFault.write(out, attempts.faults());
     }
+    if (taken > 0) {
+      attempts.taken().writeTo(out);
+    }
   }
 
   static AttemptHistory readAttempts(WireReader in) {
-    int head = in.varintIn(0, FAULTS + INPUTS + APPROVALS + EXTENDED + PastAttempt.KEPT_MAX);
+    int head = in.varintIn(0, TAKEN + FAULTS + INPUTS + APPROVALS + EXTENDED + PastAttempt.KEPT_MAX);
     int count = head % APPROVALS;
     List<PastAttempt> past = new ArrayList<>();
     for (int left = count % EXTENDED; left > 0; left--) {
@@ -146,10 +165,11 @@ final class NestedCodec {
     ApprovalHistory approvals =
         head % INPUTS < APPROVALS ? ApprovalHistory.NONE : ApprovalHistory.readFrom(in);
     SentInputs inputs = head % FAULTS < INPUTS ? SentInputs.NONE : SentInputs.readFrom(in);
-    List<ConditionFault> faults = head < FAULTS ? List.of() : ConditionFault.read(in);
+    List<ConditionFault> faults = head % TAKEN < FAULTS ? List.of() : ConditionFault.read(in);
+    TakenSignals taken = head < TAKEN ? TakenSignals.NONE : TakenSignals.readFrom(in);
     return head == 0
         ? AttemptHistory.NONE
-        : new AttemptHistory(List.copyOf(past), logs, approvals, inputs, faults);
+        : new AttemptHistory(List.copyOf(past), logs, approvals, inputs, faults, taken);
   }
 
   /**

@@ -47,10 +47,19 @@ public final class OpenSteps {
     }
     for (PlanNode node : instance.header.plan.nodes) {
       TaskState task = instance.tasks[node.ordinal()];
-      if (task != null) {
+      if (task != null && !hasRunningBlock(instance, node)) {
         read(instance.header, node, task);
       }
     }
+  }
+
+  /** The steps in the block of a wait say more than the wait, which only frames them. */
+  private static boolean hasRunningBlock(InstanceState instance, PlanNode node) {
+    TaskState block =
+        node.work() instanceof PlanNode.Wait wait && wait.block() >= 0
+            ? instance.tasks[wait.block()]
+            : null;
+    return block != null && block.runs() != null && !block.runs().open().isEmpty();
   }
 
   private void read(InstanceHeader header, PlanNode node, TaskState task) {

@@ -1,6 +1,7 @@
 package io.distric.workflow.state;
 
 import io.distric.command.Requester;
+import io.distric.workflow.plan.Mix;
 import java.util.List;
 
 /**
@@ -9,8 +10,12 @@ import java.util.List;
  * @param payload JSON
  * @param sender name of the client that has sent it
  * @param roles roles of this client
+ * @param id lets the sender follow its {@link SignalProgress}; {@link #NO_ID} if it has none
  */
-public record Signal(String name, byte[] payload, String sender, List<String> roles) {
+public record Signal(String name, byte[] payload, String sender, List<String> roles, long id) {
+
+  /** The id of a signal that no request can wait for. */
+  public static final long NO_ID = 0;
 
   /** Maximum number of signals that an instance keeps for later steps. */
   public static final int KEPT_MAX = 1000;
@@ -22,6 +27,25 @@ public record Signal(String name, byte[] payload, String sender, List<String> ro
   public static final long KEPT_BYTES_MAX = 8 << 20;
 
   private static final long OVERHEAD = 100;
+
+  /** Creates a signal without an id. */
+  public Signal(String name, byte[] payload, String sender, List<String> roles) {
+    this(name, payload, sender, roles, NO_ID);
+  }
+
+  /** Returns the id of the signal that a client has sent with an idempotency key. */
+  public static long idOfKey(String sender, String key) {
+    return Mix.mix(Mix.mix(1, sender), key) | 1;
+  }
+
+  /** Returns the id of the signals that rules have sent for a message. */
+  public static long idOfMessage(String sender, String messageId) {
+    return Mix.mix(Mix.mix(2, sender), messageId) | 1;
+  }
+
+  public Signal withId(long other) {
+    return new Signal(name, payload, sender, roles, other);
+  }
 
   /** Returns the sender with its roles. */
   public Requester requester() {

@@ -1,6 +1,8 @@
 package io.distric.verticle.authoring;
 
 import io.distric.api.Event;
+import io.distric.api.InstanceRecord;
+import io.distric.api.ShownState;
 import io.distric.catalog.runs.InvalidStartException;
 import io.distric.catalog.runs.MatchedRuns;
 import io.distric.catalog.runs.MatchedSignals;
@@ -47,6 +49,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** The messages of one test on one engine, in simulated time. Confined to one thread. */
@@ -71,6 +74,7 @@ final class EngineTrial {
 
   private final TrialCatalog catalog;
   private final Script script;
+  private final boolean hasStates;
   private final TrialRun.Context context;
   private final PartitionEngine engine =
       new PartitionEngine(0, definition -> read(definition.workflow()));
@@ -99,6 +103,7 @@ final class EngineTrial {
   EngineTrial(TrialCatalog catalog, Script script) {
     this.catalog = catalog;
     this.script = script;
+    this.hasStates = catalog.workflows().values().stream().anyMatch(it -> !it.state().isEmpty());
     this.context =
         new TrialRun.Context(
             catalog,
@@ -363,12 +368,33 @@ final class EngineTrial {
           "in the condition of '%s.%s', %s"
               .formatted(read.workflow(), read.fault().step(), read.fault().message()));
     }
+    if (hasStates) {
+      noteStates(applied);
+    }
     for (Assignment assignment : applied.assignments()) {
       TrialRun run = Objects.requireNonNull(runsByTask.get(assignment.task()));
       if (run.isOpen()) {
         run.answer(assignment, now).ifPresent(report -> plan(run, report));
       }
     }
+  }
+
+  private void noteStates(Applied applied) {
+    Map<UUID, InstanceRecord> ended = new HashMap<>();
+    applied.finished().forEach(record -> ended.put(record.id(), record));
+    Function<UUID, Optional<ShownState>> states =
+        id ->
+            ended.containsKey(id) ? ShownState.of(ended.get(id)) : engine.state(engine.lists(), id);
+    applied.events().stream()
+        .flatMap(
+            event ->
+                event instanceof Event.TaskChanged task
+                    ? Stream.of(task.messageId())
+                    : Stream.ofNullable(
+                        event instanceof Event.InstanceChanged it ? it.messageId() : null))
+        .distinct()
+        .flatMap(id -> Stream.ofNullable(runs.get(id)))
+        .forEach(run -> run.noteStates(states, now));
   }
 
   private void plan(TrialRun run, TrialRun.Report report) {

@@ -1,6 +1,7 @@
 package io.distric.verticle.authoring;
 
 import io.distric.api.Event;
+import io.distric.api.ShownState;
 import io.distric.command.Command;
 import io.distric.dsl.ast.Test;
 import io.distric.dsl.testing.WorkflowTrials;
@@ -12,9 +13,11 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Confined to one thread. Records how an instance in a test and its children end. */
@@ -33,6 +36,7 @@ final class TrialResults {
     final String workflow;
     final long from;
     long until = Long.MAX_VALUE;
+    final NavigableMap<Long, Value> states = new TreeMap<>();
     @Nullable Trial end;
 
     Life(String workflow, long from) {
@@ -102,6 +106,21 @@ final class TrialResults {
             });
   }
 
+  /** Notes the state of each instance that was open at a time. */
+  void noteStates(Function<UUID, Optional<ShownState>> states, long now) {
+    lives.forEach(
+        (id, life) -> {
+          if (life.until >= now) {
+            states.apply(id).ifPresent(state -> life.states.put(now, value(state)));
+          }
+        });
+  }
+
+  private static Value value(ShownState state) {
+    byte[] json = state.json();
+    return json == null ? new Value.Text(String.valueOf(state.error())) : Json.trusted(json);
+  }
+
   private Trial ended(Test.Ending ending, Event.InstanceChanged event) {
     byte[] output = event.output();
     return new Trial.Ended(
@@ -128,7 +147,8 @@ final class TrialResults {
             outermost.until,
             outermost.trial(),
             steps.all(),
-            requests));
+            requests,
+            outermost.states));
     for (Map.Entry<UUID, Life> child : lives.entrySet().stream().skip(1).toList()) {
       Life life = child.getValue();
       runs.add(
@@ -140,7 +160,8 @@ final class TrialResults {
               life.until,
               life.trial(),
               steps.ofChild(child.getKey(), life.workflow),
-              List.of()));
+              List.of(),
+              life.states));
     }
     return runs;
   }

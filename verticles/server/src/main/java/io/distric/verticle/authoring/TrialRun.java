@@ -1,6 +1,7 @@
 package io.distric.verticle.authoring;
 
 import io.distric.api.Event;
+import io.distric.api.ShownState;
 import io.distric.command.Command;
 import io.distric.dsl.compile.DecisionEvaluator;
 import io.distric.dsl.expand.SecretCalls;
@@ -28,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -105,6 +107,10 @@ final class TrialRun {
   /** Records the start or the end of the instance or a child. */
   void follow(Event.InstanceChanged event) {
     results.follow(event);
+  }
+
+  void noteStates(Function<UUID, Optional<ShownState>> states, long now) {
+    results.noteStates(states, now);
   }
 
   /** Records the change of a step, and returns the signals of mocks. */

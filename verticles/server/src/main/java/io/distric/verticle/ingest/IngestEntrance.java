@@ -78,7 +78,10 @@ public final class IngestEntrance implements Entrance {
         new EndpointResource(context, parts, setup.catalogs(), setup.secrets(), setup.registry());
     messages =
         new MessageResource(
-            vertx, parts, new Explanations(setup.catalogs(), setup.facts(), config, context));
+            vertx,
+            parts,
+            new Explanations(setup.catalogs(), setup.facts(), config, context),
+            setup.stateWaits().apply(vertx));
     sockets = new MessageSockets(vertx, parts);
     vertx
         .eventBus()

@@ -7,6 +7,7 @@ import io.distric.secret.Secrets;
 import io.distric.tracing.Tracing;
 import io.distric.verticle.facts.FactsReads;
 import io.distric.verticle.http.KeyGate;
+import io.distric.verticle.instances.StateWaits;
 import io.distric.workflow.InstanceQueries;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.vertx.core.Handler;
@@ -32,6 +33,7 @@ public record IngestSetup(
     KeyGate gate,
     List<? extends Evaluator> evaluators,
     InstanceQueries queries,
+    Function<Vertx, StateWaits> stateWaits,
     CatalogReference catalogs,
     Secrets secrets,
     FactsReads facts,

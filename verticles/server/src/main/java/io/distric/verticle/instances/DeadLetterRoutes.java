@@ -61,7 +61,7 @@ record DeadLetterRoutes(DeadLetters deadLetters, BlockingReads threads, FilterNa
       DeadLetter newest = group.newest();
       out.object();
       out.name("workflow_id").text(newest.workflow());
-      out.name("task_definition_id").text(newest.step());
+      out.name("task_definition_id").text(newest.innermostStep());
       out.name("error_code").text(newest.error().code());
       out.name("count").number(group.count());
       out.name("first_failed_at").time(group.firstFailedAt());
@@ -154,6 +154,7 @@ record DeadLetterRoutes(DeadLetters deadLetters, BlockingReads threads, FilterNa
     out.name("workflow_version").number(letter.version());
     out.optional("business_key", letter.businessKey());
     out.name("task_definition_id").text(letter.step());
+    out.name("innermost_step").text(letter.innermostStep());
     out.name("error").object();
     out.name("code").text(error.code()).name("message").text(error.message()).endObject();
     out.name("created_at").time(letter.createdAt());

@@ -64,7 +64,9 @@ public final class DeadLetters {
         .forEach(
             it ->
                 groups.merge(
-                    it.cause(), new DeadLetterGroup(it, 1, it.failedAt()), DeadLetterGroup::plus));
+                    it.cause().innermost(),
+                    new DeadLetterGroup(it, 1, it.failedAt()),
+                    DeadLetterGroup::plus));
     return List.copyOf(groups.values());
   }
 

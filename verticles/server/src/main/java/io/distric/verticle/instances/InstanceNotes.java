@@ -1,6 +1,7 @@
 package io.distric.verticle.instances;
 
 import io.distric.api.InstanceRecord;
+import io.distric.api.ShownState;
 import io.distric.codec.JsonText;
 import io.distric.command.TaggedFields;
 import io.distric.workflow.InstanceQueries;
@@ -17,10 +18,13 @@ import java.util.function.Function;
 record InstanceNotes(InstanceQueries queries, Function<String, Optional<WorkflowHeading>> catalog) {
 
   /** Returns a function that writes the fields into the open object of an instance. */
-  Consumer<JsonText> of(InstanceRecord instance, Reasons reasons) throws IOException {
+  Consumer<JsonText> of(InstanceRecord instance, Reasons reasons, boolean withState)
+      throws IOException {
     Optional<Reason> reason = reasons.of(instance);
     Optional<WorkflowHeading> latest = catalog.apply(instance.workflow());
     Optional<InstanceRecord> owner = ownerOfWaitingPart(instance);
+    Optional<ShownState> state =
+        withState && owner.isPresent() ? queries.state(owner.get()) : Optional.empty();
     return out -> {
       latest.ifPresent(
           workflow -> {
@@ -29,6 +33,7 @@ record InstanceNotes(InstanceQueries queries, Function<String, Optional<Workflow
           });
       reason.ifPresent(it -> write(out, it));
       owner.ifPresent(it -> out.name("parent_input").raw(it.input()));
+      state.map(ShownState::json).ifPresent(json -> out.name("parent_state").raw(json));
     };
   }
 

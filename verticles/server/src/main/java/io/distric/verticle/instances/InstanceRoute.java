@@ -23,23 +23,20 @@ record InstanceRoute(
     Instances instances, InstanceRoutes answers, BlockingReads reads, IngestConfig config)
     implements Routes {
 
-  /** Maximum number of waiting requests on one event loop. */
-  private static final int WAITS_MAX = 10_000;
-
   @Override
   public void bind(Handlers handlers) {
-    InstanceWaits waits =
-        new InstanceWaits(handlers.vertx().eventBus(), Math.min(WAITS_MAX, config.inflightMax()));
+    InstanceWaits<UUID> waits =
+        InstanceWaits.forEnds(handlers.vertx().eventBus(), config.inflightMax());
     handlers.on("getInstance", call -> show(call, waits));
   }
 
-  private void show(Call call, InstanceWaits waits) {
+  private void show(Call call, InstanceWaits<UUID> waits) {
     String wait = call.request().getParam("wait");
     if (wait != null && !wait.equals("result") && !wait.equals("accepted")) {
       throw RefusedException.badParameter(
           "wait must be 'accepted' or 'result', not '" + wait + "'", "wait");
     }
-    long timeoutMillis = timeoutMillis(call);
+    long timeoutMillis = timeoutMillis(call, config);
     UUID id = PathIds.parse(call.pathParam("id"));
     if ("result".equals(wait)) {
       new InstanceWait(call, id, () -> read(call, id), reads, waits).begin(timeoutMillis);
@@ -48,7 +45,7 @@ record InstanceRoute(
     }
   }
 
-  private long timeoutMillis(Call call) {
+  static long timeoutMillis(Call call, IngestConfig config) {
     try {
       return WaitTimeout.millis(call.request(), config);
     } catch (Refused refused) {

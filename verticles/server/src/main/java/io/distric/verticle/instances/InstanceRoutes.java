@@ -9,6 +9,7 @@ import io.distric.api.InstanceRecord;
 import io.distric.api.InstanceRecord.TaskRecord;
 import io.distric.api.InstanceSearch;
 import io.distric.api.SentInputs;
+import io.distric.api.ShownState;
 import io.distric.api.StandingEffects;
 import io.distric.codec.JsonText;
 import io.distric.verticle.gateway.Changed;
@@ -31,6 +32,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -124,20 +126,30 @@ public final class InstanceRoutes implements Routes {
   }
 
   /** Returns the answer to a command without the reason, for a client that may not read it. */
-  JsonText plainJson(Changed<InstanceRecord> changed) {
+  JsonText plainJson(Changed<InstanceRecord> changed, Consumer<JsonText> more) {
     JsonText out = new JsonText(512);
-    writer.write(out, changed.value());
+    writer.writeListed(out, changed.value(), more);
     return PositionJson.add(out, changed.position());
   }
 
   public JsonText json(Call call, InstanceRecord instance) throws IOException {
+    return json(call, instance, state(instance));
+  }
+
+  private Consumer<JsonText> state(InstanceRecord instance) throws IOException {
+    Optional<ShownState> state = queries.state(instance);
+    return out -> state.ifPresent(it -> it.writeTo(out));
+  }
+
+  /** Returns an instance with a state that was read before. */
+  JsonText json(Call call, InstanceRecord instance, Consumer<JsonText> state) throws IOException {
     JsonText out = new JsonText(1024);
     WorkerSupply supply = supply();
     writer.write(
         out,
         visibleTo(call.client(), instance),
         task -> supply.waitingFor(instance.id(), task),
-        notes.of(instance, new Reasons(queries, supply)));
+        notes.of(instance, new Reasons(queries, supply), true).andThen(state));
     return out;
   }
 
@@ -178,10 +190,12 @@ public final class InstanceRoutes implements Routes {
   private void listInstances(Call call) {
     PageRequest page = PageRequest.instances(call.request());
     boolean attention = Parameters.flag(call.request(), "needs_attention");
-    reads.json(call, () -> instances(page, attention, call));
+    boolean withState = Parameters.flag(call.request(), "with_state");
+    reads.json(call, () -> instances(page, attention, withState, call));
   }
 
-  private JsonText instances(PageRequest request, boolean attention, Call call) throws IOException {
+  private JsonText instances(PageRequest request, boolean attention, boolean withState, Call call)
+      throws IOException {
     NamePatterns allowed = call.workflows();
     Reasons reasons = new Reasons(queries, supply());
     ScopedPages pages = new ScopedPages(queries, allowed, request.exclusions(), reasons);
@@ -195,7 +209,8 @@ public final class InstanceRoutes implements Routes {
     JsonText out = new JsonText(4096);
     out.object().name("instances").list();
     for (InstanceRecord instance : page.instances()) {
-      writer.writeListed(out, instance, notes.of(instance, reasons));
+      Consumer<JsonText> more = notes.of(instance, reasons, withState);
+      writer.writeListed(out, instance, withState ? more.andThen(state(instance)) : more);
     }
     return end(out, page.next());
   }

@@ -7,6 +7,7 @@ import io.distric.verticle.route.Routes;
 import io.distric.verticle.running.RunningNamespace;
 import io.distric.verticle.running.Subject;
 import io.distric.verticle.workers.ConnectedWorkers;
+import io.vertx.core.Vertx;
 import java.util.List;
 
 /** Reads and changes the instances of a namespace, for requests and for other subjects. */
@@ -47,10 +48,12 @@ public final class InstanceSubject implements Subject {
             instances, reading, new RepairWarnings(() -> namespace.model().workflows()), reads),
         new SignalRoutes(
             signals(),
+            states(),
             reading,
             id -> namespace.activeCatalog().signals(id),
             namespace.clients.gate().rates(),
-            reads),
+            reads,
+            namespace.config.ingest()),
         new DeadLetterRoutes(deadLetters(), reads, filterNames()));
   }
 
@@ -65,6 +68,16 @@ public final class InstanceSubject implements Subject {
 
   public Signals signals() {
     return new Signals(namespace.gateway, namespace.queries, instances);
+  }
+
+  /** Returns the waits for the messages of one event loop. */
+  public StateWaits stateWaits(Vertx vertx) {
+    return new StateWaits(
+        vertx, states(), namespace.reads, namespace.config.ingest().inflightMax());
+  }
+
+  private States states() {
+    return new States(namespace.gateway, namespace.queries, () -> namespace.model().workflows());
   }
 
   public DeadLetters deadLetters() {

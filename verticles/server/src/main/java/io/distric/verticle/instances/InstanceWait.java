@@ -17,7 +17,7 @@ final class InstanceWait {
   private final UUID instance;
   private final Callable<State> read;
   private final BlockingReads reads;
-  private final InstanceWaits waits;
+  private final InstanceWaits<UUID> waits;
   private final Runnable wake = this::readAgain;
 
   private boolean reading = true;
@@ -36,7 +36,11 @@ final class InstanceWait {
    * @param read reads the instance; blocks
    */
   InstanceWait(
-      Call call, UUID instance, Callable<State> read, BlockingReads reads, InstanceWaits waits) {
+      Call call,
+      UUID instance,
+      Callable<State> read,
+      BlockingReads reads,
+      InstanceWaits<UUID> waits) {
     this.call = call;
     this.instance = instance;
     this.read = read;

@@ -10,33 +10,67 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Function;
 
 /**
- * Tells requests when an instance may have ended. Gets events from the first wait on, because
- * Vert.x logs a warning for each event that is on its way to a removed consumer. Confined to one
- * event loop.
+ * Tells requests when an instance may have ended or changed. Gets events from the first wait on,
+ * because Vert.x logs a warning for each event that is on its way to a removed consumer. Confined
+ * to one event loop.
+ *
+ * @param <K> what identifies an instance
  */
-final class InstanceWaits {
+final class InstanceWaits<K> {
+
+  /** Maximum number of waiting requests on one event loop. */
+  private static final int WAITS_MAX = 10_000;
 
   private final EventBus bus;
   private final int waitsMax;
-  private final Map<UUID, Set<Runnable>> waits = new HashMap<>();
+  private final Function<Event, Optional<K>> concerned;
+  private final Map<K, Set<Runnable>> waits = new HashMap<>();
   private boolean subscribed;
   private int size;
 
-  InstanceWaits(EventBus bus, int waitsMax) {
+  private InstanceWaits(EventBus bus, int waitsMax, Function<Event, Optional<K>> concerned) {
     this.bus = bus;
-    this.waitsMax = waitsMax;
+    this.waitsMax = Math.min(waitsMax, WAITS_MAX);
+    this.concerned = concerned;
+  }
+
+  /** Returns waits for the end of instances, by their ids. */
+  static InstanceWaits<UUID> forEnds(EventBus bus, int waitsMax) {
+    return new InstanceWaits<>(
+        bus,
+        waitsMax,
+        event ->
+            event instanceof Event.InstanceChanged changed && changed.status().terminal()
+                ? Optional.of(changed.instance())
+                : Optional.empty());
+  }
+
+  /** Returns waits for each change of instances and their steps, by the ids of their messages. */
+  static InstanceWaits<String> forChanges(EventBus bus, int waitsMax) {
+    return new InstanceWaits<>(bus, waitsMax, InstanceWaits::messageOf);
+  }
+
+  private static Optional<String> messageOf(Event event) {
+    if (event instanceof Event.TaskChanged task) {
+      return Optional.of(task.messageId());
+    }
+    return event instanceof Event.InstanceChanged changed
+        ? Optional.of(changed.messageId())
+        : Optional.empty();
   }
 
   /**
-   * Runs an action each time that an instance may have ended, until {@link #remove} is called.
+   * Runs an action each time that an event concerns an instance, until {@link #remove} is called.
    *
    * @throws RefusedException if too many requests wait
    */
-  void add(UUID instance, Runnable action) {
+  void add(K instance, Runnable action) {
     if (size >= waitsMax) {
       throw new RefusedException(
           ProblemCode.OVERLOADED.retry(
@@ -52,7 +86,7 @@ final class InstanceWaits {
   }
 
   /** Removes an action, unless it was removed before. */
-  void remove(UUID instance, Runnable action) {
+  void remove(K instance, Runnable action) {
     Set<Runnable> actions = waits.get(instance);
     if (actions == null || !actions.remove(action)) {
       return;
@@ -71,14 +105,14 @@ final class InstanceWaits {
       // An empty batch means that events up to its index were not published.
       List.copyOf(waits.keySet()).forEach(this::wake);
     }
-    for (Event event : batch.events()) {
-      if (event instanceof Event.InstanceChanged changed && changed.status().terminal()) {
-        wake(changed.instance());
-      }
-    }
+    batch.events().stream()
+        .flatMap(event -> concerned.apply(event).stream())
+        .filter(waits::containsKey)
+        .distinct()
+        .forEach(this::wake);
   }
 
-  private void wake(UUID instance) {
+  private void wake(K instance) {
     List.copyOf(waits.getOrDefault(instance, Set.of())).forEach(Runnable::run);
   }
 }

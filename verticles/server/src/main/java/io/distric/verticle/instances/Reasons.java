@@ -10,6 +10,7 @@ import io.distric.command.TaggedFields;
 import io.distric.verticle.instances.Reason.Kind;
 import io.distric.workflow.InstanceQueries;
 import io.distric.workflow.state.DeadLetter;
+import io.distric.workflow.state.InnerStep;
 import io.distric.workflow.state.OpenStep;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -133,9 +134,8 @@ public final class Reasons {
     if (error == null || instance.status() == Status.CANCELLED) {
       return Optional.empty();
     }
-    boolean deadLetter =
-        instance.status() == Status.FAILED
-            && queries.deadLetterPartition(instance.id()).isPresent();
+    Optional<DeadLetter> letter =
+        instance.status() == Status.FAILED ? queries.deadLetter(instance.id()) : Optional.empty();
     String step =
         instance.tasks().stream()
             .filter(task -> task.status() == Status.FAILED)
@@ -143,8 +143,14 @@ public final class Reasons {
             .map(TaskRecord::step)
             .orElse(null);
     Kind kind = error.code().equals(UNDO_FAILED) ? Kind.UNDO_FAILED : Kind.FAILED;
+    List<InnerStep> inner = letter.map(DeadLetter::inner).orElse(List.of());
+    if (!inner.isEmpty()) {
+      InnerStep cause = inner.getLast();
+      String message = "step '%s' has failed; %s".formatted(cause.id(), error.message());
+      return Optional.of(new Reason(kind, shortened(message), true, cause.instance(), cause.id()));
+    }
     return Optional.of(
-        new Reason(kind, shortened(error.message()), deadLetter, instance.id(), step));
+        new Reason(kind, shortened(error.message()), letter.isPresent(), instance.id(), step));
   }
 
   private static String subject(OpenStep step, InstanceRecord owner, InstanceRecord asked) {

@@ -54,6 +54,7 @@ final class Subjects {
 
   private final CompletableFuture<Boolean> folderRead;
   private final FactsSubject facts;
+  private final InstanceSubject instances;
   private final List<Evaluator> evaluators;
   private final WebhookSubject webhooks;
   private final StreamSubject streams;
@@ -81,7 +82,7 @@ final class Subjects {
     verticles.deployWorkers(facts);
 
     WorkerSubject workers = new WorkerSubject(namespace);
-    InstanceSubject instances = new InstanceSubject(namespace, workers.connected());
+    instances = new InstanceSubject(namespace, workers.connected());
     PauseSubject pauses = new PauseSubject(namespace, instances);
     CatalogSubject catalog = new CatalogSubject(namespace, facts.reads(), pauses::writeSchedule);
     SecretSubject secrets = new SecretSubject(namespace, workers.connected());
@@ -138,6 +139,7 @@ final class Subjects {
         namespace.clients.gate(),
         evaluators,
         namespace.queries,
+        instances::stateWaits,
         namespace.catalog.reference(),
         namespace.tasks.secrets(),
         facts.reads(),

@@ -4,6 +4,8 @@ import io.distric.api.ProblemCode;
 import io.distric.codec.JsonText;
 import io.distric.verticle.http.HttpResponses;
 import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.net.SocketAddress;
 import java.util.Map;
@@ -83,6 +85,22 @@ public final class BlockingReads {
   public <T> void queue(Call call, Callable<T> read, Consumer<T> answer) {
     Context loop = Objects.requireNonNull(Vertx.currentContext(), "not on an event loop");
     queued.execute(() -> read(call, loop, read, answer));
+  }
+
+  /** Does the same for a caller that answers by itself. The future completes on its event loop. */
+  public <T> Future<T> queue(Callable<T> read) {
+    Context loop = Objects.requireNonNull(Vertx.currentContext(), "not on an event loop");
+    Promise<T> result = Promise.promise();
+    queued.execute(
+        () -> {
+          try {
+            T value = read.call();
+            loop.runOnContext(_ -> result.complete(value));
+          } catch (Exception e) {
+            loop.runOnContext(_ -> result.fail(e));
+          }
+        });
+    return result.future();
   }
 
   /** Like {@link #run}, and sends the result as JSON with status 200. */

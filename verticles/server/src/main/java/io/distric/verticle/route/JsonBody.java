@@ -13,6 +13,7 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerRequest;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -31,6 +32,17 @@ public record JsonBody(Value.Fields fields) {
   public interface Action {
     /** Returns the response. May block. */
     JsonText run(JsonBody body) throws Exception;
+  }
+
+  /**
+   * The part of a request that blocks, if another part follows.
+   *
+   * @param <T> its result
+   */
+  @FunctionalInterface
+  public interface Step<T> {
+    /** Handles the body. */
+    T run(JsonBody body) throws Exception;
   }
 
   /**
@@ -63,6 +75,27 @@ public record JsonBody(Value.Fields fields) {
 
   private static void readAny(
       Call call, int bytesMax, BlockingReads threads, int status, Action action) {
+    readAny(
+        call,
+        bytesMax,
+        threads,
+        action::run,
+        (JsonText answer) -> HttpResponses.json(call.request(), status, answer));
+  }
+
+  /** Reads a body for an action whose caller sends the answer, on the event loop. */
+  public static <T> void read(
+      Call call,
+      int bytesMax,
+      Set<String> known,
+      BlockingReads threads,
+      Step<T> action,
+      Consumer<T> then) {
+    readAny(call, bytesMax, threads, body -> action.run(body.withOnly(known)), then);
+  }
+
+  private static <T> void readAny(
+      Call call, int bytesMax, BlockingReads threads, Step<T> action, Consumer<T> then) {
     HttpServerRequest request = call.request();
     BodyPieces bytes = new BodyPieces(bytesMax);
     request.handler(
@@ -72,12 +105,7 @@ public record JsonBody(Value.Fields fields) {
             bytes.add(chunk);
           }
         });
-    request.endHandler(
-        end ->
-            threads.run(
-                call,
-                () -> action.run(parse(bytes, bytesMax)),
-                answer -> HttpResponses.json(request, status, answer)));
+    request.endHandler(end -> threads.run(call, () -> action.run(parse(bytes, bytesMax)), then));
   }
 
   private static JsonBody parse(BodyPieces bytes, int bytesMax) {

@@ -32,10 +32,12 @@ public final class InstanceFixture {
         new OperatorRoutes(instances, reading, new RepairWarnings(List::of), reads),
         new SignalRoutes(
             new Signals(gateway, queries, instances),
+            new States(gateway, queries, List::of),
             reading,
             id -> Set.of(),
             new RateLimits(0, 1),
-            reads),
+            reads,
+            NodeConfig.defaults().ingest()),
         new DeadLetterRoutes(new DeadLetters(gateway, queries), reads, new FilterNames(List::of)));
   }
 

@@ -17,6 +17,7 @@ import io.distric.verticle.ingest.batch.PendingTable;
 import io.distric.verticle.ingest.batch.ResultWait;
 import io.distric.verticle.ingest.body.MessageHeaders;
 import io.distric.verticle.ingest.body.MessageSplitter;
+import io.distric.verticle.instances.StateWaits;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.handler.codec.http.HttpRequest;
@@ -46,15 +47,18 @@ public final class MessageResource implements Upload.Receiver {
   private final long bodyBytesMax;
   private final ReceiptResponses responses = new ReceiptResponses();
   private final Explanations explanations;
+  private final StateWaits stateWaits;
   private int fastPathRequests;
   private int delayed;
   private boolean closing;
 
-  public MessageResource(Vertx vertx, IngestParts parts, Explanations explanations) {
+  public MessageResource(
+      Vertx vertx, IngestParts parts, Explanations explanations, StateWaits stateWaits) {
     this.vertx = vertx;
     this.parts = parts;
     this.bodyBytesMax = parts.config().http().bodyBytesMax();
     this.explanations = explanations;
+    this.stateWaits = stateWaits;
   }
 
   public void handle(HttpServerRequest request) {
@@ -189,6 +193,9 @@ public final class MessageResource implements Upload.Receiver {
 
   /** Refuses a request with several messages that has options for a single one. */
   private static void check(WaitOption wait, MessageBody body) throws Refused {
+    if (body.items() != null && wait.forState()) {
+      throw new Refused(ProblemCode.BAD_PARAMETER.problem("wait=state allows only one message"));
+    }
     if (body.items() != null && (wait.explain() || body.headers().workflow() != null)) {
       String what = wait.explain() ? "explain=true" : "the start of a workflow";
       throw new Refused(ProblemCode.BAD_PARAMETER.problem(what + " allows only one message"));
@@ -211,9 +218,26 @@ public final class MessageResource implements Upload.Receiver {
           Arrays.copyOfRange(body.bytes(), body.offset(), body.offset() + body.length());
       return explanations.answer(request, client.name(), body.headers(), message, responses);
     }
+    if (wait.forState()) {
+      return (_, reply) -> answerWithState(request, client, wait, reply);
+    }
     return wait.forResult()
         ? results(request, client, wait, 1, singleForm(request))
         : (item, reply) -> answer(request, reply);
+  }
+
+  private void answerWithState(
+      HttpServerRequest request, Client client, WaitOption wait, Reply reply) {
+    if (!(reply instanceof Receipt receipt)) {
+      var _ = answer(request, reply);
+      return;
+    }
+    stateWaits
+        .ofMessage(client, receipt, wait.timeoutMillis(), request.response()::closed)
+        // The message is stored, so its client gets the receipt also if the instance cannot be
+        // read.
+        .otherwise(StateWaits.Answer.UNKNOWN)
+        .onSuccess(answer -> responses.withState(request, receipt, answer));
   }
 
   private Future<Void> answer(HttpServerRequest request, Reply reply) {

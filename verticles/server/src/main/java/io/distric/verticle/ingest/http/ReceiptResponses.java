@@ -9,6 +9,7 @@ import io.distric.codec.JsonText;
 import io.distric.verticle.http.HttpResponses;
 import io.distric.verticle.ingest.batch.ResultWait;
 import io.distric.verticle.ingest.body.CloudEvent;
+import io.distric.verticle.instances.StateWaits;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.handler.codec.http.HttpResponseStatus;
@@ -49,6 +50,16 @@ public final class ReceiptResponses {
     text.clear();
     ReceiptJson.write(text, receipt);
     return send(request, ACCEPTED, JSON);
+  }
+
+  /** 200 with a receipt and the state of the instance that got its signal; 202 after a time-out. */
+  void withState(HttpServerRequest request, Receipt receipt, StateWaits.Answer answer) {
+    text.clear();
+    text.object();
+    ReceiptJson.fields(text, receipt);
+    answer.writeTo(text);
+    text.endObject();
+    var _ = send(request, answer.timedOut() ? ACCEPTED : OK, JSON);
   }
 
   /** 202 with a receipt and why rules matched or did not. */

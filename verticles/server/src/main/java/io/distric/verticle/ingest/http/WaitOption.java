@@ -16,14 +16,15 @@ import java.util.Set;
  *
  * @param timeoutMillis maximum wait for results; 0: only for the receipt
  * @param explain true to explain the matching rules in the response
+ * @param forState true to wait until an instance has used the signal of the message
  */
-public record WaitOption(long timeoutMillis, boolean explain) {
+public record WaitOption(long timeoutMillis, boolean explain, boolean forState) {
 
   private static final Set<String> PARAMETERS =
       Set.of("wait", "timeout", "explain", "ticket", "content_type");
   private static final Set<String> RUN_PARAMETERS =
       Set.of("wait", "timeout", "explain", RunPath.BUSINESS_KEY);
-  private static final WaitOption NONE = new WaitOption(0, false);
+  private static final WaitOption NONE = new WaitOption(0, false, false);
 
   public static WaitOption of(HttpServerRequest request, IngestConfig config) throws Refused {
     if (request.query() == null) {
@@ -39,19 +40,23 @@ public record WaitOption(long timeoutMillis, boolean explain) {
       throw bad("explain must be 'true' or 'false', not '" + explain + "'");
     }
     if (wait == null || wait.equals("accepted")) {
-      return explained ? new WaitOption(0, true) : NONE;
+      return explained ? new WaitOption(0, true, false) : NONE;
     }
     if (explained) {
-      throw bad("explain=true and wait=result cannot be combined; use one of them");
+      throw bad("explain=true and wait=" + wait + " cannot be combined; use one of them");
     }
-    if (!wait.equals("result")) {
-      throw bad("wait must be 'accepted' or 'result', not '" + wait + "'");
+    boolean forState = wait.equals("state");
+    if (forState && RunPath.workflow(request) != null) {
+      throw bad("wait=state waits for a signal, and the start of a workflow sends none");
     }
-    return new WaitOption(WaitTimeout.millis(request, config), false);
+    if (!forState && !wait.equals("result")) {
+      throw bad("wait must be 'accepted', 'result' or 'state', not '" + wait + "'");
+    }
+    return new WaitOption(WaitTimeout.millis(request, config), false, forState);
   }
 
   public boolean forResult() {
-    return timeoutMillis > 0;
+    return timeoutMillis > 0 && !forState;
   }
 
   /** Refuses misspelt parameters. Other unknown parameters only cause a warning. */

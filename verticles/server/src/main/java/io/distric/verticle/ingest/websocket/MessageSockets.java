@@ -63,8 +63,9 @@ public final class MessageSockets {
     Refused.ifPresent(client == null ? gate.unauthorized(request) : gate.refusal(client));
     MessageHeaders headers = MessageHeaders.of(request.headers()).withoutId();
     WaitOption wait = WaitOption.of(request, parts.config().ingest());
-    if (wait.explain()) {
-      throw new Refused(ProblemCode.BAD_PARAMETER.problem("explain=true needs a POST request"));
+    if (wait.explain() || wait.forState()) {
+      String option = wait.explain() ? "explain=true" : "wait=state";
+      throw new Refused(ProblemCode.BAD_PARAMETER.problem(option + " needs a POST request"));
     }
     Refused.ifPresent(headers.problem());
     return new MessageSocket.Sender(

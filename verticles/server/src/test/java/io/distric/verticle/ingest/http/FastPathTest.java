@@ -51,7 +51,7 @@ final class FastPathTest {
     IngestLimits limits = new IngestLimits(config.ingest(), gate.rates(), pending, meters);
     messages =
         new MessageResource(
-            null, new IngestParts(config, gate, null, pending, limits, meters, null), null);
+            null, new IngestParts(config, gate, null, pending, limits, meters, null), null, null);
     channel = new EmbeddedChannel(new FastPath(messages, pending.memory()));
     channel.freezeTime();
     waiting = pending.add((item, reply) -> {}, 0, 2, System.nanoTime());

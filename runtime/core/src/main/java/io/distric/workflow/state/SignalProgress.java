@@ -1,0 +1,116 @@
+package io.distric.workflow.state;
+
+import io.distric.api.InstanceRecord;
+import io.distric.api.Status;
+import io.distric.command.TaggedFields;
+import io.distric.command.TaggedFields.Field;
+import io.distric.workflow.plan.PlanNode;
+import java.nio.ByteBuffer;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How far an instance is with a signal that it has got. It follows from the replicated state alone,
+ * so each coordinator can answer a request, and also its repetition.
+ */
+public enum SignalProgress {
+  /** The open instance holds the signal, or runs the steps that follow its wait. */
+  PENDING,
+  /** A wait has taken it. Then a later wait has begun, no step runs, or the instance completed. */
+  USED,
+  /** The instance has ended, and no wait has taken the signal. */
+  UNUSED,
+  /** A wait has taken it, but the instance failed or was cancelled before a later wait began. */
+  INTERRUPTED;
+
+  /** Returns the progress in an open instance or a dead letter; empty if there is none. */
+  public static Optional<SignalProgress> of(UUID instance, long signal, EngineState state) {
+    InstanceState open = state.instances.get(instance);
+    if (open == null || open.phase == InstanceState.Phase.HELD) {
+      return Optional.ofNullable(state.deadLetters.get(instance))
+          .map(failed -> atEnd(held(failed), taken(failed), Status.FAILED, signal));
+    }
+    boolean pending =
+        has(held(open), signal) || (has(taken(open), signal) && !isIdle(open, state.instances));
+    return Optional.of(pending ? PENDING : USED);
+  }
+
+  /** Returns the progress in an instance that has ended. */
+  public static SignalProgress of(InstanceRecord ended, long signal) {
+    TaggedFields fields = ended.fields();
+    return atEnd(
+        ids(fields.bytes(Field.HELD_SIGNALS)),
+        ids(fields.bytes(Field.TAKEN_SIGNALS)),
+        ended.status(),
+        signal);
+  }
+
+  /** Adds the open signals of an instance to the fields of its last record. */
+  public static TaggedFields addTo(TaggedFields fields, InstanceState ended) {
+    return with(with(fields, Field.HELD_SIGNALS, held(ended)), Field.TAKEN_SIGNALS, taken(ended));
+  }
+
+  private static SignalProgress atEnd(
+      LongStream held, LongStream taken, Status status, long signal) {
+    if (has(held, signal)) {
+      return UNUSED;
+    }
+    return status != Status.COMPLETED && has(taken, signal) ? INTERRUPTED : USED;
+  }
+
+  private static boolean has(LongStream ids, long signal) {
+    return ids.anyMatch(id -> id == signal);
+  }
+
+  private static LongStream held(InstanceState instance) {
+    return instance.signals.stream().mapToLong(Signal::id).filter(id -> id != Signal.NO_ID);
+  }
+
+  private static LongStream taken(InstanceState instance) {
+    return instance.attempts.taken().all().stream().mapToLong(TakenSignals.Taken::id);
+  }
+
+  /** Returns whether all open steps wait, also those of nested instances. */
+  private static boolean isIdle(InstanceState instance, InstanceTable instances) {
+    if (instance.phase != InstanceState.Phase.MAIN) {
+      return false;
+    }
+    for (PlanNode node : instance.header.plan.nodes) {
+      TaskState task = instance.tasks[node.ordinal()];
+      if (task != null && isBusy(node, task)) {
+        return false;
+      }
+    }
+    return instance.openNested(instances::get).stream().allMatch(it -> isIdle(it, instances));
+  }
+
+  private static boolean isBusy(PlanNode node, TaskState task) {
+    if (task.stage() == TaskState.Stage.NESTED) {
+      boolean pauses =
+          node.work() instanceof PlanNode.Repeat loop
+              && (loop.everyMillis() > 0 || loop.every() != null);
+      return task.due() != Long.MAX_VALUE && !pauses;
+    }
+    return !task.stage().ended()
+        && task.stage() != TaskState.Stage.PAUSED
+        && task.stage() != TaskState.Stage.RESET;
+  }
+
+  private static TaggedFields with(TaggedFields fields, Field field, LongStream ids) {
+    long[] all = ids.toArray();
+    ByteBuffer bytes = ByteBuffer.allocate(Long.BYTES * all.length);
+    bytes.asLongBuffer().put(all);
+    return all.length == 0 ? fields : fields.withBytes(field, bytes.array());
+  }
+
+  private static LongStream ids(byte @Nullable [] stored) {
+    if (stored == null) {
+      return LongStream.empty();
+    }
+    long[] all = new long[stored.length / Long.BYTES];
+    ByteBuffer.wrap(stored).asLongBuffer().get(all);
+    return LongStream.of(all);
+  }
+}

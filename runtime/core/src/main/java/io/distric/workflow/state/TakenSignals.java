@@ -1,0 +1,74 @@
+package io.distric.workflow.state;
+
+import io.distric.codec.WireReader;
+import io.distric.codec.WireWriter;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * The signals that waits of an instance have taken, and after which no further wait has begun.
+ *
+ * @param all the oldest first
+ */
+public record TakenSignals(List<Taken> all) {
+
+  public static final TakenSignals NONE = new TakenSignals(List.of());
+
+  /** Beyond this number, the oldest signal counts as used. */
+  private static final int SIZE_MAX = 1000;
+
+  /** Estimated memory of a step in a path. */
+  private static final long STEP_BYTES = 80;
+
+  /**
+   * A signal and its wait.
+   *
+   * @param path the steps from the instance to the wait, through loops, blocks and children
+   */
+  public record Taken(long id, List<Step> path) {}
+
+  /**
+   * A step in a path. It has an id instead of an ordinal, because the instance can move.
+   *
+   * @param number the round or element in which the path goes on
+   */
+  public record Step(String id, int number) {}
+
+  public boolean isEmpty() {
+    return all.isEmpty();
+  }
+
+  public TakenSignals with(Taken signal) {
+    Stream<Taken> kept = all.stream().skip(all.size() < SIZE_MAX ? 0 : 1);
+    return new TakenSignals(Stream.concat(kept, Stream.of(signal)).toList());
+  }
+
+  public TakenSignals without(Predicate<Taken> done) {
+    return new TakenSignals(all.stream().filter(done.negate()).toList());
+  }
+
+  long bytes() {
+    return isEmpty() ? 0 : STEP_BYTES * all.stream().mapToLong(it -> it.path.size()).sum();
+  }
+
+  void writeTo(WireWriter out) {
+    out.varint(all.size());
+    for (Taken signal : all) {
+      out.i64(signal.id);
+      out.varint(signal.path.size());
+      for (Step step : signal.path) {
+        out.text(step.id);
+        out.varint(step.number);
+      }
+    }
+  }
+
+  static TakenSignals readFrom(WireReader in) {
+    return new TakenSignals(in.list(9, () -> new Taken(in.i64(), readPath(in))));
+  }
+
+  private static List<Step> readPath(WireReader in) {
+    return in.list(2, () -> new Step(in.text(), in.varintIn(0, Integer.MAX_VALUE)));
+  }
+}

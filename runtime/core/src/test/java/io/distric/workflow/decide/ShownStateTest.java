@@ -1,0 +1,260 @@
+package io.distric.workflow.decide;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.distric.api.ShownState;
+import io.distric.command.Command;
+import io.distric.command.Requester;
+import io.distric.workflow.EngineRig;
+import io.distric.workflow.PartitionEngine;
+import io.distric.workflow.TestWorld;
+import io.distric.workflow.state.Signal;
+import io.distric.workflow.state.SignalProgress;
+import java.util.List;
+import java.util.Objects;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The state of an instance, and when it includes a signal. */
+final class ShownStateTest {
+
+  private static final String LOOP =
+      """
+      repeat rounds: until payment.result.last == true with { max: 6000, every: 1ms } {
+        wait payment: signal("paid")
+        task book: t.book after payment
+      }
+      """;
+  private static final String STATE = " state { booked: book.result.id ?? 0 } ";
+  private static final String ACCOUNT = "workflow main { " + LOOP + STATE + "}";
+
+  @ParameterizedTest
+  @ValueSource(strings = {"%s", "wait open: signal(\"closed\") while { %s }"})
+  void shouldShowTheLastFinishedRoundAlsoAfterACancellation(String frame) {
+    // given
+    TestWorld world = started("workflow main { " + frame.formatted(LOOP) + STATE + "}");
+    assertEquals("{'booked':0}", state(world));
+    world.run(payment(world, "a", "{}"));
+    world.advance(1);
+    world.run(payment(world, "b", "{}"));
+    world.advance(1);
+    assertEquals("{'booked':2}", state(world));
+
+    // when
+    world.run(new Command.CancelInstance(world.instance(), "", false, Requester.UNKNOWN));
+
+    // then
+    assertEquals("{'booked':2}", text(ShownState.of(world.end()).orElseThrow()));
+  }
+
+  @Test
+  void shouldAnswerASignalAlthoughAHeldOneEndsTheNextWait() {
+    // given
+    TestWorld world = started(ACCOUNT);
+    EngineRig rig = world.rig;
+    Applied taken = rig.apply(payment(world, "a", "{}"), payment(world, "b", "{}"));
+    assertEquals(
+        List.of(SignalProgress.PENDING, SignalProgress.PENDING), progress(world, "a", "b"));
+
+    // when
+    rig.complete(EngineRig.only(taken), "{\"id\":1}");
+    rig.advance(1);
+
+    // then
+    assertEquals(List.of(SignalProgress.USED, SignalProgress.PENDING), progress(world, "a", "b"));
+    assertEquals("{'booked':1}", state(world));
+  }
+
+  @Test
+  void shouldNotAnswerWhenAWaitOfAParallelBranchBegins() {
+    // given
+    String ticks = "repeat ticks: until false with { max: 9, every: 1ms } { wait tick: 5ms }";
+    TestWorld world = started("workflow main { " + LOOP + ticks + STATE + "}");
+    world.rig.apply(payment(world, "a", "{}"));
+
+    // when
+    world.rig.advance(5);
+    world.rig.advance(1);
+
+    // then
+    assertEquals(List.of(SignalProgress.PENDING), progress(world, "a"));
+  }
+
+  @Test
+  void shouldAnswerWhenNoWaitFollowsAndNothingRuns() {
+    // given
+    TestWorld world =
+        started(
+            "workflow main { wait end: signal(\"closed\")  wait payment: signal(\"paid\")"
+                + " task book: t.book after payment"
+                + STATE
+                + "}");
+
+    // when
+    world.run(payment(world, "a", "{}"));
+
+    // then
+    assertEquals(List.of(SignalProgress.USED), progress(world, "a"));
+  }
+
+  @Test
+  void shouldFollowASignalIntoAChildWorkflow() {
+    // given
+    TestWorld world =
+        started(
+            "workflow main { workflow life: account {} state { status: life.status } }"
+                + " workflow account { "
+                + LOOP
+                + "}");
+    Applied taken = world.rig.apply(payment(world, "a", "{}"), payment(world, "b", "{}"));
+    assertEquals(List.of(SignalProgress.PENDING), progress(world, "a"));
+
+    // when
+    world.rig.complete(EngineRig.only(taken), "{}");
+    world.rig.advance(1);
+
+    // then
+    assertEquals(List.of(SignalProgress.USED, SignalProgress.PENDING), progress(world, "a", "b"));
+  }
+
+  @Test
+  void shouldTellUsedFromUnusedSignalsAtTheEnd() {
+    // given
+    TestWorld world = started(ACCOUNT);
+    Applied taken =
+        world.rig.apply(payment(world, "a", "{'last':true}"), payment(world, "b", "{}"));
+
+    // when
+    world.run(EngineRig.completion(EngineRig.only(taken), "{\"id\":7}"));
+
+    // then
+    assertEquals(SignalProgress.USED, SignalProgress.of(world.end(), id("a")));
+    assertEquals(SignalProgress.UNUSED, SignalProgress.of(world.end(), id("b")));
+    assertEquals("{'booked':7}", text(ShownState.of(world.end()).orElseThrow()));
+  }
+
+  @Test
+  void shouldReportAnInterruptedSignalUntilARetryHasUsedIt() {
+    // given
+    TestWorld world = started(ACCOUNT);
+    world.failing.put("book", "http_500");
+    world.run(payment(world, "a", "{}"));
+    assertEquals(List.of(SignalProgress.INTERRUPTED), progress(world, "a"));
+    assertEquals("{'booked':0}", state(world));
+
+    // when
+    world.repairAndRetry(null);
+    world.advance(1);
+
+    // then
+    assertEquals(List.of(SignalProgress.USED), progress(world, "a"));
+    assertEquals("{'booked':1}", state(world));
+  }
+
+  @Test
+  void shouldShowTheStateOfTheNewVersionAfterAMove() {
+    // given
+    TestWorld world = started("workflow main { " + LOOP + "}");
+    world.run(payment(world, "a", "{}"));
+    world.advance(1);
+
+    // when
+    var _ = world.move(ACCOUNT);
+
+    // then
+    assertEquals("{'booked':1}", state(world));
+  }
+
+  @Test
+  void shouldCompleteAnInstanceWhoseStateIsTooLarge() {
+    // given
+    TestWorld world =
+        new TestWorld(
+            "workflow main { state { all: map(input.list, a => input.list) } task t: t.t }");
+
+    // when
+    world.start("{'list':[" + "123456789,".repeat(2000) + "1]}");
+
+    // then
+    assertEquals("completed", world.status());
+    String error = String.valueOf(ShownState.of(world.end()).orElseThrow().error());
+    assertTrue(error.endsWith("show fewer or smaller values"), error);
+  }
+
+  /** A read parses only the stored instance, so equal sizes mean equal times. */
+  @Test
+  @Tag("all")
+  void shouldKeepAndReadAsMuchAfter5000RoundsAsAfter50() {
+    // given
+    TestWorld world = started(ACCOUNT);
+    world.rig.diskLanguage = null;
+    pay(world, 0, 50);
+    long bytes = world.rig.engine.gauges().openBytes();
+    long nanos = fastestRead(world);
+
+    // when
+    pay(world, 50, 5000);
+
+    // then
+    assertEquals("{'booked':15000}", state(world));
+    assertEquals(bytes, world.rig.engine.gauges().openBytes());
+    long later = fastestRead(world);
+    assertTrue(later < 3 * nanos, later + " ns instead of " + nanos);
+  }
+
+  private static void pay(TestWorld world, int from, int to) {
+    for (int round = from; round < to; round++) {
+      Applied taken = world.rig.apply(payment(world, "k" + round, "{}"));
+      world.rig.complete(EngineRig.only(taken), "{\"id\":" + (10_001 + round) + "}");
+      world.rig.advance(1);
+    }
+  }
+
+  /** The minimum of many reads does not depend on other load. */
+  private static long fastestRead(TestWorld world) {
+    PartitionEngine engine = world.rig.engine;
+    long fastest = Long.MAX_VALUE;
+    for (int i = 0; i < 2000; i++) {
+      long start = System.nanoTime();
+      var _ = engine.find(world.instance()).orElseThrow();
+      var _ = engine.state(engine.lists(), world.instance()).orElseThrow();
+      fastest = Math.min(fastest, System.nanoTime() - start);
+    }
+    return fastest;
+  }
+
+  private static TestWorld started(String workflows) {
+    TestWorld world = new TestWorld(workflows);
+    world.start("{}");
+    return world;
+  }
+
+  private static Command payment(TestWorld world, String key, String payload) {
+    return new Command.SendSignal(
+        world.instance(), "paid", TestWorld.json(payload), "ann", key, null, List.of("client"));
+  }
+
+  private static long id(String key) {
+    return Signal.idOfKey("ann", key);
+  }
+
+  /** Reads from a snapshot, as a coordinator does after its restart. */
+  private static List<SignalProgress> progress(TestWorld world, String... keys) {
+    PartitionEngine engine = world.rig.restored();
+    return List.of(keys).stream()
+        .map(key -> engine.lists().progress(world.instance(), id(key)).orElseThrow())
+        .toList();
+  }
+
+  private static String state(TestWorld world) {
+    PartitionEngine engine = world.rig.engine;
+    return text(engine.state(engine.lists(), world.instance()).orElseThrow());
+  }
+
+  private static String text(ShownState state) {
+    return EngineRig.text(Objects.requireNonNull(state.json())).replace('"', '\'');
+  }
+}

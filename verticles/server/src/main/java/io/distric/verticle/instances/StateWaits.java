@@ -1,0 +1,243 @@
+package io.distric.verticle.instances;
+
+import io.distric.access.Client;
+import io.distric.api.InstanceRecord;
+import io.distric.api.Receipt;
+import io.distric.api.ShownState;
+import io.distric.api.SignalReceipt;
+import io.distric.api.SignalStatus;
+import io.distric.codec.JsonText;
+import io.distric.verticle.refusal.RefusedException;
+import io.distric.verticle.route.BlockingReads;
+import io.distric.workflow.InstanceQueries;
+import io.distric.workflow.state.Signal;
+import io.distric.workflow.state.SignalProgress;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The requests with {@code wait=state}. They take no thread while they wait: each change of their
+ * instance makes them read the {@link SignalProgress} again. Confined to one event loop.
+ */
+public final class StateWaits {
+
+  private final Vertx vertx;
+  private final States states;
+  private final InstanceQueries queries;
+  private final BlockingReads reads;
+
+  /** By the id of the message that started the instance, which its nested instances share. */
+  private final InstanceWaits<String> changes;
+
+  /**
+   * The end of a wait.
+   *
+   * @param outcome the value of the field {@code wait_outcome}
+   * @param instance the instance that shows the state, or null
+   * @param state null if there is none, or if the client may not read it
+   */
+  public record Answer(
+      String outcome, @Nullable InstanceRecord instance, @Nullable ShownState state) {
+
+    private static final String TIMEOUT = "timeout";
+
+    /** The answer if this node cannot tell how far the instance is. */
+    public static final Answer UNKNOWN = new Answer(TIMEOUT, null, null);
+
+    public boolean timedOut() {
+      return outcome.equals(TIMEOUT);
+    }
+
+    /** Writes the fields into an open object. */
+    public void writeTo(JsonText out) {
+      out.name("wait_outcome").text(outcome);
+      if (state != null) {
+        state.writeTo(out);
+      }
+    }
+  }
+
+  /**
+   * A signal that an instance has got.
+   *
+   * @param receiver can be a round, an element or a block
+   * @param owner the instance of the workflow that contains the receiver, or the receiver itself
+   */
+  private record Sent(InstanceRecord receiver, UUID owner, long id) {}
+
+  StateWaits(Vertx vertx, States states, BlockingReads reads, int waitsMax) {
+    this.vertx = vertx;
+    this.states = states;
+    this.queries = states.queries();
+    this.reads = reads;
+    this.changes = InstanceWaits.forChanges(vertx.eventBus(), waitsMax);
+  }
+
+  /**
+   * Waits for a signal that this node has applied.
+   *
+   * @param abandoned says whether the client has closed its connection
+   */
+  Future<Answer> ofSignal(
+      Client client,
+      InstanceRecord receiver,
+      String key,
+      long timeoutMillis,
+      BooleanSupplier abandoned) {
+    Sent sent = sent(receiver, Signal.idOfKey(client.name(), key));
+    return new Wait(client, sent, abandoned).begin(timeoutMillis);
+  }
+
+  /**
+   * Waits for the first signal of a message that an instance with a state has got.
+   *
+   * @param abandoned says whether the client has closed its connection
+   */
+  public Future<Answer> ofMessage(
+      Client client, Receipt receipt, long timeoutMillis, BooleanSupplier abandoned) {
+    List<UUID> receivers =
+        receipt.signals().stream()
+            .filter(it -> it.status() == SignalStatus.DELIVERED && it.counts() == null)
+            .map(SignalReceipt::instance)
+            .toList();
+    if (receivers.isEmpty()) {
+      return Future.succeededFuture(new Answer("unused", null, null));
+    }
+    long id = Signal.idOfMessage(client.name(), receipt.messageId());
+    return Future.fromCompletionStage(
+            states.gateway().reach(receipt.position()), vertx.getOrCreateContext())
+        .compose(
+            behind ->
+                behind.isPresent()
+                    ? Future.succeededFuture(Optional.<InstanceRecord>empty())
+                    : reads.queue(() -> choose(receivers)))
+        .compose(
+            receiver ->
+                receiver
+                    .map(it -> new Wait(client, sent(it, id), abandoned).begin(timeoutMillis))
+                    .orElseGet(() -> Future.succeededFuture(Answer.UNKNOWN)));
+  }
+
+  private Optional<InstanceRecord> choose(List<UUID> receivers) throws IOException {
+    for (UUID id : receivers.size() == 1 ? List.<UUID>of() : receivers) {
+      Optional<InstanceRecord> instance = queries.find(id);
+      if (instance.isPresent() && queries.state(instance.get()).isPresent()) {
+        return instance;
+      }
+    }
+    return queries.find(receivers.getFirst());
+  }
+
+  private static Sent sent(InstanceRecord receiver, long id) {
+    InstanceRecord.Parent parent = receiver.parent();
+    return new Sent(
+        receiver, parent != null && parent.part() ? parent.instance() : receiver.id(), id);
+  }
+
+  /** One request. At most one of its reads runs at a time. */
+  private final class Wait {
+    private final Client client;
+    private final Sent sent;
+    private final BooleanSupplier abandoned;
+    private final Promise<Answer> answer = Promise.promise();
+    private final Runnable wake = this::read;
+    private boolean reading;
+
+    /** Whether the instance may have changed after the current read began. */
+    private boolean outdated;
+
+    private boolean first = true;
+    private boolean timedOut;
+
+    Wait(Client client, Sent sent, BooleanSupplier abandoned) {
+      this.client = client;
+      this.sent = sent;
+      this.abandoned = abandoned;
+    }
+
+    Future<Answer> begin(long timeoutMillis) {
+      String key = sent.receiver.messageId();
+      try {
+        // Listens first, so that a change between the read and the wait is not missed.
+        changes.add(key, wake);
+      } catch (RefusedException tooMany) {
+        // The signal has its effect, so the request must not be refused.
+        timedOut = true;
+      }
+      long timer = vertx.setTimer(timeoutMillis, _ -> timeOut());
+      read();
+      return answer
+          .future()
+          .onComplete(
+              _ -> {
+                vertx.cancelTimer(timer);
+                changes.remove(key, wake);
+              });
+    }
+
+    private void timeOut() {
+      timedOut = true;
+      read();
+    }
+
+    private void read() {
+      outdated = reading;
+      if (!reading) {
+        reading = true;
+        boolean isLast = timedOut || abandoned.getAsBoolean();
+        boolean isFirst = first;
+        first = false;
+        reads.queue(() -> look(isFirst, isLast)).onSuccess(this::onRead).onFailure(answer::fail);
+      }
+    }
+
+    private void onRead(Optional<Answer> found) {
+      if (found.isPresent()) {
+        answer.complete(found.get());
+        return;
+      }
+      reading = false;
+      if (outdated) {
+        read();
+      }
+    }
+
+    /** Reads the state after the progress, so that it includes a signal that was used. */
+    private Optional<Answer> look(boolean isFirst, boolean isLast) throws IOException {
+      SignalProgress progress = progress();
+      if (progress == SignalProgress.PENDING && !isFirst && !isLast) {
+        return Optional.empty();
+      }
+      InstanceRecord owner = queries.find(sent.owner).orElse(sent.receiver);
+      ShownState state = queries.state(owner).orElse(null);
+      if (state == null) {
+        return Optional.of(new Answer("no_state", owner, null));
+      }
+      String outcome =
+          switch (progress) {
+            case PENDING -> Answer.TIMEOUT;
+            case USED -> "used";
+            case UNUSED -> "unused";
+            case INTERRUPTED -> "interrupted";
+          };
+      return progress == SignalProgress.PENDING && !isLast
+          ? Optional.empty()
+          : Optional.of(new Answer(outcome, owner, states.mayRead(client, owner) ? state : null));
+    }
+
+    private SignalProgress progress() throws IOException {
+      UUID receiver = sent.receiver.id();
+      SignalProgress own = queries.progress(receiver, sent.id).orElse(SignalProgress.PENDING);
+      return own != SignalProgress.USED || receiver.equals(sent.owner)
+          ? own
+          : queries.progress(sent.owner, sent.id).orElse(SignalProgress.PENDING);
+    }
+  }
+}
