@@ -31,6 +31,22 @@ def test_should_page_through_the_instances_of_a_batch(node):
     assert started <= {instance["workflow_instance_id"] for instance in listed}
 
 
+def test_should_answer_signals_with_the_state(node):
+    instances, wait = node.client.instances, SECONDS_MAX
+    loan = node.client.run("loan", {"id": "L1"})
+
+    answers = [
+        loan.signal("paid", {"amount": 10}, wait_state=wait),
+        instances.signal("loan", "L1", "paid", {"amount": 20}, wait_state=wait),
+        node.client.send({"type": "paid", "loan": "L1", "amount": 30}, wait_state=wait),
+    ]
+
+    assert [it["state"]["balance"] for it in answers] == [90, 70, 40]
+    assert {it["wait_outcome"] for it in answers} == {"used"}
+    assert instances.state("loan", "L1")["state"] == {"balance": 40}
+    assert next(instances.list(workflow="loan", with_state=True))["state"] == {"balance": 40}
+
+
 def test_should_wait_for_a_signal(node):
     approval = node.client.run("approval", {"id": "a/1 ü"})
     with pytest.raises(distric.WaitTimeoutError):

@@ -923,6 +923,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/workflows/{id}/state": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Shows the state of the instance of a workflow with a business key
+         * @description The open instance, or else the newest one that has ended. Without a role that reads instances, a caller must have started it or have a role of allow.read.
+         */
+        get: operations["getWorkflowState"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/workflows/{id}/signals": {
         parameters: {
             query?: never;
@@ -2186,6 +2206,11 @@ export interface components {
             }[];
             /** @description with wait=result, if all instances have ended */
             results?: components["schemas"]["Result"][];
+            wait_outcome?: components["schemas"]["WaitOutcome"];
+            /** @description with wait=state: the state of the instance, if the sender may read it */
+            state?: Record<string, unknown>;
+            /** @description why the state could not be computed */
+            state_error?: string;
             explain?: components["schemas"]["Explanations"];
             warnings?: components["schemas"]["Warnings"];
         };
@@ -2772,8 +2797,15 @@ export interface components {
             latest_workflow_version?: number;
             /** @description title of the latest version, if it has one */
             workflow_title?: string;
-            /** @description input of the parent instance; only in a part of a loop that waits for a signal */
+            /** @description input of the parent instance; only in a loop or block that waits for a signal */
             parent_input?: unknown;
+            /** @description state of the parent instance; only beside parent_input, and in lists only with with_state */
+            parent_state?: Record<string, unknown>;
+            /** @description the values of the clause state; in lists only with with_state */
+            state?: Record<string, unknown>;
+            /** @description why the state could not be computed */
+            state_error?: string;
+            wait_outcome?: components["schemas"]["WaitOutcome"];
             /** @description the pause for which the instance waits, or why it has not started */
             waiting_for?: string;
             paused?: components["schemas"]["InstancePause"];
@@ -2872,6 +2904,24 @@ export interface components {
             level: "debug" | "info" | "warn" | "error";
             /** @description at most 4 KiB; can contain line breaks and control characters */
             text: string;
+        };
+        /**
+         * @description only with wait=state. used: the steps after its wait have run. unused: no instance got it, or the instance ended without it. interrupted: the instance took it, and then failed or was cancelled. timeout: it can still be used. no_state: the workflow declares no state
+         * @enum {string}
+         */
+        WaitOutcome: "used" | "unused" | "interrupted" | "timeout" | "no_state";
+        InstanceState: {
+            /** Format: uuid */
+            workflow_instance_id: string;
+            workflow_id: string;
+            business_key?: string;
+            /** @enum {string} */
+            status: "pending" | "running" | "completed" | "failed" | "compensating" | "compensated" | "cancelled";
+            /** @description the values of the clause state */
+            state?: Record<string, unknown>;
+            /** @description in place of state: why it could not be computed */
+            state_error?: string;
+            warnings?: components["schemas"]["Warnings"];
         };
         /** @description Why an instance waits or has failed. Of several reasons, the one with the first kind. */
         Reason: {
@@ -3238,7 +3288,7 @@ export interface components {
         };
         DeadLetterCause: {
             workflow_id: string;
-            /** @description the task that failed; empty if none did, for example after a deadline */
+            /** @description the innermost step that failed; empty if none did, for example after a deadline */
             task_definition_id: string;
             error_code: string;
             /** Format: int32 */
@@ -3266,7 +3316,10 @@ export interface components {
             /** Format: int64 */
             workflow_version: number;
             business_key?: string;
+            /** @description the step of the instance that failed */
             task_definition_id: string;
+            /** @description the step inside its loops, blocks and children that failed, or else the same */
+            innermost_step?: string;
             error: components["schemas"]["Failure"];
             /** Format: date-time */
             created_at: string;
@@ -4248,7 +4301,9 @@ export interface components {
     parameters: {
         /** @description result: answer when the workflows have ended */
         WaitForResult: "accepted" | "result";
-        /** @description how long to wait for results, such as 30s */
+        /** @description state: answer with the state when the instance has used the signal */
+        WaitForState: "accepted" | "state";
+        /** @description how long to wait for results or for the state, such as 30s */
         Timeout: string;
         /** @description position of a receipt or of the answer to a command: the answer includes this change, at any coordinator */
         Position: string;
@@ -4338,9 +4393,9 @@ export interface operations {
     sendMessages: {
         parameters: {
             query?: {
-                /** @description result: answer when the workflows have ended */
-                wait?: components["parameters"]["WaitForResult"];
-                /** @description how long to wait for results, such as 30s */
+                /** @description result: answer when the workflows have ended; state: answer when an instance has used the signal of a single message */
+                wait?: "accepted" | "result" | "state";
+                /** @description how long to wait for results or for the state, such as 30s */
                 timeout?: components["parameters"]["Timeout"];
                 /** @description true: also say why rules matched or did not; only for a single message */
                 explain?: boolean;
@@ -4373,7 +4428,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description With wait=result: receipts with results */
+            /** @description With wait=result: receipts with results. With wait=state: a receipt with wait_outcome */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -4897,6 +4952,8 @@ export interface operations {
                 approvals?: boolean;
                 /** @description only instances with a step that waits for the signal with this name, also elements and rounds of loops */
                 waiting_for?: string;
+                /** @description true: each instance has its state */
+                with_state?: boolean;
                 /** @description only instances that failed with this error code */
                 error_code?: string;
                 /** @description only instances created at this time or later */
@@ -5005,7 +5062,7 @@ export interface operations {
             query?: {
                 /** @description result: answer when the workflows have ended */
                 wait?: components["parameters"]["WaitForResult"];
-                /** @description how long to wait for results, such as 30s */
+                /** @description how long to wait for results or for the state, such as 30s */
                 timeout?: components["parameters"]["Timeout"];
                 /** @description position of a receipt or of the answer to a command: the answer includes this change, at any coordinator */
                 position?: components["parameters"]["Position"];
@@ -5091,7 +5148,12 @@ export interface operations {
     };
     sendSignal: {
         parameters: {
-            query?: never;
+            query?: {
+                /** @description state: answer with the state when the instance has used the signal */
+                wait?: components["parameters"]["WaitForState"];
+                /** @description how long to wait for results or for the state, such as 30s */
+                timeout?: components["parameters"]["Timeout"];
+            };
             header?: {
                 /** @description a repeated signal with the same key has no effect */
                 "Idempotency-Key"?: components["parameters"]["SignalKey"];
@@ -6477,7 +6539,7 @@ export interface operations {
             query?: {
                 /** @description result: answer when the workflows have ended */
                 wait?: components["parameters"]["WaitForResult"];
-                /** @description how long to wait for results, such as 30s */
+                /** @description how long to wait for results or for the state, such as 30s */
                 timeout?: components["parameters"]["Timeout"];
                 /** @description business key of the instance */
                 business_key?: string;
@@ -6558,9 +6620,42 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
+    getWorkflowState: {
+        parameters: {
+            query: {
+                /** @description business key of the instance */
+                business_key: string;
+                /** @description position of a receipt or of the answer to a command: the answer includes this change, at any coordinator */
+                position?: components["parameters"]["Position"];
+            };
+            header?: never;
+            path: {
+                /** @description workflow id */
+                id: components["parameters"]["WorkflowId"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The state */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["InstanceState"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
     sendSignalByKey: {
         parameters: {
             query: {
+                /** @description state: answer with the state when the instance has used the signal */
+                wait?: components["parameters"]["WaitForState"];
+                /** @description how long to wait for results or for the state, such as 30s */
+                timeout?: components["parameters"]["Timeout"];
                 /** @description business key of the instance */
                 business_key: string;
             };

@@ -15,6 +15,15 @@ workflow share {
   task divide: core.fail { retryable: false }
   output { given: divide.result.given ?? "nothing" }
 }
+workflow loan {
+  key input.id
+  repeat rounds: until book.result.balance <= 0 with { max: 100, every: 1ms } {
+    wait payment: signal("paid")
+    task book: core.echo { balance: (rounds.result.book.balance ?? 100) - payment.result.amount } after payment
+  }
+  state { balance: book.result.balance ?? 100 }
+}
+rule paid { when type == "paid"  signal loan.paid { amount: amount } with { key: loan } }
 workflow nap { wait rest: 1h }
 workflow report { task write: core.noop  output { done: true } }
 schedule yearly "0 0 1 1 *" run report {}`;
@@ -46,6 +55,25 @@ test("labels select the instances of a list and of a bulk action", async () => {
   assert.equal((await bulkActions.list())[0]?.bulk_action_id, started.bulk_action_id);
   assert.deepEqual(await gold.result(WAIT), { by: "ann" });
   assert.equal((await free.get()).status, "running");
+});
+
+test("signals and messages get the state as their answer", async () => {
+  const wait = { waitForState: WAIT.timeout };
+  const loan = await client.run("loan", { id: "L1" });
+
+  const answers = [
+    await loan.signal("paid", { amount: 10 }, wait),
+    await instances.signal("loan", "L1", "paid", { amount: 20 }, wait),
+    await client.send({ type: "paid", loan: "L1", amount: 30 }, wait),
+  ];
+
+  assert.deepEqual(
+    answers.map((it) => [it.wait_outcome, it.state]),
+    [90, 70, 40].map((balance) => ["used", { balance }]),
+  );
+  assert.deepEqual((await instances.state("loan", "L1")).state, { balance: 40 });
+  const [listed] = await instances.list({ workflow: "loan", with_state: true }).toArray();
+  assert.deepEqual(listed?.state, { balance: 40 });
 });
 
 test("a bulk action refuses a condition that would be lost", async () => {

@@ -112,6 +112,7 @@ class DeadLetter(TypedDict):
     workflow_version: int
     business_key: NotRequired[str]
     task_definition_id: str
+    innermost_step: NotRequired[str]
     error: Failure
     created_at: str
     failed_at: str
@@ -187,6 +188,10 @@ class Instance(TypedDict):
     latest_workflow_version: NotRequired[int]
     workflow_title: NotRequired[str]
     parent_input: NotRequired[Any]
+    parent_state: NotRequired[dict[str, Any]]
+    state: NotRequired[dict[str, Any]]
+    state_error: NotRequired[str]
+    wait_outcome: NotRequired[Literal['used', 'unused', 'interrupted', 'timeout', 'no_state']]
     waiting_for: NotRequired[str]
     paused: NotRequired[InstancePause]
     awaited_signals: NotRequired[list[AwaitedSignal]]
@@ -213,6 +218,16 @@ class InstancePause(TypedDict):
     reason: NotRequired[str]
     who: NotRequired[str]
     paused_at: NotRequired[str]
+
+
+class InstanceState(TypedDict):
+    workflow_instance_id: str
+    workflow_id: str
+    business_key: NotRequired[str]
+    status: Literal['pending', 'running', 'completed', 'failed', 'compensating', 'compensated', 'cancelled']
+    state: NotRequired[dict[str, Any]]
+    state_error: NotRequired[str]
+    warnings: NotRequired[list[str]]
 
 
 class InstanceViolationsItem(TypedDict):
@@ -346,6 +361,9 @@ class Receipt(TypedDict):
     position: str | None
     violations: NotRequired[list[ReceiptViolationsItem]]
     results: NotRequired[list[Result]]
+    wait_outcome: NotRequired[Literal['used', 'unused', 'interrupted', 'timeout', 'no_state']]
+    state: NotRequired[dict[str, Any]]
+    state_error: NotRequired[str]
     explain: NotRequired[Explanations]
     warnings: NotRequired[list[str]]
 

@@ -2,7 +2,7 @@ import { randomUUID } from "node:crypto";
 import type { operations } from "../api.js";
 import { InstanceFailedError, WaitTimeoutError } from "../errors.js";
 import type { Json } from "../json.js";
-import { printable } from "../settings.js";
+import { printable, wholeNumber } from "../settings.js";
 import { checkNames } from "./filters.js";
 import { Listing } from "./listing.js";
 import type { SendOptions } from "./messages.js";
@@ -24,6 +24,8 @@ export interface WaitOptions extends CallOptions {
 export interface SignalOptions extends CallOptions {
   /** A signal with a known id has no second effect, so the client can repeat it. */
   id?: string | undefined;
+  /** Milliseconds to wait until the instance has used the signal. The answer has `state` and `wait_outcome`. */
+  waitForState?: number | undefined;
 }
 
 export interface CancelOptions extends CallOptions {
@@ -66,6 +68,7 @@ const FILTERS: Record<keyof InstanceFilter, true> = {
   created_from: true,
   created_before: true,
   parent: true,
+  with_state: true,
   position: true,
 };
 
@@ -281,7 +284,17 @@ export class Instances {
     options: SignalOptions = {},
   ): Promise<Instance> {
     const request = signalRequest(path`/workflows/${workflow}/signals`, name, payload, options);
-    return this.#transport.call({ ...request, query: { business_key: businessKey } });
+    return this.#transport.call({ ...request, query: { ...request.query, business_key: businessKey } });
+  }
+
+  /** Reads the state of the open instance with this business key, or else of the newest one that has ended. */
+  async state(
+    workflow: string,
+    businessKey: string,
+    { position, signal }: CallOptions & { position?: string | undefined } = {},
+  ): Promise<Schemas["InstanceState"]> {
+    const query = { business_key: businessKey, position };
+    return this.#transport.call({ method: "GET", path: path`/workflows/${workflow}/state`, query, signal });
   }
 }
 
@@ -289,14 +302,19 @@ function moveQuery({ to, run }: MoveOptions): Query {
   return { to, run: run?.length ? run.join(",") : undefined };
 }
 
-function signalRequest(path: string, name: string, payload: unknown, { id, signal }: SignalOptions): Request {
+function signalRequest(path: string, name: string, payload: unknown, options: SignalOptions): Request {
+  const wait = wholeNumber("waitForState", options.waitForState ?? 0, 0, 86_400_000);
+  // A signal that waits always has an id, because its connection can break meanwhile.
+  const id = options.id ?? (wait > 0 ? randomUUID() : undefined);
   const headers = { "Idempotency-Key": printable("the id of the signal", id) };
   return {
     method: "POST",
     path,
     headers,
     body: json({ name, payload }, "signal"),
+    query: wait > 0 ? { wait: "state", timeout: `${wait}ms` } : {},
+    wait,
     repeatable: id !== undefined,
-    signal,
+    signal: options.signal,
   };
 }

@@ -20,6 +20,8 @@ export interface SendOptions extends CallOptions {
   explain?: boolean | undefined;
   /** Milliseconds to wait for the `results` of the started workflows; at most 5 minutes by default. */
   waitForResults?: number | undefined;
+  /** Milliseconds to wait until an instance has used the signal of the message, for `state` and `wait_outcome`. */
+  waitForState?: number | undefined;
 }
 
 export async function send(transport: Transport, payload: object, options: SendOptions): Promise<Receipt> {
@@ -75,8 +77,14 @@ function request(body: string | undefined, id: string, options: SendOptions): Re
     }
     headers[`Message-Header-${name}`] = encodeURIComponent(value);
   }
-  const wait = wholeNumber("waitForResults", options.waitForResults ?? 0, 0, 86_400_000);
-  const query = { explain: options.explain, ...(wait > 0 && { wait: "result", timeout: `${wait}ms` }) };
+  const forResults = wholeNumber("waitForResults", options.waitForResults ?? 0, 0, 86_400_000);
+  const forState = wholeNumber("waitForState", options.waitForState ?? 0, 0, 86_400_000);
+  if (forResults > 0 && forState > 0) {
+    throw new InvalidRequestError("waitForResults and waitForState cannot be combined; use one of them");
+  }
+  const wait = forResults + forState;
+  const target = forState > 0 ? "state" : "result";
+  const query = { explain: options.explain, ...(wait > 0 && { wait: target, timeout: `${wait}ms` }) };
   return { method: "POST", path: "/messages", query, headers, body, wait, repeatable: true, signal: options.signal };
 }
 

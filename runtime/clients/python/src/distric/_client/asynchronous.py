@@ -153,6 +153,7 @@ class _AsyncInstances:
         self.list = calls.iterable(instances.list)
         self.count = calls.awaitable(instances.count)
         self.signal = calls.awaitable(instances.signal)
+        self.state = calls.awaitable(instances.state)
         self.workflows = calls.awaitable(instances.workflows)
         self.graph = calls.awaitable(instances.graph)
         self.run_schedule = calls.awaitable(instances.run_schedule)

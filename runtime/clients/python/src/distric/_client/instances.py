@@ -14,6 +14,7 @@ from .._errors import InstanceFailedError, WaitTimeoutError
 from ..models import (
     Instance,
     InstanceCounts,
+    InstanceState,
     MoveEffect,
     MoveResult,
     Receipt,
@@ -66,9 +67,21 @@ class InstanceHandle:
         converter = _convert.converter(type)
         return output(next(filter(None, self._poll(timeout, decimals=True))), converter)
 
-    def signal(self, name: str, payload: object = None, *, id: str | None = None) -> Instance:
-        """Sends a signal. With an `id`, it is repeated after a lost answer, and has one effect."""
-        return self._change(_signal(f"{self._path}/signals", {}, name, payload, id))
+    def signal(
+        self,
+        name: str,
+        payload: object = None,
+        *,
+        id: str | None = None,
+        wait_state: float | None = None,
+    ) -> Instance:
+        """Sends a signal. With an `id`, it is repeated after a lost answer, and has one effect.
+
+        With `wait_state`, waits up to these seconds until the instance has used the signal. The
+        answer then has `state` and `wait_outcome`.
+        """
+        request = _signal(f"{self._path}/signals", {}, name, payload, id)
+        return self._change(_awaiting_state(request, wait_state))
 
     def cancel(self, reason: str | None = None, *, now: bool = False) -> Instance:
         """Cancels the instance. With `now`, its undo tasks do not run."""
@@ -207,6 +220,7 @@ class Instances:
         parent: str | None = None,
         approvals: bool = False,
         without: Sequence[Literal["needs_attention", "paused", "approvals"]] = (),
+        with_state: bool = False,
         position: str | None = None,
         page_size: int | None = None,
     ) -> Iterator[Instance]:
@@ -230,6 +244,7 @@ class Instances:
             "created_before": created_before,
             "parent": parent,
             "approvals": approvals or None,
+            "with_state": with_state or None,
             "position": position,
             "limit": page_size,
             **{str(flag): False for flag in without},
@@ -295,12 +310,30 @@ class Instances:
         payload: object = None,
         *,
         id: str | None = None,
+        wait_state: float | None = None,
     ) -> Instance:
-        """Sends a signal to the open instance with this business key."""
+        """Like `InstanceHandle.signal`, for the open instance with this business key."""
         target = path("/workflows/{}/signals", workflow)
         request = _signal(target, {"business_key": business_key}, name, payload, id)
-        instance: Instance = self._transport.call(request)
+        instance: Instance = self._transport.call(_awaiting_state(request, wait_state))
         return instance
+
+    def state(
+        self, workflow: str, business_key: str, *, position: str | None = None
+    ) -> InstanceState:
+        """Returns the state of the open instance with this key, or of the newest ended one."""
+        query = {"business_key": business_key, "position": position}
+        request = Request("GET", path("/workflows/{}/state", workflow), query)
+        state: InstanceState = self._transport.call(request)
+        return state
+
+
+def _awaiting_state(signal: Request, seconds: float | None) -> Request:
+    """A signal that waits always has an id, because its connection can break meanwhile."""
+    if seconds is None:
+        return signal
+    headers = {ID_HEADER: signal.headers[ID_HEADER] or id_or_new(None)}
+    return replace(signal, headers=headers, repeatable=True, wait=seconds, wait_for="state")
 
 
 def _signal(

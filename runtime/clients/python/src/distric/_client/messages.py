@@ -32,6 +32,8 @@ class MessageOptions(TypedDict, total=False):
     tracestate: str | None
     #: The seconds for which the node waits for the results of the workflows.
     wait: float | None
+    #: The seconds for which the node waits until an instance has used the signal of the message.
+    wait_state: float | None
     explain: bool
 
 
@@ -59,7 +61,11 @@ def request(body: bytes, options: MessageOptions) -> Request:
     for name, value in options.get("headers", {}).items():
         headers[f"Message-Header-{name}"] = quote(value, safe="")
     query = {"explain": options.get("explain") or None}
-    return Request("POST", "/messages", query, body, headers, True, options.get("wait"))
+    if (wait_state := options.get("wait_state")) is None:
+        return Request("POST", "/messages", query, body, headers, True, options.get("wait"))
+    if options.get("wait") is not None:
+        raise InvalidRequestError("wait and wait_state cannot be combined; use one of them")
+    return Request("POST", "/messages", query, body, headers, True, wait_state, "state")
 
 
 def send_all(

@@ -27,11 +27,13 @@ class Request:
     repeatable: bool = False
     #: The seconds for which the node waits for results.
     wait: float | None = None
+    #: The value of the parameter `wait`.
+    wait_for: str = "result"
 
     def target(self) -> str:
         given = dict(self.query)
         if self.wait is not None:
-            given.update(wait="result", timeout=duration(self.wait))
+            given.update(wait=self.wait_for, timeout=duration(self.wait))
         query = [
             (name, as_text(each))
             for name, value in given.items()

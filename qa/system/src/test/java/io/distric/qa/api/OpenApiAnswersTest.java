@@ -42,6 +42,7 @@ final class OpenApiAnswersTest {
            actions: [{emit: told}]}
       workflows:
         - {id: greet, tasks: [{id: look, task: core.echo, params: {a: 1}}]}
+        - {id: loan, key: {ref: input.id}, tasks: [{id: paid, wait: {signal: paid}}], state: {a: 1}}
         - {id: fail, tasks: [{id: fail, task: core.fail, params: {code: no_luck}}]}
       tables:
         - {name: blocked, key: card, live: true}
@@ -63,6 +64,11 @@ final class OpenApiAnswersTest {
       200 GET /api/v1/instances?needs_attention=true
       200 GET /api/v1/workflow-summaries
       200 GET /api/v1/workflows/greet/graph
+      202 POST /api/v1/workflows/loan/run {"id":"L1"}
+      200 POST /api/v1/workflows/loan/signals?business_key=L1&wait=state {"name":"paid"}
+      200 GET /api/v1/workflows/loan/state?business_key=L1
+      200 GET /api/v1/instances?workflow=loan&with_state=true
+      200 POST /api/v1/messages?wait=state {"kind":"d"}
       200 POST /api/v1/workflows/greet/move?dry_run=true
       200 GET /api/v1/tasks
       200 GET /api/v1/tasks/TASK

@@ -107,6 +107,16 @@ public final class InstanceHandle {
   }
 
   /**
+   * Sends a signal, and waits until the instance has used it. The answer has the {@linkplain
+   * Instance#state state} and the {@linkplain Instance#waitOutcome outcome}.
+   *
+   * @param timeout at most 5 minutes
+   */
+  public Instance signalAndAwaitState(Signal signal, Duration timeout) {
+    return call(signal.addTo(Request.post("/instances/{}/signals", id), timeout));
+  }
+
+  /**
    * Stops the instance, and undoes its completed tasks.
    *
    * @param reason text that the instance shows as its error, or null

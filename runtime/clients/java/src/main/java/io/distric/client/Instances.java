@@ -3,11 +3,13 @@ package io.distric.client;
 import io.distric.client.json.JsonMap;
 import io.distric.client.model.Instance;
 import io.distric.client.model.InstanceCounts;
+import io.distric.client.model.InstanceState;
 import io.distric.client.model.MoveResult;
 import io.distric.client.model.Receipt;
 import io.distric.client.model.Task;
 import io.distric.client.model.WorkflowGraph;
 import io.distric.client.model.WorkflowSummary;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -59,6 +61,25 @@ public final class Instances {
     Request request =
         Request.post("/workflows/{}/signals", workflow).query("business_key", businessKey);
     return transport.call(signal.addTo(request), Instance::new);
+  }
+
+  /** Like {@link InstanceHandle#signalAndAwaitState}, for the instance with a business key. */
+  public Instance signalAndAwaitState(
+      String workflow, String businessKey, Signal signal, Duration timeout) {
+    Request request =
+        Request.post("/workflows/{}/signals", workflow).query("business_key", businessKey);
+    return transport.call(signal.addTo(request, timeout), Instance::new);
+  }
+
+  /** Reads the state of the open instance with a business key, or else of the newest ended one. */
+  public InstanceState state(String workflow, String businessKey) {
+    Request request = Request.state("/workflows/{}/state", workflow);
+    return transport.call(request.query("business_key", businessKey), InstanceState::new);
+  }
+
+  /** Like {@link #list}, and each instance has its {@linkplain Instance#state state}. */
+  public Listing<Instance> listWithState(InstanceFilter filter) {
+    return list(filter.where("with_state", "true"));
   }
 
   /** Lists instances, newest first. */

@@ -147,6 +147,16 @@ public final class Message {
     return new Message(content, headers, query, new Request.ResultWait(timeout));
   }
 
+  /**
+   * Waits until an instance has used the signal that a rule sends for a single message. The receipt
+   * then has its {@linkplain Receipt#state state} and the {@linkplain Receipt#waitOutcome outcome}.
+   *
+   * @param timeout at most 5 minutes
+   */
+  public Message awaitingState(Duration timeout) {
+    return new Message(content, headers, query, Request.ResultWait.forState(timeout));
+  }
+
   private Message withHeader(String name, @Nullable Object value) {
     return new Message(content, headers.with(name, value), query, wait);
   }

@@ -142,7 +142,7 @@ final class Request {
     if (results != null) {
       Duration timeout = results.timeout();
       wait = timeout == null ? NODE_WAIT : timeout;
-      query("wait", "result");
+      query("wait", results.target());
       query("timeout", timeout == null ? null : Math.max(1, timeout.toMillis()) + "ms");
     }
     return this;
@@ -153,7 +153,15 @@ final class Request {
    *
    * @param timeout null: the default of the node
    */
-  record ResultWait(@Nullable Duration timeout) {}
+  record ResultWait(String target, @Nullable Duration timeout) {
+    ResultWait(@Nullable Duration timeout) {
+      this("result", timeout);
+    }
+
+    static ResultWait forState(Duration timeout) {
+      return new ResultWait("state", timeout);
+    }
+  }
 
   boolean isRepeatable() {
     return repeatable || read;

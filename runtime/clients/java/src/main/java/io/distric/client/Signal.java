@@ -1,7 +1,9 @@
 package io.distric.client;
 
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,5 +26,11 @@ public record Signal(String name, @Nullable Object payload, @Nullable String id)
     body.put("name", name);
     body.put("payload", payload);
     return request.json(body).id(id);
+  }
+
+  /** Returns a request that waits for the state. It has a key, so that it can be repeated. */
+  Request addTo(Request request, Duration timeout) {
+    return new Signal(name, payload, id == null ? UUID.randomUUID().toString() : id)
+        .addTo(request.awaiting(Request.ResultWait.forState(timeout)));
   }
 }

@@ -60,6 +60,7 @@ final class RuleGuideTest {
     "decisions.md, 4",
     "models.md, 1",
     "signals.md, 5",
+    "state.md, 1",
     "while.md, 2",
     "flow.md, 2",
     "labels.md, 1",

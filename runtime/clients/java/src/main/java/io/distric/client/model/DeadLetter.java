@@ -32,6 +32,11 @@ public record DeadLetter(JsonMap json) implements View {
     return json.text("task_definition_id");
   }
 
+  /** The step inside loops, blocks and child workflows that failed, or else {@link #step}. */
+  public String innermostStep() {
+    return json.findText("innermost_step").orElseGet(this::step);
+  }
+
   public Failure error() {
     return new Failure(json.object("error"));
   }

@@ -150,4 +150,17 @@ public record Instance(JsonMap json) implements View {
   public Optional<String> position() {
     return json.findText("position");
   }
+
+  /** The values of the clause {@code state}, if the answer has them. */
+  public Optional<JsonMap> state() {
+    return json.findObject("state");
+  }
+
+  /**
+   * After a wait for the state: {@code used}, {@code unused}, {@code interrupted}, {@code timeout}
+   * or {@code no_state}.
+   */
+  public Optional<String> waitOutcome() {
+    return json.findText("wait_outcome");
+  }
 }

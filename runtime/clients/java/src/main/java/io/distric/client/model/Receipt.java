@@ -90,4 +90,17 @@ public record Receipt(JsonMap json) implements View {
   public boolean isAccepted() {
     return json.text("status").equals("accepted");
   }
+
+  /** The values of the clause {@code state}, if the answer has them. */
+  public Optional<JsonMap> state() {
+    return json.findObject("state");
+  }
+
+  /**
+   * After a wait for the state: {@code used}, {@code unused}, {@code interrupted}, {@code timeout}
+   * or {@code no_state}.
+   */
+  public Optional<String> waitOutcome() {
+    return json.findText("wait_outcome");
+  }
 }

@@ -90,6 +90,13 @@ public final class MessageCommand implements CliCommand {
   private boolean wait;
 
   @Option(
+      names = "--wait-state",
+      description =
+          "Wait up to 30 s until an instance has used the signal of the message, and print its"
+              + " state (only send). The exit code is 1 if none has.")
+  private boolean waitState;
+
+  @Option(
       names = "--from",
       description =
           "Where to begin: now, start (the oldest stored event), or the cursor of an event, to"
@@ -145,12 +152,17 @@ public final class MessageCommand implements CliCommand {
     if (decisions.isGiven() && verb != Verb.list) {
       throw CliException.usage("--before, --rule, --reply and --text are only for list");
     }
+    if (waitState && (wait || verb != Verb.send)) {
+      throw CliException.usage("--wait-state is only for send, and not together with --wait");
+    }
     Client client = node.client();
     return switch (verb) {
       case send -> {
         Message one = Message.encoded(type, body(terminal));
-        send(terminal, client, wait ? one.awaitingResults() : one);
-        yield ExitCode.OK;
+        one = waitState ? one.awaitingState(WorkCommand.STATE_WAIT) : one;
+        Receipts sent = send(terminal, client, wait ? one.awaitingResults() : one);
+        yield WorkCommand.exitCode(
+            sent.items().stream().findFirst().flatMap(it -> it.waitOutcome()));
       }
       case batch -> {
         Receipts receipts = send(terminal, client, Message.encoded(batchType(), body(terminal)));

@@ -24,7 +24,9 @@ import io.distric.verticle.cli.session.Terminal;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -46,9 +48,12 @@ import picocli.CommandLine.Parameters;
       "instance move --workflow ID --all: moves all open instances of a workflow.",
       "instance count: counts the open instances and dead letters of each workflow.",
       "instance signal ID NAME: sends a signal to an instance.",
-      "instance signal NAME --workflow ID --business-key KEY: finds the instance by its key."
+      "instance signal NAME --workflow ID --business-key KEY: finds the instance by its key.",
+      "instance state --workflow ID --business-key KEY: prints the state of an instance as JSON."
     })
 public final class WorkCommand implements CliCommand {
+
+  static final Duration STATE_WAIT = Duration.ofSeconds(30);
 
   enum Verb {
     list,
@@ -59,7 +64,8 @@ public final class WorkCommand implements CliCommand {
     restart,
     signal,
     move,
-    count
+    count,
+    state
   }
 
   @Mixin private final NodeOption node = new NodeOption();
@@ -82,6 +88,16 @@ public final class WorkCommand implements CliCommand {
       paramLabel = "KEY",
       description = "For signal: a repeated signal with the same key has no effect.")
   private @Nullable String idempotencyKey;
+
+  @Option(
+      names = "--wait-state",
+      description =
+          "For signal: wait up to 30 s until the instance has used the signal, and show its state."
+              + " The exit code is 1 if it has not.")
+  private boolean waitState;
+
+  @Option(names = "--with-state", description = "For list: also show the state of each instance.")
+  private boolean withState;
 
   @Mixin private final RepairOptions repair = new RepairOptions();
 
@@ -144,6 +160,10 @@ public final class WorkCommand implements CliCommand {
   public int run(Session session) throws Exception {
     Terminal terminal = session.terminal();
     repair.check(verb == Verb.move, verb == Verb.retry, verb == Verb.restart);
+    if ((waitState && verb != Verb.signal) || (withState && (verb != Verb.list || isTask()))) {
+      throw CliException.usage(
+          "--wait-state is only for 'instance signal', and --with-state only for 'instance list'");
+    }
     if (dryRun && !all && repair.isRepair()) {
       List<MoveEffect> effects = repair.preview(instance(node.client()), data, terminal);
       MoveEffectText.print(terminal, output, effects, "repaired");
@@ -162,11 +182,33 @@ public final class WorkCommand implements CliCommand {
       case why -> why(terminal, node.client());
       case cancel -> show(terminal, cancel(instance(node.client())));
       case retry -> show(terminal, retry(terminal, node.client()));
-      case signal -> show(terminal, signal(terminal, node.client()));
+      case state -> state(terminal, node.client());
+      case signal -> {
+        Instance answer = signal(terminal, node.client());
+        show(terminal, answer);
+        return exitCode(answer.waitOutcome());
+      }
       case restart -> show(terminal, repair.restart(instance(node.client()), data, terminal));
       case move -> move(terminal, instance(node.client()));
     }
     return ExitCode.OK;
+  }
+
+  /** Returns the exit code after a signal. It fails if the command has waited in vain. */
+  static int exitCode(Optional<String> waitOutcome) {
+    return waitOutcome.orElse("used").equals("used") ? ExitCode.OK : ExitCode.FAILED;
+  }
+
+  private void state(Terminal terminal, Client client) throws CliException {
+    requireInstances();
+    String key = filter.businessKey();
+    if (key == null || id != null) {
+      throw CliException.usage(
+          "name the instance by its key: distric instance state --workflow ID --business-key KEY;"
+              + " 'instance show ID' also has the state");
+    }
+    View state = client.instances().state(filter.requiredWorkflow(), key);
+    terminal.print(VisibleText.of(AnswerJson.of(state).encode()));
   }
 
   private void move(Terminal terminal, InstanceHandle instance) {
@@ -206,9 +248,15 @@ public final class WorkCommand implements CliCommand {
     Listing<? extends View> found =
         isTask()
             ? client.instances().tasks(filter.taskFilter())
-            : client.instances().list(filter.filter());
+            : client
+                .instances()
+                .list(filter.filter().where("with_state", withState ? "true" : null));
     Page<? extends View> page = found.pageSize(limit).from(cursor).page();
-    columns.print(terminal, output, page.items());
+    ItemList shown =
+        withState
+            ? new ItemList("workflow_instance_id", "workflow_id", "status", "business_key", "state")
+            : columns;
+    shown.print(terminal, output, page.items());
     if (!output.json() && !output.names()) {
       page.next().ifPresent(next -> terminal.err().println("for more, add --cursor " + next));
     }
@@ -258,6 +306,11 @@ public final class WorkCommand implements CliCommand {
     }
     requireInstances();
     Signal sent = new Signal(name, Json.raw(data.read(terminal)), idempotencyKey);
+    if (waitState) {
+      return businessKey == null
+          ? instance(client).signalAndAwaitState(sent, STATE_WAIT)
+          : client.instances().signalAndAwaitState(workflow, businessKey, sent, STATE_WAIT);
+    }
     return businessKey == null
         ? instance(client).signal(sent)
         : client.instances().signal(workflow, businessKey, sent);
