@@ -1,11 +1,17 @@
 // Finds the approvals that the user may answer.
 import { signal } from '@preact/signals';
 import { api, type Schema } from '../shell/api.ts';
+import { stringify } from '../shell/json.ts';
 import { identity } from '../shell/session.ts';
 
 export interface Approval {
   readonly key: string;
   readonly instance: Schema<'Instance'>;
+  /** The input and the state of the whole instance, also if the wait is in one of its loops or blocks. */
+  readonly input: unknown;
+  readonly state: unknown;
+  /** The element of the list, if the wait is in a `foreach`. */
+  readonly element: unknown;
   readonly wait: Schema<'AwaitedSignal'>;
   /** The names of the signals that end the wait. */
   readonly signals: readonly string[];
@@ -35,8 +41,14 @@ function mayAnswer({ roles, allow_signal = [], separate_from }: Schema<'AwaitedS
 function approvalsOf(instance: Schema<'Instance'>): Approval[] {
   const waits = instance.awaited_signals?.filter(mayAnswer) ?? [];
   const steps = Map.groupBy(waits, (it) => [instance.workflow_instance_id, it.task_definition_id, it.since].join());
+  const inPart = 'parent_input' in instance;
+  const data = {
+    input: inPart ? instance.parent_input : instance.input,
+    state: inPart ? instance.parent_state : instance.state,
+    element: inPart && stringify(instance.input) !== '{}' ? instance.input : undefined,
+  };
   return [...steps].flatMap(([key, all]) =>
-    all.slice(0, 1).map((wait) => ({ key, instance, wait, signals: all.map((it) => it.name) })),
+    all.slice(0, 1).map((wait) => ({ key, instance, ...data, wait, signals: all.map((it) => it.name) })),
   );
 }
 
@@ -46,7 +58,8 @@ export async function loadApprovals(instancesMax: number): Promise<Approvals> {
   const limit = Math.min(instancesMax, PAGE_MAX);
   let cursor: string | undefined;
   for (let searched = 0; searched === 0 || (cursor && searched < instancesMax); searched += limit) {
-    const page = await api('get', '/api/v1/instances', { query: { approvals: true, limit, cursor }, verbatim: true });
+    const query = { approvals: true, with_state: true, limit, cursor };
+    const page = await api('get', '/api/v1/instances', { query, verbatim: true });
     approvals.push(...page.instances.flatMap(approvalsOf));
     cursor = page.next ?? undefined;
   }

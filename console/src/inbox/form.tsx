@@ -63,7 +63,9 @@ export function AnswerForm({ approval, gone, onDone }: { approval: Approval; gon
       >
         {/* Enter in a field presses the first button. This one keeps it from choosing an answer. */}
         {several && <button type="submit" disabled hidden />}
-        <InputSummary input={instance.input} fieldsMax={FIELDS_MAX} />
+        <InputSummary input={approval.input} fieldsMax={FIELDS_MAX} />
+        <Values title="Element" of={approval.element} />
+        <Values title="State" of={approval.state} />
         <Details approval={approval} />
         {gone && <p class="callout warn">This step has stopped waiting. Somebody else may have answered.</p>}
         {!gone && fields && <PayloadFields declared={fields} />}
@@ -74,7 +76,17 @@ export function AnswerForm({ approval, gone, onDone }: { approval: Approval; gon
   );
 }
 
-function Details({ approval: { instance, wait } }: { approval: Approval }) {
+function Values({ title, of }: { title: string; of: unknown }) {
+  if (of == null) return null;
+  return (
+    <div role="group" aria-label={title}>
+      <div class="strong">{title}</div>
+      <InputSummary input={of} fieldsMax={FIELDS_MAX} />
+    </div>
+  );
+}
+
+function Details({ approval: { input, state, element, wait } }: { approval: Approval }) {
   return (
     <details>
       <summary class="muted">Details</summary>
@@ -87,7 +99,9 @@ function Details({ approval: { instance, wait } }: { approval: Approval }) {
             Until: wait.until && <Time at={wait.until} />,
           }}
         />
-        <Json label="Input" value={instance.input} />
+        <Json label="Input" value={input} />
+        {element != null && <Json label="Element" value={element} />}
+        {state != null && <Json label="State" value={state} />}
       </div>
     </details>
   );

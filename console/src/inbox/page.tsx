@@ -53,9 +53,9 @@ function Inbox() {
 function matching(approvals: readonly Approval[], search: string): readonly Approval[] {
   const words = search.toLowerCase().split(/\s+/).filter(Boolean);
   if (words.length === 0) return approvals;
-  return approvals.filter(({ instance, wait }) => {
-    const { workflow_id, workflow_instance_id, business_key, labels, input } = instance;
-    const parts = [workflow_id, workflow_instance_id, business_key, wait.task_definition_id, labels, input];
+  return approvals.filter(({ instance, wait, input, state, element }) => {
+    const { workflow_id, workflow_instance_id, business_key, labels } = instance;
+    const parts = [workflow_id, workflow_instance_id, business_key, wait.task_definition_id, labels, input, state, element];
     const text = stringify(parts.filter((it) => it != null)).toLowerCase();
     return words.every((word) => text.includes(word));
   });
@@ -69,8 +69,10 @@ function Approvals({ approvals, onAnswer }: { approvals: readonly Approval[]; on
   const [chosen, choose] = useState<Approval>();
   const [opened, setOpened] = useState(false);
   useLayoutEffect(() => scrollTo(0, 0), [opened]);
-  const shown = chosen ?? found[0];
-  if (shown && !chosen) choose(shown);
+  // It does not stay if the search leaves its approval out.
+  const kept = chosen && matching([chosen], parameter('search'))[0];
+  const shown = kept ? (open.find((it) => it.key === kept.key) ?? kept) : found[0];
+  if (shown?.key !== chosen?.key) choose(shown);
   if (!shown && open.length === 0) {
     return (
       <Card flush>
@@ -120,7 +122,7 @@ function Cards(props: { approvals: readonly Approval[]; shown?: Approval; onSele
       <input
         type="search"
         aria-label="Search the approvals"
-        placeholder="Search keys, labels and inputs"
+        placeholder="Search keys, labels, inputs and states"
         value={parameter('search')}
         onInput={(event) => setParameters({ search: event.currentTarget.value })}
       />
@@ -144,7 +146,8 @@ function ApprovalCard({ approval, current, onClick }: { approval: Approval; curr
   return (
     <button class="card inbox-card" aria-current={current} onClick={onClick}>
       <span class="strong">{[instance.workflow_id, instance.business_key].filter(Boolean).join(' · ')}</span>
-      <InputSummary input={instance.input} fieldsMax={CARD_FIELDS_MAX} />
+      <InputSummary input={approval.input} fieldsMax={CARD_FIELDS_MAX} />
+      {approval.element != null && <InputSummary input={approval.element} fieldsMax={CARD_FIELDS_MAX} />}
       <span class="muted small">
         {wait.task_definition_id} · since {formatTime(wait.since)}
         {wait.until && ` · until ${formatTime(wait.until)}`}

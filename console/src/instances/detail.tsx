@@ -189,6 +189,11 @@ function Views(props: { instance: Instance; steps: readonly Step[]; onChange: ()
           <Card title="Input">
             <Json label="Input" value={instance.input} />
           </Card>
+          {(instance.state ?? instance.state_error) && (
+            <Card title="State">
+              {instance.state ? <Json label="State" value={instance.state} /> : <p>{instance.state_error}</p>}
+            </Card>
+          )}
           <Card title="Output">
             {instance.output == null ? (
               <p class="muted">There is no output.</p>

@@ -1,6 +1,7 @@
 // The address of a page is in the fragment of the URL, so that it works under any path prefix.
 import { signal } from '@preact/signals';
 import { confirm } from '../ui/dialog.tsx';
+import { address } from './address.ts';
 import { addressIn, namespace, namespaceOf, placeOf } from './namespace.ts';
 import { queryText, type Query } from './query.ts';
 import { discardUnsavedChanges, hasUnsavedChanges } from './unsaved.ts';
@@ -11,8 +12,6 @@ export interface Route {
 }
 
 export const route = signal(parse(location.hash));
-
-let shownHash = location.hash;
 
 function decode(segment: string): string {
   try {
@@ -56,7 +55,7 @@ export async function mayDiscard(title: string): Promise<boolean> {
 
 function show(hash: string): void {
   history.replaceState(null, '', hash || '#/');
-  shownHash = hash;
+  address.value = hash;
   route.value = parse(hash);
 }
 
@@ -71,8 +70,10 @@ function loadAgainAt(hash: string): void {
 async function followHash(): Promise<void> {
   const wanted = location.hash;
   const elsewhere = namespaceOf(wanted) !== namespace;
-  if (hasUnsavedChanges() && (elsewhere || href(parse(wanted).path) !== href(route.peek().path))) {
-    history.pushState(null, '', shownHash);
+  const leaves = elsewhere || href(parse(wanted).path) !== href(route.peek().path);
+  // Each other address closes a dialog, also on the same page.
+  if (hasUnsavedChanges() && (leaves || document.querySelector('dialog[open]'))) {
+    history.pushState(null, '', address.peek());
     if (!(await mayDiscard('Leave this page?'))) return;
   }
   if (elsewhere) loadAgainAt(wanted);

@@ -74,6 +74,7 @@ export function BulkDialog(props: BulkProps) {
       title={`${verb} ${formatCount(ids.length, 'instance')}`}
       wide={results.length > 0}
       onClose={busy ? stop : onClose}
+      onLeave={onClose}
     >
       <form
         class="stack bulk"

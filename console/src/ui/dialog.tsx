@@ -1,6 +1,7 @@
 import { signal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useId, useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { address } from '../shell/address.ts';
 import { useAction } from '../shell/load.ts';
 import { useTypedForm, useUnsavedChanges } from '../shell/unsaved.ts';
 import { Button } from './controls.tsx';
@@ -11,11 +12,13 @@ interface DialogProps {
   wide?: boolean;
   /** Without it, the user cannot close the dialog. */
   onClose?: () => void;
+  /** Closes the dialog without a question when the address changes. Default: `onClose`. */
+  onLeave?: () => void;
   children?: ComponentChildren;
 }
 
-/** A modal dialog, which is open while it is rendered. */
-export function Dialog({ title, wide, onClose, children }: DialogProps) {
+/** A modal dialog, which is open while it is rendered. It never outlives the page and the filters that opened it. */
+export function Dialog({ title, wide, onClose, onLeave = onClose, children }: DialogProps) {
   const element = useRef<HTMLDialogElement>(null);
   const id = useId();
   useLayoutEffect(() => {
@@ -23,6 +26,9 @@ export function Dialog({ title, wide, onClose, children }: DialogProps) {
     dialog?.showModal();
     return () => dialog?.close();
   }, []);
+  const [openedAt] = useState(address.peek());
+  const left = address.value !== openedAt;
+  useLayoutEffect(() => void (left && onLeave?.()), [left]);
   function cancel(event: Event): void {
     event.preventDefault();
     onClose?.();
@@ -62,7 +68,7 @@ export function FormDialog({ action, danger, onSubmit, onClose, children, ...dia
   useUnsavedChanges(typed && !submit.busy);
   const close = () => (typed ? setAsking(true) : onClose());
   return (
-    <Dialog {...dialog} onClose={close}>
+    <Dialog {...dialog} onClose={close} onLeave={onClose}>
       <form
         class="stack"
         ref={ref}
