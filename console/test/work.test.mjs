@@ -73,7 +73,7 @@ test('draws every status of a step and every kind of nesting', async (t) => {
     await page.locator(`.graph-node[title="${id} ${status}"]`).waitFor();
   }
   await see(step(page, 'way'), 'switch');
-  await see(step(page, 'rounds'), 'round 3');
+  await see(step(page, 'rounds'), 'round 2');
   await see(page, /Step 'unserved' waits for .*acme\.missing/);
   await assertAccessible(page);
   await picture(page, 'statuses');

@@ -26,6 +26,8 @@ const ICONS = new Map<string, IconName>([
   ['foreach', 'retry'],
   ['repeat', 'retry'],
   ['fail', 'cross'],
+  ['finish', 'check'],
+  ['detached', 'steps'],
   ['workflow', 'steps'],
 ]);
 

@@ -99,7 +99,7 @@ function progressOf(step: GraphStep, task: Task | undefined, nested: readonly In
   if (nested.length === 0 || ['workflow', 'while'].includes(step.task_type)) return '';
   const completed = nested.filter((it) => it.status === 'completed').length;
   if (!complete) return `over ${completed}`;
-  if (step.task_type === 'repeat') return `round ${nested.length}`;
+  if (step.task_type === 'repeat') return `round ${nested.length - 1}`;
   return task?.status === 'completed' ? `${completed} of ${completed}` : `${completed} completed`;
 }
 

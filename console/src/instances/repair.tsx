@@ -25,7 +25,7 @@ export function Repairs(props: RepairProps) {
       <Button icon="skip" onClick={() => setKind('skip')}>
         Skip the step
       </Button>
-      {!['wait', 'fail'].includes(step.type) && (
+      {!['wait', 'fail', 'finish', 'detached'].includes(step.type) && (
         <Button icon="check" onClick={() => setKind('complete')}>
           Supply a result
         </Button>

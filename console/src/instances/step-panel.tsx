@@ -18,7 +18,7 @@ import { durationOf } from './step-tables.tsx';
 
 const PARTS = { main: '', undo: ' (undo)', on_failure: ' (on failure)' };
 const LEVEL_TONES: Record<string, string> = { error: 'bad', warn: 'warn', warning: 'warn' };
-const STEPS_WITHOUT_WORKER = ['wait', 'fail', 'switch'];
+const STEPS_WITHOUT_WORKER = ['wait', 'fail', 'finish', 'detached', 'switch'];
 
 export function Failure({ of }: { of: Schema<'Failure'> | null | undefined }) {
   if (!of) return null;

@@ -39,6 +39,9 @@ record FunctionChecker(ItemDiagnostics diagnostics) {
     if (arguments.size() > 1) {
       checkSecond(function, arguments.get(1));
     }
+    if (function == Builtin.ADD_MONTHS && arguments.size() > 2) {
+      checkZone(arguments.get(2));
+    }
     return Kind.of(function);
   }
 
@@ -86,15 +89,20 @@ record FunctionChecker(ItemDiagnostics diagnostics) {
       (argument instanceof Expr.ListOf list ? list.elements() : List.of(argument))
           .forEach(this::checkNetwork);
     }
+    if (function == Builtin.ADD_MONTHS
+        && argument instanceof Expr.Literal(Value.Num(var months), var at)
+        && months.stripTrailingZeros().scale() > 0) {
+      diagnostics.error(
+          DiagnosticCode.BAD_ARGUMENT,
+          at,
+          "add_months() takes a whole number of months, but this is " + months.toPlainString(),
+          "add the rest as a duration, such as + 15d");
+    }
     if (!(argument instanceof Expr.Literal(Value.Text(String text), var span))) {
       return;
     }
-    if (WITH_ZONE.contains(function) && TimeFunctions.zone(text).isEmpty()) {
-      diagnostics.error(
-          DiagnosticCode.BAD_ZONE,
-          span,
-          "there is no time zone '" + text + "'",
-          ScheduleChecker.zoneHint(text));
+    if (WITH_ZONE.contains(function)) {
+      checkZone(argument);
     } else if ((function == Builtin.SPLIT || function == Builtin.REPLACE)
         && !TextFunctions.isSearchable(text)) {
       diagnostics.error(
@@ -102,6 +110,17 @@ record FunctionChecker(ItemDiagnostics diagnostics) {
           span,
           "the text to search for has " + text.length() + " characters",
           "write a text of 1 to " + TextFunctions.SEARCH_CHARS_MAX + " characters");
+    }
+  }
+
+  private void checkZone(Expr argument) {
+    if (argument instanceof Expr.Literal(Value.Text(String text), var span)
+        && TimeFunctions.zone(text).isEmpty()) {
+      diagnostics.error(
+          DiagnosticCode.BAD_ZONE,
+          span,
+          "there is no time zone '" + text + "'",
+          ScheduleChecker.zoneHint(text));
     }
   }
 

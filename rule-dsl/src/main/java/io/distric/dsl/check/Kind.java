@@ -66,7 +66,7 @@ enum Kind {
       case SUBSTRING, REPLACE, JOIN, NORMALIZE, DATE, ROW_KEY -> TEXT;
       case COUNT, HOUR, MINUTE, WEEKDAY, EPOCH_SECONDS, EPOCH_MILLIS, DISTANCE -> NUMBER;
       case FROM_EPOCH_SECONDS, FROM_EPOCH_MILLIS -> TIME;
-      case NOW, TODAY, TIMESTAMP -> TIME;
+      case NOW, TODAY, CLOCK, TIMESTAMP, ADD_MONTHS -> TIME;
       case DURATION -> DURATION;
       case LOWER, UPPER, TRIM, TEXT -> TEXT;
       case ROUND, FLOOR, CEIL, ABS, SQRT, LENGTH, NUMBER -> NUMBER;
@@ -83,6 +83,8 @@ enum Kind {
       case JOIN -> position == 0 ? LIST : TEXT;
       case IN_NETWORK -> position == 0 ? TEXT : ANY;
       case HOUR, MINUTE, WEEKDAY, DATE, EPOCH_SECONDS, EPOCH_MILLIS -> position == 0 ? TIME : TEXT;
+      case ADD_MONTHS -> position == 0 ? TIME : afterTime(position);
+      case CLOCK -> ANY;
       case AVG -> LIST;
       case ANY, ALL, COUNT, FILTER, MAP, ROW_KEY -> ANY;
       case LOWER, UPPER, TRIM -> TEXT;
@@ -90,6 +92,10 @@ enum Kind {
       case ROUND, FLOOR, CEIL, ABS, SQRT -> NUMBER;
       case NOW, IS_VALID, TODAY, TIMESTAMP, DURATION, TEXT, LENGTH, NUMBER, MIN, MAX, SUM -> ANY;
     };
+  }
+
+  private static Kind afterTime(int position) {
+    return position == 1 ? NUMBER : TEXT;
   }
 
   /**

@@ -49,6 +49,11 @@ interface Scope {
     return "";
   }
 
+  /** Whether the expression belongs to a step or to the output of a workflow. */
+  default boolean hasClock() {
+    return false;
+  }
+
   /** The columns of a table; empty if the expression is not the name of a table. */
   default Optional<List<String>> columns(Expr expr) {
     return Optional.empty();

@@ -22,6 +22,7 @@ record ShapeOperations(ShapeWarnings warnings) {
       Set.of(
           Builtin.NOW,
           Builtin.TODAY,
+          Builtin.CLOCK,
           Builtin.IS_VALID,
           Builtin.FROM_ENDPOINT,
           Builtin.FROM_ROLE,

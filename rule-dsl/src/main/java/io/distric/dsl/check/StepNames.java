@@ -18,7 +18,7 @@ final class StepNames {
    */
   static Set<String> expected(Workflow workflow, DeclaredNames declared) {
     Set<String> names = new LinkedHashSet<>(ids(workflow));
-    for (String child : WorkflowCalls.reachable(workflow, declared::workflow)) {
+    for (String child : WorkflowCalls.started(workflow, declared::workflow)) {
       declared
           .workflow(child)
           .ifPresent(called -> ids(called).forEach(id -> names.add(child + "." + id)));

@@ -26,10 +26,36 @@ public final class WorkflowCalls {
    */
   public static Set<String> reachable(
       Workflow workflow, Function<String, Optional<Workflow>> find) {
+    return closure(workflow, find, WorkflowCalls::direct);
+  }
+
+  /** Does the same as {@link #reachable}, and also follows the steps with {@code detached}. */
+  public static Set<String> started(Workflow workflow, Function<String, Optional<Workflow>> find) {
+    return closure(workflow, find, WorkflowCalls::withDetached);
+  }
+
+  /** Returns the workflow that a step starts, as a child or detached. */
+  public static Optional<String> startedBy(Step step) {
+    if (step instanceof Step.Detached start) {
+      return Optional.of(start.workflow());
+    }
+    return step instanceof Step.Child child ? Optional.of(child.workflow()) : Optional.empty();
+  }
+
+  private static Set<String> withDetached(Workflow workflow) {
+    Set<String> ids = new LinkedHashSet<>();
+    workflow.allSteps().forEach(step -> startedBy(step).ifPresent(ids::add));
+    return ids;
+  }
+
+  private static Set<String> closure(
+      Workflow workflow,
+      Function<String, Optional<Workflow>> find,
+      Function<Workflow, Set<String>> next) {
     Set<String> found = new LinkedHashSet<>();
     Deque<Workflow> open = new ArrayDeque<>(List.of(workflow));
     while (!open.isEmpty()) {
-      for (String child : direct(open.remove())) {
+      for (String child : next.apply(open.remove())) {
         if (found.add(child)) {
           find.apply(child).ifPresent(open::add);
         }
@@ -68,7 +94,7 @@ public final class WorkflowCalls {
   static void checkCycles(
       List<Workflow> workflows, Function<Workflow, ItemDiagnostics> diagnostics) {
     Map<String, Set<String>> calls = new LinkedHashMap<>();
-    workflows.forEach(workflow -> calls.put(workflow.id(), direct(workflow)));
+    workflows.forEach(workflow -> calls.put(workflow.id(), withDetached(workflow)));
     List<String> cycle = Cycle.find(calls);
     if (cycle.isEmpty()) {
       return;

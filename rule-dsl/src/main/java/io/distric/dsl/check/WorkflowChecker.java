@@ -52,12 +52,15 @@ final class WorkflowChecker {
     options.check(workflow.taskDefaults(), "", workflow.span());
     ComputedTimes.of(workflow.defaults()).forEach(this::defaultTime);
     InputChecker.checkStrict(workflow, diagnostics);
+    scope.withClock(true);
     workflow.steps().forEach(this::step);
     scope.leave();
     workflow.onFailure().ifPresent(f -> f.steps().forEach(this::step));
     scope.leave();
     expressions.entries(workflow.output());
+    scope.withClock(false);
     expressions.entries(workflow.state());
+    new ClockChecker(graph, declared, diagnostics).check(workflow);
   }
 
   private void key(Expr key) {

@@ -35,6 +35,8 @@ final class WorkflowScope implements Scope {
   /** Whether the expression may read the step that contains it. */
   private boolean readsItself;
 
+  private boolean hasClock;
+
   /** The loops around the current step, the outermost first. */
   private final List<Step> loops = new ArrayList<>();
 
@@ -63,6 +65,16 @@ final class WorkflowScope implements Scope {
 
   private boolean isConfiguration(String name) {
     return name.equals(CONFIGURATION) && !workflow.configuration().isEmpty();
+  }
+
+  /** Says whether the following expressions can call {@code clock()}. */
+  void withClock(boolean has) {
+    hasClock = has;
+  }
+
+  @Override
+  public boolean hasClock() {
+    return hasClock;
   }
 
   /** Begins a step. Its expressions may read the steps that it waits for. */

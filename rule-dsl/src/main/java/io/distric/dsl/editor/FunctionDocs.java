@@ -15,7 +15,8 @@ public final class FunctionDocs {
           doc(
               Builtin.NOW,
               "now(): timestamp",
-              "The receive time of the message, which is the same for all rules."),
+              "The receive time of the message, which is the same for all rules, and for all steps"
+                  + " of a workflow."),
           doc(
               Builtin.IS_VALID,
               "is_valid(): boolean",
@@ -35,6 +36,16 @@ public final class FunctionDocs {
               Builtin.FROM_WORKFLOW,
               "from_workflow(): boolean",
               "Whether the task `message.send` has sent the message. Only rules can call it."),
+          doc(
+              Builtin.CLOCK,
+              "clock(): timestamp",
+              "In a workflow: the time at which the step became ready. Attempts, retries and moves"
+                  + " keep it."),
+          doc(
+              Builtin.ADD_MONTHS,
+              "add_months(time: timestamp, months: int, zone?: string): timestamp",
+              "The same day and time of day in another month, or the last day of a shorter month."
+                  + " The default zone is UTC."),
           doc(Builtin.TODAY, "today(): timestamp", "Midnight (UTC) of the day of `now()`."),
           doc(
               Builtin.ROUND,

@@ -26,7 +26,15 @@ import java.util.function.Function;
 public final class TimeRewriter {
 
   private static final Set<String> TIME_FUNCTIONS =
-      Set.of("now", "today", "timestamp", "duration", "from_epoch_seconds", "from_epoch_millis");
+      Set.of(
+          "now",
+          "today",
+          "clock",
+          "add_months",
+          "timestamp",
+          "duration",
+          "from_epoch_seconds",
+          "from_epoch_millis");
 
   private static final Set<String> AGGREGATES = Set.of("min", "max", "sum", "avg");
 

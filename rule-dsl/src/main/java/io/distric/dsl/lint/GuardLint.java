@@ -7,6 +7,7 @@ import io.distric.dsl.ast.Rule;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.check.Sources;
+import io.distric.dsl.check.WorkflowCalls;
 import io.distric.dsl.expand.Calls;
 import io.distric.dsl.flow.Flow;
 import io.distric.dsl.source.DiagnosticCode;
@@ -83,16 +84,17 @@ final class GuardLint {
   }
 
   private void addChildrenAfterApprovals(Workflow workflow) {
-    List<Step.Child> children = steps(workflow.id(), Step.Child.class).toList();
-    if (children.isEmpty()
+    List<Step> starts = workflow.allSteps().stream().filter(it -> WorkflowCalls.startedBy(it).isPresent()).toList();
+    if (starts.isEmpty()
         || steps(workflow.id(), Step.Wait.class).noneMatch(it -> it.answer().isApproval())) {
       return;
     }
     Flow flow = new Flow(workflow);
-    for (Step.Child child : children) {
-      flow.approvalBefore(child.id())
+    for (Step start : starts) {
+      String started = WorkflowCalls.startedBy(start).orElseThrow();
+      flow.approvalBefore(start.id())
           .map(id -> "the approval '%s' of workflow '%s'".formatted(id, workflow.id()))
-          .ifPresent(guard -> startGuards.putIfAbsent(child.workflow(), guard));
+          .ifPresent(guard -> startGuards.putIfAbsent(started, guard));
     }
   }
 
@@ -100,9 +102,10 @@ final class GuardLint {
     ArrayDeque<String> open = new ArrayDeque<>(new TreeSet<>(startGuards.keySet()));
     while (!open.isEmpty()) {
       String parent = open.remove();
-      for (Step.Child child : steps(parent, Step.Child.class).toList()) {
-        if (startGuards.putIfAbsent(child.workflow(), startGuards.get(parent)) == null) {
-          open.add(child.workflow());
+      for (String child :
+          steps(parent, Step.class).flatMap(it -> WorkflowCalls.startedBy(it).stream()).toList()) {
+        if (startGuards.putIfAbsent(child, startGuards.get(parent)) == null) {
+          open.add(child);
         }
       }
     }

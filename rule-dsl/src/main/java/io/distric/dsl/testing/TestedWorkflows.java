@@ -62,7 +62,7 @@ final class TestedWorkflows {
     return isNamed(id) || sendsMessages(id) || changesRows(id);
   }
 
-  /** Returns whether the test names a workflow, or one of its children. */
+  /** Returns whether the test names a workflow, or one that it can start. */
   boolean isNamed(String id) {
     return all || named.contains(id) || family(id).stream().anyMatch(it -> named.contains(it.id()));
   }
@@ -76,7 +76,7 @@ final class TestedWorkflows {
         || realTypes(id).contains(TaskDescriptions.TABLE_DELETE);
   }
 
-  /** Returns a workflow and all that it can start as children. */
+  /** Returns a workflow and all that it can start. */
   private List<Workflow> family(String id) {
     return families.computeIfAbsent(
         id,
@@ -85,7 +85,7 @@ final class TestedWorkflows {
                 .flatMap(
                     it ->
                         Stream.concat(
-                            Stream.of(id), WorkflowCalls.reachable(it, this::find).stream()))
+                            Stream.of(id), WorkflowCalls.started(it, this::find).stream()))
                 .flatMap(each -> find(each).stream())
                 .toList());
   }

@@ -79,7 +79,10 @@ public enum Builtin {
   // Rules evaluate these calls themselves, because they need the sender of the message.
   FROM_ENDPOINT(1, 1, (_, _) -> MISSING),
   FROM_ROLE(1, 1, (_, _) -> MISSING),
-  FROM_WORKFLOW(0, 0, (_, _) -> MISSING);
+  FROM_WORKFLOW(0, 0, (_, _) -> MISSING),
+  /** The plan of a workflow replaces this call, because it needs its step. */
+  CLOCK(0, 0, (_, _) -> MISSING),
+  ADD_MONTHS(2, 3, (_, arguments) -> TimeFunctions.addMonths(arguments));
 
   private static final Map<String, Builtin> BY_NAME = new TreeMap<>();
 

@@ -20,6 +20,8 @@ public final class TimeFunctions {
 
   private static final BigDecimal SECONDS_END = seconds(Instant.parse("+10000-01-01T00:00:00Z"));
 
+  private static final BigDecimal MONTHS_MAX = BigDecimal.valueOf(12 * 10_000);
+
   private TimeFunctions() {}
 
   /** Reads the name of a time zone, such as {@code Europe/Berlin}, or an offset: {@code +02:00}. */
@@ -47,6 +49,23 @@ public final class TimeFunctions {
     } catch (DateTimeException e) {
       return MISSING;
     }
+  }
+
+  /** Adds months to a time. The arguments are the time, a whole number and an optional zone. */
+  static Value addMonths(Value[] arguments) {
+    if (!(arguments[1] instanceof Value.Num(var months))
+        || months.abs().compareTo(MONTHS_MAX) > 0
+        || months.stripTrailingZeros().scale() > 0) {
+      return MISSING;
+    }
+    Value[] timeAndZone =
+        arguments.length > 2
+            ? new Value[] {arguments[0], arguments[2]}
+            : new Value[] {arguments[0]};
+    return local(
+        timeAndZone,
+        time ->
+            fromEpoch(new Value.Num(seconds(time.plusMonths(months.longValue()).toInstant())), 0));
   }
 
   /**

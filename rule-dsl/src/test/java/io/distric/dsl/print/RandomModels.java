@@ -307,7 +307,7 @@ final class RandomModels {
   private Step step(int depth) {
     String id = "s" + random.nextInt(100);
     List<String> after = exprs.list(exprs::name);
-    return switch (depth == 0 ? 0 : random.nextInt(8)) {
+    return switch (depth == 0 ? 0 : random.nextInt(10)) {
       case 1 ->
           new Step.Switch(
               id,
@@ -339,7 +339,7 @@ final class RandomModels {
           new Step.Repeat(
               id,
               exprs.expr(3),
-              length(),
+              random.nextBoolean() ? length() : Duration.ZERO,
               1 + random.nextInt(9),
               steps(depth - 1),
               after,
@@ -348,6 +348,7 @@ final class RandomModels {
               Span.NONE);
       case 4 -> pause(id, after);
       case 6 -> failure(id, after);
+      case 8, 9 -> boundary(id, after);
       case 5 ->
           new Step.Child(
               id,
@@ -359,6 +360,15 @@ final class RandomModels {
               Span.NONE);
       default -> task(id, after);
     };
+  }
+
+  private Step boundary(String id, List<String> after) {
+    List<Expr.Entry> values = exprs.entries(2);
+    Optional<Expr> condition = maybe(() -> exprs.expr(2));
+    return random.nextBoolean()
+        ? new Step.Finish(id, values, after, condition, Span.NONE)
+        : new Step.Detached(
+            id, exprs.name(), values, after, condition, random.nextBoolean(), Span.NONE);
   }
 
   private Step failure(String id, List<String> after) {

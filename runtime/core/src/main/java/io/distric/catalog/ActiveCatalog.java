@@ -6,12 +6,15 @@ import io.distric.config.IngestConfig;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Schema;
 import io.distric.dsl.ast.Step;
+import io.distric.dsl.ast.Workflow;
+import io.distric.dsl.check.WorkflowCalls;
 import io.distric.dsl.match.Matcher;
 import io.distric.message.ProtobufTypes;
 import io.distric.protocol.PayloadDecoder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -96,12 +99,17 @@ public record ActiveCatalog(
 
   /** Returns the names of the signals for which a workflow or one of its child workflows waits. */
   public Set<String> signals(String workflow) {
-    Set<String> called = children.getOrDefault(workflow, ChildWorkflows.NONE).versions().keySet();
+    Set<String> called =
+        declared(workflow).map(it -> WorkflowCalls.reachable(it, this::declared)).orElse(Set.of());
     return model().workflows().stream()
         .filter(each -> each.id().equals(workflow) || called.contains(each.id()))
         .flatMap(each -> each.allSteps().stream())
         .flatMap(step -> step instanceof Step.Wait wait ? wait.signals().stream() : Stream.empty())
         .collect(Collectors.toUnmodifiableSet());
+  }
+
+  private Optional<Workflow> declared(String id) {
+    return model.workflows().stream().filter(each -> each.id().equals(id)).findFirst();
   }
 
   /** Creates a decoder for messages. Only one thread may use it. */

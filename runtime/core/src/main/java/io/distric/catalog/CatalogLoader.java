@@ -273,7 +273,7 @@ final class CatalogLoader {
     for (Workflow workflow : model.workflows()) {
       Map<String, Long> versions = new HashMap<>();
       for (String id :
-          WorkflowCalls.reachable(workflow, child -> Optional.ofNullable(byId.get(child)))) {
+          WorkflowCalls.started(workflow, child -> Optional.ofNullable(byId.get(child)))) {
         Entry.Definition child = workflows.get(id);
         if (child != null) {
           versions.put(id, child.version());

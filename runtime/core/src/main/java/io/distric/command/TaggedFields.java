@@ -108,6 +108,8 @@ public final class TaggedFields {
     SENT_INPUTS(165),
     /** The effects of an instance that stand, see {@code StandingEffects}. */
     EFFECTS(180),
+    /** The detached starts of an ended instance and of those before it, which a restart omits. */
+    DETACHED_STARTS(190),
     /** The state of an ended instance as JSON, see {@code ShownState}. */
     STATE(210),
     /** Why the state of an ended instance could not be computed. */

@@ -105,7 +105,7 @@ public final class TestWorld {
     return record(instance());
   }
 
-  InstanceRecord record(UUID id) {
+  public InstanceRecord record(UUID id) {
     return Objects.requireNonNull(ended.get(id), "the instance has not ended");
   }
 

@@ -3,8 +3,8 @@ package io.distric.catalog.item;
 import io.distric.dsl.ast.Effect;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Rule;
-import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Workflow;
+import io.distric.dsl.check.WorkflowCalls;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -67,6 +67,6 @@ public final class References {
 
   private static boolean calls(Workflow workflow, String other) {
     return workflow.allSteps().stream()
-        .anyMatch(step -> step instanceof Step.Child child && child.workflow().equals(other));
+        .anyMatch(step -> WorkflowCalls.startedBy(step).filter(other::equals).isPresent());
   }
 }

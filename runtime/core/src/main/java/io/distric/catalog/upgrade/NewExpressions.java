@@ -48,6 +48,9 @@ final class NewExpressions {
     if (lacksPowers) {
       functions.add("sqrt");
     }
+    if (!available.test(EngineFeature.CLOCK)) {
+      functions.addAll(List.of("clock", "add_months"));
+    }
     model.macros().forEach(macro -> functions.remove(macro.name()));
   }
 

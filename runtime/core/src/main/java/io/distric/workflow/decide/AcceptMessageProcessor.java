@@ -439,7 +439,11 @@ final class AcceptMessageProcessor {
               context.language(),
               new DeclaredKey.Start(input, message.payload(), message.receivedAt()));
     }
-    return key == null || !context.has(EngineFeature.WORKFLOW_KEYS)
+    // A workflow that the instance starts can have a business key of its own.
+    boolean passesOn =
+        context.has(EngineFeature.DETACHED_STARTS)
+            && fields.text(TaggedFields.Field.CHILD_WORKFLOWS) != null;
+    return (key == null && !passesOn) || !context.has(EngineFeature.WORKFLOW_KEYS)
         ? fields
         : fields
             .with(TaggedFields.Field.BUSINESS_KEY, state.keyOfStart(plan, key))

@@ -90,7 +90,7 @@ final class AnswerReaders {
   }
 
   private boolean isCheck(Source step) {
-    return step.isTask()
+    return node(step).work() instanceof PlanNode.RunTask
         && !node(step).optional()
         && steps(flow.withOuter(List.of(step.key))).anyMatch(AnswerReaders::hasFollower);
   }

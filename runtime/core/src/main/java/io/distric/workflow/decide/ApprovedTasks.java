@@ -107,7 +107,7 @@ final class ApprovedTasks {
       } else if (continues) {
         kept.add(run.key(node));
       }
-      if (node.work() instanceof PlanNode.RunTask && !approvals.isEmpty()) {
+      if (node.sendsParameters() && !approvals.isEmpty()) {
         (runs ? open : ended)
             .computeIfAbsent(run.key(node), _ -> new TreeSet<>())
             .addAll(approvals);

@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class Blocks {
 
-  /** Code of the error of instances that were stopped because a wait has ended. */
-  private static final String INTERRUPTED = "interrupted";
+  /** Code of the error of instances that were stopped by the end of a wait or by a finish. */
+  static final String INTERRUPTED = "interrupted";
 
   /** Code of the failure of a block whose steps could not be undone after the end of its wait. */
   static final String NOT_UNDONE = "not_undone";

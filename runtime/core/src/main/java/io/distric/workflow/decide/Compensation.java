@@ -44,7 +44,9 @@ final class Compensation {
       return !NestedSteps.runs(instance, node.ordinal()).open().isEmpty();
     }
     return instance.context.has(EngineFeature.UNDO_OF_UNKNOWN_EFFECTS)
-        && (instance.header.compensates() || instance.header.isInBlock())
+        && (instance.header.compensates()
+            || instance.header.isInBlock()
+            || Finishes.isStopping(instance))
         && task != null
         && task.stage() == TaskState.Stage.RUNNING
         && undo(node) >= 0;
@@ -125,6 +127,9 @@ final class Compensation {
   }
 
   private static void end(InstanceDraft instance) {
+    if (Finishes.complete(instance)) {
+      return;
+    }
     boolean stopping = Blocks.isStopping(instance);
     Event.Failure cause = cause(instance);
     noteCause(instance, cause);
@@ -201,11 +206,11 @@ final class Compensation {
     boolean completed = task.stage() == Stage.COMPLETED;
     NestedRuns runs = task.runs();
     return switch (node.work()) {
-      case PlanNode.RunTask _ -> completed;
+      case PlanNode.RunTask _, PlanNode.Detach _ -> completed;
       case PlanNode.Wait wait -> completed && !wait.signals().isEmpty();
       case PlanNode.RunNested _ ->
           runs != null && (runs.results().size() > 0 || runs.stopped().haveEffects());
-      case PlanNode.Choose _, PlanNode.Fail _ -> false;
+      case PlanNode.Choose _, PlanNode.Fail _, PlanNode.Finish _ -> false;
     };
   }
 

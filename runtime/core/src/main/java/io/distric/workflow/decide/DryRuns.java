@@ -13,6 +13,7 @@ import io.distric.workflow.state.InstanceRecords;
 import io.distric.workflow.state.InstanceState;
 import io.distric.workflow.state.Lineage;
 import io.distric.workflow.state.MovePreview;
+import io.distric.workflow.state.StartedWorkflows;
 import io.distric.workflow.state.TaskState;
 import io.distric.workflow.state.WorkerRef;
 import java.util.ArrayList;
@@ -94,6 +95,9 @@ public final class DryRuns {
     draft.finished =
         InstanceRecords.of(
             new Lineage(List.of(failed)), Status.CANCELLED, null, context.now(), null);
+    if (failed.effects != null) {
+      draft.finished = StartedWorkflows.addTo(draft.finished, failed.effects);
+    }
     new Guards(context, state.definitions::get).noteEnd(draft);
     return Objects.requireNonNull(draft.finished);
   }

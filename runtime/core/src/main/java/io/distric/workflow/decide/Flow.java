@@ -281,8 +281,11 @@ final class Flow {
     Event.Failure cause = failureBefore(instance, node);
     PlanNode.Guard guard = node.guard();
     boolean reached = cause == null && (guard == null || isChosen(instance, guard));
-    if (reached && failsByValue(instance, node, node.probe())) {
-      return;
+    if (reached) {
+      instance.noteClock(node, instance.context.now());
+      if (failsByValue(instance, node, node.probe())) {
+        return;
+      }
     }
     if (!reached || (node.condition() != null && !instance.isTrue(node.condition()))) {
       instance.skip(
@@ -297,6 +300,9 @@ final class Flow {
       case PlanNode.RunNested work -> NestedSteps.start(instance, node, work, ended);
       case PlanNode.Wait work -> Waits.start(instance, node, work);
       case PlanNode.Fail work -> Failures.start(instance, node, work);
+      case PlanNode.Finish work -> Finishes.start(instance, node, work);
+      case PlanNode.Detach _ ->
+          instance.awaitFollowUp(node, new FollowUp.Detach(instance.id(), node.ordinal()));
       case PlanNode.Choose choice -> {
         if (!failsByValue(instance, node, choice.probe())) {
           choose(instance, node, choice);

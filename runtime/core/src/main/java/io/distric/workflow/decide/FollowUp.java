@@ -93,6 +93,15 @@ sealed interface FollowUp {
   /** Ends an instance inside the block of a wait early, see {@link Blocks#stop}. */
   record Stop(UUID instance, String reason) implements FollowUp {}
 
+  /** Ends a workflow with an output, see {@link Finishes#stopWorkflow}. */
+  record Finish(UUID instance, int ordinal, byte[] output) implements FollowUp {}
+
+  /** Ends an instance inside a finished workflow, see {@link Finishes#stop}. */
+  record StopFinished(UUID instance, String reason) implements FollowUp {}
+
+  /** Starts the workflow of a step with {@code detached}. */
+  record Detach(UUID instance, int ordinal) implements FollowUp {}
+
   /** Continues the block of a wait, see {@link Blocks#advance}. */
   record AdvanceBlock(UUID instance, int ordinal) implements FollowUp {}
 

@@ -50,17 +50,16 @@ final class FollowUps {
     if (followUp instanceof FollowUp.TakeKept) {
       // This changes the target, or one of its nested instances.
       RuleSignals.handOver(decision, target, state);
-    } else if (followUp instanceof FollowUp.ReviewPauses review) {
-      new PauseMarks(state, decision).review(target, Pauses.own(target), review.changed());
-    } else if (followUp instanceof FollowUp.WaitBegan began) {
-      SignalWork.waitBegan(decision, target, began.ordinal());
-    } else {
-      changeTarget(decision, target, followUp, pauses);
+      return;
     }
-  }
-
-  private void changeTarget(
-      Decision decision, InstanceState target, FollowUp followUp, boolean pauses) {
+    if (followUp instanceof FollowUp.ReviewPauses review) {
+      new PauseMarks(state, decision).review(target, Pauses.own(target), review.changed());
+      return;
+    }
+    if (followUp instanceof FollowUp.WaitBegan began) {
+      SignalWork.waitBegan(decision, target, began.ordinal());
+      return;
+    }
     decision.followUp = followUp;
     InstanceDraft instance = decision.draft(target);
     switch (followUp) {
@@ -86,6 +85,9 @@ final class FollowUps {
         }
       }
       case FollowUp.Stop stop -> Blocks.stop(instance, stop.reason());
+      case FollowUp.Finish finish -> Finishes.stopWorkflow(instance, finish);
+      case FollowUp.StopFinished stop -> Finishes.stop(instance, stop.reason());
+      case FollowUp.Detach detach -> new DetachedStarts(state).start(instance, detach.ordinal());
       case FollowUp.AdvanceBlock advance -> {
         decision.currentTask = advance.ordinal();
         Blocks.advance(instance, advance.ordinal());

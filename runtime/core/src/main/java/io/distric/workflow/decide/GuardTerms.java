@@ -10,6 +10,7 @@ import io.distric.workflow.state.Term;
 import io.distric.workflow.state.Term.Aspect;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.List;
@@ -28,11 +29,13 @@ final class GuardTerms {
   /** More steps beside a guard are stored as one hash, which limits the size of records. */
   private static final int BESIDE_MAX = 256;
 
+  private final String root;
   private final ChildPlans children;
   private final WorkflowLanguage language;
   private final Map<String, StepTerms> byWorkflow = new TreeMap<>();
 
-  GuardTerms(ChildPlans children, WorkflowLanguage language) {
+  GuardTerms(String root, ChildPlans children, WorkflowLanguage language) {
+    this.root = root;
     this.children = children;
     this.language = language;
   }
@@ -64,6 +67,22 @@ final class GuardTerms {
     return found;
   }
 
+  /**
+   * Returns the steps {@code finish} of a child workflow that can run although a step has not
+   * ended. Unlike a {@code fail}, they let the parent go on.
+   */
+  List<String> earlyEnds(WorkflowPlan plan, PlanNode guarded) {
+    if (plan.workflow.equals(root)) {
+      return List.of();
+    }
+    BitSet behind = StepOrder.behind(plan, guarded);
+    return Arrays.stream(plan.nodes)
+        .filter(node -> !behind.get(node.ordinal()))
+        .flatMap(node -> of(plan).finishes(node.id()).stream())
+        .distinct()
+        .toList();
+  }
+
   /** Describes the tasks, loops and children that can run although a step has not ended. */
   List<Term> beside(WorkflowPlan plan, PlanNode guarded) {
     BitSet behind = StepOrder.behind(plan, guarded);
@@ -75,6 +94,9 @@ final class GuardTerms {
       }
     }
     List<Term> found = new ArrayList<>();
+    for (String id : earlyEnds(plan, guarded)) {
+      found.add(new Term(Aspect.BESIDE, id, Mix.mix(of(plan).condition(id), "finish " + id)));
+    }
     Set<String> called = new TreeSet<>();
     addEffects(plan, behind, found, called);
     reachable(called).values().forEach(child -> addEffects(child, new BitSet(), found, called));
@@ -91,6 +113,7 @@ final class GuardTerms {
       }
       switch (node.work()) {
         case PlanNode.RunTask task -> found.add(effect(plan, node, task.type()));
+        case PlanNode.Detach start -> found.add(effect(plan, node, start.workflow()));
         case PlanNode.RunWorkflow child -> {
           found.add(effect(plan, node, child.workflow()));
           called.add(child.workflow());
@@ -104,7 +127,7 @@ final class GuardTerms {
           addEffects(loop.body(), new BitSet(), found, called);
         }
         case PlanNode.Block block -> addEffects(block.body(), new BitSet(), found, called);
-        case PlanNode.Wait _, PlanNode.Choose _, PlanNode.Fail _ -> {}
+        case PlanNode.Wait _, PlanNode.Choose _, PlanNode.Fail _, PlanNode.Finish _ -> {}
       }
     }
   }

@@ -8,6 +8,7 @@ import io.distric.workflow.state.EffectRecord;
 import io.distric.workflow.state.EndedRun;
 import io.distric.workflow.state.KeptValues;
 import io.distric.workflow.state.RunPlace;
+import io.distric.workflow.state.StartedWorkflows;
 import io.distric.workflow.state.StoppedRun;
 import io.distric.workflow.state.Undoing;
 import java.util.Map;
@@ -144,7 +145,8 @@ final class HandOvers {
         && outer.record().undoing().isUnfinished()
         && outer.record().ended().runs() > RUNS_MAX
         && run.record().undoing() == Undoing.FINISHED
-        && !run.counts().hasUndos();
+        && !run.counts().hasUndos()
+        && !StartedWorkflows.areIn(run.record());
   }
 
   private static EffectRecord counted(EffectRecord outer, EndedRun run) {

@@ -169,7 +169,9 @@ final class IdempotencyKeys {
           PlanNode.Block _,
           PlanNode.Wait _,
           PlanNode.Choose _,
-          PlanNode.Fail _ ->
+          PlanNode.Fail _,
+          PlanNode.Finish _,
+          PlanNode.Detach _ ->
           false;
     };
   }

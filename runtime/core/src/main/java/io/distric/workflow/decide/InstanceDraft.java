@@ -182,6 +182,20 @@ final class InstanceDraft {
     return task;
   }
 
+  /** Fixes the value of {@code clock()} for a step, unless an earlier run has done so. */
+  void noteClock(PlanNode node, long time) {
+    if (node.readsClock() && effects != null) {
+      effects = effects.withClock(node.id(), time);
+    }
+  }
+
+  /** Starts a step that the engine ends itself, in a follow-up. */
+  void awaitFollowUp(PlanNode node, FollowUp end) {
+    tasks[node.ordinal()] = TaskState.paused(context.now(), Long.MAX_VALUE);
+    emit(node.ordinal(), Status.PENDING, null, null);
+    decision.followUps.add(end);
+  }
+
   void ready(int ordinal) {
     TaskState before = tasks[ordinal];
     TaskState ready = TaskState.ready(before, decision.takePosition());

@@ -7,6 +7,7 @@ import io.distric.command.Starter;
 import io.distric.dsl.value.Scope;
 import io.distric.dsl.value.Value;
 import io.distric.workflow.plan.ChildPlans;
+import io.distric.workflow.plan.ClockCalls;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.plan.WorkflowPlan;
 import io.distric.workflow.state.DefinitionTable;
@@ -86,6 +87,10 @@ final class InstanceScope implements Scope, ChildPlans {
     if (value != null) {
       return value;
     }
+    String timed = ClockCalls.step(name);
+    if (timed != null) {
+      return clock(timed);
+    }
     WorkflowPlan.Body body = draft.plan.body;
     if (body != null && name.equals(body.item())) {
       return keep(name, parse(element()));
@@ -105,6 +110,11 @@ final class InstanceScope implements Scope, ChildPlans {
       case ERROR -> error();
       case String other -> constantOrStep(other);
     };
+  }
+
+  private Value clock(String step) {
+    Long time = draft.effects == null ? null : draft.effects.clocks().get(step);
+    return new Value.Time(Instant.ofEpochMilli(time == null ? draft.context.now() : time));
   }
 
   private Value constantOrStep(String name) {

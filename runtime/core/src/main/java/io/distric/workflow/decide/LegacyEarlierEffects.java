@@ -82,7 +82,12 @@ final class LegacyEarlierEffects {
       case PlanNode.Block block ->
           Arrays.stream(block.body().nodes).anyMatch(LegacyEarlierEffects::mayHaveUndo);
       case PlanNode.RunWorkflow _ -> true;
-      case PlanNode.Wait _, PlanNode.Choose _, PlanNode.Fail _ -> false;
+      case PlanNode.Wait _,
+          PlanNode.Choose _,
+          PlanNode.Fail _,
+          PlanNode.Finish _,
+          PlanNode.Detach _ ->
+          false;
     };
   }
 }

@@ -141,7 +141,7 @@ final class LegacyEnds {
     FollowUp.Ended end = report.end();
     // An instance whose undo was repeated is not held.
     NestedRuns runs = before.hasHeld() ? before.released() : before.ended(end.nested());
-    StoppedRun stopped = stopped(node, end);
+    StoppedRun stopped = stopped(instance, node, end);
     runs = runs.with(runs.stopped().with(end.number(), stopped));
     boolean goesOn = instance.phase != Phase.COMPENSATION;
     // Another undo of this instance can still fail, so that it is not undone as a whole.
@@ -167,11 +167,11 @@ final class LegacyEnds {
     NestedRuns runs = before.ended(end.nested()).withUndone(report.undone());
     if (end.status() == Status.COMPLETED) {
       runs = report.held() ? runs.holding(end.nested()) : runs;
-      StoppedRun kept = stopped(node, end);
+      StoppedRun kept = stopped(instance, node, end);
       runs = kept == null ? runs : runs.with(runs.stopped().with(end.number(), kept));
       return LoopResults.add(instance, node, runs, end);
     }
-    StoppedRun stopped = stopped(node, end);
+    StoppedRun stopped = stopped(instance, node, end);
     Event.Failure error = end.error();
     runs = withNewKeys(instance, node, runs, end);
     runs = report.dropsEffects() ? runs.withDroppedEffects() : runs;
@@ -185,7 +185,7 @@ final class LegacyEnds {
     if (runs.failure() != null) {
       return runs;
     }
-    String place = NestedEnds.place(node, end);
+    String place = NestedEnds.place(instance, node, end);
     String status = end.status().word();
     return runs.failed(
         error == null
@@ -216,7 +216,8 @@ final class LegacyEnds {
    * A retry runs the steps of {@code on_failure} from their beginning, so they keep nothing, except
    * for {@code undo_on}.
    */
-  private static @Nullable StoppedRun stopped(PlanNode node, FollowUp.Ended end) {
+  private static @Nullable StoppedRun stopped(
+      InstanceDraft instance, PlanNode node, FollowUp.Ended end) {
     StoppedRun run = end.stopped();
     if (run == null
         || (node.part() != PlanNode.Part.MAIN && !(node.work() instanceof PlanNode.Block))) {
@@ -225,13 +226,13 @@ final class LegacyEnds {
     Event.Failure undo = run.undoFailure();
     return undo == null
         ? run
-        : run.withUndoFailure(NestedEnds.at(NestedEnds.place(node, end), undo));
+        : run.withUndoFailure(NestedEnds.at(NestedEnds.place(instance, node, end), undo));
   }
 
   private static Event.Failure undoFailure(
       InstanceDraft instance, PlanNode node, FollowUp.Ended end, Event.Failure error) {
     return instance.context.has(EngineFeature.NESTED_RETRIES)
-        ? NestedEnds.at(NestedEnds.place(node, end), error)
+        ? NestedEnds.at(NestedEnds.place(instance, node, end), error)
         : error;
   }
 }

@@ -183,7 +183,7 @@ final class LegacyNestedUndos {
               && (runs.results().size() > 0
                   || runs.stopped().haveEffects()
                   || runs.hasDroppedEffects());
-      case PlanNode.Choose _, PlanNode.Fail _ -> false;
+      case PlanNode.Choose _, PlanNode.Fail _, PlanNode.Finish _, PlanNode.Detach _ -> false;
     };
   }
 }

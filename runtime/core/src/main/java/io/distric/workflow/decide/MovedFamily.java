@@ -3,6 +3,9 @@ package io.distric.workflow.decide;
 import io.distric.api.Event;
 import io.distric.command.ChildWorkflows;
 import io.distric.command.TaggedFields;
+import io.distric.dsl.ast.Step;
+import io.distric.dsl.expand.WorkflowConstants;
+import io.distric.workflow.plan.ClockCalls;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.plan.PlanNode.Part;
 import io.distric.workflow.plan.WorkflowPlan;
@@ -125,6 +128,12 @@ final class MovedFamily {
   private void add(InstanceState before, InstanceHeader target) {
     InstanceHeader header = checked(before.header, target);
     refuse(before, Moves.stepObstacle(state, before, header.plan, open));
+    if (before.effects == null && needsRecord(header)) {
+      refuse(
+          before,
+          "it began before an upgrade and has no record of its effects, which finish, detached and"
+              + " clock() need; let it end in its version");
+    }
     if (open && isEnding(before) && header.compensates() != before.header.compensates()) {
       refuse(before, "it is ending, and that version differs in 'compensate'");
     }
@@ -151,6 +160,21 @@ final class MovedFamily {
         }
       }
     }
+  }
+
+  private boolean needsRecord(InstanceHeader header) {
+    Stream<WorkflowPlan> children =
+        ChildWorkflows.of(header.fields).versions().entrySet().stream()
+            .map(it -> decision.context.definitions().get(it.getKey(), it.getValue()))
+            .flatMap(use -> Stream.ofNullable(use == null ? null : use.plan));
+    return Stream.concat(Stream.of(header.plan), children)
+        .flatMap(plan -> plan.source.allSteps().stream())
+        .anyMatch(
+            step ->
+                step instanceof Step.Finish
+                    || step instanceof Step.Detached
+                    || Stream.concat(step.condition().stream(), WorkflowConstants.expressions(step))
+                        .anyMatch(ClockCalls::isIn));
   }
 
   private static boolean isEnding(InstanceState instance) {
@@ -224,6 +248,10 @@ final class MovedFamily {
       PlanNode node = old.begun(oldNode.ordinal()) ? Moves.find(moved.plan, oldNode) : null;
       if (node != null && node.kind().equals(oldNode.kind())) {
         noteCompletedRuns(old, oldNode, moved, node);
+        long began = old.task(oldNode.ordinal()).startedAt();
+        if (began != 0 || !old.ended(oldNode.ordinal())) {
+          moved.noteClock(node, began == 0 ? decision.context.now() : began);
+        }
         String fault = MovedProgress.update(old, oldNode, moved, node);
         fault = fault == null ? MovedTimers.update(old, oldNode, moved, node) : fault;
         if (fault != null) {

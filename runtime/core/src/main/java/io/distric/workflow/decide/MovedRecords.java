@@ -84,7 +84,7 @@ final class MovedRecords {
       InstanceState before = family.get(i).before();
       InstanceState after = family.get(i).after();
       Nesting nesting = before.header.nesting;
-      EffectRecord record = Objects.requireNonNull(before.effects);
+      EffectRecord record = Objects.requireNonNull(after.effects);
       Pair outer = nesting == null ? null : pairs.get(nesting.outer());
       Pair pair = pair(outer, before, after, record, !record.isReopened());
       pairs.put(before.header.id(), pair);
@@ -136,6 +136,9 @@ final class MovedRecords {
 
   private Effect effect(Pair pair, EffectRecord record, Effect effect) {
 
+    if (effect.is(Effect.START)) {
+      return effect;
+    }
     PlanNode old = task(pair.old, effect.step());
     PlanNode node = task(pair.moved, effect.step());
     if (old != null && node != null && effect.equals(record.last(effect.step()))) {

@@ -1,13 +1,16 @@
 package io.distric.workflow.decide;
 
 import io.distric.api.Event;
+import io.distric.api.InstanceRecord;
 import io.distric.api.Status;
+import io.distric.command.EngineFeature;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.plan.PlanNode.Part;
 import io.distric.workflow.state.EffectLists;
 import io.distric.workflow.state.EffectRecord;
 import io.distric.workflow.state.NestedRuns;
 import io.distric.workflow.state.Nesting;
+import io.distric.workflow.state.StartedWorkflows;
 import io.distric.workflow.state.StoppedRun;
 import io.distric.workflow.state.TaskState;
 import io.distric.workflow.state.TaskState.Stage;
@@ -41,6 +44,9 @@ final class NestedEnds {
       instance.decision.followUps.add(
           new FollowUp.HandOver(
               instance.report(nesting, status, output, stopped), HandOvers.of(instance, stopped)));
+    } else if (status != Status.COMPLETED) {
+      InstanceRecord ended = Objects.requireNonNull(instance.finished);
+      instance.finished = StartedWorkflows.addTo(ended, instance.record());
     }
   }
 
@@ -125,19 +131,22 @@ final class NestedEnds {
         record.hasFailedUndo() ? cause.failure() : Objects.requireNonNull(end.error());
     return runs.failure() != null || stoppedByWait
         ? runs
-        : runs.failed(at(place(node, end), error));
+        : runs.failed(at(place(instance, node, end), error));
   }
 
-  static String place(PlanNode node, FollowUp.Ended end) {
+  static String place(InstanceDraft outer, PlanNode node, FollowUp.Ended end) {
+    int round = end.number() + (outer.context.has(EngineFeature.ROUNDS) ? 0 : 1);
     return switch (node.work()) {
       case PlanNode.Foreach _ -> "element " + end.number() + " of '" + node.id() + "'";
-      case PlanNode.Repeat _ -> "round " + (end.number() + 1) + " of '" + node.id() + "'";
+      case PlanNode.Repeat _ -> "round " + round + " of '" + node.id() + "'";
       case PlanNode.RunWorkflow child -> "workflow '" + child.workflow() + "'";
       case PlanNode.RunTask _,
           PlanNode.Block _,
           PlanNode.Wait _,
           PlanNode.Choose _,
-          PlanNode.Fail _ ->
+          PlanNode.Fail _,
+          PlanNode.Finish _,
+          PlanNode.Detach _ ->
           "'" + node.id() + "'";
     };
   }

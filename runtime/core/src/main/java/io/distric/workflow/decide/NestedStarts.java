@@ -84,10 +84,15 @@ final class NestedStarts {
 
   private void failWithoutPlan(InstanceDraft outer, int ordinal) {
     String workflow = ((PlanNode.RunWorkflow) outer.plan.node(ordinal).work()).workflow();
+    Flow.failed(outer, ordinal, withoutPlan(outer, workflow));
+  }
+
+  /** Says why an instance cannot start another workflow. */
+  Event.Failure withoutPlan(InstanceDraft outer, String workflow) {
     DefinitionTable.Use use = child(outer, workflow);
     String why = use == null ? "did not exist in the catalog" : "cannot be run: " + use.fault;
     String code = use == null ? "workflow_missing" : "workflow_invalid";
-    Flow.failed(outer, ordinal, new Event.Failure(code, "workflow '" + workflow + "' " + why));
+    return new Event.Failure(code, "workflow '" + workflow + "' " + why);
   }
 
   private DefinitionTable.@Nullable Use child(InstanceDraft outer, String workflow) {
@@ -182,6 +187,7 @@ final class NestedStarts {
         .without(Field.VIOLATIONS)
         .without(Field.LABEL_FAULTS)
         .without(Field.PAUSE)
+        .without(Field.DETACHED_STARTS)
         .without(Field.CHILD_KEY);
   }
 
@@ -213,7 +219,7 @@ final class NestedStarts {
   /**
    * Returns the message that started the outermost instance. The bodies of loops do not store it.
    */
-  private static byte @Nullable [] message(Decision decision, InstanceHeader header) {
+  static byte @Nullable [] message(Decision decision, InstanceHeader header) {
     InstanceState outer =
         header.plan.body == null || header.nesting == null
             ? null

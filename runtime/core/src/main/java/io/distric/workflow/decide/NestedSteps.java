@@ -375,10 +375,13 @@ final class NestedSteps {
     String reason = "workflow instance " + instance.id() + " ends";
     Event.Failure stopped = !now && Blocks.isStopping(instance) ? instance.error : null;
     for (UUID nested : runs.open()) {
-      instance.decision.followUps.add(
-          stopped == null
-              ? new FollowUp.Cancel(nested, reason, now)
-              : new FollowUp.Stop(nested, stopped.message()));
+      if (stopped == null) {
+        instance.decision.followUps.add(new FollowUp.Cancel(nested, reason, now));
+      } else if (Finishes.isStopping(instance)) {
+        instance.decision.followUps.add(new FollowUp.StopFinished(nested, stopped.message()));
+      } else {
+        instance.decision.followUps.add(new FollowUp.Stop(nested, stopped.message()));
+      }
     }
   }
 

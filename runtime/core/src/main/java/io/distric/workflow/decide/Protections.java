@@ -113,7 +113,7 @@ final class Protections {
           DefinitionTable.Use use = version == null ? null : definitions.get(workflow, version);
           return use == null ? null : use.plan;
         };
-    this.terms = new GuardTerms(children, context.language());
+    this.terms = new GuardTerms(root.workflow, children, context.language());
     around.forEach(roles -> addSignalRoles(header.plan, roles));
     addSignalRoles(header.plan);
     if (!versions.isEmpty()) {
@@ -159,7 +159,12 @@ final class Protections {
             case PlanNode.Repeat loop -> steps(loop.body());
             case PlanNode.Block block -> steps(block.body());
             case PlanNode.RunWorkflow child -> child(child.workflow());
-            case PlanNode.RunTask _, PlanNode.Wait _, PlanNode.Choose _, PlanNode.Fail _ ->
+            case PlanNode.RunTask _,
+                PlanNode.Wait _,
+                PlanNode.Choose _,
+                PlanNode.Fail _,
+                PlanNode.Finish _,
+                PlanNode.Detach _ ->
                 List.of();
           };
       if (!inner.isEmpty() || restrictsSenders(plan, node)) {
@@ -182,6 +187,7 @@ final class Protections {
     String id = stepId(plan, node);
     List<Term> kept = ownTerms(plan, node, inner);
     Set<String> names = ownNames(steps, id, node, inner);
+    terms.earlyEnds(plan, node).forEach(end -> names.addAll(steps.conditionNames(end)));
     List<String> own = steps.withInner(id);
     List<PlanNode> gates = new ArrayList<>();
     for (PlanNode other : plan.nodes) {
@@ -221,6 +227,7 @@ final class Protections {
     }
     Set<String> reads = new TreeSet<>(steps.conditionReads(id));
     reads.addAll(steps.inputReads(id));
+    terms.earlyEnds(plan, node).forEach(end -> reads.addAll(steps.conditionReads(end)));
     boolean unsteady = inner.stream().anyMatch(Guarded::isUnsteady);
     return new Guarded(
         protection(plan, node, inner, kept), plan, node, gates, inner, reads, sources, unsteady);

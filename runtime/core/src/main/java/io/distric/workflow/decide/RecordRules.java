@@ -64,9 +64,16 @@ final class RecordRules implements EffectRules {
     if (instance.record().isHandled()) {
       return false;
     }
-    instance.effects = Successors.ofNewFailure(instance.record()).handled(true);
+    instance.effects =
+        Successors.ofNewFailure(instance.record())
+            .withoutClocks(step -> runsOnFailure(instance.plan.named(step)))
+            .handled(true);
     Resets.onFailure(instance);
     return true;
+  }
+
+  private static boolean runsOnFailure(@Nullable PlanNode node) {
+    return node != null && node.part() == PlanNode.Part.ON_FAILURE;
   }
 
   @Override

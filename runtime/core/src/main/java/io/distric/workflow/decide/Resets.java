@@ -70,9 +70,10 @@ final class Resets {
   /** Returns the state in which a dead letter repeats its failed undos. */
   static InstanceState undos(InstanceState failed) {
     EffectRecord record = FailedUndos.repeated(Objects.requireNonNull(failed.effects));
-    // A move can have added 'compensate'.
-    return forUndos(
-        failed.with(failed.header.compensates() ? record.with(Undoing.UNFINISHED) : record));
+    // A move can have added 'compensate'. A workflow that a finish has stopped never compensates.
+    EffectRecord.Cause cause = Objects.requireNonNull(record.cause());
+    boolean compensates = failed.header.compensates() && !Blocks.isInterruption(cause);
+    return forUndos(failed.with(compensates ? record.with(Undoing.UNFINISHED) : record));
   }
 
   /** Returns the state in which an ended instance compensates, with the cause in its record. */
@@ -173,7 +174,8 @@ final class Resets {
   /** Returns whether a step has ended, and a retry without {@code from} does not run it again. */
   static boolean isFinished(PlanNode node, TaskState task) {
     return switch (task.stage()) {
-      case COMPLETED -> true;
+      // A retry must not go on behind a finish.
+      case COMPLETED -> !(node.work() instanceof PlanNode.Finish);
       case SKIPPED -> task.error() == null;
       case FAILED -> node.tolerates(task.error());
       case READY, WAITING, RUNNING, CANCELLED, PAUSED, NESTED, RESET -> false;

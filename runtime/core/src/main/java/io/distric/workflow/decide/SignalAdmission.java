@@ -74,7 +74,11 @@ final class SignalAdmission {
         case PlanNode.Block block -> addWaits(block.body());
         case PlanNode.RunWorkflow child ->
             calls.computeIfAbsent(plan.workflow, _ -> new TreeSet<>()).add(child.workflow());
-        case PlanNode.RunTask _, PlanNode.Choose _, PlanNode.Fail _ -> {}
+        case PlanNode.RunTask _,
+            PlanNode.Choose _,
+            PlanNode.Fail _,
+            PlanNode.Finish _,
+            PlanNode.Detach _ -> {}
       }
     }
   }

@@ -26,8 +26,7 @@ final class StepOrder {
   /** Names a step that waits for a gate, but runs without it in another plan; or returns null. */
   static @Nullable String lostFollower(WorkflowPlan before, PlanNode gate, WorkflowPlan after) {
     PlanNode same = Moves.find(after, gate);
-    if (same == null
-        || !(same.work() instanceof PlanNode.Fail) && gate.work() instanceof PlanNode.Fail) {
+    if (same == null || (gate.endsWorkflow() && !same.kind().equals(gate.kind()))) {
       return "it removes or replaces step '" + gate.id() + "'";
     }
     BitSet waiting = after.followers(same.ordinal());
@@ -58,10 +57,10 @@ final class StepOrder {
     }
     boolean runsTask = gate.work() instanceof PlanNode.RunTask;
     return switch (task.stage()) {
-      case COMPLETED -> true;
+      case COMPLETED -> !(gate.work() instanceof PlanNode.Finish);
       case SKIPPED -> task.error() == null;
       case READY, WAITING, RUNNING, FAILED -> runsTask;
-      case PAUSED, NESTED -> !(gate.work() instanceof PlanNode.Fail);
+      case PAUSED, NESTED -> !gate.endsWorkflow();
       case CANCELLED, RESET -> false;
     };
   }

@@ -78,7 +78,11 @@ final class Successors {
     return record
         .withCounted(counted)
         .mapOwn(effect -> effect.is(Effect.ON_FAILURE) ? effect.superseded() : effect)
-        .mapEnded(run -> run.place().onFailure() ? all(run) : run);
+        .mapEnded(run -> run.place().onFailure() ? withoutClocks(all(run)) : run);
+  }
+
+  private static EndedRun withoutClocks(EndedRun run) {
+    return run.with(run.record().mapAll(each -> each.withoutClocks(_ -> true)));
   }
 
   /**

@@ -44,6 +44,7 @@ final class Undos {
     Effect effect = UndoValues.atStart(instance, pending, node).withUndo(undo.named(node.id()));
     instance.effects = record.with(effect);
     Resets.again(instance, node);
+    instance.noteClock(node, instance.context.now());
     String lack = lack(instance, effect, node);
     if (lack == null) {
       instance.ready(node.ordinal());

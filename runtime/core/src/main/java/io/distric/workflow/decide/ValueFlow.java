@@ -102,7 +102,7 @@ final class ValueFlow {
     }
 
     boolean isTask() {
-      return node != null && node.work() instanceof PlanNode.RunTask;
+      return node != null && node.sendsParameters();
     }
 
     /** Returns the values that it reads outside its condition. */
@@ -203,12 +203,17 @@ final class ValueFlow {
         if (inner != null) {
           child.params().forEach(it -> addField(inner, INPUT, it.key(), value.key, place, it));
           // A child can pass its input on to its output without a step.
-          for (Expr.Entry field : inner.source.output()) {
-            nest(value.key, Protection.key(inner.workflow, OUTPUT + "." + field.key()));
+          for (String field : outputFields(inner)) {
+            nest(value.key, Protection.key(inner.workflow, OUTPUT + "." + field));
           }
         }
       }
-      case Step.Fail _, Step.Finish _, Step.Detached _ -> {}
+      case Step.Detached start -> {
+        value.data.put(TYPE, new Part(Mix.mix(0, start.workflow()), Part.NONE.reads));
+        start.params().forEach(it -> value.data.put(it.key(), part(place, List.of(it.value()))));
+      }
+      case Step.Finish end -> addOutput(place, value, end);
+      case Step.Fail _ -> {}
     }
     if (inner != null) {
       nest(value.key, inner);
@@ -216,6 +221,26 @@ final class ValueFlow {
         addSteps(new Place(inner, elements), value.condition);
       }
     }
+  }
+
+  /** A {@code finish} also decides that the workflow has none of its other outputs. */
+  private void addOutput(Place place, Source value, Step.Finish end) {
+    WorkflowPlan plan = place.plan;
+    end.output().forEach(it -> addField(plan, OUTPUT, it.key(), value.key, place, it));
+    Part chosen = new Part(0, new TreeSet<>(List.of(value.key)));
+    for (String field : outputFields(plan)) {
+      link(plan, OUTPUT + "." + field, plan.workflow).data.merge(value.key, chosen, Part::and);
+    }
+  }
+
+  private static List<String> outputFields(WorkflowPlan plan) {
+    Stream<Expr.Entry> early =
+        plan.source.allSteps().stream()
+            .flatMap(it -> it instanceof Step.Finish end ? end.output().stream() : Stream.empty());
+    return Stream.concat(plan.source.output().stream(), early)
+        .map(Expr.Entry::key)
+        .distinct()
+        .toList();
   }
 
   private void addParameters(Place place, Source value, Step.Task task) {

@@ -10,6 +10,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Collects the expressions of one workflow definition and compiles them together, which is faster
@@ -24,6 +25,9 @@ final class Expressions {
   private final List<Expr> sources = new ArrayList<>();
   private List<CompiledExpression> compiled = List.of();
 
+  /** The step of the next expressions. Without one, {@code clock()} is the time of evaluation. */
+  @Nullable PlanDraft step;
+
   Expressions(WorkflowLanguage language) {
     this.language = language;
   }
@@ -31,8 +35,16 @@ final class Expressions {
   /** Adds an expression. Call the supplier only after {@link #compile}. */
   Supplier<CompiledExpression> add(Expr source) {
     int position = sources.size();
-    sources.add(source);
+    sources.add(ClockCalls.isIn(source) ? withClock(source) : source);
     return () -> compiled.get(position);
+  }
+
+  private Expr withClock(Expr source) {
+    if (step == null) {
+      return ClockCalls.replace(source, "");
+    }
+    step.readsClock = true;
+    return ClockCalls.replace(source, step.id);
   }
 
   Optional<Supplier<CompiledExpression>> add(Optional<Expr> source) {

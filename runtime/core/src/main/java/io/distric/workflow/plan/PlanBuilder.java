@@ -113,6 +113,7 @@ public final class PlanBuilder {
     workflow
         .onFailure()
         .ifPresent(onFailure -> onFailure.steps().forEach(s -> add(s, Part.ON_FAILURE, null)));
+    expressions.step = null;
     ownNames.addEntries(workflow.output());
     Supplier<Binding> output = expressions.addParams(workflow.output());
     ownNames.addEntries(workflow.state());
@@ -149,6 +150,7 @@ public final class PlanBuilder {
     Optional<Expr> until = loop.map(Step.Repeat::until);
     steps.forEach(step -> add(step, Part.MAIN, null));
     addUndos();
+    expressions.step = null;
     until.ifPresent(ownNames::add);
     Optional<Supplier<CompiledExpression>> condition = expressions.add(until);
     Probe probe = loop.map(it -> probe(it, it.until(), true)).orElse(null);
@@ -180,8 +182,8 @@ public final class PlanBuilder {
       case Step.Wait pause -> addWait(pause, part, guard);
       case Step.Fail failure -> addFail(failure, part, guard);
       case Step.Child child -> addChild(child, part, guard);
-      case Step.Finish _, Step.Detached _ ->
-          throw new BadDefinitionException("step '" + step.id() + "' cannot run");
+      case Step.Finish end -> addFinish(end, part, guard);
+      case Step.Detached start -> addDetached(start, part, guard);
     }
   }
 
@@ -206,6 +208,8 @@ public final class PlanBuilder {
     draft.names.add(loop.until());
     long every = loop.every().toMillis();
     draft.inside = inner.ids();
+    // The pause is computed after each round.
+    expressions.step = null;
     @Nullable Supplier<CompiledExpression> computed = compile(draft, loop.computedEvery());
     draft.work =
         () ->
@@ -286,6 +290,22 @@ public final class PlanBuilder {
         Stream.concat(Stream.of(failure.code()), failure.message().stream()).toList();
     Probe probe = probe(failure, new Expr.ListOf(values, Span.NONE), false);
     draft.work = () -> new PlanNode.Fail(code.get(), message == null ? null : message.get(), probe);
+  }
+
+  private void addFinish(Step.Finish end, Part part, @Nullable Guard guard) {
+    if (Step.all(workflow.steps()).stream().noneMatch(step -> step.id().equals(end.id()))) {
+      throw new BadDefinitionException("'" + end.id() + "' cannot finish after a failure");
+    }
+    PlanDraft draft = draft(end, part, guard);
+    Supplier<Binding> output = bind(draft, end.output());
+    draft.work = () -> new PlanNode.Finish(output.get());
+  }
+
+  private void addDetached(Step.Detached start, Part part, @Nullable Guard guard) {
+    PlanDraft draft = draft(start, part, guard);
+    Supplier<Binding> input = bind(draft, start.params());
+    ownNames.addNames(List.of(WorkflowPlan.MESSAGE));
+    draft.work = () -> new PlanNode.Detach(start.workflow(), input.get());
   }
 
   private void addChild(Step.Child child, Part part, @Nullable Guard guard) {
@@ -458,6 +478,7 @@ public final class PlanBuilder {
     }
     PlanDraft draft = new PlanDraft(drafts.size(), id, part, after, guard);
     drafts.add(draft);
+    expressions.step = draft;
     return draft;
   }
 

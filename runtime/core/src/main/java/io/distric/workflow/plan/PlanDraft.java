@@ -49,6 +49,7 @@ final class PlanDraft {
   Collection<String> inside = List.of();
 
   boolean optional;
+  boolean readsClock;
 
   /** For a wait: the node of the steps after {@code while}, or null. */
   @Nullable PlanDraft block;
@@ -80,6 +81,7 @@ final class PlanDraft {
         compiled == null ? null : compiled.get(),
         probe,
         optional,
+        readsClock,
         Objects.requireNonNull(work, "each step has work").get());
   }
 }

@@ -10,8 +10,8 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node in the plan of a workflow: a task, a switch, a loop, a child workflow, a wait or a
- * failure. Immutable.
+ * A node in the plan of a workflow: a task, a switch, a loop, a child workflow, a wait, a start or
+ * an end. Immutable.
  *
  * @param ordinal position in the plan; part of the task ids
  * @param part part of the workflow to which the step belongs
@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param condition the node runs only if this is true; null: always
  * @param probe finds the faults of the condition; null if there is none
  * @param optional whether the workflow goes on if the step fails, from engine level 5 on
+ * @param readsClock whether an expression of the step calls {@code clock()}
  * @param work what the node does
  */
 public record PlanNode(
@@ -33,6 +34,7 @@ public record PlanNode(
     @Nullable CompiledExpression condition,
     @Nullable Probe probe,
     boolean optional,
+    boolean readsClock,
     Work work) {
 
   /** Returns the work of a node that runs a task. */
@@ -57,6 +59,16 @@ public record PlanNode(
             && cause.code().equals(Wait.NO_TIME));
   }
 
+  /** Returns whether the step is a {@code fail} or a {@code finish}. */
+  public boolean endsWorkflow() {
+    return work instanceof Fail || work instanceof Finish;
+  }
+
+  /** Returns whether the step sends its parameters out of the instance. */
+  public boolean sendsParameters() {
+    return work instanceof RunTask || work instanceof Detach;
+  }
+
   /** Returns the task type or the word of the step, in quotes. Snapshots contain this text. */
   public String kind() {
     return switch (work) {
@@ -64,6 +76,8 @@ public record PlanNode(
       case RunNested nested -> "'" + nested.word() + "'";
       case Wait _ -> "'wait'";
       case Fail _ -> "'fail'";
+      case Finish _ -> "'finish'";
+      case Detach _ -> "'detached'";
       case Choose _ -> "'switch'";
     };
   }
@@ -183,6 +197,12 @@ public record PlanNode(
    */
   public record Fail(CompiledExpression code, @Nullable CompiledExpression message, Probe probe)
       implements Work {}
+
+  /** Completes the workflow. The engine does this without a worker. */
+  public record Finish(Binding output) implements Work {}
+
+  /** Starts a workflow that lives on its own. The engine does this without a worker. */
+  public record Detach(String workflow, Binding input) implements Work {}
 
   /** Runs nested instances. */
   public sealed interface RunNested extends Work {

@@ -13,6 +13,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the values on which a step depends, also through the results of other steps. A value is
@@ -61,11 +62,15 @@ public final class StepReads {
         .anyMatch(path -> path.head().equals(WorkflowPlan.MESSAGE));
   }
 
-  /** Of a step and the steps in it, returns those that are a {@code fail} or contain one. */
+  /** Of a step and the steps in it, returns those that are or contain an end of the workflow. */
   public Stream<String> withFail(String id) {
     return withInner(id)
         .map(Step::id)
-        .filter(each -> withInner(each).anyMatch(Step.Fail.class::isInstance));
+        .filter(each -> withInner(each).anyMatch(StepReads::endsWorkflow));
+  }
+
+  static boolean endsWorkflow(@Nullable Step step) {
+    return step instanceof Step.Fail || step instanceof Step.Finish;
   }
 
   private Stream<Step> withInner(String id) {

@@ -88,11 +88,18 @@ public final class StepTerms {
     return step == null ? List.of() : Step.all(List.of(step)).stream().map(Step::id).toList();
   }
 
-  /** Returns the loops and waits around a {@code fail}; nothing for another step. */
+  /**
+   * Returns the loops and waits around a {@code fail} or {@code finish}; nothing for another step.
+   */
   public List<String> aroundFail(String id) {
-    return steps.get(id) instanceof Step.Fail
+    return StepReads.endsWorkflow(steps.get(id))
         ? Stream.iterate(loops.get(id), Objects::nonNull, loops::get).toList()
         : List.of();
+  }
+
+  /** Returns the ids of the steps {@code finish} among a step and the steps inside it. */
+  public List<String> finishes(String id) {
+    return withInner(id).stream().filter(it -> steps.get(it) instanceof Step.Finish).toList();
   }
 
   /** Returns a hash of the expressions that decide whether a step runs. */
@@ -196,7 +203,9 @@ public final class StepTerms {
           case Step.Switch choice -> hash("switch", List.of(choice.on()));
           case Step.Wait _ -> timeout(id);
           case Step.Repeat loop -> loop.max();
-          case Step.Foreach _, Step.Child _, Step.Detached _, Step.Fail _, Step.Finish _ -> 0;
+          case Step.Finish end -> ofParameters("finish", end.output());
+          case Step.Detached start -> ofParameters(start.workflow(), start.params());
+          case Step.Foreach _, Step.Child _, Step.Fail _ -> 0;
         };
     long terms = Mix.mix(Mix.mix(condition(id), settings(id)), own);
     return Mix.mix(terms, String.join("\n", withInner(id)));

@@ -59,7 +59,11 @@ final class VariableTypes {
         break;
       }
     }
-    this.output = entries(workflow.output(), List.of());
+    this.output =
+        workflow.allSteps().stream()
+            .filter(Step.Finish.class::isInstance)
+            .map(end -> results.getOrDefault(end.id(), NONE))
+            .reduce(entries(workflow.output(), List.of()), TimeType::or);
   }
 
   TimeType output() {
@@ -103,7 +107,8 @@ final class VariableTypes {
         yield TimeType.declared(pause.answer().payload());
       }
       case Step.Child child -> children.getOrDefault(child.workflow(), NONE);
-      case Step.Fail _, Step.Finish _, Step.Detached _ -> NONE;
+      case Step.Finish end -> entries(end.output(), loops);
+      case Step.Fail _, Step.Detached _ -> NONE;
       case Step.Switch choice -> {
         choice.inside().forEach(steps -> add(steps, loops));
         yield rewriter(loops).type(choice.on());

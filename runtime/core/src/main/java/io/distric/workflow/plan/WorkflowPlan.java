@@ -279,7 +279,12 @@ public final class WorkflowPlan {
             case PlanNode.RunTask task ->
                 TaskPolicy.of(
                     task.options(), options, defaults, !TaskDescriptions.isReserved(task.type()));
-            case PlanNode.Choose _, PlanNode.Wait _, PlanNode.Fail _, PlanNode.RunNested _ ->
+            case PlanNode.Choose _,
+                PlanNode.Wait _,
+                PlanNode.Fail _,
+                PlanNode.Finish _,
+                PlanNode.Detach _,
+                PlanNode.RunNested _ ->
                 TaskPolicy.of(Options.NONE, options, defaults, false);
           };
     }

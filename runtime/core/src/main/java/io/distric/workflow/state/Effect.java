@@ -34,7 +34,10 @@ public record Effect(
   /** The steps have run again since, so their current results do not belong to this effect. */
   public static final int EARLIER_RUN = 8;
 
-  static final int FLAGS_MAX = 15;
+  /** A step has started a detached workflow. The key of the request is the id of its instance. */
+  public static final int START = 16;
+
+  static final int FLAGS_MAX = 31;
 
   private static final long OVERHEAD = 120;
 
@@ -42,6 +45,18 @@ public record Effect(
   public static Effect ofMany(String path, String undo, int position) {
     Request request = new Request("", "", 0, Request.State.CERTAIN, false);
     return new Effect(path, request, position, position, 0, KeptValues.LOST, new Undo(undo));
+  }
+
+  /**
+   * Creates the entry for a detached start.
+   *
+   * @param identity see {@link StartedWorkflows}
+   */
+  public static Effect ofStart(
+      String step, String instance, long identity, int position, boolean onFailure) {
+    Request request = new Request(instance, "", identity, Request.State.CERTAIN, false);
+    int flags = START + (onFailure ? ON_FAILURE : 0);
+    return new Effect(step, request, position, position, flags, KeptValues.NONE, null);
   }
 
   /** Returns whether it has one of some flags. */

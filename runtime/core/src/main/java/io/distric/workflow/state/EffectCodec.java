@@ -47,6 +47,14 @@ final class EffectCodec {
               words.accept(step);
               out.varint(since);
             });
+    out.varint(record.clocks().size());
+    record
+        .clocks()
+        .forEach(
+            (step, time) -> {
+              words.accept(step);
+              out.i64(time);
+            });
     out.varint(record.counted().size());
     record.counted().forEach((path, counted) -> write(out, path, counted));
     List<EndedRun> runs = record.ended().list();
@@ -130,6 +138,9 @@ final class EffectCodec {
     record = cause == null ? record : record.withCause(new EffectRecord.Cause(cause, words.get()));
     for (int left = in.count(2); left > 0; left--) {
       record = record.withUndone(words.get(), number(in));
+    }
+    for (int left = in.count(9); left > 0; left--) {
+      record = record.withClock(words.get(), in.i64());
     }
     SortedMap<String, CountedEffects> counted = new TreeMap<>();
     for (int left = in.count(6); left > 0; left--) {

@@ -12,7 +12,7 @@ package io.distric.workflow.state;
  * @param unfinished compensations that have begun and not finished
  * @param blocking those outside of the blocks of waits
  * @param repeated those that a retry has to continue
- * @param needed effects that must stay in the record, because undos or keys depend on them
+ * @param needed effects that must stay in the record, because undos, keys or starts depend on them
  * @param runs records of nested instances
  */
 public record EffectCounts(
@@ -32,7 +32,8 @@ public record EffectCounts(
 
   static EffectCounts of(Effect effect) {
     int stands = effect.stands() ? 1 : 0;
-    boolean needed = effect.is(Effect.SUPERSEDED) || (effect.undo() != null && effect.stands());
+    boolean needed =
+        effect.is(Effect.SUPERSEDED | Effect.START) || (effect.undo() != null && effect.stands());
     return new EffectCounts(
         stands,
         effect.is(Effect.ON_FAILURE) ? 0 : stands,

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +31,7 @@ public final class EffectRecord {
   private EndedRuns ended = EndedRuns.NONE;
   private SortedMap<String, CountedEffects> counted = Collections.emptySortedMap();
   private SortedMap<String, Integer> undoneSince = Collections.emptySortedMap();
+  private SortedMap<String, Long> clocks = Collections.emptySortedMap();
   private int position;
   private Undoing undoing = Undoing.NONE;
   private @Nullable Cause cause;
@@ -71,6 +73,11 @@ public final class EffectRecord {
    */
   public SortedMap<String, Integer> undoneSince() {
     return undoneSince;
+  }
+
+  /** The values of {@code clock()} by the ids of their steps, in milliseconds since the epoch. */
+  public SortedMap<String, Long> clocks() {
+    return clocks;
   }
 
   /** The last position that was given out. Positions order everything in this record. */
@@ -218,6 +225,22 @@ public final class EffectRecord {
     return change(copy -> copy.undoneSince = all);
   }
 
+  /** Gives a step its time, unless it has one: another time would make another request. */
+  public EffectRecord withClock(String step, long time) {
+    if (clocks.containsKey(step)) {
+      return this;
+    }
+    SortedMap<String, Long> all = new TreeMap<>(clocks);
+    all.put(step, time);
+    return change(copy -> copy.clocks = all);
+  }
+
+  /** Drops the times of some steps. */
+  public EffectRecord withoutClocks(Predicate<String> steps) {
+    SortedMap<String, Long> rest = new TreeMap<>(clocks);
+    return rest.keySet().removeIf(steps) ? change(copy -> copy.clocks = rest) : this;
+  }
+
   public EffectRecord withoutUndoneSince() {
     return change(copy -> copy.undoneSince = Collections.emptySortedMap());
   }
@@ -263,13 +286,14 @@ public final class EffectRecord {
     copy.ended = ended;
     copy.counted = counted;
     copy.undoneSince = undoneSince;
+    copy.clocks = clocks;
     copy.position = position;
     copy.undoing = undoing;
     copy.cause = cause;
     copy.handled = handled;
     copy.reopened = reopened;
     change.accept(copy);
-    copy.bytes = copy.ended.bytes() + ENTRY_BYTES * copy.counted.size();
+    copy.bytes = copy.ended.bytes() + ENTRY_BYTES * (copy.counted.size() + copy.clocks.size());
     for (Effect effect : copy.own) {
       copy.bytes += effect.bytes();
     }

@@ -72,7 +72,7 @@ public final class InstanceRecords {
         header.ruleId,
         header.input,
         output,
-        state.error,
+        Finishing.shown(state),
         header.createdAt,
         completedAt,
         tasks(state, limits),
@@ -161,6 +161,8 @@ public final class InstanceRecords {
       case PlanNode.RunNested work -> work.word();
       case PlanNode.Wait _ -> "wait";
       case PlanNode.Fail _ -> "fail";
+      case PlanNode.Finish _ -> "finish";
+      case PlanNode.Detach _ -> "detached";
       case PlanNode.Choose _ -> "";
     };
   }

@@ -59,7 +59,7 @@ public record RunPlace(
   public String description() {
     return switch (kind) {
       case ELEMENT -> "element " + number + " of '" + step + "'";
-      case ROUND -> "round " + (number + 1) + " of '" + step + "'";
+      case ROUND -> "round " + number + " of '" + step + "'";
       case BLOCK -> "'" + step + "'";
       case CHILD -> "workflow '" + workflow + "'";
     };

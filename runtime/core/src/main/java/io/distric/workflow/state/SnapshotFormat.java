@@ -175,6 +175,8 @@ public final class SnapshotFormat {
               PlanNode.RunTask _,
               PlanNode.Wait _,
               PlanNode.Fail _,
+              PlanNode.Finish _,
+              PlanNode.Detach _,
               PlanNode.Choose _ ->
               declared;
         };

@@ -177,6 +177,28 @@ final class DecisionConstructsTest {
     assertFalse(new NewExpressions(model, _ -> true).lacksAny());
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "finish: {}",
+        "workflow: other, detached: true",
+        "task: core.echo, params: {t: {expr: clock()}}",
+        "task: core.echo, params: {t: {expr: 'add_months(now(), 1)'}}",
+        "repeat: {until: {expr: b.result.ok}, max: 2}, tasks: [{id: b, wait: {signal: s}}]"
+      })
+  void shouldRefuseTheStepsOfLongLivedWorkflowsUntilTheUpgradeIsFinished(String step) {
+    String yaml =
+        "workflows: [{id: other, tasks: [{id: a, task: core.noop}]}, {id: long, tasks: [{id: a, %s}]}]"
+            .formatted(step);
+    harness.level = 7;
+
+    Problem problem = harness.refused(bundle(yaml));
+    harness.level = 8;
+    harness.done(bundle(yaml));
+
+    assertEquals(ProblemCode.UPGRADE_UNFINISHED.code(), problem.code(), problem.detail());
+  }
+
   private void assertNeedsLevel7(String yaml, String use) {
     assertNeedsLevel(7, yaml, use);
   }

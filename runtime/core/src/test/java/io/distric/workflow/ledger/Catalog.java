@@ -23,9 +23,9 @@ final class Catalog implements WorkflowLanguage {
   private final Map<String, Step> steps;
   private final Map<Long, List<Workflow>> parsed = new HashMap<>();
 
-  Catalog(SplittableRandom random, Set<Repairing> repairs) {
+  Catalog(SplittableRandom random, Set<Repairing> repairs, int level) {
     this.repairs = repairs;
-    this.steps = RandomSteps.of(random, repairs);
+    this.steps = RandomSteps.of(random, repairs, level);
   }
 
   Step step(String id) {

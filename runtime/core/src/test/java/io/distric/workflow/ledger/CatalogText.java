@@ -22,6 +22,9 @@ final class CatalogText {
     CatalogText writer = new CatalogText(version);
     writer.line("", "const FEE = " + fee);
     all.stream().filter(it -> it.kind == Step.Kind.WORKFLOW).forEach(writer::workflow);
+    all.stream()
+        .filter(it -> it.kind == Step.Kind.DETACHED)
+        .forEach(it -> writer.line("", "workflow " + it.id + " { key input.at  wait life: 5m }"));
     return writer.text.toString();
   }
 
@@ -50,6 +53,15 @@ final class CatalogText {
     String optional = step.optional ? ", optional: true" : "";
     switch (step.kind) {
       case EFFECT, LOOKUP, PROBE -> task(step, indent, at);
+      case FINISH -> {
+        String test =
+            step.source == null ? "" : " if (" + step.source.id + ".result.n ?? 0) % 2 == 1";
+        line(indent, "finish %s: { by: \"%s\" }%s%s".formatted(id, id, after(step), test));
+      }
+      case DETACHED -> {
+        String head = "workflow %s: %s { %s }".formatted(id, id, fields(step, at));
+        line(indent, head + after(step) + " with { detached: true }");
+      }
       case FOREACH -> {
         String list = step.source == null ? "" : step.source.id + ".result.list ?? ";
         String head = "foreach %s: item_%s in %s[\"a\", \"b\"]".formatted(id, id, list);
@@ -86,6 +98,7 @@ final class CatalogText {
   private void task(Step task, String indent, String at) {
     String form = version >= task.otherBodySince ? "new" : "";
     String body = fields(task, at) + (form.isEmpty() ? "" : ", form: \"new\"");
+    body += task.readsClock ? ", clock: clock()" : "";
     String attempts = "retry: { attempts: " + task.count + " }";
     String options = attempts + (task.optional ? ", optional: true" : "");
     if (task.ownKey) {

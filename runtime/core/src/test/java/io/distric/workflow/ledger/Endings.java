@@ -103,7 +103,7 @@ final class Endings {
       } else {
         expectNone(Rule.LEFT_BY_COMPENSATION, left);
       }
-    } else if (instance.status() == Status.COMPLETED) {
+    } else if (instance.status() == Status.COMPLETED && !place.step().mayFinish) {
       expectNone(Rule.WENT_ON_FROM_UNDONE, ledger.missing(place));
     } else if (error.code().equals(COMPENSATION_FAILED) && !mayFail) {
       journal.broke(Rule.FAILED_WITHOUT_CAUSE, error.message());
@@ -116,7 +116,8 @@ final class Endings {
       if (compensationFailed && instance.status() == Status.COMPLETED) {
         journal.broke(Rule.WENT_ON_IN_COMPENSATION, "the instance has completed");
       }
-      compensationFailed = compensates && error.code().equals(COMPENSATION_FAILED);
+      boolean finishes = error.message().contains("has finished the workflow");
+      compensationFailed = compensates && !finishes && error.code().equals(COMPENSATION_FAILED);
     }
   }
 

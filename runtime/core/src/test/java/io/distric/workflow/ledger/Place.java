@@ -87,7 +87,11 @@ record Place(String text, List<Part> parts) {
     for (Part part : parts.subList(index, parts.size() - 1)) {
       Step step = part.step;
       boolean varies = step.source != null && !part.label.equals("1");
-      if (step.optional || step.kind == Kind.BLOCK || varies || replaced.contains(step.id)) {
+      if (step.optional
+          || step.mayFinish
+          || step.kind == Kind.BLOCK
+          || varies
+          || replaced.contains(step.id)) {
         return false;
       }
     }

@@ -1,5 +1,6 @@
 package io.distric.workflow.ledger;
 
+import io.distric.command.EngineFeature;
 import io.distric.workflow.ledger.Step.Kind;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -29,12 +30,49 @@ final class RandomSteps {
   }
 
   /** Returns all steps by their ids. The versions differ only as the repairs allow. */
-  static Map<String, Step> of(SplittableRandom random, Set<Repairing> repairs) {
+  static Map<String, Step> of(SplittableRandom random, Set<Repairing> repairs, int level) {
     RandomSteps steps = new RandomSteps(random, repairs);
     Step main = new Step(Catalog.MAIN, Kind.WORKFLOW);
     steps.all.put(main.id, main);
     steps.fillWorkflow(main, steps.alternates ? 2 : 1 + random.nextInt(3));
+    if (EngineFeature.FINISH.isIn(level) && steps.oneIn(2)) {
+      steps.addBoundaries(main, main);
+    }
     return steps.all;
+  }
+
+  /** Inserts ends and detached starts. This comes last, so that the other steps stay the same. */
+  private void addBoundaries(Step outer, Step workflow) {
+    for (Step step : List.copyOf(outer.steps)) {
+      step.readsClock = step.kind == Kind.EFFECT && oneIn(3);
+      if (!step.steps.isEmpty()) {
+        addBoundaries(step, step.kind == Kind.WORKFLOW ? step : workflow);
+      }
+    }
+    if (oneIn(2)) {
+      insert(Kind.DETACHED, outer).values = values(List.of());
+    }
+    if (oneIn(3)) {
+      Step end = insert(Kind.FINISH, outer);
+      end.source = end.after.stream().filter(RandomSteps::isReadable).findAny().orElse(null);
+      workflow.mayFinish = true;
+    }
+  }
+
+  private Step insert(Kind kind, Step outer) {
+    Step step = add(kind);
+    Step before = outer.steps.get(random.nextInt(outer.steps.size()));
+    if (!oneIn(5)) {
+      if (oneIn(2)) {
+        outer.steps.stream()
+            .filter(it -> it.after.contains(before))
+            .forEach(it -> it.after.add(step));
+      }
+      step.after.add(before);
+    }
+    step.existsSince = oneIn(4) ? laterOrFirst(Repairing.MOVE_TO_NEW_STEP) : 1;
+    outer.steps.add(step);
+    return step;
   }
 
   private void fillWorkflow(Step workflow, int depth) {
@@ -94,7 +132,7 @@ final class RandomSteps {
     step.values = values(readable);
     switch (step.kind) {
       case EFFECT -> describeEffect(step);
-      case LOOKUP, PROBE -> {}
+      case LOOKUP, PROBE, FINISH, DETACHED -> {}
       case FOREACH -> {
         step.source = readable.stream().filter(it -> it.kind == Kind.LOOKUP).findAny().orElse(null);
         fill(step, depth, readable);

@@ -32,6 +32,16 @@ enum Rule {
   OWN_KEY_CHANGED,
   /** A request has another key than before the restore of a backup. */
   NEW_KEY_AFTER_RESTORE,
+  /** A step has started after a {@code finish} of its workflow. */
+  WENT_ON_AFTER_FINISH,
+  /** A {@code finish} has undone a task, or has not completed the workflow with its output. */
+  FINISHED_WRONGLY,
+  /** One place has started its detached workflow twice. */
+  STARTED_TWICE,
+  /** A detached workflow has not started although its step has completed, or was stopped. */
+  DETACHED_LOST,
+  /** A task was sent again with another value of {@code clock()}. */
+  CLOCK_CHANGED,
   /** A move has another outcome than its dry run. */
   DRY_RUN_DIFFERS,
   /** The instance does not end although all requests succeed. */

@@ -19,6 +19,9 @@ final class Step {
     LOOKUP,
     /** A task that sends the signal of the wait before it. */
     PROBE,
+    FINISH,
+    /** A step with {@code detached}, and the workflow that only this step starts. */
+    DETACHED,
     FOREACH,
     REPEAT,
     BLOCK,
@@ -37,7 +40,10 @@ final class Step {
   /** The text, with expressions, that a task sends or a child workflow gets. */
   String values = "";
 
-  /** The lookup that gives a loop its list or ends it, or the wait of a probe. */
+  /**
+   * The lookup that gives a loop its list or ends it, the wait of a probe, or the task that decides
+   * about a finish.
+   */
   @Nullable Step source;
 
   boolean optional;
@@ -45,6 +51,10 @@ final class Step {
   boolean ownKey;
   boolean undoReadsResult;
   boolean endsWithSteps;
+  boolean readsClock;
+
+  /** Whether a workflow has a {@code finish}. */
+  boolean mayFinish;
 
   /** The attempts of a task, or the elements that run at the same time. */
   int count = 1;

@@ -114,7 +114,7 @@ final class Stories {
     long number = Math.floorDiv(story, STORIES_PER_CATALOG);
     if (catalog == null || catalogNumber != number) {
       SplittableRandom random = new SplittableRandom(number).split();
-      catalog = new Catalog(random, some(random));
+      catalog = new Catalog(random, some(random), firstLevel);
       catalogNumber = number;
     }
     return catalog;

@@ -47,6 +47,7 @@ final class World {
   String errorCode = "";
 
   private final Catalog catalog;
+  private final Boundaries boundaries;
   private final SplittableRandom random;
   private final Partition partition;
   private final String messageId;
@@ -66,6 +67,7 @@ final class World {
     this.journal = journal;
     this.ledger = new Ledger(journal);
     this.endings = new Endings(catalog, ledger, journal);
+    this.boundaries = new Boundaries(catalog, journal);
     this.provider = new Provider(random, ledger, journal);
     this.partition = partition;
     this.messageId = "m" + random.nextInt(Integer.MAX_VALUE);
@@ -129,7 +131,9 @@ final class World {
     applied.events().forEach(this::read);
     for (InstanceRecord record : applied.finished()) {
       InstanceRecord.Parent parent = record.parent();
-      if (parent == null || !parent.part()) {
+      if (boundaries.isDetached(record.workflow())) {
+        boundaries.ended(record);
+      } else if (parent == null || !parent.part()) {
         endings.ended(record, cancelsNow);
       }
     }
@@ -139,6 +143,7 @@ final class World {
 
   private void read(Event event) {
     endings.read(event);
+    boundaries.read(event);
     Event.Failure error = null;
     if (event instanceof Event.InstanceChanged changed) {
       error = changed.error();
@@ -148,7 +153,7 @@ final class World {
       if (changed.instance().equals(instance)) {
         status = changed.status();
         errorCode = error == null ? "" : error.code();
-      } else if (!changed.status().terminal()) {
+      } else if (!changed.status().terminal() && !boundaries.isDetached(changed.workflow())) {
         openChildren.add(changed.instance());
       }
     } else if (event instanceof Event.TaskChanged task && task.status() == Status.FAILED) {
@@ -167,6 +172,7 @@ final class World {
     running.add(provider.call(task, request, alerts ? endings.run(task.instance()) : ""));
     if (!request.undoes()) {
       endings.sent(request);
+      boundaries.sent(request);
     }
     String earlier = timeline == null ? request.key() : timeline.add(request, lost);
     if (restored && !earlier.equals(request.key())) {
@@ -237,6 +243,9 @@ final class World {
   boolean tidyUp() {
     if (status == Status.FAILED) {
       apply("discard", new Command.DiscardDeadLetter(instance()));
+    }
+    if (boundaries.hasDetached()) {
+      advance(600);
     }
     return EngineRig.open(partition.engine).isEmpty();
   }

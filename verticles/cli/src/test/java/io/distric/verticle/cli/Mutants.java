@@ -79,6 +79,8 @@ final class Mutants {
               Stream.concat(pause.length().stream(), pause.answer().where().stream());
           case Step.Fail failure -> failure.message().stream();
           case Step.Child child -> values(child.params());
+          case Step.Detached start -> values(start.params());
+          case Step.Finish end -> values(end.output());
         };
     return Stream.concat(step.condition().stream(), own);
   }

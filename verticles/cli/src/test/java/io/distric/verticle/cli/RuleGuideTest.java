@@ -63,6 +63,7 @@ final class RuleGuideTest {
     "state.md, 1",
     "while.md, 2",
     "flow.md, 2",
+    "long-lived.md, 1",
     "labels.md, 1",
     "guards.md, 2",
     "workflows.md, 7",

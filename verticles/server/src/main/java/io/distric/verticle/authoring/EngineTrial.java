@@ -280,7 +280,7 @@ final class EngineTrial {
       return List.of();
     }
     Map<String, Long> children = new TreeMap<>();
-    WorkflowCalls.reachable(
+    WorkflowCalls.started(
             read(start.workflow()), name -> Optional.ofNullable(catalog.workflows().get(name)))
         .forEach(name -> children.put(name, VERSION));
     Command.Run command;

@@ -32,6 +32,8 @@ final class TrialResults {
   /** For each general error code, such as {@code http_5xx}: the exact code of its last failure. */
   private final Map<String, String> exactCodes = new TreeMap<>();
 
+  private boolean refused;
+
   private static final class Life {
     final String workflow;
     final long from;
@@ -60,7 +62,8 @@ final class TrialResults {
   }
 
   boolean isOpen() {
-    return outermost.end == null;
+    // A detached workflow outlives the instance that has started it.
+    return outermost.end == null || lives.values().stream().anyMatch(it -> it.end == null);
   }
 
   /** Returns the oldest open instance of a workflow. */
@@ -73,6 +76,7 @@ final class TrialResults {
 
   /** Gives up the instances that have not ended. */
   void refuse(String why, long now) {
+    refused |= isOpen();
     List<Life> all = new ArrayList<>(lives.values());
     all.add(outermost);
     for (Life life : all) {
@@ -93,7 +97,7 @@ final class TrialResults {
 
   void follow(Event.InstanceChanged event) {
     // After a refusal, the tasks get no answers, so that later events mean nothing.
-    if (outermost.end instanceof Trial.Refused) {
+    if (refused) {
       return;
     }
     Life next = lives.isEmpty() ? outermost : new Life(event.workflow(), event.time());

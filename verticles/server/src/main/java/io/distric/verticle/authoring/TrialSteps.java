@@ -111,7 +111,7 @@ final class TrialSteps {
   /** Returns the steps of a child instance, and those of all workflows that it can start. */
   List<StepRun> ofChild(UUID instance, String workflow) {
     Set<String> inner =
-        WorkflowCalls.reachable(
+        WorkflowCalls.started(
             Objects.requireNonNull(workflows.get(workflow)),
             id -> Optional.ofNullable(workflows.get(id)));
     return started.values().stream()
