@@ -16,6 +16,17 @@ record ClockChecker(StepGraph graph, DeclaredNames declared, ItemDiagnostics dia
 
   private static final Set<String> OF_THE_MESSAGE = Set.of("now", "today");
 
+  /** Reports a call of {@code clock()} that belongs to no step. */
+  static void checkCall(Expr.Call call, Scope scope, ItemDiagnostics diagnostics) {
+    if (!scope.hasClock()) {
+      diagnostics.error(
+          DiagnosticCode.UNKNOWN_FUNCTION,
+          call.span(),
+          "only the steps and the output of a workflow can call clock()",
+          "write now() for the time of the message");
+    }
+  }
+
   void check(Workflow workflow) {
     for (Step step : workflow.allSteps()) {
       Optional<Expr.Call> call =

@@ -303,12 +303,8 @@ final class ExpressionChecker {
               : Suggestion.hint(call.function(), names));
       return Kind.ANY;
     }
-    if (found.get() == Builtin.CLOCK && !scope.hasClock()) {
-      diagnostics.error(
-          DiagnosticCode.UNKNOWN_FUNCTION,
-          call.span(),
-          "only the steps and the output of a workflow can call clock()",
-          "write now() for the time of the message");
+    if (found.get() == Builtin.CLOCK) {
+      ClockChecker.checkCall(call, scope, diagnostics);
     }
     Kind result = new FunctionChecker(diagnostics).check(call, found.get(), arguments);
     if (found.get() == Builtin.FROM_ENDPOINT) {

@@ -77,13 +77,7 @@ final class FollowUps {
         instance.keep(report.end().faults());
         LegacyEnds.ended(instance, report, pauses);
       }
-      case FollowUp.Cancel cancel -> {
-        if (instance.phase == InstanceState.Phase.HELD) {
-          LegacyEnds.release(instance);
-        } else {
-          Flow.cancel(instance, cancel.reason(), cancel.now());
-        }
-      }
+      case FollowUp.Cancel cancel -> cancel(instance, cancel);
       case FollowUp.Stop stop -> Blocks.stop(instance, stop.reason());
       case FollowUp.Finish finish -> Finishes.stopWorkflow(instance, finish);
       case FollowUp.StopFinished stop -> Finishes.stop(instance, stop.reason());
@@ -110,6 +104,14 @@ final class FollowUps {
       case FollowUp.ApplyPauses apply ->
           new PauseMarks(state, decision).apply(instance, target, apply.replaced());
       case FollowUp.TakeKept _, FollowUp.ReviewPauses _, FollowUp.WaitBegan _ -> {}
+    }
+  }
+
+  private static void cancel(InstanceDraft instance, FollowUp.Cancel cancel) {
+    if (instance.phase == InstanceState.Phase.HELD) {
+      LegacyEnds.release(instance);
+    } else {
+      Flow.cancel(instance, cancel.reason(), cancel.now());
     }
   }
 

@@ -3,7 +3,7 @@ package io.distric.workflow.state;
 import io.distric.api.InstanceRecord;
 import io.distric.command.TaggedFields;
 import io.distric.command.TaggedFields.Field;
-import java.util.SortedSet;
+import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -25,14 +25,14 @@ public final class StartedWorkflows {
 
   /** Returns whether a record has a start, at any depth. */
   public static boolean areIn(EffectRecord record) {
-    SortedSet<String> lines = new TreeSet<>();
+    Set<String> lines = new TreeSet<>();
     collect(record, lines);
     return !lines.isEmpty();
   }
 
   /** Adds the starts in a record to those that its instance has got from earlier ones. */
   public static InstanceRecord addTo(InstanceRecord ended, EffectRecord record) {
-    SortedSet<String> lines = new TreeSet<>();
+    Set<String> lines = new TreeSet<>();
     collect(record, lines);
     if (lines.isEmpty()) {
       return ended;
@@ -42,7 +42,7 @@ public final class StartedWorkflows {
     return ended.with(fields.with(Field.DETACHED_STARTS, String.join("\n", lines) + "\n"));
   }
 
-  private static void collect(EffectRecord record, SortedSet<String> lines) {
+  private static void collect(EffectRecord record, Set<String> lines) {
     if (record.counts().needed() == 0) {
       return;
     }
