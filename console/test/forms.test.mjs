@@ -32,6 +32,7 @@ before(async () => {
   node = await startNode();
   browser = await startBrowser();
   await node.apply(CATALOG);
+  await node.apply('const LATER = 1');
   ids.failed = await run('payout', {}, 'wait=result');
   ids.idle = await run('idle');
   await node.call('PUT', 'tables/blocked/rows/c1', { card: 'c1' });
@@ -76,7 +77,7 @@ test('groups dead letters by the innermost step', async (t) => {
   await link(page, 'down').click();
   await link(page, ids.failed).click();
 
-  await see(page, "Step 'disburse' has failed");
+  await see(page, 'The cause is the step disburse');
 });
 
 const ACTIONS = [
@@ -86,7 +87,7 @@ const ACTIONS = [
   ['instances?workflow=idle', 'instances', /^Cancel 1/, 'select'],
   ['instances?workflow=idle', 'instances?status=running', /^Act on all/],
   ['instances/IDLE', 'instances/FAILED', /^Cancel/],
-  ['instances/FAILED', 'instances/FAILED?view=table', /^Discard/],
+  ['instances/FAILED', 'instances/FAILED?view=table', /^Start again/],
   ['workflows/idle', 'workflows/payout', /^Start/],
   ['tables/blocked?key=c1', 'tables/blocked?key=c2', /^Delete row/],
   ['rules/any', 'rules/any?tab=try', /^Delete/],

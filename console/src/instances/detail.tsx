@@ -138,6 +138,7 @@ function State({ instance, steps }: { instance: Instance; steps: readonly Step[]
   return (
     <>
       <Failure of={instance.error} />
+      {!isOpen(instance) && <InnerCause instance={instance} />}
       <EffectsNote instance={instance} onShow={() => setParameters({ view: 'effects' })} />
       {discarded && <p class="callout neutral">The instance is not a dead letter any more, so it cannot be retried.</p>}
       {isOpen(instance) && <Reason instance={instance} steps={steps} />}
@@ -152,6 +153,17 @@ function State({ instance, steps }: { instance: Instance; steps: readonly Step[]
         </p>
       ))}
     </>
+  );
+}
+
+/** Leads to the failed step in a loop, a block or a child workflow. */
+function InnerCause({ instance: { reason, workflow_instance_id: id } }: { instance: Instance }) {
+  if (!reason || reason.workflow_instance_id === id) return null;
+  const { workflow_instance_id: cause, task_definition_id: step } = reason;
+  return (
+    <p class="callout neutral">
+      The cause is the step <a href={href(['instances', cause], { step })}>{step}</a>.
+    </p>
   );
 }
 
