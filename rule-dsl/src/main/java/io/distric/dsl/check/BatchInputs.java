@@ -58,9 +58,7 @@ final class BatchInputs {
     schedules.forEach(schedule -> startedOtherwise.add(schedule.workflow()));
     for (Workflow workflow : workflows) {
       for (Step step : workflow.allSteps()) {
-        if (step instanceof Step.Child child) {
-          startedOtherwise.add(child.workflow());
-        }
+        WorkflowCalls.startedBy(step).ifPresent(startedOtherwise::add);
       }
     }
   }

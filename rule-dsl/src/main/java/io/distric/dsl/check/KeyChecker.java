@@ -154,6 +154,7 @@ record KeyChecker(Model model, DeclaredNames declared, Rule rule, ItemDiagnostic
 
   private static boolean canFail(List<Step> steps) {
     return Step.all(steps).stream()
-        .anyMatch(it -> (it instanceof Step.Task || it instanceof Step.Child) && !it.optional());
+        .filter(it -> it instanceof Step.Task || WorkflowCalls.startedBy(it).isPresent())
+        .anyMatch(it -> !it.optional());
   }
 }

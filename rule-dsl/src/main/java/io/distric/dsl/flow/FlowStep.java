@@ -74,6 +74,11 @@ final class FlowStep {
 
   /** Returns whether the step ends the workflow if it runs, so that its followers never start. */
   boolean endsWorkflow() {
+    return failsWorkflow() || source instanceof Step.Finish;
+  }
+
+  /** Returns whether the step ends the workflow with a failure. Only that undoes tasks. */
+  boolean failsWorkflow() {
     return source instanceof Step.Fail;
   }
 
@@ -89,15 +94,19 @@ final class FlowStep {
     return source instanceof Step.Wait wait && wait.answer().isApproval();
   }
 
-  boolean isTaskOrChild() {
-    return source instanceof Step.Task || source instanceof Step.Child;
+  boolean isTaskOrStart() {
+    return source instanceof Step.Task || startsWorkflow();
+  }
+
+  private boolean startsWorkflow() {
+    return source instanceof Step.Child || source instanceof Step.Detached;
   }
 
   /** Returns whether the step can change something outside its instance. */
   boolean hasEffect() {
     return source instanceof Step.Task task
         ? !WITHOUT_EFFECT.contains(task.type())
-        : source instanceof Step.Child;
+        : startsWorkflow();
   }
 
   boolean contains(FlowStep other) {

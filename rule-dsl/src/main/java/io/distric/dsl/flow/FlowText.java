@@ -63,7 +63,7 @@ public final class FlowText {
     }
     flow.subjects.inputs.forEach(it -> describe(it, step).ifPresent(lines::add));
     endings.stream()
-        .filter(ending -> step.isTaskOrChild() && flow.runBeside(ending, step))
+        .filter(ending -> step.isTaskOrStart() && flow.runBeside(ending, step))
         .limit(Math.max(0, linesMax + 1L - lines.size()))
         .forEach(ending -> lines.add("also before " + ending.id() + " has decided"));
     return lines.size() <= linesMax

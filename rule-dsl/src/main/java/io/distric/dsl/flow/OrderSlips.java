@@ -36,7 +36,7 @@ final class OrderSlips {
     this.surroundings = surroundings;
     this.slips = slips;
     this.tasks =
-        flow.order.steps.stream().filter(it -> it.isTaskOrChild() && !it.onFailure).toList();
+        flow.order.steps.stream().filter(it -> it.isTaskOrStart() && !it.onFailure).toList();
     tasks.forEach(task -> awaited.or(task.before));
     tasks.stream().filter(FlowStep::hasEffect).forEach(task -> awaitedByEffect.or(task.before));
   }
@@ -85,7 +85,7 @@ final class OrderSlips {
         task ->
             (!holdsBack || task.before.intersects(sources))
                 && task.hasEffect()
-                && !flow.isUndone(task)
+                && !(flow.isUndone(task) && ending.failsWorkflow())
                 && !testers.get(task.index),
         "step '%2$s' does not wait for '%1$s', so it also runs if '%1$s' ends the workflow",
         "add 'after %s' to '%s'");

@@ -118,7 +118,7 @@ final class OutcomeSlips {
       FlowStep step, String approval, Outcome failed, Reactions reactions) {
     DiagnosticCode code = DiagnosticCode.APPROVAL_OPTIONAL;
     flow.steps.stream()
-        .filter(it -> it.isTaskOrChild() && runsUninformed(it, failed, reactions))
+        .filter(it -> it.isTaskOrStart() && runsUninformed(it, failed, reactions))
         .filter(it -> Subjects.isKnown(step, it) || !reactions.isRead())
         .filter(it -> !slips.isIntended(code, it))
         .findFirst()
@@ -215,7 +215,7 @@ final class OutcomeSlips {
     // Outside a loop or block, the tests inside it are enough.
     Predicate<FlowStep> suspect =
         it ->
-            !(flow.isUndone(it) && reactions.endsWorkflow())
+            !(flow.isUndone(it) && reactions.failsWorkflow())
                 && (Subjects.isKnown(wait, it) || !reactions.isRead());
     if (slips.isIntended(code, wait) || firstUninformed(outcome, reactions, suspect).isEmpty()) {
       return;

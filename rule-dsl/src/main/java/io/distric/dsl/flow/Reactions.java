@@ -50,9 +50,9 @@ final class Reactions {
     return informed.get(step.index) || informing.intersects(step.before);
   }
 
-  /** Returns whether a step that is written for the outcome ends the workflow. */
-  boolean endsWorkflow() {
-    return informed.stream().anyMatch(index -> flow.order.steps.get(index).endsWorkflow());
+  /** Returns whether a step that is written for the outcome fails the workflow. */
+  boolean failsWorkflow() {
+    return informed.stream().anyMatch(index -> flow.order.steps.get(index).failsWorkflow());
   }
 
   private void add(Reads.Read each, Reads reads) {

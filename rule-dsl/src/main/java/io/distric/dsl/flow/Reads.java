@@ -31,6 +31,7 @@ final class Reads {
       }
     }
     flow.workflow.output().forEach(entry -> add(entry.value(), null, false));
+    flow.workflow.state().forEach(entry -> add(entry.value(), null, false));
   }
 
   List<Read> of(String name) {

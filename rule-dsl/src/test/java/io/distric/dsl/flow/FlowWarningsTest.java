@@ -90,6 +90,24 @@ final class FlowWarningsTest {
       delimiter = '|',
       textBlock =
           """
+          finish no: {} if input.n > 3 PAY                                                   | R529 no
+          finish no: {} if input.n > 3 PAY undo { task u: x.z } on failure { compensate }    | R529 no
+          finish no: {} if input.n > 3 workflow pay: other with { detached: true }           | R529 no
+          EITHER workflow pay: other after a with { detached: true }                         | R528 pay
+          EITHER PAY after a undo { task u: x.z } finish no: {} after pay if a.signal == "rejected" on failure { compensate } | R528 pay
+          LATE finish no: {} after a if a.signal == "rejected" PAY after no                  | R530 no
+          finish no: {} PAY after no                                                         | R531 pay
+          EITHER finish no: {} after a if a.signal != "approved" PAY after no                | ''
+          """)
+  void shouldFollowEarlyEndsAndDetachedStarts(String steps, String expected) {
+    assertEquals(expected, warnings(steps));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
           LATE fail no: "no" after a if a.signal == "rejected" PAY after no                       | R530 no
           GET with { optional: true } NO PAY after no                                             | R530 no
           DECIDE fail no: "no" after d if not d.result.value.ok PAY after no                      | R530 no

@@ -163,7 +163,7 @@ final class FlowAgreementTest {
         String name = result.replaceAll(".*\"via\":(\"\\w+\").*", "$1");
         outcomes.add(id + (result.contains("via") ? " gets " + name : " ends with its steps"));
       } else if (step.status() == Status.COMPLETED) {
-        outcomes.add(id + " completes");
+        outcomes.add(id + (flows.finishes.contains(id) ? " ends the workflow" : " completes"));
       } else {
         return;
       }

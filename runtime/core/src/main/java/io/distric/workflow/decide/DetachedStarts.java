@@ -155,6 +155,7 @@ final class DetachedStarts {
     DeclaredKey.Start start = new DeclaredKey.Start(input, message, from.receivedAt);
     TaggedFields fields = InputChecks.withViolations(inherited(outer, plan), context, plan, input);
     long limit = plan.deadlineMillis(Options.NONE, start);
+    String key = DeclaredKey.of(plan, context.level(), context.language(), start);
     UUID id = NestedSteps.newId(outer, node.ordinal(), 0);
     return new InstanceHeader(
         id,
@@ -169,10 +170,8 @@ final class DetachedStarts {
         from.receivedAt,
         context.now(),
         limit == Long.MAX_VALUE ? limit : context.now() + limit,
-        DeclaredLabels.replace(fields, plan, context.language(), start)
-            .with(
-                Field.BUSINESS_KEY,
-                DeclaredKey.of(plan, context.level(), context.language(), start)),
+        DeclaredLabels.replace(fields, plan, context.level(), context.language(), start)
+            .with(Field.BUSINESS_KEY, key == null ? null : state.keyOfStart(plan, key)),
         null,
         KeyHistory.NONE);
   }

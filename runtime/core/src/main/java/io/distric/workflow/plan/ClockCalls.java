@@ -35,4 +35,15 @@ public final class ClockCalls {
     }
     return ExpressionRewriter.parts(expr, part -> replace(part, step));
   }
+
+  /** Reverses {@link #replace}, for messages. */
+  static Expr restore(Expr expr) {
+    if (expr instanceof Expr.Call call
+        && call.arguments().size() == 1
+        && call.arguments().getFirst() instanceof Expr.Path path
+        && step(path.head()) != null) {
+      return new Expr.Call(FUNCTION, List.of(), call.span());
+    }
+    return ExpressionRewriter.parts(expr, ClockCalls::restore);
+  }
 }

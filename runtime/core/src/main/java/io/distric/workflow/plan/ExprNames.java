@@ -1,5 +1,6 @@
 package io.distric.workflow.plan;
 
+import java.util.Set;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.expand.SubExpressions;
 import java.util.ArrayList;
@@ -84,5 +85,11 @@ final class ExprNames {
       case Expr.Segment.Index _, Expr.Segment.Any _ ->
           throw new BadDefinitionException("a path must begin with a name: " + path);
     };
+  }
+
+  Set<String> without(Set<String> excluded) {
+    Set<String> rest = new TreeSet<>(names());
+    rest.removeAll(excluded);
+    return rest;
   }
 }

@@ -35,11 +35,15 @@ final class Expressions {
   /** Adds an expression. Call the supplier only after {@link #compile}. */
   Supplier<CompiledExpression> add(Expr source) {
     int position = sources.size();
-    sources.add(ClockCalls.isIn(source) ? withClock(source) : source);
+    sources.add(withClock(source));
     return () -> compiled.get(position);
   }
 
-  private Expr withClock(Expr source) {
+  /** Lets {@code clock()} read the time of {@link #step}. */
+  Expr withClock(Expr source) {
+    if (!ClockCalls.isIn(source)) {
+      return source;
+    }
     if (step == null) {
       return ClockCalls.replace(source, "");
     }

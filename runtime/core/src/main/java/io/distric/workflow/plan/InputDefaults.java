@@ -1,5 +1,7 @@
 package io.distric.workflow.plan;
 
+import java.util.function.Supplier;
+import io.distric.dsl.ast.Schema;
 import io.distric.dsl.compile.CompiledExpression;
 import io.distric.dsl.value.Value;
 import java.util.LinkedHashMap;
@@ -25,5 +27,15 @@ public record InputDefaults(List<String> names, List<CompiledExpression> values)
       }
     }
     return complete.size() == given.size() ? input : language.print(new Value.Fields(complete));
+  }
+
+  /** Adds the default values of some inputs to the expressions of their plan. */
+  static Supplier<InputDefaults> add(List<Schema.Field> inputs, Expressions expressions) {
+    List<Schema.Field> withDefault =
+        inputs.stream().filter(input -> input.fallback().isPresent()).toList();
+    List<String> names = withDefault.stream().map(Schema.Field::name).toList();
+    List<Supplier<CompiledExpression>> values =
+        withDefault.stream().map(input -> expressions.add(input.fallback().orElseThrow())).toList();
+    return () -> new InputDefaults(names, values.stream().map(Supplier::get).toList());
   }
 }

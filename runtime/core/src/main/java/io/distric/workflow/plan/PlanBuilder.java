@@ -5,7 +5,6 @@ import io.distric.command.Entry;
 import io.distric.dsl.ast.ComputedTimes;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Options;
-import io.distric.dsl.ast.Schema;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.compile.CompiledExpression;
@@ -118,7 +117,7 @@ public final class PlanBuilder {
     Supplier<Binding> output = expressions.addParams(workflow.output());
     ownNames.addEntries(workflow.state());
     Supplier<Binding> state = expressions.addParams(workflow.state());
-    Supplier<InputDefaults> inputDefaults = inputDefaults(workflow.inputs());
+    Supplier<InputDefaults> inputDefaults = InputDefaults.add(workflow.inputs(), expressions);
     Optional<Supplier<CompiledExpression>> key = expressions.add(workflow.key());
     Optional<Expr> limit = workflow.defaults().find(ComputedTimes.DEADLINE);
     limit.ifPresent(ownNames::add);
@@ -220,19 +219,13 @@ public final class PlanBuilder {
   private void addReads(PlanDraft loop, PlanBuilder body, String item) {
     Set<String> inside = body.ids();
     inside.add(item);
-    ownNames.addNames(without(body.ownNames, inside));
+    ownNames.addNames(body.ownNames.without(inside));
     for (PlanDraft draft : body.drafts) {
       // An undo runs after all other steps. The loop does not wait for the steps that it reads.
       if (draft.part != Part.UNDO) {
-        loop.names.addNames(without(draft.names, inside));
+        loop.names.addNames(draft.names.without(inside));
       }
     }
-  }
-
-  private static Set<String> without(ExprNames names, Set<String> excluded) {
-    Set<String> rest = new TreeSet<>(names.names());
-    rest.removeAll(excluded);
-    return rest;
   }
 
   /** Returns the ids of all steps whose results expressions can read. */
@@ -311,7 +304,6 @@ public final class PlanBuilder {
   private void addChild(Step.Child child, Part part, @Nullable Guard guard) {
     requireAllSteps(child, "workflow");
     PlanDraft draft = draft(child, part, guard);
-
     Supplier<Binding> input = bind(draft, child.params());
     // The other workflow can read the message.
     ownNames.addNames(List.of(WorkflowPlan.MESSAGE));
@@ -320,7 +312,6 @@ public final class PlanBuilder {
 
   private void addTask(Step.Task task, Part part, @Nullable Guard guard) {
     PlanDraft draft = draft(task, part, guard);
-
     draft.work = task(draft, task.type(), task.params(), task.options(), List.of());
     if (part == Part.MAIN) {
       task.undo().ifPresent(undo -> undos.put(draft, undo));
@@ -427,15 +418,6 @@ public final class PlanBuilder {
         });
   }
 
-  private Supplier<InputDefaults> inputDefaults(List<Schema.Field> inputs) {
-    List<Schema.Field> withDefault =
-        inputs.stream().filter(input -> input.fallback().isPresent()).toList();
-    List<String> names = withDefault.stream().map(Schema.Field::name).toList();
-    List<Supplier<CompiledExpression>> values =
-        withDefault.stream().map(input -> expressions.add(input.fallback().orElseThrow())).toList();
-    return () -> new InputDefaults(names, values.stream().map(Supplier::get).toList());
-  }
-
   private PlanDraft draft(Step step, Part part, @Nullable Guard guard) {
     PlanDraft draft = draft(step.id(), part, step.after(), guard);
     draft.optional = step.optional();
@@ -446,7 +428,7 @@ public final class PlanBuilder {
 
   private Probe probe(Step step, Expr source, boolean isCondition) {
     boolean isStrict = workflow.defaults().isSet(Options.STRICT_VALUES);
-    return new Probe(step.id(), isStrict, source, isCondition, types, around);
+    return new Probe(step.id(), isStrict, expressions.withClock(source), isCondition, types, around);
   }
 
   /** An approval is skipped only by a false condition, so that bad input cannot avoid it. */

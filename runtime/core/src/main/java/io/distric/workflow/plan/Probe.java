@@ -55,7 +55,7 @@ public final class Probe {
 
   private Inspection prepare(VariableTypes variables) {
     Expr rewritten = variables.rewriter(loops).rewritten(source);
-    return new Inspection(rewritten, isCondition, ExpressionPrinter::print);
+    return new Inspection(rewritten, isCondition, it -> ExpressionPrinter.print(ClockCalls.restore(it)));
   }
 
   /** Returns the failure of a strict step. */

@@ -3,6 +3,7 @@ package io.distric.workflow.decide;
 import static io.distric.workflow.decide.MoveRig.DAY;
 import static io.distric.workflow.decide.MoveRig.HOUR;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.workflow.EngineRig;
 import io.distric.workflow.TestWorld;
@@ -35,6 +36,36 @@ final class ClockTest {
 
     assertEquals(List.of("pay " + (EngineRig.START + HOUR), "mail"), world.effects);
     assertEquals("{'age':'2h'}", world.output());
+  }
+
+  @Test
+  void shouldCheckStrictConditionsWithTheTimeOfTheirStep() {
+    TestWorld world =
+        new TestWorld(
+            """
+            workflow main {
+              defaults { strict_values: true }
+              wait pause: 1h
+              finish late: { late: true } after pause if clock() > now() or input.absent
+            }
+            """);
+    world.start("{}");
+
+    world.advance(HOUR);
+
+    assertEquals("{'late':true}", world.output());
+  }
+
+  @Test
+  void shouldNameTheClockInTheFaultOfAFinish() {
+    TestWorld world =
+        new TestWorld(
+            "workflow main { defaults { strict_values: true }  finish late: {} if clock() > input.n }");
+
+    world.start("{\"n\":1}");
+
+    String error = String.valueOf(world.end().error());
+    assertTrue(error.contains("value_invalid") && error.contains("clock()"), error);
   }
 
   @Test

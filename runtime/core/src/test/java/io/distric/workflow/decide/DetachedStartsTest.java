@@ -13,6 +13,7 @@ import io.distric.workflow.TestWorld;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
@@ -50,6 +51,22 @@ final class DetachedStartsTest {
 
     assertEquals("{'id':'" + account(world) + "'}", world.output());
     assertEquals(List.of("pay", "mail", "open client"), world.effects);
+  }
+
+  @Test
+  void shouldGiveATypedKeyAndLabelTheirStandardSpelling() {
+    TestWorld world =
+        new TestWorld(
+            """
+            workflow account { input { day: timestamp }  key input.day  labels { day: input.day }  task a: t.a }
+            workflow main { workflow life: account { day: input.day } with { detached: true } }
+            """);
+
+    world.start("{\"day\":\"2026-01-15T01:00:00+01:00\"}");
+
+    InstanceRecord started = world.record(UUID.fromString(world.end().tasks().stream().map(it -> EngineRig.text(it.result())).findFirst().orElseThrow().replace("\"", "")));
+    assertEquals("2026-01-15T00:00:00Z", started.businessKey());
+    assertEquals(Map.of("day", "2026-01-15T00:00:00Z"), started.labels());
   }
 
   @Test
