@@ -375,7 +375,7 @@ public record Test(
       /** Returns the expected fields of the state, at the end or at the time {@code at}. */
       public List<Expr.Entry> expectedState() {
         return output.stream()
-            .filter(it -> it.key().equals(STATE))
+            .filter(it -> it.key().equals(STATE) && it.value() instanceof Expr.MapOf)
             .flatMap(it -> ((Expr.MapOf) it.value()).entries().stream())
             .toList();
       }

@@ -35,14 +35,10 @@ record WorkflowBuilder(ClauseParts parts, ClauseComments comments) {
       parts.errors().beginPart();
       switch (clause) {
         case DistricParser.WorkflowInputContext it -> inputs = inputs(once("input", it, seen));
-        case DistricParser.WorkflowDefaultsContext it -> {
-          DistricParser.MapContext map = once(it.getStart().getText(), it, seen).map();
-          if (it.CONFIGURATION() != null) {
-            configuration = parts.entries(map);
-          } else {
-            defaults = parts.defaults(map);
-          }
-        }
+        case DistricParser.WorkflowDefaultsContext it when it.CONFIGURATION() != null ->
+            configuration = parts.entries(once("configuration", it, seen).map());
+        case DistricParser.WorkflowDefaultsContext it ->
+            defaults = parts.defaults(once("defaults", it, seen).map());
         case DistricParser.WorkflowFailureContext it ->
             onFailure = Optional.of(failure(once("on_failure", it, seen), steps));
         case DistricParser.WorkflowOutputContext it ->

@@ -50,16 +50,17 @@ final class FollowUps {
     if (followUp instanceof FollowUp.TakeKept) {
       // This changes the target, or one of its nested instances.
       RuleSignals.handOver(decision, target, state);
-      return;
-    }
-    if (followUp instanceof FollowUp.ReviewPauses review) {
+    } else if (followUp instanceof FollowUp.ReviewPauses review) {
       new PauseMarks(state, decision).review(target, Pauses.own(target), review.changed());
-      return;
-    }
-    if (followUp instanceof FollowUp.WaitBegan began) {
+    } else if (followUp instanceof FollowUp.WaitBegan began) {
       SignalWork.waitBegan(decision, target, began.ordinal());
-      return;
+    } else {
+      changeTarget(decision, target, followUp, pauses);
     }
+  }
+
+  private void changeTarget(
+      Decision decision, InstanceState target, FollowUp followUp, boolean pauses) {
     decision.followUp = followUp;
     InstanceDraft instance = decision.draft(target);
     switch (followUp) {

@@ -173,10 +173,10 @@ final class ShownStateTest {
     // given
     TestWorld world =
         new TestWorld(
-            "workflow main { state { all: map(input.list, a => input.list) } task t: t.t }");
+            "workflow main { state { a: input.text, b: input.text } task t: t.t }");
 
     // when
-    world.start("{'list':[" + "123456789,".repeat(2000) + "1]}");
+    world.start("{'text':'" + "x".repeat(600_000) + "'}");
 
     // then
     assertEquals("completed", world.status());

@@ -8,6 +8,7 @@ import io.distric.verticle.refusal.RefusedException;
 import io.distric.verticle.route.BlockingReads;
 import io.distric.verticle.route.Call;
 import io.distric.verticle.route.Handlers;
+import io.distric.verticle.route.InstanceWaits;
 import io.distric.verticle.route.PathIds;
 import io.distric.verticle.route.Routes;
 import java.io.IOException;

@@ -4,6 +4,7 @@ import io.distric.codec.JsonText;
 import io.distric.verticle.http.HttpResponses;
 import io.distric.verticle.route.BlockingReads;
 import io.distric.verticle.route.Call;
+import io.distric.verticle.route.InstanceWaits;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 

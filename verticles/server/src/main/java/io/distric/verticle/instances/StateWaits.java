@@ -9,6 +9,7 @@ import io.distric.api.SignalStatus;
 import io.distric.codec.JsonText;
 import io.distric.verticle.refusal.RefusedException;
 import io.distric.verticle.route.BlockingReads;
+import io.distric.verticle.route.InstanceWaits;
 import io.distric.workflow.InstanceQueries;
 import io.distric.workflow.state.Signal;
 import io.distric.workflow.state.SignalProgress;

@@ -1,4 +1,4 @@
-package io.distric.verticle.instances;
+package io.distric.verticle.route;
 
 import io.distric.api.Event;
 import io.distric.api.ProblemCode;
@@ -22,7 +22,7 @@ import java.util.function.Function;
  *
  * @param <K> what identifies an instance
  */
-final class InstanceWaits<K> {
+public final class InstanceWaits<K> {
 
   /** Maximum number of waiting requests on one event loop. */
   private static final int WAITS_MAX = 10_000;
@@ -41,7 +41,7 @@ final class InstanceWaits<K> {
   }
 
   /** Returns waits for the end of instances, by their ids. */
-  static InstanceWaits<UUID> forEnds(EventBus bus, int waitsMax) {
+  public static InstanceWaits<UUID> forEnds(EventBus bus, int waitsMax) {
     return new InstanceWaits<>(
         bus,
         waitsMax,
@@ -52,7 +52,7 @@ final class InstanceWaits<K> {
   }
 
   /** Returns waits for each change of instances and their steps, by the ids of their messages. */
-  static InstanceWaits<String> forChanges(EventBus bus, int waitsMax) {
+  public static InstanceWaits<String> forChanges(EventBus bus, int waitsMax) {
     return new InstanceWaits<>(bus, waitsMax, InstanceWaits::messageOf);
   }
 
@@ -70,7 +70,7 @@ final class InstanceWaits<K> {
    *
    * @throws RefusedException if too many requests wait
    */
-  void add(K instance, Runnable action) {
+  public void add(K instance, Runnable action) {
     if (size >= waitsMax) {
       throw new RefusedException(
           ProblemCode.OVERLOADED.retry(
@@ -86,7 +86,7 @@ final class InstanceWaits<K> {
   }
 
   /** Removes an action, unless it was removed before. */
-  void remove(K instance, Runnable action) {
+  public void remove(K instance, Runnable action) {
     Set<Runnable> actions = waits.get(instance);
     if (actions == null || !actions.remove(action)) {
       return;
