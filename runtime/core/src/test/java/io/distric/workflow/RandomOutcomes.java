@@ -40,8 +40,12 @@ final class RandomOutcomes {
   /** The ids of the waits for signals. */
   final List<String> waits = new ArrayList<>();
 
+  /** The ids of the steps {@code finish}. */
+  final List<String> finishes = new ArrayList<>();
+
   private final SplittableRandom random;
   private int count;
+  private boolean isOnFailure;
 
   RandomOutcomes(SplittableRandom random) {
     this.random = random;
@@ -49,6 +53,8 @@ final class RandomOutcomes {
 
   String workflow() {
     List<String> readable = new ArrayList<>();
+    String main = steps(3 + random.nextInt(6), 2, readable);
+    isOnFailure = true;
     return """
     const FAILED = "failed"
     workflow main {
@@ -60,7 +66,7 @@ final class RandomOutcomes {
     """
         .formatted(
             random.nextInt(5) == 0,
-            steps(3 + random.nextInt(6), 2, readable),
+            main,
             steps(random.nextInt(5), 1, readable));
   }
 
@@ -89,7 +95,7 @@ final class RandomOutcomes {
           "task %s: decision.evaluate { decision: \"d\", inputs: {} }%s with { %s }"
               .formatted(id, order, optional);
       case 5, 6 -> signalWait(id, order, optional);
-      case 7 -> "fail %s: \"no\"%s".formatted(id, order);
+      case 7 -> ending(id, order);
       case 8 ->
           signalWait(id, order, optional + ", ends_with_steps: " + random.nextBoolean())
               + " while "
@@ -102,6 +108,14 @@ final class RandomOutcomes {
               .formatted(id, order, optional, body(depth, readable));
       default -> choice(id, order, depth, readable);
     };
+  }
+
+  private String ending(String id, String order) {
+    if (isOnFailure || random.nextBoolean()) {
+      return "fail %s: \"no\"%s".formatted(id, order);
+    }
+    finishes.add(id);
+    return "finish %s: { early: true }%s".formatted(id, order);
   }
 
   private String signalWait(String id, String order, String options) {

@@ -7,13 +7,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 
 import io.distric.api.InstanceRecord;
+import io.distric.command.Labels;
+import io.distric.command.TaggedFields;
 import io.distric.command.Command;
 import io.distric.workflow.EngineRig;
 import io.distric.workflow.TestWorld;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
-import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
@@ -59,14 +60,15 @@ final class DetachedStartsTest {
         new TestWorld(
             """
             workflow account { input { day: timestamp }  key input.day  labels { day: input.day }  task a: t.a }
-            workflow main { workflow life: account { day: input.day } with { detached: true } }
+            workflow main { workflow life: account { day: input.day } with { detached: true }  output { id: life.result } }
             """);
 
     world.start("{\"day\":\"2026-01-15T01:00:00+01:00\"}");
 
-    InstanceRecord started = world.record(UUID.fromString(world.end().tasks().stream().map(it -> EngineRig.text(it.result())).findFirst().orElseThrow().replace("\"", "")));
-    assertEquals("2026-01-15T00:00:00Z", started.businessKey());
-    assertEquals(Map.of("day", "2026-01-15T00:00:00Z"), started.labels());
+    UUID id = UUID.fromString(world.output().replaceAll(".*:'(.*)'.*", "$1"));
+    TaggedFields fields = world.record(id).fields();
+    assertEquals("2026-01-15T00:00:00Z", fields.text(TaggedFields.Field.BUSINESS_KEY));
+    assertEquals(List.of("day:2026-01-15T00:00:00Z"), Labels.of(fields).pairs());
   }
 
   @Test
