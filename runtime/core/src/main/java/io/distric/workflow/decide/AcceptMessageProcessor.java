@@ -446,7 +446,7 @@ final class AcceptMessageProcessor {
     return (key == null && !passesOn) || !context.has(EngineFeature.WORKFLOW_KEYS)
         ? fields
         : fields
-            .with(TaggedFields.Field.BUSINESS_KEY, state.keyOfStart(plan, key))
+            .with(TaggedFields.Field.BUSINESS_KEY, key == null ? null : state.keyOfStart(plan, key))
             .with(TaggedFields.Field.MESSAGE_KEY, message.key());
   }
 
