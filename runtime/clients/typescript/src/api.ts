@@ -2906,10 +2906,10 @@ export interface components {
             text: string;
         };
         /**
-         * @description only with wait=state. used: the steps after its wait have run. unused: no instance got it, or the instance ended without it. interrupted: the instance took it, and then failed or was cancelled. timeout: it can still be used. no_state: the workflow declares no state
+         * @description only with wait=state. used: the steps after its wait have run. unused: it was unmatched or refused, or the instance ended without it. interrupted: the instance took it, but the steps after its wait failed or were stopped. timeout: it can still be used. pending: the signal of a message was kept or sent by labels, so its result is not known. no_state: the workflow declares no state
          * @enum {string}
          */
-        WaitOutcome: "used" | "unused" | "interrupted" | "timeout" | "no_state";
+        WaitOutcome: "used" | "unused" | "interrupted" | "timeout" | "pending" | "no_state";
         InstanceState: {
             /** Format: uuid */
             workflow_instance_id: string;

@@ -191,7 +191,7 @@ class Instance(TypedDict):
     parent_state: NotRequired[dict[str, Any]]
     state: NotRequired[dict[str, Any]]
     state_error: NotRequired[str]
-    wait_outcome: NotRequired[Literal['used', 'unused', 'interrupted', 'timeout', 'no_state']]
+    wait_outcome: NotRequired[Literal['used', 'unused', 'interrupted', 'timeout', 'pending', 'no_state']]
     waiting_for: NotRequired[str]
     paused: NotRequired[InstancePause]
     awaited_signals: NotRequired[list[AwaitedSignal]]
@@ -361,7 +361,7 @@ class Receipt(TypedDict):
     position: str | None
     violations: NotRequired[list[ReceiptViolationsItem]]
     results: NotRequired[list[Result]]
-    wait_outcome: NotRequired[Literal['used', 'unused', 'interrupted', 'timeout', 'no_state']]
+    wait_outcome: NotRequired[Literal['used', 'unused', 'interrupted', 'timeout', 'pending', 'no_state']]
     state: NotRequired[dict[str, Any]]
     state_error: NotRequired[str]
     explain: NotRequired[Explanations]

@@ -10,6 +10,12 @@ import org.jspecify.annotations.Nullable;
 /** Finds who started an instance in its fields. Nested instances inherit these fields. */
 public final class Starter {
 
+  /**
+   * Client name of the messages that start a new instance as a retry. The same for all operators,
+   * so that a repeated retry starts no further instance: ids are compared only within a client.
+   */
+  public static final String RETRIES = "retry";
+
   private Starter() {}
 
   /** Returns the value of {@code instance.started_by}; null for an instance of a schedule. */
@@ -57,9 +63,11 @@ public final class Starter {
 
   /**
    * Returns whether only one client has sent the input of an instance, and so may read its data.
+   * Restarts from older releases do not name their starter, so {@link #RETRIES} owns nothing.
    */
   public static boolean isOwner(String client, TaggedFields instance) {
-    return client.equals(instance.text(Field.CLIENT))
+    return client.equals(of(instance))
+        && !client.equals(RETRIES)
         && instance.bytes(Field.BATCH_SENDERS) == null;
   }
 

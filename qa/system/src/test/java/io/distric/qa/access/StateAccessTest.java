@@ -20,6 +20,9 @@ final class StateAccessTest {
   private static final String CATALOG =
       """
       rule paid { when type == "paid"  signal loan.paid { amount: amount } with { key: loan } }
+      rule early { when type == "early"  signal loan.paid { amount: 1 } with { key: loan, keep: 1h } }
+      rule all { when type == "all"  signal tagged.closed with { labels: { group: loan } } }
+      workflow tagged { labels { group: input.id }  wait end: signal("closed") }
       workflow loan {
         key input.id
         allow { read: ["support"] }
@@ -91,6 +94,38 @@ final class StateAccessTest {
     expect(200, "{\"balance\":0}", api.get(api.admin, "/instances?business_key=b&with_state=true"));
     assertFalse(api.get(api.admin, "/instances?business_key=b").body().contains("\"state\""));
     expect(200, "\"unused\"", api.post(owner, "/messages?wait=state", message.formatted("m2")));
+  }
+
+  @Test
+  void shouldNotCallASignalUnusedThatCanStillBeUsed() throws Exception {
+    // given
+    open("tagged", "e");
+    String path = "/messages?wait=state";
+    String message = "{\"type\":\"%s\",\"loan\":\"%s\"}";
+
+    // then
+    expect(
+        202,
+        "\"wait_outcome\":\"pending\"",
+        api.post(owner, path, message.formatted("early", "e")));
+    expect(
+        202, "\"wait_outcome\":\"pending\"", api.post(owner, path, message.formatted("all", "e")));
+    expect(200, "\"unused\"", api.post(owner, path, message.formatted("all", "nobody")));
+  }
+
+  @Test
+  void shouldShowTheStateToItsStarterAfterARestart() throws Exception {
+    // given
+    String instance = open("loan", "f");
+    api.run(0, api.admin, "instance cancel " + instance);
+
+    // when
+    api.run(0, api.admin, "instance retry " + instance);
+
+    // then
+    String path = "/workflows/loan/state?business_key=f";
+    expect(200, "\"running\"", api.get(owner, path));
+    expect(404, "that this client may read", api.get(api.key("retry --role client"), path));
   }
 
   @Test

@@ -145,15 +145,20 @@ final class Blocks {
 
   /** Ends a nested instance early, without undoing it. Running tasks with an undo may finish. */
   static void stop(InstanceDraft instance, String reason) {
+    SignalWork.stops(instance, -1, undoesAtStop(instance));
     if (instance.error != null) {
       return;
     }
-    if (instance.plan.body == null && instance.plan.compensates) {
-      // Such a child workflow relies on running completely or not at all.
+    if (undoesAtStop(instance)) {
       Flow.cancel(instance, reason, false);
     } else {
       Flow.failInstance(instance, -1, new Event.Failure(INTERRUPTED, reason));
     }
+  }
+
+  /** A child workflow with {@code compensate} relies on running completely or not at all. */
+  private static boolean undoesAtStop(InstanceDraft instance) {
+    return instance.plan.body == null && instance.plan.compensates;
   }
 
   /** Returns whether an instance ends because of {@link #stop}. */

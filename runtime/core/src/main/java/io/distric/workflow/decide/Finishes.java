@@ -5,6 +5,7 @@ import io.distric.api.Status;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.state.Finishing;
 import io.distric.workflow.state.InstanceState;
+import io.distric.workflow.state.Nesting;
 import io.distric.workflow.state.TaskState;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,15 +47,22 @@ final class Finishes {
     instance.complete(finish.ordinal(), finish.output());
     String step = instance.header.stepPrefix() + instance.plan.node(finish.ordinal()).id();
     String reason = "step '" + step + "' has finished the workflow";
+    int ordinal = finish.ordinal();
+    for (InstanceDraft each : lineage) {
+      SignalWork.stops(each, ordinal, false);
+      Nesting nesting = each.header.nesting;
+      ordinal = nesting == null ? -1 : nesting.ordinal();
+    }
     for (InstanceDraft each : lineage) {
       String details =
-          each.plan.body == null ? Finishing.withOutput(finish.output()) : Finishing.NESTED;
+          each.plan.body == null ? Finishing.withOutput(finish.output()) : Finishing.AROUND;
       Flow.failInstance(each, -1, new Event.Failure(Blocks.INTERRUPTED, reason, details));
     }
   }
 
   /** Stops a nested instance of a finished workflow. One that is ending goes on with that. */
   static void stop(InstanceDraft instance, String reason) {
+    SignalWork.stops(instance, -1, false);
     if (instance.error == null) {
       Flow.failInstance(
           instance, -1, new Event.Failure(Blocks.INTERRUPTED, reason, Finishing.NESTED));
@@ -65,6 +73,16 @@ final class Finishes {
   static boolean isStopping(InstanceDraft instance) {
     return Blocks.isStopping(instance)
         && !Objects.requireNonNull(instance.error).details().isEmpty();
+  }
+
+  /**
+   * Returns whether an instance is a round that contains the {@code finish} that has stopped it.
+   */
+  static boolean isLastRound(InstanceDraft instance) {
+    return instance.plan.body != null
+        && instance.plan.body.until() != null
+        && instance.error != null
+        && instance.error.details().equals(Finishing.AROUND);
   }
 
   /**

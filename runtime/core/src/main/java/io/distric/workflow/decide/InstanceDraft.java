@@ -365,7 +365,7 @@ final class InstanceDraft {
     WorkflowPlan.Body body = plan.body;
     CompiledExpression until = status == Status.COMPLETED && body != null ? body.until() : null;
     // Steps after a wait read the steps of its block, however it has ended.
-    boolean readable = !aborted && isBlock();
+    boolean readable = !aborted && (isBlock() || Finishes.isLastRound(this));
     return new FollowUp.Ended(
         nesting.outer(),
         nesting.ordinal(),

@@ -1,5 +1,6 @@
 package io.distric.workflow.decide;
 
+import io.distric.api.Status;
 import io.distric.dsl.value.Value;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.plan.WorkflowLanguage;
@@ -46,6 +47,41 @@ final class LastRound {
     return end.steps() == null
         ? runs
         : runs.completed(RESULTS, end.result()).completed(STEPS, end.steps());
+  }
+
+  /**
+   * Adds the steps of a round that its own {@code finish} has ended; reports of other stopped runs
+   * have none. A step that it has cancelled keeps its values from the round before.
+   */
+  static NestedRuns keepFinished(NestedRuns runs, FollowUp.Ended end, WorkflowLanguage language) {
+    if (end.steps() == null) {
+      return runs;
+    }
+    SequencedMap<String, Value> results = fields(runs.results().get(RESULTS), language);
+    SequencedMap<String, Value> steps = fields(runs.results().get(STEPS), language);
+    fields(end.steps(), language)
+        .forEach(
+            (id, step) -> {
+              if (!isCancelled(step) || !steps.containsKey(id)) {
+                steps.put(id, step);
+                results.remove(id);
+              }
+            });
+    results.putAll(fields(end.result(), language));
+    return runs.completed(RESULTS, language.print(new Value.Fields(results)))
+        .completed(STEPS, language.print(new Value.Fields(steps)));
+  }
+
+  private static boolean isCancelled(Value step) {
+    return step instanceof Value.Fields(var fields)
+        && new Value.Text(Status.CANCELLED.word()).equals(fields.get("status"));
+  }
+
+  private static SequencedMap<String, Value> fields(
+      byte @Nullable [] json, WorkflowLanguage language) {
+    return json != null && language.parse(json) instanceof Value.Fields(var fields)
+        ? new LinkedHashMap<>(fields)
+        : new LinkedHashMap<>();
   }
 
   /** Returns a step, or {@link Value.Missing} if no round has completed. */

@@ -122,7 +122,10 @@ final class NestedEnds {
     if (cause == null) {
       return LoopResults.add(instance, node, runs, end);
     }
-    runs = isBlock ? LastRound.keep(runs, end) : runs;
+    runs =
+        isBlock
+            ? LastRound.keep(runs, end)
+            : LastRound.keepFinished(runs, end, instance.context.language());
     boolean stoppedByWait =
         isBlock
             && Blocks.hasEnded(instance, node)

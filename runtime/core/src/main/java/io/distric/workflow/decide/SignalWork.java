@@ -10,8 +10,10 @@ import io.distric.workflow.state.Signal;
 import io.distric.workflow.state.TakenSignals;
 import io.distric.workflow.state.TakenSignals.Step;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
 
 /**
  * Keeps the {@link TakenSignals} of the instances that declare a state. A signal is listed from the
@@ -59,6 +61,49 @@ final class SignalWork {
     }
   }
 
+  /**
+   * Marks the signals whose work is lost because an instance is about to be stopped. Its workflow
+   * can still complete or begin a later wait, and that must not make them count as used.
+   *
+   * @param finish the step that is or contains the {@code finish} that stops it; else -1
+   * @param undoes whether the stop undoes its tasks
+   */
+  static void stops(InstanceDraft instance, int finish, boolean undoes) {
+    if (Blocks.isStopping(instance) || !isInsideState(instance)) {
+      return;
+    }
+    boolean losesAll = undoes || instance.error != null;
+    List<InstanceState> chain = fromOutermost(instance.decision, instance.toState());
+    for (int depth = 0; depth < chain.size(); depth++) {
+      List<Step> way = way(chain.subList(depth, chain.size()));
+      Predicate<TakenSignals.Taken> lost =
+          it ->
+              it.path().size() > way.size()
+                  && it.path().subList(0, way.size()).equals(way)
+                  && (losesAll || losesWork(instance, it.path().get(way.size()).id(), finish));
+      if (chain.get(depth).attempts.taken().all().stream().anyMatch(lost)) {
+        InstanceDraft holder = instance.decision.draftOnce(chain.get(depth));
+        holder.attempts = holder.attempts.with(holder.attempts.taken().interrupted(lost));
+      }
+    }
+  }
+
+  /**
+   * Returns whether a stop cuts off the work after a step. If the step is still open, its nested
+   * instances decide. A {@code finish} after the step is an outcome of the signal, and no loss.
+   */
+  private static boolean losesWork(InstanceDraft instance, String id, int finish) {
+    PlanNode step = instance.plan.named(id);
+    if (step == null || !instance.ended(step.ordinal())) {
+      return false;
+    }
+    BitSet followers = instance.plan.followers(step.ordinal());
+    return (finish < 0 || !followers.get(finish))
+        && followers.stream()
+            .anyMatch(
+                it -> instance.plan.node(it).part() == PlanNode.Part.MAIN && !instance.ended(it));
+  }
+
   private static boolean isInsideState(InstanceDraft instance) {
     boolean found = instance.plan.state != null;
     Nesting nesting = instance.header.nesting;
@@ -76,14 +121,20 @@ final class SignalWork {
 
   /** Returns the steps from the first instance of a chain to a wait in its last one. */
   private static List<Step> path(List<InstanceState> chain, int wait) {
+    List<Step> path = way(chain);
+    path.add(new Step(chain.getLast().header.plan.node(wait).id(), 0));
+    return List.copyOf(path);
+  }
+
+  /** Returns the steps from the first instance of a chain to its last one. */
+  private static List<Step> way(List<InstanceState> chain) {
     List<Step> path = new ArrayList<>();
     for (int i = 1; i < chain.size(); i++) {
       Nesting nesting = Objects.requireNonNull(chain.get(i).header.nesting);
       PlanNode node = chain.get(i - 1).header.plan.node(nesting.ordinal());
       path.add(new Step(node.id(), nesting.number()));
     }
-    path.add(new Step(chain.getLast().header.plan.node(wait).id(), 0));
-    return List.copyOf(path);
+    return path;
   }
 
   /** Compares two paths at the first step in which they differ. */

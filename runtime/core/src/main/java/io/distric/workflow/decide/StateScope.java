@@ -54,7 +54,7 @@ record StateScope(InstanceDraft instance) implements Scope, ChildPlans {
         || instance.plan.source.state().isEmpty()) {
       return ended;
     }
-    TaggedFields fields = SignalProgress.addTo(ended.fields(), instance.toState());
+    TaggedFields fields = SignalProgress.addTo(ended.fields(), instance.toState(), ended.status());
     return ended.with(compute(instance).map(state -> state.addTo(fields)).orElse(fields));
   }
 

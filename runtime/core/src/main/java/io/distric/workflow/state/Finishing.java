@@ -9,7 +9,10 @@ import org.jspecify.annotations.Nullable;
  * the workflow waits for its running tasks.
  */
 public final class Finishing {
-  /** The details for the elements, rounds, blocks and children of the workflow. */
+  /** The details for the elements, rounds and blocks that contain the step. */
+  public static final String AROUND = "{\"finish\":true,\"own\":true}";
+
+  /** The details for the other elements, rounds, blocks and children of the workflow. */
   public static final String NESTED = "{\"finish\":true}";
 
   private static final String BEFORE_OUTPUT = "{\"finish\":true,\"output\":";

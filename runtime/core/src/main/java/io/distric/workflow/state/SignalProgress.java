@@ -5,6 +5,7 @@ import io.distric.api.Status;
 import io.distric.command.TaggedFields;
 import io.distric.command.TaggedFields.Field;
 import io.distric.workflow.plan.PlanNode;
+import io.distric.workflow.state.TakenSignals.Taken;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.UUID;
@@ -22,7 +23,7 @@ public enum SignalProgress {
   USED,
   /** The instance has ended, and no wait has taken the signal. */
   UNUSED,
-  /** A wait has taken it, but the instance failed or was cancelled before a later wait began. */
+  /** A wait has taken it, but the steps after it were stopped, or the instance did not complete. */
   INTERRUPTED;
 
   /** Returns the progress in an open instance or a dead letter; empty if there is none. */
@@ -30,7 +31,10 @@ public enum SignalProgress {
     InstanceState open = state.instances.get(instance);
     if (open == null || open.phase == InstanceState.Phase.HELD) {
       return Optional.ofNullable(state.deadLetters.get(instance))
-          .map(failed -> atEnd(held(failed), taken(failed), Status.FAILED, signal));
+          .map(failed -> atEnd(held(failed), taken(failed), signal));
+    }
+    if (has(interrupted(open), signal)) {
+      return Optional.of(INTERRUPTED);
     }
     boolean pending =
         has(held(open), signal) || (has(taken(open), signal) && !isIdle(open, state.instances));
@@ -41,23 +45,22 @@ public enum SignalProgress {
   public static SignalProgress of(InstanceRecord ended, long signal) {
     TaggedFields fields = ended.fields();
     return atEnd(
-        ids(fields.bytes(Field.HELD_SIGNALS)),
-        ids(fields.bytes(Field.TAKEN_SIGNALS)),
-        ended.status(),
-        signal);
+        ids(fields.bytes(Field.HELD_SIGNALS)), ids(fields.bytes(Field.TAKEN_SIGNALS)), signal);
   }
 
-  /** Adds the open signals of an instance to the fields of its last record. */
-  public static TaggedFields addTo(TaggedFields fields, InstanceState ended) {
-    return with(with(fields, Field.HELD_SIGNALS, held(ended)), Field.TAKEN_SIGNALS, taken(ended));
+  /**
+   * Adds the unused and the interrupted signals of an instance to the fields of its last record.
+   */
+  public static TaggedFields addTo(TaggedFields fields, InstanceState ended, Status status) {
+    LongStream interrupted = status == Status.COMPLETED ? interrupted(ended) : taken(ended);
+    return with(with(fields, Field.HELD_SIGNALS, held(ended)), Field.TAKEN_SIGNALS, interrupted);
   }
 
-  private static SignalProgress atEnd(
-      LongStream held, LongStream taken, Status status, long signal) {
+  private static SignalProgress atEnd(LongStream held, LongStream interrupted, long signal) {
     if (has(held, signal)) {
       return UNUSED;
     }
-    return status != Status.COMPLETED && has(taken, signal) ? INTERRUPTED : USED;
+    return has(interrupted, signal) ? INTERRUPTED : USED;
   }
 
   private static boolean has(LongStream ids, long signal) {
@@ -69,12 +72,18 @@ public enum SignalProgress {
   }
 
   private static LongStream taken(InstanceState instance) {
-    return instance.attempts.taken().all().stream().mapToLong(TakenSignals.Taken::id);
+    return instance.attempts.taken().all().stream().mapToLong(Taken::id);
   }
 
-  /** Returns whether all open steps wait, also those of nested instances. */
+  private static LongStream interrupted(InstanceState instance) {
+    return instance.attempts.taken().all().stream()
+        .filter(Taken::isInterrupted)
+        .mapToLong(Taken::id);
+  }
+
+  /** Returns whether all open steps wait, also in nested instances, and no pause holds one back. */
   private static boolean isIdle(InstanceState instance, InstanceTable instances) {
-    if (instance.phase != InstanceState.Phase.MAIN) {
+    if (instance.phase != InstanceState.Phase.MAIN || instance.header.isStopped()) {
       return false;
     }
     for (PlanNode node : instance.header.plan.nodes) {

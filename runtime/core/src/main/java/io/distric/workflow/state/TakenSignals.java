@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 
 /**
  * The signals that waits of an instance have taken, and after which no further wait has begun.
+ * Interrupted signals stay in the list, for the repetitions of their requests.
  *
  * @param all the oldest first
  */
@@ -24,9 +25,14 @@ public record TakenSignals(List<Taken> all) {
   /**
    * A signal and its wait.
    *
-   * @param path the steps from the instance to the wait, through loops, blocks and children
+   * @param path the steps from the instance to the wait, through loops, blocks and children; empty
+   *     if the steps after the wait were stopped
    */
-  public record Taken(long id, List<Step> path) {}
+  public record Taken(long id, List<Step> path) {
+    public boolean isInterrupted() {
+      return path.isEmpty();
+    }
+  }
 
   /**
    * A step in a path. It has an id instead of an ordinal, because the instance can move.
@@ -44,12 +50,22 @@ public record TakenSignals(List<Taken> all) {
     return new TakenSignals(Stream.concat(kept, Stream.of(signal)).toList());
   }
 
+  /** Removes signals that are not interrupted. */
   public TakenSignals without(Predicate<Taken> done) {
-    return new TakenSignals(all.stream().filter(done.negate()).toList());
+    return new TakenSignals(
+        all.stream().filter(it -> it.isInterrupted() || !done.test(it)).toList());
+  }
+
+  /** Marks signals as interrupted. */
+  public TakenSignals interrupted(Predicate<Taken> stopped) {
+    return new TakenSignals(
+        all.stream().map(it -> stopped.test(it) ? new Taken(it.id, List.of()) : it).toList());
   }
 
   long bytes() {
-    return isEmpty() ? 0 : STEP_BYTES * all.stream().mapToLong(it -> it.path.size()).sum();
+    return isEmpty()
+        ? 0
+        : STEP_BYTES * all.stream().mapToLong(it -> Math.max(1, it.path.size())).sum();
   }
 
   void writeTo(WireWriter out) {

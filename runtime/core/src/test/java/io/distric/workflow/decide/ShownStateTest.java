@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.api.ShownState;
 import io.distric.command.Command;
+import io.distric.command.Pause;
 import io.distric.command.Requester;
 import io.distric.workflow.EngineRig;
 import io.distric.workflow.PartitionEngine;
@@ -16,6 +17,7 @@ import java.util.Objects;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The state of an instance, and when it includes a signal. */
@@ -155,6 +157,87 @@ final class ShownStateTest {
   }
 
   @Test
+  void shouldNotAnswerWhileAPauseHoldsBackTheNextSteps() {
+    // given
+    TestWorld world = started(ACCOUNT);
+    Pause.Target workflow = new Pause.Target(Pause.Kind.WORKFLOW, "main");
+    world.run(new Command.PauseWork(workflow, "", "otto"));
+    world.run(payment(world, "a", "{}"));
+    assertEquals(List.of(SignalProgress.PENDING), progress(world, "a"));
+
+    // when
+    world.run(new Command.ResumeWork(workflow));
+
+    // then
+    assertEquals(List.of(SignalProgress.USED), progress(world, "a"));
+    assertEquals("{'booked':1}", state(world));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          task book: t.book after payment  finish end: {} after book if LAST     | 2
+          task book: t.book after payment  finish end: {} after book if LAST \
+            task mail: t.mail after book if LAST                                 | 2
+          task book: t.book after payment \
+            foreach each: n in [1] after book { finish end: {} if LAST }         | 2
+          finish end: {} after payment if LAST  task book: t.book after end      | 1
+          """)
+  void shouldShowTheRoundWhoseFinishHasEndedTheWorkflow(String steps, int booked) {
+    // given
+    String round = "wait payment: signal(\"paid\") " + steps.replace("LAST", "payment.result.last");
+    TestWorld world =
+        started(
+            "workflow main { repeat r: until false with { max: 9 } { "
+                + round
+                + " }"
+                + STATE
+                + "}");
+    world.run(payment(world, "a", "{}"));
+    world.advance(1);
+
+    // when
+    world.run(payment(world, "b", "{'last':true}"));
+
+    // then
+    assertEquals("completed", world.status());
+    assertEquals("{'booked':" + booked + "}", text(ShownState.of(world.end()).orElseThrow()));
+    assertEquals(SignalProgress.USED, SignalProgress.of(world.end(), id("b")));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "LOOP wait end: signal(\"closed\")  finish done: {} after end",
+        "STEPS wait end: signal(\"closed\")  finish done: {} after end",
+        "wait end: signal(\"closed\") while { LOOP }",
+        "wait end: signal(\"closed\") while { STEPS }",
+        "wait end: signal(\"closed\") while { LOOP } wait later: signal(\"x\") after end"
+      })
+  void shouldReportASignalAsInterruptedOnlyIfItsStepsWereStopped(String frame) {
+    for (boolean booked : List.of(false, true)) {
+      // given
+      String steps = "wait payment: signal(\"paid\")  task book: t.book after payment";
+      String body = frame.replace("LOOP", LOOP).replace("STEPS", steps);
+      TestWorld world = started("workflow main { " + body + STATE + "}");
+      Applied taken = world.rig.apply(payment(world, "a", "{}"));
+      if (booked) {
+        world.rig.complete(EngineRig.only(taken), "{}");
+      }
+
+      // when
+      world.run(signal(world, "closed", "z", "{}"));
+
+      // then
+      assertEquals(
+          List.of(booked ? SignalProgress.USED : SignalProgress.INTERRUPTED, SignalProgress.USED),
+          progress(world, "a", "z"));
+    }
+  }
+
+  @Test
   void shouldShowTheStateOfTheNewVersionAfterAMove() {
     // given
     TestWorld world = started("workflow main { " + LOOP + "}");
@@ -172,8 +255,7 @@ final class ShownStateTest {
   void shouldCompleteAnInstanceWhoseStateIsTooLarge() {
     // given
     TestWorld world =
-        new TestWorld(
-            "workflow main { state { a: input.text, b: input.text } task t: t.t }");
+        new TestWorld("workflow main { state { a: input.text, b: input.text } task t: t.t }");
 
     // when
     world.start("{'text':'" + "x".repeat(600_000) + "'}");
@@ -233,8 +315,12 @@ final class ShownStateTest {
   }
 
   private static Command payment(TestWorld world, String key, String payload) {
+    return signal(world, "paid", key, payload);
+  }
+
+  private static Command signal(TestWorld world, String name, String key, String payload) {
     return new Command.SendSignal(
-        world.instance(), "paid", TestWorld.json(payload), "ann", key, null, List.of("client"));
+        world.instance(), name, TestWorld.json(payload), "ann", key, null, List.of("client"));
   }
 
   private static long id(String key) {
@@ -245,7 +331,12 @@ final class ShownStateTest {
   private static List<SignalProgress> progress(TestWorld world, String... keys) {
     PartitionEngine engine = world.rig.restored();
     return List.of(keys).stream()
-        .map(key -> engine.lists().progress(world.instance(), id(key)).orElseThrow())
+        .map(
+            key ->
+                engine
+                    .lists()
+                    .progress(world.instance(), id(key))
+                    .orElseGet(() -> SignalProgress.of(world.end(), id(key))))
         .toList();
   }
 

@@ -42,12 +42,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Instances {
 
-  /**
-   * Client name of the messages that start a new instance as a retry. The same for all operators,
-   * so that a repeated retry starts no further instance: ids are compared only within a client.
-   */
-  private static final String RETRIES = "retry";
-
   private final PartitionGateway gateway;
   private final InstanceQueries queries;
   private final Function<String, List<Entry.Definition>> workflows;
@@ -295,7 +289,7 @@ public final class Instances {
     InboundMessage message =
         new InboundMessage(
             0,
-            RETRIES,
+            Starter.RETRIES,
             retryId(ended),
             null,
             ended.fields().text(Field.MESSAGE_KEY),

@@ -48,12 +48,14 @@ public final class StateWaits {
       String outcome, @Nullable InstanceRecord instance, @Nullable ShownState state) {
 
     private static final String TIMEOUT = "timeout";
+    private static final String PENDING = "pending";
 
     /** The answer if this node cannot tell how far the instance is. */
     public static final Answer UNKNOWN = new Answer(TIMEOUT, null, null);
 
-    public boolean timedOut() {
-      return outcome.equals(TIMEOUT);
+    /** Returns whether it is not known yet what becomes of the signal. */
+    public boolean isOpen() {
+      return outcome.equals(TIMEOUT) || outcome.equals(PENDING);
     }
 
     /** Writes the fields into an open object. */
@@ -109,7 +111,8 @@ public final class StateWaits {
             .map(SignalReceipt::instance)
             .toList();
     if (receivers.isEmpty()) {
-      return Future.succeededFuture(new Answer("unused", null, null));
+      boolean pending = receipt.signals().stream().anyMatch(StateWaits::canBeUsed);
+      return Future.succeededFuture(new Answer(pending ? Answer.PENDING : "unused", null, null));
     }
     long id = Signal.idOfMessage(client.name(), receipt.messageId());
     return Future.fromCompletionStage(
@@ -124,6 +127,13 @@ public final class StateWaits {
                 receiver
                     .map(it -> new Wait(client, sent(it, id), abandoned).begin(timeoutMillis))
                     .orElseGet(() -> Future.succeededFuture(Answer.UNKNOWN)));
+  }
+
+  private static boolean canBeUsed(SignalReceipt signal) {
+    return switch (signal.status()) {
+      case DELIVERED, DELIVERING, KEPT -> !signal.cancels();
+      case UNMATCHED, REFUSED, EXPIRED, UNUSED -> false;
+    };
   }
 
   private Optional<InstanceRecord> choose(List<UUID> receivers) throws IOException {

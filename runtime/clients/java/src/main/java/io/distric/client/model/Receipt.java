@@ -97,8 +97,8 @@ public record Receipt(JsonMap json) implements View {
   }
 
   /**
-   * After a wait for the state: {@code used}, {@code unused}, {@code interrupted}, {@code timeout}
-   * or {@code no_state}.
+   * After a wait for the state: {@code used}, {@code unused}, {@code interrupted}, {@code timeout},
+   * {@code pending} or {@code no_state}.
    */
   public Optional<String> waitOutcome() {
     return json.findText("wait_outcome");

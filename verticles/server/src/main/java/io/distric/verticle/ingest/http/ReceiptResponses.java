@@ -52,14 +52,14 @@ public final class ReceiptResponses {
     return send(request, ACCEPTED, JSON);
   }
 
-  /** 200 with a receipt and the state of the instance that got its signal; 202 after a time-out. */
+  /** 200 with a receipt and the state of the instance that got its signal; 202 without a result. */
   void withState(HttpServerRequest request, Receipt receipt, StateWaits.Answer answer) {
     text.clear();
     text.object();
     ReceiptJson.fields(text, receipt);
     answer.writeTo(text);
     text.endObject();
-    var _ = send(request, answer.timedOut() ? ACCEPTED : OK, JSON);
+    var _ = send(request, answer.isOpen() ? ACCEPTED : OK, JSON);
   }
 
   /** 202 with a receipt and why rules matched or did not. */
