@@ -31,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>A <i>check</i> is a task that gets the answer to an approval in its parameters, and for
  *       which other steps wait. Its failure can be the refusal.
  *   <li>A <i>relay</i> passes the answer on to a gate or a check.
+ *   <li>An <i>early end</i> is a {@code finish} in a child that does not wait for one of these.
  * </ul>
  */
 final class AnswerReaders {
@@ -41,6 +42,7 @@ final class AnswerReaders {
   private final Set<String> computed;
   private final SortedSet<String> gates = new TreeSet<>();
   private final SortedSet<String> relays;
+  private final SortedSet<String> earlyEnds = new TreeSet<>();
 
   /** The steps that can hide a refusal if they do not run to their own end. */
   private final SortedSet<String> decisive;
@@ -73,6 +75,12 @@ final class AnswerReaders {
     relays.retainAll(dependents);
     relays.remove(wait);
     stops.addAll(relays);
+    steps(flow.withOuter(stops)).forEach(it -> earlyEnds.addAll(flow.earlyEnds(it)));
+    // Their conditions decide whether a refusal has its effect.
+    steps(earlyEnds)
+        .flatMap(end -> flow.origins(end.condition.reads()).stream())
+        .filter(it -> !it.equals(wait))
+        .forEach(stops::add);
     this.decisive = flow.withOuter(stops);
     this.all = flow.withOuter(gates);
     all.addAll(decisive);
@@ -117,6 +125,11 @@ final class AnswerReaders {
   /** Returns whether the instance could go on after a refusal if some steps are skipped. */
   boolean dependOn(Collection<String> skipped) {
     return !Collections.disjoint(decisive, skipped);
+  }
+
+  /** Describes the early ends. Another version must not have more of them. */
+  Stream<Term> earlyEnds(GuardTerms terms) {
+    return steps(earlyEnds).map(it -> terms.earlyEnd(it.plan, it.name));
   }
 
   /** Returns the parts of these steps that another version must keep. */

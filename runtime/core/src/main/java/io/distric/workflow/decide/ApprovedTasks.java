@@ -36,12 +36,16 @@ final class ApprovedTasks {
   /** The approvals before each task that only a retry from a step can run again. */
   final SortedMap<String, SortedSet<String>> ended = new TreeMap<>();
 
+  /** The approvals before each {@code finish} that can yet end a child. */
+  final SortedMap<String, SortedSet<String>> finishes = new TreeMap<>();
+
   /** The steps that have yet to complete. */
   final Set<String> unfinished = new TreeSet<>();
 
   /** The steps with a result that a retry keeps. Those of nested instances are unfinished too. */
   final Set<String> kept = new TreeSet<>();
 
+  private final String root;
   private final ChildPlans children;
   private final Function<UUID, @Nullable InstanceState> instances;
   private final Map<String, String> places = new TreeMap<>();
@@ -79,6 +83,7 @@ final class ApprovedTasks {
       BitSet anew,
       ChildPlans children,
       Function<UUID, @Nullable InstanceState> instances) {
+    this.root = instance.header.plan.workflow;
     this.children = children;
     this.instances = instances;
     List<@Nullable TaskState> tasks = tasks(instance);
@@ -111,6 +116,9 @@ final class ApprovedTasks {
         (runs ? open : ended)
             .computeIfAbsent(run.key(node), _ -> new TreeSet<>())
             .addAll(approvals);
+      }
+      if (runs && node.work() instanceof PlanNode.Finish && !run.plan.workflow.equals(root)) {
+        finishes.computeIfAbsent(run.key(node), _ -> new TreeSet<>()).addAll(approvals);
       }
       addNested(run, node, prefix + node.id() + ".", approvals, runs);
     }

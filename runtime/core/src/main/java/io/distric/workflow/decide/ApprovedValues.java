@@ -198,6 +198,7 @@ final class ApprovedValues {
             });
     List<String> refusing = added.isEmpty() ? List.of() : mayHaveRefused(family);
     added.forEach(task -> noteAdded(task, after, next, refusing));
+    noteFinishes(after, next, family);
     rememberForLater(before, after, next, changes);
     return verdict("that version");
   }
@@ -258,6 +259,22 @@ final class ApprovedValues {
                 lost.add(
                     new Loss(
                         it, "the new task '" + after.place(task) + "' can ignore its answer")));
+  }
+
+  /** A new {@code finish} in a child could do so too, because the parent goes on after it. */
+  private void noteFinishes(
+      ApprovedTasks after, Protections next, List<OpenInstances.Moved> family) {
+    after.finishes.forEach(
+        (key, approvals) -> {
+          Source old = protections.flow().get(key);
+          if (old == null || old.node == null || !(old.node.work() instanceof PlanNode.Finish)) {
+            List<String> refusing = mayHaveRefused(family);
+            String change = "the new step '" + after.place(key) + "' can ignore its answer";
+            withRoles(guards(next, approvals))
+                .filter(it -> refusing.contains(it.key()))
+                .forEach(it -> lost.add(new Loss(it, change)));
+          }
+        });
   }
 
   /** Keeps two moves, or a move and a retry, from doing what one move may not do. */

@@ -235,6 +235,10 @@ final class Attempts {
       Waits.timeOut(instance, ordinal, wait);
       return;
     }
+    if (instance.plan.node(ordinal).work() instanceof PlanNode.Detach) {
+      DetachedStarts.timerFires(instance, ordinal);
+      return;
+    }
     instance.interrupt(ordinal);
     Event.Failure cause =
         new Event.Failure(TIMEOUT, "attempt " + task.attempt() + " did not end in time");

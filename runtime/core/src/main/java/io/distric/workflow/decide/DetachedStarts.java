@@ -14,21 +14,23 @@ import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.plan.WorkflowPlan;
 import io.distric.workflow.state.ApprovalHistory;
 import io.distric.workflow.state.Effect;
-import io.distric.workflow.state.EffectRecord;
 import io.distric.workflow.state.EngineState;
 import io.distric.workflow.state.InstanceHeader;
 import io.distric.workflow.state.InstanceState;
 import io.distric.workflow.state.KeyHistory;
 import io.distric.workflow.state.Lineage;
 import io.distric.workflow.state.Nesting;
-import io.distric.workflow.state.StartedWorkflows;
+import io.distric.workflow.state.RunPlace;
+import io.distric.workflow.state.TaskState;
 import java.nio.charset.StandardCharsets;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,25 +57,49 @@ final class DetachedStarts {
     this.state = state;
   }
 
-  void start(InstanceDraft outer, int ordinal) {
+  /**
+   * Completes a step, or postpones it.
+   *
+   * @param pauses whether the entry has done enough
+   */
+  void start(InstanceDraft outer, int ordinal, boolean pauses) {
     outer.decision.currentTask = ordinal;
     Lineage lineage = Lineage.of(outer.toState(), state.instances::get);
-    if (outer.ended(ordinal) || isAboutToStop(outer)) {
+    if (outer.ended(ordinal) || isAboutToStop(outer) || postpones(outer, ordinal, pauses)) {
       return;
     }
     PlanNode node = outer.plan.node(ordinal);
     PlanNode.Detach work = (PlanNode.Detach) node.work();
-    String id = recorded(outer.record(), node);
-    if (id == null) {
+    Effect start = isInLoop(lineage) ? null : recorded(outer, node).findFirst().orElse(null);
+    if (start == null) {
       WorkflowPlan plan = outer.scope().child(work.workflow());
       if (plan == null) {
         Event.Failure cause = new NestedStarts(state).withoutPlan(outer, work.workflow());
         Flow.failed(outer, ordinal, cause);
         return;
       }
-      id = startOnce(outer, node, header(outer, node, plan), lineage);
+      start = startOnce(outer, node, header(outer, node, plan), lineage);
     }
+    outer.effects = outer.record().with(start.ofCurrentRun());
+    String id = start.request().key();
     Flow.completed(outer, ordinal, ('"' + id + '"').getBytes(StandardCharsets.UTF_8));
+  }
+
+  /** Gives a step a timer if it cannot start now. The timers of an entry have their own limit. */
+  private static boolean postpones(InstanceDraft outer, int ordinal, boolean pauses) {
+    TaskState task = outer.task(ordinal);
+    Growth.Turn turn = outer.decision.growth.turnToDetach();
+    if (turn == Growth.Turn.NOW && !(pauses && task.startedAt() == outer.context.now())) {
+      return false;
+    }
+    outer.tasks[ordinal] = task.dueAt(NestedSteps.nextTry(outer, ordinal, turn));
+    return true;
+  }
+
+  /** Tries a postponed start again. */
+  static void timerFires(InstanceDraft outer, int ordinal) {
+    outer.tasks[ordinal] = outer.task(ordinal).dueAt(Long.MAX_VALUE);
+    outer.decision.followUps.add(new FollowUp.Detach(outer.id(), ordinal));
   }
 
   /**
@@ -93,39 +119,54 @@ final class DetachedStarts {
     return false;
   }
 
-  private static @Nullable String recorded(EffectRecord record, PlanNode node) {
-    return record.own().stream()
-        .filter(effect -> effect.is(Effect.START) && effect.step().equals(node.id()))
-        .map(effect -> effect.request().key())
-        .findFirst()
-        .orElse(null);
+  private static boolean isInLoop(Lineage lineage) {
+    return lineage.instances().stream()
+        .map(it -> it.effects == null ? null : it.effects.place())
+        .anyMatch(
+            it ->
+                it != null
+                    && (it.kind() == RunPlace.Kind.ELEMENT || it.kind() == RunPlace.Kind.ROUND));
   }
 
-  /** Starts an instance, unless the instance that the outermost one repeats has done so. */
-  private static String startOnce(
+  private static Stream<Effect> recorded(InstanceDraft outer, PlanNode node) {
+    return outer.record().own().stream()
+        .filter(effect -> effect.is(Effect.START) && effect.step().equals(node.id()));
+  }
+
+  /** Starts an instance, unless an earlier run has done so. Returns the entry for the record. */
+  private Effect startOnce(
       InstanceDraft outer, PlanNode node, InstanceHeader header, Lineage lineage) {
-    InstanceState outermost = lineage.outermost();
     long identity = identity(lineage, node, header);
-    String id = StartedWorkflows.find(outermost.header.fields, identity);
+    EarlierStarts earlier = new EarlierStarts(state.instances, lineage);
+    // Without a business key, the place counts first: a retry recognizes a changed element.
+    Optional<Effect> own =
+        recorded(outer, node)
+            .filter(it -> header.start.key() == null || it.request().body() == identity)
+            .filter(
+                it ->
+                    !it.is(Effect.EARLIER_RUN)
+                        || earlier.isUnused(it.request().body(), it.request().key()))
+            .min(Comparator.comparing(it -> it.is(Effect.EARLIER_RUN)));
+    if (own.isPresent()) {
+      return own.get();
+    }
+    String id = earlier.find(identity);
     if (id == null) {
       id = header.id().toString();
       outer.decision.growth.requireRoom(outer, 0);
       outer.decision.growth.keep(outer, header.input.length);
       InstanceDraft started = outer.decision.draft(header);
-      ApprovalHistory before = outermost.attempts.approvals();
+      ApprovalHistory before = lineage.outermost().attempts.approvals();
       started.keep(new ApprovalHistory(before.answers(), List.of(), before.unidentified()));
       Starts.begin(started);
     }
     boolean onFailure = node.part() == PlanNode.Part.ON_FAILURE;
-    EffectRecord record = outer.record();
-    outer.effects =
-        record.with(Effect.ofStart(node.id(), id, identity, record.position() + 1, onFailure));
-    return id;
+    return Effect.ofStart(node.id(), id, identity, outer.record().position() + 1, onFailure);
   }
 
   /**
-   * Identifies a start in a restarted instance, whose input and lists can differ. So the business
-   * key counts, or else the content of an element, but not its position.
+   * Identifies a start in another run, whose input and lists can differ. So the business key
+   * counts, or else the round and the content of an element, but not its position.
    */
   private static long identity(Lineage lineage, PlanNode node, InstanceHeader started) {
     String key = started.start.key();
@@ -135,7 +176,7 @@ final class DetachedStarts {
       InstanceHeader inner = instances.get(i).header;
       Nesting nesting = Objects.requireNonNull(inner.nesting);
       PlanNode step = instances.get(i + 1).header.plan.node(nesting.ordinal());
-      if (step.work() instanceof PlanNode.Repeat) {
+      if (step.work() instanceof PlanNode.Repeat && key == null) {
         hash = Mix.mix(hash, nesting.number());
       } else if (step.work() instanceof PlanNode.Foreach && key == null) {
         hash = Mix.mix(hash, new String(inner.input, StandardCharsets.UTF_8));
@@ -166,7 +207,7 @@ final class DetachedStarts {
         input,
         message,
         withoutDeadline(from.options.options()),
-        IdempotencyKeys.ofNested(outer, node.ordinal(), "detached"),
+        IdempotencyKeys.ofNested(outer, node.ordinal(), label(outer, node, key)),
         from.receivedAt,
         context.now(),
         limit == Long.MAX_VALUE ? limit : context.now() + limit,
@@ -174,6 +215,14 @@ final class DetachedStarts {
             .with(Field.BUSINESS_KEY, key == null ? null : state.keyOfStart(plan, key)),
         null,
         KeyHistory.NONE);
+  }
+
+  /** One place can start several instances, whose tasks must not share idempotency keys. */
+  private static String label(InstanceDraft outer, PlanNode node, @Nullable String key) {
+    long earlier = recorded(outer, node).count();
+    return "detached"
+        + (key == null ? "" : "-" + Long.toHexString(Mix.mix(0, key)))
+        + (earlier == 0 ? "" : "." + earlier);
   }
 
   private static TaggedFields inherited(InstanceDraft outer, WorkflowPlan plan) {

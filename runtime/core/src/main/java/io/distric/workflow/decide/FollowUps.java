@@ -82,7 +82,8 @@ final class FollowUps {
       case FollowUp.Stop stop -> Blocks.stop(instance, stop.reason());
       case FollowUp.Finish finish -> Finishes.stopWorkflow(instance, finish);
       case FollowUp.StopFinished stop -> Finishes.stop(instance, stop.reason());
-      case FollowUp.Detach detach -> new DetachedStarts(state).start(instance, detach.ordinal());
+      case FollowUp.Detach detach ->
+          new DetachedStarts(state).start(instance, detach.ordinal(), pauses);
       case FollowUp.AdvanceBlock advance -> {
         decision.currentTask = advance.ordinal();
         Blocks.advance(instance, advance.ordinal());

@@ -83,6 +83,19 @@ final class Growth {
         : UNLIMITED;
   }
 
+  /** Returns whether a detached workflow can start. It leaves a part of the room to messages. */
+  Turn turnToDetach() {
+    if (entry == null) {
+      return Turn.NOW;
+    }
+    if (entry.state.outermost.bytes() + entry.state.nested.bytes() >= room.nestedBytes(1)) {
+      return Turn.WHEN_ROOM;
+    }
+    return firesTimers() && entry.budget.allows(EntryBudget.Work.NESTED_STARTS)
+        ? Turn.NOW
+        : Turn.NEXT_ENTRY;
+  }
+
   /** Returns the failure for an exceeded limit, or null if the exception is a bug. */
   static Event.@Nullable Failure failure(Throwable fault) {
     String message = String.valueOf(fault.getMessage());

@@ -1,11 +1,13 @@
 package io.distric.workflow.decide;
 
+import io.distric.dsl.check.WorkflowCalls;
 import io.distric.workflow.plan.ChildPlans;
 import io.distric.workflow.plan.Mix;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.plan.StepTerms;
 import io.distric.workflow.plan.WorkflowLanguage;
 import io.distric.workflow.plan.WorkflowPlan;
+import io.distric.workflow.state.Protection;
 import io.distric.workflow.state.Term;
 import io.distric.workflow.state.Term.Aspect;
 import java.util.ArrayDeque;
@@ -15,6 +17,7 @@ import java.util.BitSet;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -67,6 +70,18 @@ final class GuardTerms {
     return found;
   }
 
+  /** Returns the plans of all workflows that a workflow can start, also as detached ones. */
+  SortedMap<String, WorkflowPlan> started(WorkflowPlan plan) {
+    return reachable(
+        WorkflowCalls.started(
+            plan.source, id -> Optional.ofNullable(children.child(id)).map(it -> it.source)));
+  }
+
+  /** Returns whether a step gives another workflow its input. */
+  static boolean startsWorkflow(PlanNode node) {
+    return node.work() instanceof PlanNode.RunWorkflow || node.work() instanceof PlanNode.Detach;
+  }
+
   /**
    * Returns the steps {@code finish} of a child workflow that can run although a step has not
    * ended. Unlike a {@code fail}, they let the parent go on.
@@ -83,8 +98,30 @@ final class GuardTerms {
         .toList();
   }
 
-  /** Describes the tasks, loops and children that can run although a step has not ended. */
-  List<Term> beside(WorkflowPlan plan, PlanNode guarded) {
+  /** Returns these steps, and for a loop also its own: they stop its other elements and rounds. */
+  List<String> allEarlyEnds(WorkflowPlan plan, PlanNode guarded) {
+    List<String> found = new ArrayList<>(earlyEnds(plan, guarded));
+    if (!plan.workflow.equals(root)
+        && (guarded.work() instanceof PlanNode.Foreach
+            || guarded.work() instanceof PlanNode.Repeat)) {
+      found.addAll(of(plan).finishes(guarded.id()));
+    }
+    return found;
+  }
+
+  /** Describes a {@code finish} that does not wait for a step. */
+  Term earlyEnd(WorkflowPlan plan, String id) {
+    String identity = "finish " + Protection.key(plan.workflow, id);
+    return new Term(Aspect.BESIDE, id, Mix.mix(of(plan).condition(id), identity));
+  }
+
+  /**
+   * Describes the tasks, loops and children that can run although a step has not ended, and each
+   * {@code finish} that can come before it or before its refusal.
+   *
+   * @param readers the readers of answers, by the keys of their waits
+   */
+  List<Term> beside(WorkflowPlan plan, PlanNode guarded, Map<String, AnswerReaders> readers) {
     BitSet behind = StepOrder.behind(plan, guarded);
     for (PlanNode node : plan.nodes) {
       if (behind.get(node.ordinal())
@@ -94,8 +131,10 @@ final class GuardTerms {
       }
     }
     List<Term> found = new ArrayList<>();
-    for (String id : earlyEnds(plan, guarded)) {
-      found.add(new Term(Aspect.BESIDE, id, Mix.mix(of(plan).condition(id), "finish " + id)));
+    allEarlyEnds(plan, guarded).forEach(id -> found.add(earlyEnd(plan, id)));
+    AnswerReaders own = readers.get(Protection.key(plan.workflow, guarded.id()));
+    if (own != null) {
+      own.earlyEnds(this).filter(it -> !found.contains(it)).forEachOrdered(found::add);
     }
     Set<String> called = new TreeSet<>();
     addEffects(plan, behind, found, called);

@@ -202,7 +202,7 @@ final class NestedSteps {
     return pauses || !runs.open().isEmpty();
   }
 
-  private static long nextTry(InstanceDraft instance, int ordinal, Growth.Turn turn) {
+  static long nextTry(InstanceDraft instance, int ordinal, Growth.Turn turn) {
     long now = instance.context.now();
     long age = now - instance.task(ordinal).startedAt();
     return now

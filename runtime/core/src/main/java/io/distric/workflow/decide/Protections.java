@@ -117,7 +117,7 @@ final class Protections {
     around.forEach(roles -> addSignalRoles(header.plan, roles));
     addSignalRoles(header.plan);
     if (!versions.isEmpty()) {
-      terms.reachable(terms.of(header.plan).children()).values().forEach(this::addSignalRoles);
+      terms.started(header.plan).values().forEach(this::addSignalRoles);
     }
     this.outermost = workflow(header.plan);
   }
@@ -159,13 +159,9 @@ final class Protections {
             case PlanNode.Repeat loop -> steps(loop.body());
             case PlanNode.Block block -> steps(block.body());
             case PlanNode.RunWorkflow child -> child(child.workflow());
-            case PlanNode.RunTask _,
-                PlanNode.Wait _,
-                PlanNode.Choose _,
-                PlanNode.Fail _,
-                PlanNode.Finish _,
-                PlanNode.Detach _ ->
-                List.of();
+            case PlanNode.Detach start -> child(start.workflow());
+            case PlanNode.RunTask _, PlanNode.Wait _, PlanNode.Choose _ -> List.of();
+            case PlanNode.Fail _, PlanNode.Finish _ -> List.of();
           };
       if (!inner.isEmpty() || restrictsSenders(plan, node)) {
         Guarded guarded = guarded(plan, node, inner);
@@ -247,7 +243,7 @@ final class Protections {
     if (kind(node) == Kind.APPROVAL || node.work() instanceof PlanNode.Block) {
       own.add(new Term(Aspect.TIMEOUT, id, steps.timeout(id)));
     }
-    if (node.work() instanceof PlanNode.RunWorkflow && readsInput(inner)) {
+    if (GuardTerms.startsWorkflow(node) && readsInput(inner)) {
       own.add(new Term(Aspect.DEFAULTS, id, terms.of(inner.getFirst().plan).defaults()));
     }
     return own;
@@ -257,7 +253,7 @@ final class Protections {
   private static Set<String> ownNames(
       StepTerms steps, String id, PlanNode node, List<Guarded> inner) {
     Set<String> names = new TreeSet<>(steps.conditionNames(id));
-    boolean isChild = node.work() instanceof PlanNode.RunWorkflow;
+    boolean isChild = GuardTerms.startsWorkflow(node);
     if (!isChild || readsInput(inner)) {
       names.addAll(steps.settingNames(id));
     }
@@ -307,15 +303,17 @@ final class Protections {
         needs.stream().distinct().toList(),
         List.copyOf(separate),
         kept,
-        holdsSteps(node, inner) ? terms.beside(plan, node) : null);
+        holdsSteps(node, inner) ? terms.beside(plan, node, readers) : null);
   }
 
-  /** An optional wait without roles only delays the steps behind it. */
+  /** An optional wait without roles only delays steps, and a detached workflow holds none. */
   private static boolean holdsSteps(PlanNode node, List<Guarded> inner) {
     return switch (kind(node)) {
       case APPROVAL, SIGNAL_ROLES -> true;
       case WAIT -> !node.optional();
-      case CONTAINER -> inner.stream().anyMatch(it -> it.protection.beside() != null);
+      case CONTAINER ->
+          !(node.work() instanceof PlanNode.Detach)
+              && inner.stream().anyMatch(it -> it.protection.beside() != null);
     };
   }
 

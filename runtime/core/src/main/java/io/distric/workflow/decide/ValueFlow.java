@@ -136,7 +136,7 @@ final class ValueFlow {
   ValueFlow(WorkflowPlan plan, ChildPlans children, GuardTerms terms) {
     this.children = children;
     this.terms = terms;
-    SortedMap<String, WorkflowPlan> plans = terms.reachable(terms.of(plan).children());
+    SortedMap<String, WorkflowPlan> plans = terms.started(plan);
     plans.put(plan.workflow, plan);
     for (WorkflowPlan each : plans.values()) {
       Map<String, Step> byId = new TreeMap<>();
@@ -363,6 +363,14 @@ final class ValueFlow {
 
   Collection<Source> all() {
     return values.values();
+  }
+
+  /** Returns each {@code finish} in a child that can keep a step from running. */
+  List<String> earlyEnds(Source step) {
+    return Stream.ofNullable(step.node)
+        .flatMap(node -> terms.allEarlyEnds(step.plan, node).stream())
+        .map(id -> Protection.key(step.plan.workflow, id))
+        .toList();
   }
 
   /** Returns some values, and all whose expressions or conditions depend on them. */

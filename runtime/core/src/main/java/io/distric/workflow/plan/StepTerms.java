@@ -133,7 +133,8 @@ public final class StepTerms {
   /** Returns the steps whose results are the list of a loop or the input of a child. */
   public SortedSet<String> inputReads(String id) {
     Step step = steps.get(id);
-    boolean hasInput = step instanceof Step.Foreach || step instanceof Step.Child;
+    boolean hasInput =
+        step instanceof Step.Foreach || step instanceof Step.Child || step instanceof Step.Detached;
     return stepsIn(step != null && hasInput ? expressions(step) : List.of());
   }
 
@@ -204,8 +205,7 @@ public final class StepTerms {
           case Step.Wait _ -> timeout(id);
           case Step.Repeat loop -> loop.max();
           case Step.Finish end -> ofParameters("finish", end.output());
-          case Step.Detached start -> ofParameters(start.workflow(), start.params());
-          case Step.Foreach _, Step.Child _, Step.Fail _ -> 0;
+          case Step.Foreach _, Step.Child _, Step.Detached _, Step.Fail _ -> 0;
         };
     long terms = Mix.mix(Mix.mix(condition(id), settings(id)), own);
     return Mix.mix(terms, String.join("\n", withInner(id)));
@@ -306,7 +306,9 @@ public final class StepTerms {
           "workflow " + child.workflow() + child.params().stream().map(Expr.Entry::key).toList();
       case Step.Foreach loop -> "foreach " + loop.as();
       case Step.Repeat _ -> "repeat";
-      case Step.Task _, Step.Switch _, Step.Fail _, Step.Finish _, Step.Detached _ -> "";
+      case Step.Detached start ->
+          "detached " + start.workflow() + start.params().stream().map(Expr.Entry::key).toList();
+      case Step.Task _, Step.Switch _, Step.Fail _, Step.Finish _ -> "";
     };
   }
 
@@ -316,7 +318,8 @@ public final class StepTerms {
       case Step.Child child -> child.params().stream().map(Expr.Entry::value).toList();
       case Step.Foreach loop -> List.of(loop.in());
       case Step.Repeat loop -> List.of(loop.until());
-      case Step.Task _, Step.Switch _, Step.Fail _, Step.Finish _, Step.Detached _ -> List.of();
+      case Step.Detached start -> start.params().stream().map(Expr.Entry::value).toList();
+      case Step.Task _, Step.Switch _, Step.Fail _, Step.Finish _ -> List.of();
     };
   }
 

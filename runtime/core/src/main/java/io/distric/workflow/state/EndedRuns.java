@@ -22,6 +22,7 @@ public final class EndedRuns {
   private final SortedTree<Integer, EndedRun> repeated;
 
   private final EffectCounts counts;
+  private final StartIndex starts;
   private final long bytes;
 
   private EndedRuns() {
@@ -30,6 +31,7 @@ public final class EndedRuns {
     pending = all;
     repeated = all;
     counts = EffectCounts.NONE;
+    starts = StartIndex.NONE;
     bytes = 0;
   }
 
@@ -42,6 +44,7 @@ public final class EndedRuns {
     pending = runs.pending.with(run.order(), own.pending() + own.repeated() > 0 ? value : null);
     repeated = runs.repeated.with(run.order(), own.repeated() > 0 ? value : null);
     counts = runs.counts.plus(sign, own);
+    starts = own.needed() == 0 ? runs.starts : runs.starts.plus(sign, StartIndex.of(run.record()));
     bytes = runs.bytes + sign * run.bytes();
   }
 
@@ -98,6 +101,10 @@ public final class EndedRuns {
 
   EffectCounts counts() {
     return counts;
+  }
+
+  StartIndex starts() {
+    return starts;
   }
 
   long bytes() {

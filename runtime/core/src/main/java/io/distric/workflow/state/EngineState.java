@@ -26,6 +26,7 @@ public final class EngineState {
   public final WaitingInstances waiting;
   public final InstanceIndex openIndex = new InstanceIndex();
   public final NestedLoad nested = new NestedLoad();
+  public final OutermostLoad outermost = new OutermostLoad();
   public final LabelIndex labels = new LabelIndex();
   public final TimerHeap timers;
   public final BusinessKeys keys;
@@ -202,6 +203,7 @@ public final class EngineState {
     openIndex.put(old, state);
     labels.replace(old, state);
     nested.replace(old, state);
+    outermost.replace(old, state);
     pauses.replace(old, state);
     waiting.replace(old, state);
     if (old != null && old.header != state.header) {
@@ -223,6 +225,7 @@ public final class EngineState {
       openIndex.remove(removed);
       labels.replace(removed, null);
       nested.replace(removed, null);
+      outermost.replace(removed, null);
       pauses.replace(removed, null);
       waiting.replace(removed, null);
       timers.remove(removed.header);

@@ -10,10 +10,10 @@ import org.jspecify.annotations.Nullable;
 public final class NestedLoad {
 
   /** The memory that a nested instance on disk takes in the heap, in bytes. */
-  private static final long INSTANCE_BYTES = 400;
+  static final long INSTANCE_BYTES = 400;
 
   /** The instances can have this multiple of their room on disk. */
-  private static final int DISK_FACTOR = 16;
+  static final int DISK_FACTOR = 16;
 
   /** A larger record of effects counts in full, because the outer instance gets it. */
   private static final long SMALL_RECORD_BYTES = 4 << 10;

@@ -103,7 +103,7 @@ public enum SignalProgress {
       return task.due() != Long.MAX_VALUE && !pauses;
     }
     return !task.stage().ended()
-        && task.stage() != TaskState.Stage.PAUSED
+        && (task.stage() != TaskState.Stage.PAUSED || node.work() instanceof PlanNode.Detach)
         && task.stage() != TaskState.Stage.RESET;
   }
 

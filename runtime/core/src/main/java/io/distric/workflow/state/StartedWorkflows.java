@@ -3,24 +3,45 @@ package io.distric.workflow.state;
 import io.distric.api.InstanceRecord;
 import io.distric.command.TaggedFields;
 import io.distric.command.TaggedFields.Field;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Passes the detached starts of an ended instance to the one that repeats it, in {@link
- * Field#DETACHED_STARTS}. Each line has the identity of a start, and the id of its instance.
+ * Finds detached starts by their identity, which several can share. Passes those of an ended
+ * instance to the one that repeats it, in {@link Field#DETACHED_STARTS}. Each line has the identity
+ * of a start, and the id of its instance.
  */
 public final class StartedWorkflows {
 
   private StartedWorkflows() {}
 
-  /** Returns the id of the instance that an earlier run has started, or null. */
-  public static @Nullable String find(TaggedFields outermost, long identity) {
+  /** Returns the ids of the instances that the repeated instances have started. */
+  public static List<String> find(TaggedFields outermost, long identity) {
     String all = outermost.textOrEmpty(Field.DETACHED_STARTS);
     String head = head(identity);
-    int line = all.indexOf(head);
-    return line < 0 ? null : all.substring(line + head.length(), all.indexOf('\n', line));
+    List<String> ids = new ArrayList<>();
+    for (int line = all.indexOf(head); line >= 0; line = all.indexOf(head, line + 1)) {
+      ids.add(all.substring(line + head.length(), all.indexOf('\n', line)));
+    }
+    return ids;
+  }
+
+  /** Returns the ids of the instances in a record that no step of its current run has returned. */
+  public static List<String> findUnused(EffectRecord record, long identity) {
+    List<String> ids = new ArrayList<>();
+    var _ =
+        StartIndex.of(record)
+            .with(identity)
+            .allMatch(it -> it.uses() > 0 || ids.add(it.instance()));
+    return ids;
+  }
+
+  /** Returns how many steps of the current run of a record have returned the id of an instance. */
+  public static int uses(EffectRecord record, long identity, String instance) {
+    StartIndex.Start start = StartIndex.of(record).get(identity, instance);
+    return start == null ? 0 : start.uses();
   }
 
   /** Returns whether a record has a start, at any depth. */

@@ -21,6 +21,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The step {@code finish}. */
 final class FinishesTest {
 
+  private static final String APPROVAL =
+      "wait ok: signal(\"approved\") with { roles: [\"finance\"] }";
+
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -137,5 +140,73 @@ final class FinishesTest {
     GuardRig rig = new GuardRig(flow.formatted("")).started();
 
     assertRefused(APPROVAL_AVOIDED, "'early'", rig.move(flow.formatted("finish early: {}"), OTTO));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "workflow main { workflow c: inner  PAY } workflow inner { OK  NEW after ok  fail no:"
+            + " \"no\" after ok if not ok.result.ok }",
+        "workflow main { OK  workflow c: inner { ok: ok.result.ok } after ok  PAY } workflow inner"
+            + " { NEW  fail no: \"no\" if not input.ok }"
+      })
+  void shouldNotLetANewFinishTakeAChildPastARefusal(String text) {
+    String flow = text.replace("OK", APPROVAL).replace("PAY", "task pay: t.pay after c");
+    String before = flow.replaceAll("NEW( after ok)?", "");
+    String after = flow.replace("NEW", "finish x: {}");
+    GuardRig rig = new GuardRig(before).started();
+    assertRefused(APPROVAL_AVOIDED, "'x'", rig.moveToNext(after, OTTO));
+
+    rig.signal(rig.world.instance(), MARIA, "{'ok':false}");
+
+    assertEquals(Status.FAILED, rig.world.end().status());
+    assertRefused(APPROVAL_AVOIDED, "'x'", rig.moveToNext(after, OTTO));
+    assertEquals(DONE, rig.moveToNext(after, MARIA));
+  }
+
+  @Test
+  void shouldAllowANewFinishBehindTheReadersUnlessTheyHaveRefused() {
+    String flow =
+        """
+        workflow main { workflow c: inner  task pay: t.pay after c }
+        workflow inner { %s  fail no: "no" after ok if not ok.result.ok  %s }
+        """;
+    String after = flow.formatted(APPROVAL, "finish x: {} after no");
+    GuardRig open = new GuardRig(flow.formatted(APPROVAL, "")).started();
+    GuardRig refused = new GuardRig(flow.formatted(APPROVAL, "")).started();
+    refused.signal(refused.world.instance(), MARIA, "{'ok':false}");
+
+    assertEquals(DONE, open.moveToNext(after, OTTO));
+    assertRefused(APPROVAL_AVOIDED, "'c.x'", refused.moveToNext(after, OTTO));
+  }
+
+  @Test
+  void shouldNotLetANewFinishSkipTheApprovalsOfOtherElements() {
+    String flow =
+        """
+        workflow main { workflow c: inner  task pay: t.pay after c }
+        workflow inner { foreach each: n in [1, 2] { %s  %s } }
+        """;
+    GuardRig rig = new GuardRig(flow.formatted(APPROVAL, "")).started();
+
+    String after = flow.formatted(APPROVAL, "finish x: {} after ok");
+    assertRefused(APPROVAL_AVOIDED, "'x'", rig.moveToNext(after, OTTO));
+  }
+
+  @Test
+  void shouldGuardWhatAFinishBesideARefusalReads() {
+    String flow =
+        """
+        workflow main { workflow c: inner  task pay: t.pay after c }
+        workflow inner {
+          %s
+          task look: t.look { n: %d }
+          finish x: {} after ok, look if look.result.known
+          fail no: "no" after ok if not ok.result.ok
+        }
+        """;
+    GuardRig rig = new GuardRig(flow.formatted(APPROVAL, 1)).started();
+
+    assertRefused(APPROVAL_AVOIDED, "'look'", rig.moveToNext(flow.formatted(APPROVAL, 2), OTTO));
   }
 }

@@ -7,8 +7,10 @@ import io.distric.api.InstanceRecord;
 import io.distric.command.ChildWorkflows;
 import io.distric.command.Command;
 import io.distric.command.EngineFeature;
+import io.distric.command.Entry;
 import io.distric.command.FieldChanges;
 import io.distric.command.Labels;
+import io.distric.command.MoveOptions;
 import io.distric.command.Requester;
 import io.distric.command.SenderRoles;
 import io.distric.command.Starter;
@@ -115,6 +117,14 @@ final class GuardRig {
 
   String move(String workflows, Requester sender) {
     return text(world.move(workflows, sender));
+  }
+
+  /** Moves the instance, and keeps the old versions, so that it can go on after a refusal. */
+  String moveToNext(String workflows, Requester sender) {
+    List<Entry.Definition> next = world.nextVersion(workflows);
+    long version = next.getFirst().version();
+    return apply(
+        new Command.MoveInstance(world.instance(), version, next, sender, MoveOptions.NONE));
   }
 
   String retry(@Nullable String from, Requester sender) {

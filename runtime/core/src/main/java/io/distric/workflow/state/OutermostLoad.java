@@ -1,0 +1,29 @@
+package io.distric.workflow.state;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Counts the room of the open instances that {@link NestedLoad} leaves out, in the same way. All
+ * replicas have the same. Confined to the apply thread.
+ */
+public final class OutermostLoad {
+
+  private long bytes;
+
+  OutermostLoad() {}
+
+  /** Returns the room that the outermost instances take, in bytes. */
+  public long bytes() {
+    return bytes;
+  }
+
+  void replace(@Nullable InstanceState old, @Nullable InstanceState next) {
+    bytes += bytesOf(next) - bytesOf(old);
+  }
+
+  private static long bytesOf(@Nullable InstanceState instance) {
+    return instance == null || instance.header.nesting != null
+        ? 0
+        : NestedLoad.INSTANCE_BYTES + instance.bytes / NestedLoad.DISK_FACTOR;
+  }
+}
