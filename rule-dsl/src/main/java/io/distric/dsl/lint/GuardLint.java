@@ -84,7 +84,8 @@ final class GuardLint {
   }
 
   private void addChildrenAfterApprovals(Workflow workflow) {
-    List<Step> starts = workflow.allSteps().stream().filter(it -> WorkflowCalls.startedBy(it).isPresent()).toList();
+    List<Step> starts =
+        workflow.allSteps().stream().filter(it -> WorkflowCalls.startedBy(it).isPresent()).toList();
     if (starts.isEmpty()
         || steps(workflow.id(), Step.Wait.class).noneMatch(it -> it.answer().isApproval())) {
       return;

@@ -64,10 +64,7 @@ final class RandomOutcomes {
       on failure { %s }
     }
     """
-        .formatted(
-            random.nextInt(5) == 0,
-            main,
-            steps(random.nextInt(5), 1, readable));
+        .formatted(random.nextInt(5) == 0, main, steps(random.nextInt(5), 1, readable));
   }
 
   /** Adds the new steps to {@code readable}. */

@@ -1,11 +1,11 @@
 package io.distric.workflow.plan;
 
-import java.util.Set;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.expand.SubExpressions;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;

@@ -1,11 +1,11 @@
 package io.distric.workflow.plan;
 
-import java.util.function.Supplier;
 import io.distric.dsl.ast.Schema;
 import io.distric.dsl.compile.CompiledExpression;
 import io.distric.dsl.value.Value;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.function.Supplier;
 
 /**
  * Default values of the inputs of a workflow. Immutable.

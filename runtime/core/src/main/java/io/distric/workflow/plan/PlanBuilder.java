@@ -428,7 +428,8 @@ public final class PlanBuilder {
 
   private Probe probe(Step step, Expr source, boolean isCondition) {
     boolean isStrict = workflow.defaults().isSet(Options.STRICT_VALUES);
-    return new Probe(step.id(), isStrict, expressions.withClock(source), isCondition, types, around);
+    return new Probe(
+        step.id(), isStrict, expressions.withClock(source), isCondition, types, around);
   }
 
   /** An approval is skipped only by a false condition, so that bad input cannot avoid it. */

@@ -55,7 +55,8 @@ public final class Probe {
 
   private Inspection prepare(VariableTypes variables) {
     Expr rewritten = variables.rewriter(loops).rewritten(source);
-    return new Inspection(rewritten, isCondition, it -> ExpressionPrinter.print(ClockCalls.restore(it)));
+    return new Inspection(
+        rewritten, isCondition, it -> ExpressionPrinter.print(ClockCalls.restore(it)));
   }
 
   /** Returns the failure of a strict step. */

@@ -27,7 +27,12 @@ public record AttemptHistory(
 
   public static final AttemptHistory NONE =
       new AttemptHistory(
-          List.of(), AttemptLogs.NONE, ApprovalHistory.NONE, SentInputs.NONE, List.of(), TakenSignals.NONE);
+          List.of(),
+          AttemptLogs.NONE,
+          ApprovalHistory.NONE,
+          SentInputs.NONE,
+          List.of(),
+          TakenSignals.NONE);
 
   /** Adds the last attempt of a task, see {@link PastAttempt#add}. */
   public AttemptHistory withPast(String step, TaskState task, long now, Event.Failure error) {
@@ -49,7 +54,8 @@ public record AttemptHistory(
   }
 
   public AttemptHistory withFaults(List<ConditionFault> more) {
-    return new AttemptHistory(past, logs, approvals, inputs, ConditionFault.joined(faults, more), taken);
+    return new AttemptHistory(
+        past, logs, approvals, inputs, ConditionFault.joined(faults, more), taken);
   }
 
   public AttemptHistory with(TakenSignals changed) {

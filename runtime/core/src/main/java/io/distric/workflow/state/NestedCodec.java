@@ -148,7 +148,8 @@ final class NestedCodec {
   }
 
   static AttemptHistory readAttempts(WireReader in) {
-    int head = in.varintIn(0, TAKEN + FAULTS + INPUTS + APPROVALS + EXTENDED + PastAttempt.KEPT_MAX);
+    int head =
+        in.varintIn(0, TAKEN + FAULTS + INPUTS + APPROVALS + EXTENDED + PastAttempt.KEPT_MAX);
     int count = head % APPROVALS;
     List<PastAttempt> past = new ArrayList<>();
     for (int left = count % EXTENDED; left > 0; left--) {

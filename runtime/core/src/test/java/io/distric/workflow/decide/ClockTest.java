@@ -60,7 +60,8 @@ final class ClockTest {
   void shouldNameTheClockInTheFaultOfAFinish() {
     TestWorld world =
         new TestWorld(
-            "workflow main { defaults { strict_values: true }  finish late: {} if clock() > input.n }");
+            "workflow main { defaults { strict_values: true }  finish late: {} if clock() > input.n"
+                + " }");
 
     world.start("{\"n\":1}");
 

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.api.InstanceRecord;
+import io.distric.command.Command;
 import io.distric.command.Labels;
 import io.distric.command.TaggedFields;
 import io.distric.command.Command;
