@@ -74,8 +74,7 @@ final class RuleGuideTest {
   void shouldPrintTheOutputOfTheGuide(String page, int examplesMin) throws Exception {
     // given
     Path file = DOCS.resolve(page);
-    String guide = Files.readString(file);
-    Matcher block = BLOCK.matcher(guide);
+    Matcher block = BLOCK.matcher(Files.readString(file));
     StringBuilder actual = new StringBuilder();
     int examples = 0;
 
