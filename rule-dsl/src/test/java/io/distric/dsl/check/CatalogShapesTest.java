@@ -76,7 +76,7 @@ class CatalogShapesTest {
           R251 | get.status in ["ok", "failed"]    | get.status in ["completed", "failed"]
           R251 | get.status == 200                 | get.result.status == 200
           R251 | answer.result ? 1 : 2             | answer.result.ok ? 1 : 2
-          R251 | now() > "tomorrow"                | now() > "2026-01-15"
+          R251 | clock() > "tomorrow"              | clock() > "2026-01-15"
           """)
   void shouldWarnOnlyOfTheWrongSpellingInAWorkflow(String code, String wrong, String right) {
     assertEquals(List.of(code), codes(WORKFLOW.formatted(wrong)));
