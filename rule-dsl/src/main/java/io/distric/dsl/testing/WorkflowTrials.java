@@ -119,8 +119,8 @@ public interface WorkflowTrials {
    * @param steps the steps that the instance and its children have run, in the order of their
    *     starts
    * @param requests each attempt that the instance or a child has sent through a connection
-   * @param states the values of the clause {@code state} from each time on; a text says why they
-   *     could not be computed
+   * @param states what the instance shows of itself from each time on; a text says why they could
+   *     not be computed
    */
   record Run(
       int message,

@@ -421,7 +421,7 @@ public final class ChangePlanner {
                 new ItemKey(
                     wrong.kind() == DeclarationKind.MODEL ? ItemKind.MODEL : ItemKind.DECISION,
                     wrong.name()))
-        .anyMatch(edits.byKey()::containsKey);
+        .anyMatch(key -> edits.byKey().containsKey(key));
   }
 
   /** Other changes bring files that an earlier release may have accepted, and must still load. */

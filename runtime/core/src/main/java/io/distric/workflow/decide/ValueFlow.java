@@ -367,8 +367,11 @@ final class ValueFlow {
 
   /** Returns each {@code finish} in a child that can keep a step from running. */
   List<String> earlyEnds(Source step) {
-    return Stream.ofNullable(step.node)
-        .flatMap(node -> terms.allEarlyEnds(step.plan, node).stream())
+    PlanNode node = step.node;
+    if (node == null) {
+      return List.of();
+    }
+    return terms.allEarlyEnds(step.plan, node).stream()
         .map(id -> Protection.key(step.plan.workflow, id))
         .toList();
   }

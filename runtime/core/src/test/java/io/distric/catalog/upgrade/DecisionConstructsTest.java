@@ -107,10 +107,23 @@ final class DecisionConstructsTest {
   @Test
   void shouldAcceptAnUnchangedDoubtfulModelBelowLevel8() {
     String trees =
-        "tree\nobjective=regression\nfeature_names=a\nfeature_infos=-1:0:1\nTree=0\n"
-            + "split_feature=0\nthreshold=0\ndecision_type=1\nleft_child=-1\nright_child=-2\n"
-            + "leaf_value=1 2\ncat_boundaries=0 1\ncat_threshold=2\nend of trees\n"
-            + "pandas_categorical:[[1, \"1\"]]";
+        """
+        tree
+        objective=regression
+        feature_names=a
+        feature_infos=-1:0:1
+        Tree=0
+        split_feature=0
+        threshold=0
+        decision_type=1
+        left_child=-1
+        right_child=-2
+        leaf_value=1 2
+        cat_boundaries=0 1
+        cat_threshold=2
+        end of trees
+        pandas_categorical:[[1, "1"]]\
+        """;
     String model =
         "models: [{name: m, from: m.txt, inputs: {a: a}, content: ['%s']}]\n"
             .formatted(ModelFile.ofText(trees).pieces().getFirst());

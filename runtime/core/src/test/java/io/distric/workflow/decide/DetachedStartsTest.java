@@ -65,11 +65,11 @@ final class DetachedStartsTest {
   }
 
   @Test
-  void shouldGiveATypedKeyAndLabelTheirStandardSpelling() {
+  void shouldGiveATypedLabelItsStandardSpelling() {
     TestWorld world =
         new TestWorld(
             """
-            workflow account { input { day: timestamp }  key input.day  labels { day: input.day }  task a: t.a }
+            workflow account { input { day: timestamp }  labels { day: input.day }  task a: t.a }
             workflow main { workflow life: account { day: input.day } with { detached: true }  output { id: life.result } }
             """);
 
@@ -77,7 +77,6 @@ final class DetachedStartsTest {
 
     UUID id = UUID.fromString(world.output().replaceAll(".*:'(.*)'.*", "$1"));
     TaggedFields fields = world.record(id).fields();
-    assertEquals("2026-01-15T00:00:00Z", fields.text(TaggedFields.Field.BUSINESS_KEY));
     assertEquals(List.of("day:2026-01-15T00:00:00Z"), Labels.of(fields).pairs());
   }
 

@@ -21,7 +21,7 @@ final class Endings {
   /** Whether an undo may be impossible: after a move, an upgrade or {@code cancel --now}. */
   boolean mayLackUndos;
 
-  /** Whether the engine level has risen during the story. */
+  /** Whether the story begins below the engine level at which it ends. */
   boolean upgraded;
 
   private final Catalog catalog;
@@ -95,6 +95,9 @@ final class Endings {
     boolean namesEffects =
         mayFail && !place.step().onFailure.isEmpty() && error.message().contains("undo");
     boolean cancelled = instance.status() == Status.CANCELLED && error.code().equals("cancelled");
+    if (cancelled && upgraded) {
+      ledger.resultsLost(place.text());
+    }
     if (instance.status() == Status.COMPENSATED
         || (cancelled && compensates && !now && !namesEffects)) {
       List<Effect> left = ledger.left(place.text(), version);

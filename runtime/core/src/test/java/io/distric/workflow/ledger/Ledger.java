@@ -206,7 +206,9 @@ final class Ledger {
   }
 
   private static boolean hasResultForUndo(Effect effect) {
-    return effect.isAnswered() && effect.answeredIn >= effect.place.step().undoSince;
+    return effect.isAnswered()
+        && !effect.resultLost
+        && effect.answeredIn >= effect.place.step().undoSince;
   }
 
   /** Books that an operator has skipped a step, or has given it a result. */
@@ -247,6 +249,11 @@ final class Ledger {
         .filter(it -> it.stands() && it.place.isIn(outer))
         .filter(it -> version >= it.place.step().undoSince && !it.place.step().inOnFailure)
         .toList();
+  }
+
+  /** Notes that the engine has lost the results inside a workflow. */
+  void resultsLost(String outer) {
+    effects.stream().filter(it -> it.place.isIn(outer)).forEach(it -> it.resultLost = true);
   }
 
   /** Returns the undone effects without which a workflow cannot complete. */

@@ -36,6 +36,7 @@ final class Story {
     this.operator = new Operator(world, catalog, random);
     this.firstLevel = firstLevel;
     this.lastLevel = lastLevel;
+    world.endings.upgraded = firstLevel < lastLevel;
     this.waits = catalog.steps().stream().anyMatch(it -> it.kind == Step.Kind.BLOCK);
   }
 
@@ -133,7 +134,6 @@ final class Story {
 
   private void prepareRepair() {
     raiseLevel(lastLevel);
-    world.endings.upgraded = firstLevel < lastLevel;
     world.endings.mayLackUndos |= world.endings.upgraded;
   }
 

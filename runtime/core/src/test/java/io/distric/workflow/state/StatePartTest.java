@@ -33,6 +33,7 @@ final class StatePartTest {
   private static final Set<String> FROM_INSTANCES =
       Set.of(
           "nested",
+          "outermost",
           "instances",
           "openIndex",
           "labels",

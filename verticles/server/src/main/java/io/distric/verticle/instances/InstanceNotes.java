@@ -33,7 +33,10 @@ record InstanceNotes(InstanceQueries queries, Function<String, Optional<Workflow
           });
       reason.ifPresent(it -> write(out, it));
       owner.ifPresent(it -> out.name("parent_input").raw(it.input()));
-      state.map(ShownState::json).ifPresent(json -> out.name("parent_state").raw(json));
+      byte[] json = state.isPresent() ? state.get().json() : null;
+      if (json != null) {
+        out.name("parent_state").raw(json);
+      }
     };
   }
 
