@@ -22,8 +22,8 @@ final class Effect {
   /** The version in which the engine has first accepted its result. */
   int answeredIn = Step.NEVER;
 
-  /** Whether its result has ended with a cancelled instance that had no record of effects. */
-  boolean resultLost;
+  /** Whether {@code cancel --now} has ended its instance, which had no record of effects. */
+  boolean forgotten;
 
   /** Whether an undo was sent whose success the engine has not learned. */
   boolean undoOpen;

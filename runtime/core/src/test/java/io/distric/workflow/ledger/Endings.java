@@ -95,8 +95,8 @@ final class Endings {
     boolean namesEffects =
         mayFail && !place.step().onFailure.isEmpty() && error.message().contains("undo");
     boolean cancelled = instance.status() == Status.CANCELLED && error.code().equals("cancelled");
-    if (cancelled && upgraded) {
-      ledger.resultsLost(place.text());
+    if (now && upgraded) {
+      ledger.forget(place.text());
     }
     if (instance.status() == Status.COMPENSATED
         || (cancelled && compensates && !now && !namesEffects)) {

@@ -207,7 +207,7 @@ final class Ledger {
 
   private static boolean hasResultForUndo(Effect effect) {
     return effect.isAnswered()
-        && !effect.resultLost
+        && !effect.forgotten
         && effect.answeredIn >= effect.place.step().undoSince;
   }
 
@@ -246,14 +246,16 @@ final class Ledger {
   /** Returns the effects inside a step that stand, although they have an undo in a version. */
   List<Effect> left(String outer, int version) {
     return effects.stream()
-        .filter(it -> it.stands() && it.place.isIn(outer))
+        .filter(it -> it.stands() && !it.forgotten && it.place.isIn(outer))
         .filter(it -> version >= it.place.step().undoSince && !it.place.step().inOnFailure)
         .toList();
   }
 
-  /** Notes that the engine has lost the results inside a workflow. */
-  void resultsLost(String outer) {
-    effects.stream().filter(it -> it.place.isIn(outer)).forEach(it -> it.resultLost = true);
+  /**
+   * Notes that the engine has named the effects inside a workflow, and left them to the operator.
+   */
+  void forget(String outer) {
+    effects.stream().filter(it -> it.place.isIn(outer)).forEach(it -> it.forgotten = true);
   }
 
   /** Returns the undone effects without which a workflow cannot complete. */
