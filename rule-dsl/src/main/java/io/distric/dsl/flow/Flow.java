@@ -116,6 +116,20 @@ public final class Flow {
         && !running(one).and(running(other)).isNever();
   }
 
+  /** Returns whether a step also runs after another outcome of a subject that is no rejection. */
+  boolean runsAsUsual(FlowStep step, Outcome unusual) {
+    for (Outcome other : unusual.subject().outcomes) {
+      if (other.number() != unusual.number()
+          && other.kind() != Kind.SKIPPED
+          && other.kind() != Kind.NO_RESULT
+          && running(step).allows(other)
+          && !other.isRejection()) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   /** Returns whether a failure of the workflow takes the step back. */
   boolean isUndone(FlowStep step) {
     return step.source instanceof Step.Task task

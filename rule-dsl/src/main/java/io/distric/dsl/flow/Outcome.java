@@ -6,6 +6,8 @@ import io.distric.dsl.print.ExpressionPrinter;
 import io.distric.dsl.source.Span;
 import io.distric.dsl.value.Value;
 import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
 
 /**
  * One way in which a {@link Subject} can end.
@@ -14,6 +16,15 @@ import java.util.List;
  * @param number unique in the workflow
  */
 record Outcome(Subject subject, Kind kind, String name, int number) {
+
+  /** The names of signals that mean "no". */
+  private static final Pattern REJECTION =
+      Pattern.compile(
+          "(.*[^a-z])?(reject|den[iy]|declin|refus|cancel|abort|withdraw|veto|revok|disapprov|not.?approv|fail).*|no");
+
+  /** The names of signals, and of the booleans in a payload, that mean "yes". */
+  private static final Pattern CONSENT =
+      Pattern.compile("ok|yes|(is.?)?(approv|accept|allow|confirm|grant)(e|ed|al)?");
 
   /** The first kinds are those of steps, the others those of fields. */
   enum Kind {
@@ -57,6 +68,20 @@ record Outcome(Subject subject, Kind kind, String name, int number) {
 
   boolean isFailure() {
     return kind == Kind.TIMED_OUT || kind == Kind.FAILED;
+  }
+
+  boolean isRejection() {
+    return kind == Kind.FALSE
+        ? matches(CONSENT, subject.path.getLast())
+        : kind == Kind.SIGNAL && matches(REJECTION, name);
+  }
+
+  boolean isConsent() {
+    return kind == Kind.SIGNAL && matches(CONSENT, name);
+  }
+
+  private static boolean matches(Pattern names, String name) {
+    return names.matcher(name.toLowerCase(Locale.ROOT)).matches();
   }
 
   /** Returns whether the step has the result that its fields describe. */

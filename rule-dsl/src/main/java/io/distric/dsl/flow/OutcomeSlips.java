@@ -8,25 +8,14 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Finds tasks that run after a rejection, a time-out or a missing value that nothing handles. */
 final class OutcomeSlips {
-
-  /** The names of signals that mean "no". */
-  private static final Pattern REJECTION =
-      Pattern.compile(
-          "(.*[^a-z])?(reject|den[iy]|declin|refus|cancel|abort|withdraw|veto|revok|disapprov|not.?approv|fail).*|no");
-
-  /** The names of the booleans in a payload that mean "yes". */
-  private static final Pattern CONSENT =
-      Pattern.compile("ok|yes|(is.?)?(approv|accept|allow|confirm|grant)(e|ed|al)?");
 
   private final Flow flow;
   private final Reads reads;
@@ -69,7 +58,7 @@ final class OutcomeSlips {
 
   private void checkAnswer(FlowStep wait, Outcome outcome) {
     boolean isFurther = outcome.number() > outcome.subject().firstNumber();
-    if (!isRejection(outcome) && !(wait.isApproval() && isFurther)) {
+    if (!outcome.isRejection() && !(wait.isApproval() && isFurther)) {
       return;
     }
     Reactions reactions = new Reactions(flow, reads, outcome);
@@ -86,7 +75,7 @@ final class OutcomeSlips {
             "add a step such as fail refused: \"refused\" after %s if %s, and let the tasks wait for it"
                 .formatted(wait.id(), test));
       }
-    } else if (isRejection(outcome) || !reactions.isRead()) {
+    } else if (outcome.isRejection() || !reactions.isRead()) {
       reportUnread(wait, outcome, reactions, test);
     }
   }
@@ -103,7 +92,7 @@ final class OutcomeSlips {
           step.isApproval()
               || flow.subjects.of(step).stream()
                   .flatMap(it -> it.outcomes.stream())
-                  .anyMatch(OutcomeSlips::isRejection);
+                  .anyMatch(it -> it.isRejection() || (it.isConsent() && reactions.hasNotice()));
       if (outcome.kind() == Kind.TIMED_OUT && (asks || !reactions.isRead())) {
         reportUnread(step, outcome, reactions, test);
       }
@@ -119,6 +108,7 @@ final class OutcomeSlips {
     DiagnosticCode code = DiagnosticCode.APPROVAL_OPTIONAL;
     flow.steps.stream()
         .filter(it -> it.isTaskOrStart() && runsUninformed(it, failed, reactions))
+        .filter(it -> !reactions.followsNotice(it))
         .filter(it -> Subjects.isKnown(step, it) || !reactions.isRead())
         .filter(it -> !slips.isIntended(code, it))
         .findFirst()
@@ -152,7 +142,9 @@ final class OutcomeSlips {
               && flow.order.inside(guard).stream().anyMatch(FlowStep::endsWorkflow))) {
         continue;
       }
-      Optional<FlowStep> task = firstUninformed(outcome, reactions, it -> it.follows(guard));
+      Optional<FlowStep> task =
+          firstUninformed(
+              outcome, reactions, it -> it.follows(guard) && !reactions.followsNotice(it));
       if (task.isPresent()) {
         slips.add(
             DiagnosticCode.CONDITION_WITHOUT_VALUE,
@@ -208,7 +200,8 @@ final class OutcomeSlips {
 
   /**
    * If the outcome stops some tasks, the others can be meant for all outcomes. Then only those are
-   * suspect that follow a stopped task, because a skipped step does not skip its followers.
+   * suspect that follow a stopped task, because a skipped step does not skip its followers. A task
+   * that also follows a notice joins both ways.
    */
   private void reportUnread(FlowStep wait, Outcome outcome, Reactions reactions, String test) {
     DiagnosticCode code = DiagnosticCode.OUTCOME_UNREAD;
@@ -222,7 +215,7 @@ final class OutcomeSlips {
     }
     BitSet stopped = new BitSet();
     for (FlowStep task : effects) {
-      if (!flow.running(task).allows(outcome) && runsAsUsual(task, outcome)) {
+      if (!flow.running(task).allows(outcome) && flow.runsAsUsual(task, outcome)) {
         stopped.set(task.index);
       }
     }
@@ -230,7 +223,10 @@ final class OutcomeSlips {
             outcome,
             reactions,
             suspect
-                .and(it -> stopped.isEmpty() || stopped.intersects(it.before))
+                .and(
+                    it ->
+                        stopped.isEmpty()
+                            || (stopped.intersects(it.before) && !reactions.followsNotice(it)))
                 .and(it -> !slips.isIntended(code, it)))
         .ifPresent(
             task ->
@@ -258,27 +254,6 @@ final class OutcomeSlips {
     return (source == null || task.follows(source))
         && flow.running(task).allows(outcome)
         && !reactions.informs(task)
-        && runsAsUsual(task, outcome);
-  }
-
-  private boolean runsAsUsual(FlowStep task, Outcome unusual) {
-    for (Outcome other : unusual.subject().outcomes) {
-      if (other.number() != unusual.number()
-          && other.kind() != Kind.SKIPPED
-          && other.kind() != Kind.NO_RESULT
-          && flow.running(task).allows(other)
-          && !isRejection(other)) {
-        return true;
-      }
-    }
-    return false;
-  }
-
-  private static boolean isRejection(Outcome outcome) {
-    if (outcome.kind() == Kind.FALSE) {
-      return CONSENT.matcher(outcome.subject().path.getLast().toLowerCase(Locale.ROOT)).matches();
-    }
-    return outcome.kind() == Kind.SIGNAL
-        && REJECTION.matcher(outcome.name().toLowerCase(Locale.ROOT)).matches();
+        && flow.runsAsUsual(task, outcome);
   }
 }

@@ -23,6 +23,9 @@ final class Reactions {
   /** The informed steps whose followers can rely on them. */
   private final BitSet informing = new BitSet();
 
+  /** The informed tasks that only tell of the outcome, and do not change what follows. */
+  private final BitSet notices = new BitSet();
+
   private boolean read;
 
   Reactions(Flow flow, Reads reads, Outcome outcome) {
@@ -38,6 +41,13 @@ final class Reactions {
         reads.of(loop.id()).forEach(each -> inform(each.step(), true));
       }
     }
+    if (hasNotice()) {
+      // A wait after a notice asks again.
+      flow.steps.stream()
+          .filter(it -> it.source instanceof Step.Wait wait && !wait.signals().isEmpty())
+          .filter(this::followsNotice)
+          .forEach(it -> inform(it, true));
+    }
   }
 
   /** Returns whether any expression of the workflow can tell the outcome from others. */
@@ -50,6 +60,14 @@ final class Reactions {
     return informed.get(step.index) || informing.intersects(step.before);
   }
 
+  boolean hasNotice() {
+    return !notices.isEmpty();
+  }
+
+  boolean followsNotice(FlowStep step) {
+    return notices.intersects(step.before);
+  }
+
   /** Returns whether a step that is written for the outcome fails the workflow. */
   boolean failsWorkflow() {
     return informed.stream().anyMatch(index -> flow.order.steps.get(index).failsWorkflow());
@@ -58,7 +76,7 @@ final class Reactions {
   private void add(Reads.Read each, Reads reads) {
     FlowStep step = each.step();
     if (step != null && each.decides()) {
-      addTest(step, each.path());
+      addTest(step, each.path(), reads);
     } else if (shows(each.path())) {
       inform(step, step != null && !reads.of(step.id()).isEmpty());
     } else {
@@ -66,7 +84,7 @@ final class Reactions {
     }
   }
 
-  private void addTest(FlowStep step, Expr.Path path) {
+  private void addTest(FlowStep step, Expr.Path path, Reads reads) {
     Evaluation evaluation = flow.subjects.evaluation(step, outcome);
     boolean lacksValue = evaluation.value(path).equals(Guess.MISSING);
     if (!shows(path) && !lacksValue) {
@@ -80,12 +98,27 @@ final class Reactions {
       if (flow.reached(step).allows(outcome) && (source == null || step.follows(source))) {
         undecided.add(step);
       }
+    } else if (isNotice(step, reads)) {
+      inform(step, false);
+      notices.set(step.index);
     } else if (step.isSwitch()
         || (lacksValue && step.endsWorkflow())
         || (source != null && !Subjects.isKnown(source, step))
         || flow.running(step).allows(outcome)) {
       inform(step, true);
     }
+  }
+
+  /** Returns whether a task runs only after unusual outcomes such as this, and nothing reads it. */
+  private boolean isNotice(FlowStep step, Reads reads) {
+    FlowStep source = outcome.subject().step;
+    return step.source instanceof Step.Task task
+        && !task.type().equals("core.fail")
+        && source != null
+        && Subjects.isKnown(source, step)
+        && flow.running(step).allows(outcome)
+        && !flow.runsAsUsual(step, outcome)
+        && reads.of(step.id()).isEmpty();
   }
 
   private static boolean isUndecided(FlowStep step, Evaluation evaluation) {

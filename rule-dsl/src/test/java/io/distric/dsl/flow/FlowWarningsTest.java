@@ -43,6 +43,14 @@ final class FlowWarningsTest {
           wait a: signal("s") with { payload: { approved: "boolean" } } PAY after a           | R528 pay
           wait a: signal("s") with { timeout: 1d, optional: true } PAY after a                | R528 pay
           LATE switch s: a.signal after a { case "rejected" { GET } else { PAY } }            | R528 pay
+          EITHER TELL if a.signal == "rejected" PAY after tell                                | R528 pay
+          EITHER TELL if a.signal == "rejected" PAY after tell wait b: signal("s") after pay  | R528 pay
+          wait a: signal("approved") with { timeout: 1d, optional: true } TELL if a.status == "failed" PAY after tell | R528 pay
+          wait a: signal("approved") with { timeout: 1d, optional: true } TELL if a.status == "failed" wait b: signal("approved") after tell PAY after b | ''
+          wait a: signal("quote") with { timeout: 1d, optional: true } TELL if a.status == "failed" PAY after tell | ''
+          EITHER TELL if a.signal == "rejected" PAY after a if a.signal == "approved" task close: x.y after pay, tell | ''
+          EITHER TELL if a.signal == "rejected" PAY after tell if tell.status == "skipped"    | ''
+          EITHER task no: core.fail after a if a.signal == "rejected" PAY after no            | ''
           EITHER PAY after a if a.signal == "approved" task close: x.y after a                | ''
           EITHER PAY after a if a.signal == "approved" or input.force                         | ''
           EITHER fail no: "no" after a if a.signal != "approved" PAY after no                 | ''
@@ -219,6 +227,7 @@ final class FlowWarningsTest {
             .replace("DECIDE", "task d: decision.evaluate { decision: \"gaps\", inputs: { n: 1 } }")
             .replace("GET", "task get: http.get { url: \"https://a.example\" }")
             .replace("NO", "fail no: \"no\" after get if get.result.n > 80")
+            .replace("TELL", "task tell: x.y after a")
             .replace("PAY", "task pay: x.y");
     Model model = read("a.distric", text + DECISIONS);
     return new FlowWarnings(model)
