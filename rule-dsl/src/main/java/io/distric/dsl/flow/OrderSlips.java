@@ -9,10 +9,15 @@ import java.util.BitSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /** Finds waits, and steps that end the workflow, which do not hold back the tasks beside them. */
 final class OrderSlips {
+
+  /** The number of tasks that one warning names. */
+  private static final int NAMED_MAX = 3;
 
   private final Flow flow;
   private final Reads reads;
@@ -62,8 +67,9 @@ final class OrderSlips {
           approval,
           task -> !flow.isUndone(task),
           "no task waits for the approval '%s', and step '%s' runs without it",
-          "add 'after' to '%2$s'; if it only asks for the answer, put it into while { … } of the"
-              + " wait");
+          (_, task) ->
+              "add 'after' to '%s'; if it only asks for the answer, put it into while { … } of the wait"
+                  .formatted(task.id()));
     }
   }
 
@@ -88,7 +94,7 @@ final class OrderSlips {
                 && !(flow.isUndone(task) && ending.failsWorkflow())
                 && !testers.get(task.index),
         "step '%2$s' does not wait for '%1$s', so it also runs if '%1$s' ends the workflow",
-        "add 'after %s' to '%s'");
+        OrderSlips::addAfter);
   }
 
   /**
@@ -101,7 +107,7 @@ final class OrderSlips {
           step,
           task -> task.index > step.index && task.hasEffect() && isInSameInstance(task, step),
           "no task waits for '%s', and step '%s' runs without it",
-          "add 'after %s' to '%s'");
+          OrderSlips::addAfter);
     }
   }
 
@@ -132,34 +138,49 @@ final class OrderSlips {
     return testers;
   }
 
-  /** Reports the first suspect task beside a guard. The texts get the ids of both. */
+  /** A step has only one {@code after}. */
+  private static String addAfter(FlowStep guard, FlowStep task) {
+    List<String> after = task.source.after();
+    return after.isEmpty()
+        ? "add 'after %s' to '%s'".formatted(guard.id(), task.id())
+        : "write 'after %s, %s' in '%s'".formatted(String.join(", ", after), guard.id(), task.id());
+  }
+
+  /** Reports the first suspect tasks beside a guard. The texts get the guard and the first task. */
   private void report(
       DiagnosticCode code,
       FlowStep guard,
       Predicate<FlowStep> suspect,
       String message,
-      String remedy) {
+      BiFunction<FlowStep, FlowStep, String> remedy) {
     if (slips.isIntended(code, guard)) {
       return;
     }
-    for (FlowStep task : tasks) {
-      if (!task.follows(guard)
-          && !guard.follows(task)
-          && !task.isAlternativeOf(guard)
-          && suspect.test(task)
-          && flow.runBeside(guard, task)
-          && !slips.isIntended(code, task)) {
-        // One warning is enough for an approval and the step that tests its answer.
-        if (early.add(task) || guard.isApproval()) {
-          slips.add(
-              code,
-              guard,
-              message.formatted(guard.id(), task.id()),
-              remedy.formatted(
-                  guard.outermostWithout(task).id(), task.outermostWithout(guard).id()));
-        }
-        return;
-      }
+    List<FlowStep> found =
+        tasks.stream()
+            .filter(it -> !it.follows(guard) && !guard.follows(it) && !it.isAlternativeOf(guard))
+            .filter(suspect)
+            .filter(it -> flow.runBeside(guard, it) && !slips.isIntended(code, it))
+            .limit(guard.isApproval() ? 1 : NAMED_MAX)
+            .toList();
+    if (found.isEmpty()) {
+      return;
     }
+    FlowStep task = found.getFirst();
+    // One warning is enough for an approval and the step that tests its answer.
+    if (early.add(task) || guard.isApproval()) {
+      slips.add(
+          code,
+          guard,
+          message.formatted(guard.id(), task.id()) + further(found.subList(1, found.size())),
+          remedy.apply(guard.outermostWithout(task), task.outermostWithout(guard)));
+    }
+  }
+
+  private static String further(List<FlowStep> others) {
+    String start = others.size() == 1 ? "; so does '" : "; so do '";
+    return others.isEmpty()
+        ? ""
+        : others.stream().map(FlowStep::id).collect(Collectors.joining("' and '", start, "'"));
   }
 }

@@ -84,7 +84,7 @@ final class OutcomeSlips {
     Reactions reactions = new Reactions(flow, reads, outcome);
     checkNegations(outcome, reactions);
     String test = step.id() + ".status == \"failed\"";
-    if (reportOpenGuard(outcome, reactions, "add 'or " + test + "' to its condition")) {
+    if (reportOpenGuard(outcome, reactions, "begin its condition with '" + test + " or'")) {
       return;
     }
     if (step.source instanceof Step.Wait) {
@@ -152,7 +152,8 @@ final class OutcomeSlips {
             "if %s, '%s' has no value to test, and step '%s' runs"
                 .formatted(outcome.sentence(), guard.id(), task.get().id()),
             (guard.isSwitch() ? "end the workflow in 'else'" : remedy)
-                + ", or give the value a default with '??'");
+                + ", or give the value a default with '??' for which '%s' ends the workflow"
+                    .formatted(guard.id()));
         return true;
       }
     }

@@ -1,6 +1,7 @@
 package io.distric.dsl.flow;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.check.Checker;
@@ -191,6 +192,26 @@ final class FlowWarningsTest {
     assertEquals("add 'after s' to 't'", found.getFirst().hint().replaceAll("\\..*", ""));
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '~',
+      textBlock =
+          """
+          GET NO PAY after get                                     | write 'after get, no' in 'pay'.
+          GET NO task hold: x.y after get PAY after hold           | ends the workflow; so does 'pay':
+          wait w: 1d PAY task b: x.y task c: x.y task d: x.y       | without it; so do 'b' and 'c':
+          GET with { optional: true } NO PAY after no              | begin its condition with 'get.status == "failed" or'
+          GET with { optional: true } NO PAY after no              | a default with '??' for which 'no' ends the workflow
+          """)
+  void shouldSayWhatToWrite(String steps, String expected) {
+    FlowWarnings.Warning warning = found(steps).getFirst();
+
+    String text = warning.message() + ": " + warning.hint();
+
+    assertTrue(text.contains(expected), text);
+  }
+
   @Test
   void shouldAcceptAMarkInYaml() {
     // given
@@ -219,6 +240,12 @@ final class FlowWarningsTest {
 
   /** Returns the code of each warning, with the step at which it is. */
   private static String warnings(String steps) {
+    return found(steps).stream()
+        .map(it -> it.code().code() + " " + it.hint().replaceAll(".* above '(.*)'", "$1"))
+        .collect(Collectors.joining(", "));
+  }
+
+  private static List<FlowWarnings.Warning> found(String steps) {
     String text =
         ("workflow w { " + steps + " }\n")
             .replace('~', '\n')
@@ -230,10 +257,7 @@ final class FlowWarningsTest {
             .replace("TELL", "task tell: x.y after a")
             .replace("PAY", "task pay: x.y");
     Model model = read("a.distric", text + DECISIONS);
-    return new FlowWarnings(model)
-        .of(model.workflows().getFirst()).stream()
-            .map(it -> it.code().code() + " " + it.hint().replaceAll(".* above '(.*)'", "$1"))
-            .collect(Collectors.joining(", "));
+    return new FlowWarnings(model).of(model.workflows().getFirst());
   }
 
   static Model read(String name, String text) {
