@@ -46,6 +46,29 @@ record Evaluation(Function<Expr.Path, Guess> paths) {
     };
   }
 
+  /**
+   * Returns whether a condition certainly gets to a test that lacks its value. Operands are read up
+   * to the one that decides, and a test for presence can excuse the others.
+   */
+  boolean hasFault(Expr expr) {
+    if (expr instanceof Expr.Unary(var operator, var operand, _)
+        && operator == Expr.UnaryOperator.NOT) {
+      return hasFault(operand);
+    }
+    if (!(expr instanceof Expr.Binary binary && joins(binary))) {
+      return truths(expr) == UNKNOWN;
+    }
+    if (tests(expr).stream().anyMatch(Expr.Is.class::isInstance)) {
+      return false;
+    }
+    int goesOn = binary.operator() == Expr.BinaryOperator.AND ? TRUE : FALSE;
+    return binary.operands().stream()
+        .filter(it -> truths(it) != goesOn)
+        .findFirst()
+        .filter(this::hasFault)
+        .isPresent();
+  }
+
   /** Returns the tests that {@code and}, {@code or} and {@code not} join. */
   static List<Expr> tests(Expr expr) {
     if (expr instanceof Expr.Unary(var operator, var operand, _)

@@ -3,9 +3,11 @@ package io.distric.dsl.flow;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.flow.Outcome.Kind;
+import io.distric.dsl.print.ExpressionPrinter;
 import io.distric.dsl.source.DiagnosticCode;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
@@ -49,7 +51,10 @@ final class OutcomeSlips {
       switch (outcome.kind()) {
         case SIGNAL, FALSE -> checkAnswer(Objects.requireNonNull(step), outcome);
         case TIMED_OUT, FAILED -> checkFailure(Objects.requireNonNull(step), outcome);
-        case STEPS_ENDED -> checkNegations(outcome, new Reactions(flow, reads, outcome));
+        case STEPS_ENDED -> {
+          checkNegations(outcome, new Reactions(flow, reads, outcome));
+          checkStrictTests(Objects.requireNonNull(step), outcome);
+        }
         case MISSING -> checkMissing(outcome);
         case COMPLETED, CASE, ENDS_WORKFLOW, SKIPPED, TRUE, NULL, EXISTS, NO_RESULT -> {}
       }
@@ -83,6 +88,9 @@ final class OutcomeSlips {
   private void checkFailure(FlowStep step, Outcome outcome) {
     Reactions reactions = new Reactions(flow, reads, outcome);
     checkNegations(outcome, reactions);
+    if (outcome.kind() == Kind.TIMED_OUT) {
+      checkStrictTests(step, outcome);
+    }
     String test = step.id() + ".status == \"failed\"";
     if (reportOpenGuard(outcome, reactions, "begin its condition with '" + test + " or'")) {
       return;
@@ -158,6 +166,44 @@ final class OutcomeSlips {
       }
     }
     return false;
+  }
+
+  /** Finds steps that fail under {@code strict_values} whenever a wait ends without a signal. */
+  private void checkStrictTests(FlowStep wait, Outcome outcome) {
+    if (!flow.subjects.strict) {
+      return;
+    }
+    Set<FlowStep> reported = new HashSet<>();
+    for (Reads.Read read : reads.of(wait.id())) {
+      FlowStep step = read.step();
+      if (step != null
+          && read.decides()
+          && Subjects.isKnown(wait, step)
+          && outcome.valueOf(read.path()).equals(Guess.MISSING)
+          && hasFault(step, outcome)
+          && reported.add(step)) {
+        String path = ExpressionPrinter.print(read.path());
+        String fallback = path.equals(wait.id() + ".signal") ? "\"\"" : "…";
+        String status = outcome.isFailure() ? ", or test %s.status first".formatted(wait.id()) : "";
+        slips.add(
+            DiagnosticCode.CONDITION_WITHOUT_VALUE,
+            step,
+            "if %s, %s is missing, so step '%s' fails with value_invalid"
+                .formatted(outcome.sentence(), path, step.id()),
+            "write (%s ?? %s)%s".formatted(path, fallback, status));
+      }
+    }
+  }
+
+  private boolean hasFault(FlowStep step, Outcome outcome) {
+    Evaluation evaluation = flow.subjects.evaluation(step, outcome);
+    if (step.source instanceof Step.Switch choice
+        && flow.running(step).allows(outcome)
+        && evaluation.value(choice.on()).isAbsent()) {
+      return true;
+    }
+    return flow.reached(step).allows(outcome)
+        && step.source.condition().filter(evaluation::hasFault).isPresent();
   }
 
   /** Finds tests such as {@code w.signal != "paid"}, which are not true if there is no signal. */

@@ -128,6 +128,15 @@ final class FlowWarningsTest {
           LATE fail no: "no" after a if a.signal == "rejected" or a.status == "failed" PAY after no | ''
           LATE fail no: "no" after a if a.signal == "rejected" PAY after no if a.signal is present | ''
           defaults { strict_values: true } GET with { optional: true } NO PAY after no            | ''
+          STRICT COOL finish no: {} after a if a.signal == "cancel" PAY after no                  | R530 no
+          STRICT COOL switch s: a.signal after a { case "cancel" { finish no: {} } } PAY after s  | R530 s
+          STRICT COOL finish no: {} after a if (a.signal ?? "") == "cancel" PAY after no          | ''
+          STRICT COOL finish no: {} after a if (a.signal == "cancel") ?? false PAY after no       | ''
+          STRICT COOL finish no: {} after a if a.status == "completed" and a.signal == "cancel" PAY after no | ''
+          STRICT LATE fail no: "no" after a if a.signal == "rejected" or a.status == "failed" PAY after no | R530 no
+          STRICT LATE fail no: "no" after a if a.status == "failed" or a.signal == "rejected" PAY after no | ''
+          STRICT LATE fail no: "no" after a if a.signal == "rejected" or a.signal is missing PAY after no | ''
+          STRICT LATE fail late: "no" after a if a.status == "failed" PAY after late if a.signal == "approved" | ''
           GET if input.big NO PAY after no                                                        | ''
           DECIDE fail no: "no" after d if not (d.result.value.ok ?? true) PAY after no            | ''
           DECIDE fail none: "no" after d if d.result.value is missing fail no: "no" after none if not d.result.value.ok PAY after no | ''
@@ -249,6 +258,8 @@ final class FlowWarningsTest {
     String text =
         ("workflow w { " + steps + " }\n")
             .replace('~', '\n')
+            .replace("STRICT", "defaults { strict_values: true }")
+            .replace("COOL", "wait a: signal(\"cancel\") with { timeout: 1h, optional: true }")
             .replace("LATE", "EITHER with { timeout: 1d, optional: true }")
             .replace("EITHER", "wait a: signal(\"approved\", \"rejected\")")
             .replace("DECIDE", "task d: decision.evaluate { decision: \"gaps\", inputs: { n: 1 } }")
