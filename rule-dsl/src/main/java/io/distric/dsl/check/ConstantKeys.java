@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Warns of keys and labels that are the same for all messages. */
 record ConstantKeys(ItemDiagnostics diagnostics) {
@@ -34,9 +35,18 @@ record ConstantKeys(ItemDiagnostics diagnostics) {
     check("the idempotency key", key, isWritten(key));
   }
 
-  /** Checks a label that a workflow declares. */
-  void label(Expr.Entry label) {
-    check("the label '" + label.key() + "'", label.value(), isWritten(label.value()));
+  /**
+   * Checks a label that a workflow declares. A fixed value is usual, unless it is a name.
+   *
+   * @param fields the names of the inputs and fields that the workflow is known to have
+   */
+  void label(Expr.Entry label, List<String> fields) {
+    boolean isName =
+        label.value() instanceof Expr.Literal(Value.Text(var text), _)
+            && (fields.contains(text)
+                || text.equals(label.key())
+                || Stream.of("input.", "message.", "instance.").anyMatch(text::startsWith));
+    check("the label '" + label.key() + "'", label.value(), isName);
   }
 
   /**

@@ -10,6 +10,7 @@ import io.distric.dsl.ast.StartOptions;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.expand.ReadPaths;
+import io.distric.dsl.expand.WorkflowConstants;
 import io.distric.dsl.print.ExpressionPrinter;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.value.Value;
@@ -39,7 +40,7 @@ record KeyChecker(Model model, DeclaredNames declared, Rule rule, ItemDiagnostic
       ItemDiagnostics own = diagnostics.apply(Sources.Part.WORKFLOW, workflow.id());
       ConstantKeys keys = new ConstantKeys(own);
       workflow.key().ifPresent(keys::key);
-      workflow.labels().forEach(keys::label);
+      workflow.labels().forEach(label -> keys.label(label, inputs(workflow)));
       workflow.defaults().idempotencyKey().ifPresent(key -> warnOfDefault(key, own));
       new SharedKeys(own).check(workflow);
     }
@@ -47,6 +48,20 @@ record KeyChecker(Model model, DeclaredNames declared, Rule rule, ItemDiagnostic
       ConstantKeys keys = new ConstantKeys(diagnostics.apply(Sources.Part.SCHEDULE, schedule.id()));
       schedule.options().idempotencyKey().ifPresent(keys::idempotencyKey);
     }
+  }
+
+  /** The inputs that a workflow declares, and the fields of its input that it reads. */
+  private static List<String> inputs(Workflow workflow) {
+    List<String> names = new ArrayList<>();
+    workflow.inputs().forEach(field -> names.add(field.name()));
+    for (Expr expr : WorkflowConstants.expressions(workflow)) {
+      for (Expr.Path path : ReadPaths.of(expr)) {
+        if (path.head().equals("input")) {
+          names.add(ExpressionPrinter.print(path).replaceFirst("^input\\.", ""));
+        }
+      }
+    }
+    return names;
   }
 
   private static void warnOfDefault(Expr key, ItemDiagnostics diagnostics) {

@@ -78,7 +78,11 @@ final class SilentValuesTest {
       textBlock =
           """
           R378 | key %s  task a: t.a | "input.id" | input.id
-          R378 | labels { who: %s }  task a: t.a | "customer" | ONE
+          R378 | input { customer: string }  labels { who: %s }  task a: t.a | "customer" | "cards"
+          R378 | labels { who: %s }  task a: t.a { c: input.customer } | "customer" | ONE
+          R378 | labels { who: %s }  task a: t.a | "who" | "customer"
+          R378 | labels { who: %s }  task a: t.a | "input.customer" | 7
+          R378 | labels { who: %s }  task a: t.a | "c-{id}" | "c-7"
           R378 | task a: t.a with { idempotency_key: %s } | "input.id" | input.id
           R408 | defaults { %s }  task a: t.a | idempotency_key: input.id | affinity: input.id
           R379 | foreach f: x in input.xs { task a: t.a with { idempotency_key: %s } } | input.id | x.id
