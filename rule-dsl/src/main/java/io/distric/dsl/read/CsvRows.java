@@ -36,6 +36,7 @@ final class CsvRows implements FileRows {
   private final char separator;
   private List<String> columns = List.of();
   private int line;
+  private int width;
   private int breaks;
   private int breaksBefore;
   private final BitSet quoted = new BitSet();
@@ -175,10 +176,16 @@ final class CsvRows implements FileRows {
   @Override
   public List<String> next() throws IOException {
     List<String> cells = cells();
+    width = cells.size();
     while (!cells.isEmpty() && cells.getLast().isBlank()) {
       cells.removeLast();
     }
     return cells;
+  }
+
+  /** The number of cells in the last row, with the empty ones at its end. */
+  int width() {
+    return width;
   }
 
   /** All cells of the next line that is not empty. An empty list at the end of the file. */

@@ -50,6 +50,9 @@ public record ScoreRows(List<Row> rows) {
       List<Row> rows = new ArrayList<>();
       for (List<String> cells = file.next(); !cells.isEmpty(); cells = file.next()) {
         int line = file.line();
+        if (cells.size() < header.size() && file.width() >= header.size()) {
+          throw new IOException("the score in the last column of line " + line + " is empty");
+        }
         if (cells.size() != header.size()) {
           throw new IOException(
               "line %d has %d cells, but the header has %d; the separator is %s"

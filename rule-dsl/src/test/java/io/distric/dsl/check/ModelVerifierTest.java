@@ -60,6 +60,7 @@ final class ModelVerifierTest {
           a,land,score¶"9,5",7,"1,0"              |
           a,land,score¶9,5,7,1                    | the separator is a comma
           a,land,score¶1,7                        | line 2 has 2 cells, but the header has 3
+          a,land,score¶1,7,                       | the score in the last column of line 2 is empty
           a,land,score¶1,7,NaN                    | the last cell of line 2 is no number
           a,land,score¶1,"7,1                     | no valid CSV
           a,land,score                            | it has no rows
