@@ -304,6 +304,22 @@ final class OfflineTest {
   }
 
   @Test
+  void shouldPrintOnlyTheWarningsOfTheExplainedWorkflow() throws IOException {
+    // given
+    String workflow = "workflow %s {\n  wait %s: 1d\n  task t: x.y\n}\n";
+    Path file =
+        write("w.distric", workflow.formatted("a", "own") + workflow.formatted("b", "other"));
+
+    // when
+    int code = console.run("explain -f " + file + " --workflow a");
+
+    // then
+    assertEquals(0, code, console.err());
+    assertEquals(1, console.err().lines().filter(it -> it.contains("warning R529")).count());
+    assertTrue(console.err().contains("no task waits for 'own'"), console.err());
+  }
+
+  @Test
   void shouldRefuseToExplainSeveralMessages() throws IOException {
     // given
     Path rules = write("rules.yaml", RULES);

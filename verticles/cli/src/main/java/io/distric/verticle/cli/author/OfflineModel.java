@@ -43,6 +43,9 @@ public final class OfflineModel {
   private final DeclarationFiles files = new DeclarationFiles();
   private final Map<String, SourceText> sources = new HashMap<>();
 
+  /** If present, only the warnings about this workflow are reported. */
+  private Optional<String> onlyWorkflow = Optional.empty();
+
   private Model model = Model.EMPTY;
   private int errors;
   private int warnings;
@@ -75,6 +78,15 @@ public final class OfflineModel {
     return all.errors > 0 ? Optional.empty() : Optional.of(all);
   }
 
+  /** Like {@link #read}, but prints only the errors, and the warnings about one workflow. */
+  public static Optional<OfflineModel> readForWorkflow(
+      String id, List<Path> paths, Terminal terminal, Dialects dialects) throws IOException {
+    OfflineModel all = new OfflineModel(terminal, dialects);
+    all.onlyWorkflow = Optional.of(id);
+    all.readAndCheck(paths, List.of());
+    return all.errors > 0 ? Optional.empty() : Optional.of(all);
+  }
+
   /**
    * Like {@link #read}, but also returns models with errors. Skips the checks if a file has syntax
    * errors.
@@ -85,12 +97,16 @@ public final class OfflineModel {
       List<Path> paths, Terminal terminal, Dialects dialects, List<TaskDescription> tasks)
       throws IOException {
     OfflineModel all = new OfflineModel(terminal, dialects);
-    all.read(paths);
-    if (all.errors == 0) {
-      all.check(tasks);
-    }
-    all.reportOmitted();
+    all.readAndCheck(paths, tasks);
     return all;
+  }
+
+  private void readAndCheck(List<Path> paths, List<TaskDescription> tasks) throws IOException {
+    read(paths);
+    if (errors == 0) {
+      check(tasks);
+    }
+    reportOmitted();
   }
 
   /** Reads declarations without checking them. Empty if a file has syntax errors. */
@@ -168,11 +184,23 @@ public final class OfflineModel {
 
   /** Counts and prints a diagnostic, up to a maximum for each code. */
   private void report(Diagnostic diagnostic) {
+    if (diagnostic.severity() != Severity.ERROR
+        && onlyWorkflow.filter(id -> !isInWorkflow(diagnostic, id)).isPresent()) {
+      return;
+    }
     errors += diagnostic.severity() == Severity.ERROR ? 1 : 0;
     warnings += diagnostic.severity() == Severity.WARNING ? 1 : 0;
     if (counts.merge(diagnostic.code(), 1, Integer::sum) <= PRINTED_MAX) {
       terminal.err().println(text(diagnostic));
     }
+  }
+
+  private boolean isInWorkflow(Diagnostic diagnostic, String id) {
+    int line = diagnostic.span().line();
+    return files.file(Part.WORKFLOW, id).orElse("").equals(diagnostic.file())
+        && model.workflows().stream()
+            .filter(it -> it.id().equals(id))
+            .anyMatch(it -> it.span().line() <= line && line <= it.span().endLine());
   }
 
   private void reportOmitted() {

@@ -142,7 +142,8 @@ public final class ExplainCommand implements CliCommand {
       throw CliException.usage(
           "--workflow explains no message; remove -m and the other options for messages and rules");
     }
-    Optional<OfflineModel> loaded = OfflineModel.read(given.paths, terminal, dialect.dialects());
+    Optional<OfflineModel> loaded =
+        OfflineModel.readForWorkflow(id, given.paths, terminal, dialect.dialects());
     if (loaded.isEmpty()) {
       return ExitCode.FAILED;
     }
