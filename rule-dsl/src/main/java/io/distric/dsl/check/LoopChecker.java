@@ -64,6 +64,7 @@ record LoopChecker(
         .ifPresent(
             it -> new TimeOptionChecker(expressions, diagnostics).checkDuration("every", it));
     scope.leaveLoop();
+    new CarriedValues(loop, graph, diagnostics).check();
     Set<String> inside = graph.inside(loop.id());
     if (!inside.isEmpty()
         && ReadPaths.of(loop.until()).stream()

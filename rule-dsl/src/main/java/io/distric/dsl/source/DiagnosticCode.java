@@ -153,6 +153,7 @@ public enum DiagnosticCode {
   BAD_SIGN("R445", "the signature of a task is invalid"),
   FOREIGN_OPTION("R446", "a task has an option of another task type"),
   SECRET_ON_COORDINATOR("R447", "a task that coordinators run has a secret"),
+  LOST_BETWEEN_ROUNDS("R448", "a round can lose the value that a loop carries"),
   TIME_OF_MESSAGE("R449", "a late step reads the time of the first message"),
   BAD_STORY("R450", "invalid request, secret or roles in a test"),
   UNDO_ON_OTHER_SIGNAL("R451", "undo_on names a signal that its step does not wait for"),

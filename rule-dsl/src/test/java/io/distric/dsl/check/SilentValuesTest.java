@@ -143,6 +143,34 @@ final class SilentValuesTest {
     assertEquals(List.of(), codes(batch + "rule s { run w }\n" + workflow.formatted(wrong)));
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '~',
+      textBlock =
+          """
+          task b: core.echo { n: OLD + %s | p.result.n } after p if p.result.n > 0 | (p.result.n > 0 ? p.result.n : 0) } after p
+          task b: t.b { n: OLD + 1 } after p %s | with { optional: true } | ~~
+          task b: core.echo { n: OLD - 2 * %s } after p | p.result.fee | (p.result.fee ?? 0)
+          task b: core.echo { n: OLD + %s } after p | p.result.fee | (p.result.fee is present ? p.result.fee : 0)
+          task b: core.echo { n: OLD + %s } after p | p.result.fee | 1, fee: p.result.fee * 2
+          switch s: p.result.n after p { case 1 { task b: core.echo { n: %s + 1 } } else { task c: core.echo { n: 1 } } } | OLD | (r.result.b.n ?? r.result.c.n ?? 0)
+          """)
+  void shouldWarnOfAValueThatARoundCanLose(String steps, String wrong, String right) {
+    String loop =
+        """
+        workflow w {
+          repeat r: until p.result.n == 9 with { max: 9 } {
+            wait p: signal("p") with { payload: { n: "int", "fee?": "int" } }
+            STEPS
+          }
+        }
+        """;
+    String old = "(r.result.b.n ?? 0)";
+    assertSlip(
+        "R448", loop.replace("STEPS", steps).replace("OLD", old), wrong.replace("OLD", old), right);
+  }
+
   @Test
   void shouldKnowTheOutputsOfADmnDecision() {
     String text =
