@@ -62,7 +62,7 @@ final class LoansExampleTest {
 
   @Test
   void shouldPassItsTests() {
-    assertTrue(run("test -f " + EXAMPLE).contains("10 tests, 0 failed"));
+    assertTrue(run("test -f " + EXAMPLE).contains("11 tests, 0 failed"));
   }
 
   @Test
