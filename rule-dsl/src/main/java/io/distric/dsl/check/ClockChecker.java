@@ -36,6 +36,18 @@ record ClockChecker(StepGraph graph, DeclaredNames declared, ItemDiagnostics dia
     first(workflow.output().stream().map(Expr.Entry::value))
         .ifPresent(
             it -> warn(it, "the output", delays().filter(d -> !graph.runsOnFailure(d.id()))));
+    first(workflow.state().stream().map(Expr.Entry::value))
+        .filter(_ -> delays().findAny().isPresent())
+        .ifPresent(this::warnOfState);
+  }
+
+  private void warnOfState(Expr.Call call) {
+    diagnostics.doubt(
+        DiagnosticCode.TIME_OF_MESSAGE,
+        call.span(),
+        "%s() belongs to the first message, and not to the time at which the state is read"
+            .formatted(call.function()),
+        "show a time, such as a due date, and let the reader compare it with the current one");
   }
 
   private static Optional<Expr.Call> first(Stream<Expr> expressions) {
