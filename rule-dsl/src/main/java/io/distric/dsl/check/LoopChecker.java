@@ -5,6 +5,7 @@ import io.distric.dsl.ast.Step;
 import io.distric.dsl.expand.ReadPaths;
 import io.distric.dsl.print.ExpressionPrinter;
 import io.distric.dsl.source.DiagnosticCode;
+import io.distric.dsl.value.Value;
 import java.util.Set;
 
 /** Checks the workflow steps {@code foreach} and {@code repeat}. */
@@ -67,16 +68,25 @@ record LoopChecker(
     new CarriedValues(loop, graph, diagnostics).check();
     Set<String> inside = graph.inside(loop.id());
     if (!inside.isEmpty()
+        && !endsFromElsewhere(loop)
         && ReadPaths.of(loop.until()).stream()
             .map(Expr.Path::head)
             .noneMatch(name -> inside.contains(name) || name.equals(loop.id()))) {
-      diagnostics.warning(
+      diagnostics.doubt(
           DiagnosticCode.WITHOUT_EFFECT,
           loop.until().span(),
           "the condition of '%s' never changes, because it reads no task inside the loop"
               .formatted(loop.id()),
           "read a result of the last round, such as %s.result".formatted(inside.iterator().next()));
     }
+  }
+
+  /** Whether a loop has {@code until false}, and a {@code while} or a {@code finish} ends it. */
+  private boolean endsFromElsewhere(Step.Repeat loop) {
+    return loop.until() instanceof Expr.Literal(Value.Bool(boolean holds), _)
+        && !holds
+        && (graph.around(loop.id()).stream().anyMatch(Step.Wait.class::isInstance)
+            || Step.all(loop.steps()).stream().anyMatch(Step.Finish.class::isInstance));
   }
 
   private void checkPause(Step.Repeat loop) {

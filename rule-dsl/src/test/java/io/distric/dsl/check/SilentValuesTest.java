@@ -104,6 +104,8 @@ final class SilentValuesTest {
           R320 | foreach f: x in [1] { task a: t.a }  output { v: f.result[0].a.%s } | result | cents
           R250 | foreach f: x in [1] { task a: http.get { url: input.u } }  output { v: f.result[0].a.%s } | result.body | body
           R250 | repeat r: until s.result.n > 3 with { every: 1s, max: 9 } { task s: core.echo { n: r.result.s.%s ?? 0 } } | result.n | n
+          R408 | repeat r: until false with { max: 9 } { wait p: signal("p")  %s } | task a: t.a after p | finish f: {} after p if p.result.last
+          R408 | %s { repeat r: until false with { max: 9 } { wait p: signal("p") } } | foreach f: x in input.xs | wait e: signal("e") while
           R449 | wait p: signal("p")  state { due: %s } | now() > input.due | input.due
           R356 | task a: table.put { table: %s, key: "a" } | "laons" | "loans"
           R356 | task a: table.delete { table: %s, key: "a" } | "fx" | input.table
