@@ -60,23 +60,40 @@ final class SmallHeapIT {
     // Only the log has all data after a kill, and a snapshot has it after a stop.
     for (int start = 0; start < 2; start++) {
       // when
-      Files.delete(dir.resolve("data.log"));
-      String log =
-          assertThrows(
-                  AssertionError.class, () -> NodeProcess.startWithHeap("96m", data, rules).close())
-              .getMessage();
+      AssertionError refusal =
+          assertThrows(AssertionError.class, () -> start("96m", data, rules).close());
 
       // then
-      Matcher needed = Pattern.compile("DISTRIC_JAVA_OPTS=-Xmx(\\d+m)").matcher(log);
-      assertTrue(needed.find(), log);
-      assertFalse(log.contains("OutOfMemoryError"), log);
-      try (NodeProcess node = NodeProcess.startWithHeap(needed.group(1), data, rules)) {
+      try (NodeProcess node = startAsAdvised(refusal, data, rules)) {
         await("a repeated message is answered", () -> isReplied(node, batch(KEYS - BATCH)));
         await("the lower limit applies", () -> gauge(node, "limit_bytes") == gauge(node, "bytes"));
         assertEquals(KEYS, gauge(node, "keys"));
         assertEquals(0, node.terminate());
       }
     }
+  }
+
+  /** The advice is an estimate. That from a snapshot cannot know the entries after it. */
+  private NodeProcess startAsAdvised(AssertionError refusal, Path data, Path rules)
+      throws Exception {
+    try {
+      return start(advisedHeap(refusal), data, rules);
+    } catch (AssertionError again) {
+      return start(advisedHeap(again), data, rules);
+    }
+  }
+
+  private NodeProcess start(String heap, Path data, Path rules) throws Exception {
+    Files.deleteIfExists(dir.resolve("data.log"));
+    return NodeProcess.startWithHeap(heap, data, rules);
+  }
+
+  private static String advisedHeap(AssertionError refusal) {
+    String log = refusal.getMessage();
+    Matcher needed = Pattern.compile("DISTRIC_JAVA_OPTS=-Xmx(\\d+m)").matcher(log);
+    assertTrue(needed.find(), log);
+    assertFalse(log.contains("OutOfMemoryError"), log);
+    return needed.group(1);
   }
 
   private static String batch(int from) {

@@ -34,7 +34,7 @@ record StateScope(InstanceDraft instance) implements Scope, ChildPlans {
       byte[] json = state.bind(new StateScope(instance));
       return json.length <= bytesMax
           ? Optional.of(new ShownState(json, null))
-          : tooLarge("has more than %d bytes (execute.resultBytesMax)".formatted(bytesMax));
+          : tooLarge("has more than " + bytesMax + " bytes (execute.resultBytesMax)");
     } catch (ValueTooLargeException _) {
       return tooLarge("computes values that exceed the budget of a step");
     } catch (RuntimeException bug) {

@@ -3,10 +3,10 @@ package io.distric.workflow.plan;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.flow.Flow;
 import io.distric.dsl.flow.FlowText;
-import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,11 +36,11 @@ public final class StepConditions {
   public synchronized Map<String, List<String>> byStep() {
     if (lines == null) {
       FlowText flow = analyse(source);
-      lines =
-          Arrays.stream(nodes)
-              .map(PlanNode::id)
-              .distinct()
-              .collect(Collectors.toUnmodifiableMap(id -> id, flow::conditions));
+      Map<String, List<String>> all = new TreeMap<>();
+      for (PlanNode node : nodes) {
+        all.computeIfAbsent(node.id(), flow::conditions);
+      }
+      lines = Collections.unmodifiableMap(all);
     }
     return lines;
   }
