@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import org.apache.ratis.proto.RaftProtos.CommitInfoProto;
 import org.apache.ratis.proto.RaftProtos.RaftGroupIdProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
@@ -25,6 +26,8 @@ import org.jspecify.annotations.Nullable;
 /** Reads and changes the members of a replicated log in a running Ratis server. Thread-safe. */
 record RatisMembers(
     RaftServer server, RaftGroupId id, ClientId client, Proposals proposals, Duration timeout) {
+
+  private static final long STEP_DOWN_MILLIS = 5000;
 
   private static final long ENTRIES_BEHIND_MAX = 100;
 
@@ -84,14 +87,40 @@ record RatisMembers(
 
   CompletableFuture<Void> set(List<Member> members) {
     return request(
-        () ->
-            server.setConfigurationAsync(
-                new SetConfigurationRequest(
-                    client,
-                    server.getId(),
-                    id,
-                    proposals.nextCallId(),
-                    members.stream().map(Member::peer).toList())));
+            () ->
+                server.setConfigurationAsync(
+                    new SetConfigurationRequest(
+                        client,
+                        server.getId(),
+                        id,
+                        proposals.nextCallId(),
+                        members.stream().map(Member::peer).toList())))
+        .whenComplete((_, failure) -> stepDownIfStuck(failure));
+  }
+
+  /**
+   * A leader that was elected during the removal of a member can keep its sender. If the member is
+   * then added again, Ratis fails in the middle of the change, and refuses all further changes of
+   * this leader. The next leader starts anew.
+   */
+  private void stepDownIfStuck(@Nullable Throwable failure) {
+    Throwable cause = failure;
+    while (cause instanceof CompletionException) {
+      cause = cause.getCause();
+    }
+    if (cause instanceof IllegalStateException) {
+      var _ =
+          request(
+              () ->
+                  server.transferLeadershipAsync(
+                      new TransferLeadershipRequest(
+                          client,
+                          server.getId(),
+                          id,
+                          proposals.nextCallId(),
+                          null,
+                          STEP_DOWN_MILLIS)));
+    }
   }
 
   CompletableFuture<Void> transferLeadership(String nodeId, Duration timeMax) {

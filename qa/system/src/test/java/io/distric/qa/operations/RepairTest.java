@@ -1,6 +1,7 @@
 package io.distric.qa.operations;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -273,7 +274,7 @@ final class RepairTest {
 
     // then
     assertTrue(retry.contains("forgets its rounds"), retry);
-    assertEquals("", move);
+    assertFalse(move.contains("forgets"), move);
     assertEquals(Status.COMPLETED, client.instance(early).await(LONG).status());
   }
 
