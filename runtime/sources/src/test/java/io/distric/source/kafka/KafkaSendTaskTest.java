@@ -1,7 +1,6 @@
 package io.distric.source.kafka;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.config.ConfigLoader;
@@ -9,6 +8,7 @@ import io.distric.config.KafkaConfig;
 import io.distric.source.ReadingNode;
 import io.distric.task.api.TaskContext;
 import io.distric.task.api.TaskOutcome;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Map;
@@ -28,27 +28,32 @@ final class KafkaSendTaskTest {
   @ValueSource(booleans = {false, true})
   void shouldSendAgainWhenAnotherAttemptClosesTheProducer(boolean atMostOnce) throws Exception {
     try (KafkaBroker kafka = new KafkaBroker(dir)) {
-      // given: a record waits for the broker
+      // given: a record waits in the producer
+      Path slow = Files.writeString(dir.resolve("kafka.properties"), "linger.ms=10000");
       kafka.create("t", 1);
       KafkaConfig config =
-          ConfigLoader.with(Map.of("kafka.servers", kafka.servers(), "kafka.sendTopics", "t"))
+          ConfigLoader.with(
+                  Map.of(
+                      "kafka.servers",
+                      kafka.servers(),
+                      "kafka.sendTopics",
+                      "t",
+                      "kafka.propertiesFile",
+                      slow.toString()))
               .kafka();
       KafkaProducers producers = new KafkaProducers(KafkaSettings.of(config));
       KafkaSendTask task = new KafkaSendTask(config, producers);
       try {
         Attempt attempt =
             new Attempt("t", "i", "s", 1, "k", atMostOnce, Map.of("topic", "t", "value", "a"));
-        assertInstanceOf(TaskOutcome.Completed.class, task.execute(attempt));
         KafkaProducer<byte[], byte[]> shared = producers.take();
         producers.release(shared);
-        kafka.stop();
         FutureTask<TaskOutcome> patient = new FutureTask<>(() -> task.execute(attempt));
         Thread.ofPlatform().start(patient);
         assertTrue(ReadingNode.await(() -> holdsRecord(shared)));
 
         // when
         producers.discard(shared);
-        kafka.start();
 
         // then
         TaskOutcome outcome = patient.get();
