@@ -92,7 +92,7 @@ final class NamespaceCreationIT {
   }
 
   @Test
-  void shouldNotChooseAFrozenCoordinator() throws Exception {
+  void shouldChooseAFrozenCoordinatorIfThereIsNoOtherThird() throws Exception {
     // given
     int frozen = next(catalogLeader());
     cluster.signal(frozen, "STOP");
@@ -102,9 +102,8 @@ final class NamespaceCreationIT {
     cluster.signal(frozen, "CONT");
 
     // then
-    assertEquals(
-        new JsonArray(ALL.stream().filter(node -> !node.equals(ALL.get(frozen))).toList()),
-        body(201, created).getJsonArray("coordinators"));
+    JsonArray chosen = body(201, created).getJsonArray("coordinators");
+    assertEquals(ALL, chosen.stream().map(String::valueOf).sorted().toList());
   }
 
   private static void assertWorksAndJoins(HttpResponse<String> created, int frozen)
