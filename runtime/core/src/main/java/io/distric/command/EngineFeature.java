@@ -470,6 +470,8 @@ public enum EngineFeature {
 
   /** The leader that runs a bulk action applies the conditions that are {@code false}. */
   EXCLUDING_FILTERS(8),
+  /** Instances and messages can be erased, and keys can have the right to do so. */
+  ERASURE(8),
 
   /**
    * Workflows can have {@code allow}, waits {@code separate}, and expressions can read {@code

@@ -20,6 +20,7 @@ import io.distric.workflow.plan.StepBudget;
 import io.distric.workflow.plan.WorkflowLanguage;
 import io.distric.workflow.state.EngineGauges;
 import io.distric.workflow.state.EngineState;
+import io.distric.workflow.state.Erasures;
 import io.distric.workflow.state.InstanceDisk;
 import io.distric.workflow.state.InstanceFiles;
 import io.distric.workflow.state.InstanceIds;
@@ -369,6 +370,11 @@ public final class PartitionEngine {
   /** Returns the pauses, whose methods say which of them any thread may call. Any thread. */
   public Pauses pauses() {
     return state.pauses;
+  }
+
+  /** Returns the list of erasures, and the ids that they hide. Any thread. */
+  public Erasures erasures() {
+    return state.erasures;
   }
 
   /** Returns the limits of connections for the whole cluster, by their names. Any thread. */

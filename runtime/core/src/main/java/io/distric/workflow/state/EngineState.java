@@ -62,6 +62,7 @@ public final class EngineState {
   public final Broadcasts broadcasts = new Broadcasts();
 
   public final LateLogs lateLogs = new LateLogs();
+  public final Erasures erasures = new Erasures();
 
   public final RefusedRecords refused = new RefusedRecords();
 
@@ -127,6 +128,7 @@ public final class EngineState {
           case KEPT_SIGNALS -> keptSignals;
           case BROADCASTS -> broadcasts;
           case LATE_LOGS -> lateLogs;
+          case ERASURES -> erasures;
           case DEAD_LETTERS -> deadLetters;
         };
     if (part.section() != section) {

@@ -30,6 +30,7 @@ enum SnapshotSection {
   BROADCASTS(2 * 140 + 1, EngineFeature.LABELS),
   LASTING_IDS(2 * 109 + 1, EngineFeature.ENDPOINT_IDS),
   LATE_LOGS(2 * 40 + 1, EngineFeature.TASK_LOGS),
+  ERASURES(2 * 240 + 1, EngineFeature.ERASURE),
   DEAD_LETTERS(2 * 4 + 1, EngineFeature.TAGGED_FIELDS);
 
   /** The sections that follow the header. The header ends with the numbers of their elements. */
