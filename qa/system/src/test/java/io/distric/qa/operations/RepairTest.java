@@ -1,7 +1,6 @@
 package io.distric.qa.operations;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -244,38 +243,6 @@ final class RepairTest {
         partial.lines().anyMatch(it -> it.endsWith("reads refund.result.body.ref")), partial);
     assertEquals("", whole);
     assertTrue(skipped.contains("reads refund.result.body.ref, refund.result.ref"), skipped);
-  }
-
-  @Test
-  void shouldWarnThatARetryForgetsTheRoundsOfALoop() throws Exception {
-    // given
-    String account =
-        """
-        workflow account {
-          wait end: signal("closed") with { ends_with_steps: true } while {
-            repeat rounds: until book.result.n == 3 with { max: %d } {
-              wait payment: signal("paid")
-              task book: core.echo { n: (rounds.result.book.n ?? 0) + 1 } after payment
-            }
-          }
-        }
-        """;
-    apply(account.formatted(2));
-    String late = start("account", Map.of());
-    String early = start("account", Map.of());
-    List.of(early, late, late).forEach(id -> run(0, "instance signal " + id + " paid"));
-    assertEquals(Status.FAILED, client.instance(late).await(LONG).status());
-    apply(account.formatted(3));
-
-    // when
-    String retry = run(0, "instance retry " + late).err();
-    String move = run(0, "instance move " + early).err();
-    List.of(early, early).forEach(id -> run(0, "instance signal " + id + " paid"));
-
-    // then
-    assertTrue(retry.contains("forgets its rounds"), retry);
-    assertFalse(move.contains("forgets"), move);
-    assertEquals(Status.COMPLETED, client.instance(early).await(LONG).status());
   }
 
   @Test

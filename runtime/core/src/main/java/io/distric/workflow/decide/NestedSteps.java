@@ -316,7 +316,9 @@ final class NestedSteps {
   /** Plans the next round of a {@code repeat}. If there were too many, fails the step. */
   private static void pause(InstanceDraft instance, int ordinal, Repeat loop) {
     NestedRuns runs = runs(instance, ordinal);
-    if (runs.next() < loop.max()) {
+    // A retry gives a loop that keeps its rounds as many again.
+    boolean keeps = instance.context.has(EngineFeature.ROUNDS) && loop.body().waits();
+    if (keeps ? runs.next() % loop.max() != 0 : runs.next() < loop.max()) {
       long now = instance.context.now();
       Waits.Deadline next = TimeOptions.nextRound(instance, instance.plan.node(ordinal), loop, now);
       instance.tasks[ordinal] = instance.task(ordinal).nested(runs, now, next.time());
@@ -326,8 +328,20 @@ final class NestedSteps {
       return;
     }
     String step = instance.plan.node(ordinal).id();
-    String message = "the condition of '" + step + "' was not true after " + loop.max() + " rounds";
+    int rounds = keeps ? runs.next() : loop.max();
+    String message = "the condition of '" + step + "' was not true after " + rounds + " rounds";
     Flow.failed(instance, ordinal, new Event.Failure(ROUNDS, message));
+  }
+
+  /**
+   * Returns whether a retry continues a loop that has failed after a round. From its beginning, it
+   * would lose the signals that it has taken, and give new ones the idempotency keys of these.
+   */
+  static boolean keepsRounds(Repeat loop, TaskState task) {
+    Event.Failure error = task.error();
+    return loop.body().waits()
+        && error != null
+        && (error.code().equals(ROUNDS) || error.code().equals(TimeOptions.INVALID));
   }
 
   /** Starts the next round, or the next elements. If the list has ended, completes the step. */

@@ -158,11 +158,11 @@ final class Resets {
       return runs.items().size() == 0 ? null : runs.again(0);
     }
     if (runs.next() > 0 && runs.stopped().get(runs.next() - 1) != null) {
-      return runs.again(runs.next() - 1);
+      return LastRound.beforeFinish(runs).again(runs.next() - 1);
     }
     boolean betweenRounds =
-        node.work() instanceof PlanNode.Repeat
-            && task.stage() == Stage.CANCELLED
+        node.work() instanceof PlanNode.Repeat loop
+            && (task.stage() == Stage.CANCELLED || NestedSteps.keepsRounds(loop, task))
             && runs.failure() == null
             && runs.open().isEmpty();
     // An earlier retry may have failed before it could continue the stopped instance.

@@ -20,7 +20,7 @@ final class TimeOptions {
 
   static final String DURATION = "a duration such as 10m";
 
-  private static final String INVALID = "option_invalid";
+  static final String INVALID = "option_invalid";
   private static final int VALUE_CHARS_MAX = 100;
 
   private TimeOptions() {}

@@ -236,6 +236,16 @@ public final class WorkflowPlan {
                         && task.options().affinity().isPresent());
   }
 
+  /** Returns whether a step is a wait, also in a loop. Child workflows do not count. */
+  public boolean waits() {
+    return Arrays.stream(nodes)
+        .anyMatch(
+            node ->
+                node.work() instanceof PlanNode.Wait
+                    || (node.work() instanceof PlanNode.Repeat loop && loop.body().waits())
+                    || (node.work() instanceof PlanNode.Foreach each && each.body().waits()));
+  }
+
   public PlanNode node(int ordinal) {
     return nodes[ordinal];
   }

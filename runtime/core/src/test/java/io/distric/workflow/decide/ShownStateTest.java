@@ -7,6 +7,7 @@ import io.distric.api.ShownState;
 import io.distric.command.Command;
 import io.distric.command.Pause;
 import io.distric.command.Requester;
+import io.distric.protocol.Assignment;
 import io.distric.workflow.EngineRig;
 import io.distric.workflow.PartitionEngine;
 import io.distric.workflow.TestWorld;
@@ -50,6 +51,70 @@ final class ShownStateTest {
 
     // then
     assertEquals("{'booked':2}", text(ShownState.of(world.end()).orElseThrow()));
+  }
+
+  @Test
+  void shouldKeepTheRoundsOfAnAccountThatIsRetriedAfterItsMax() {
+    // given
+    TestWorld world =
+        started(
+            """
+            workflow main {
+              repeat rounds: until false with { max: 2 } {
+                wait payment: signal("paid")
+                task book: t.book { before: rounds.result.book.id ?? 0 } after payment
+              }
+            }
+            """);
+    pay(world, "a", "b");
+    assertEquals("failed repeat_max", world.status());
+
+    // when
+    world.retry(null);
+    pay(world, "c", "d");
+
+    // then
+    assertEquals(List.of("book 0", "book 1", "book 2", "book 3"), world.effects);
+    assertEquals("the condition of 'rounds' was not true after 4 rounds", world.error());
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1})
+  void shouldNotCountARoundTwiceThatIsRetriedAfterItsFinish(int earlierRounds) {
+    // given
+    TestWorld world =
+        started(
+            """
+            workflow main {
+              repeat rounds: until false with { max: 9 } {
+                wait payment: signal("paid")
+                task book: t.book { n: rounds.round } after payment
+                finish end: { before: rounds.result.book.id ?? 0 } after book if payment.result.last == true
+              }
+              wait stop: signal("stop") with { undo_on: ["stop"] } while {
+                task hold: t.hold undo { task free: t.free }
+              }
+            }
+            """);
+    pay(world, earlierRounds == 0 ? new String[0] : new String[] {"a"});
+    Applied undoing = world.rig.apply(signal(world, "stop", "s", "{}"));
+    world.run(payment(world, "z", "{'last':true}"));
+    Assignment free = EngineRig.only(undoing);
+    world.run(new Command.FailTask(free.task(), free.attempt(), "no_luck", "refused", false));
+    assertEquals("failed compensation_failed", world.status());
+
+    // when
+    world.retry(null);
+
+    // then
+    assertEquals("{'before':" + 2 * earlierRounds + "}", world.output());
+  }
+
+  private static void pay(TestWorld world, String... keys) {
+    for (String key : keys) {
+      world.run(payment(world, key, "{}"));
+      world.advance(1);
+    }
   }
 
   @Test

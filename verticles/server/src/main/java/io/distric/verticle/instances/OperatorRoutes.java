@@ -23,7 +23,6 @@ import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
@@ -73,9 +72,7 @@ record OperatorRoutes(
   }
 
   private JsonText retry(Call call, UUID id, @Nullable String from) throws IOException {
-    InstanceRecord failed = instances.find(id);
     Changed<InstanceRecord> retried = instances.retry(id, from, call.client());
-    RepairWarnings.ofRetry(failed).ifPresent(call.warnings()::add);
     if (!retried.value().id().equals(id)) {
       InstanceRestarts.warningOfEffects(instances.local(id), call.client())
           .ifPresent(call.warnings()::add);
@@ -105,9 +102,7 @@ record OperatorRoutes(
       // This node may lag behind. The leader decides whether the move is possible.
       effects = List.of();
     }
-    Optional<String> ofRetry = warningOfRetry(id, options);
     JsonText moved = answers.json(call, instances.move(id, to, options, call.client()));
-    ofRetry.ifPresent(call.warnings()::add);
     for (MoveEffect effect : effects) {
       if (effect.kind() == MoveEffect.Kind.KEY) {
         String subject = effect.step().isEmpty() ? "the instance" : "'" + effect.step() + "'";
@@ -121,12 +116,7 @@ record OperatorRoutes(
   private JsonText preview(Call call, UUID id, OptionalLong to, MoveOptions options)
       throws IOException {
     List<MoveEffect> effects = instances.previewMove(id, to, options, call.client());
-    warningOfRetry(id, options).ifPresent(call.warnings()::add);
     return MoveEffectJson.add(answers.json(call, instances.find(id)), effects);
-  }
-
-  private Optional<String> warningOfRetry(UUID id, MoveOptions options) throws IOException {
-    return options.retry() ? RepairWarnings.ofRetry(instances.find(id)) : Optional.empty();
   }
 
   private void repair(Call call) {

@@ -48,18 +48,6 @@ record RepairWarnings(Supplier<List<Workflow>> catalog) {
                 .formatted(lack, workflow.id(), String.join(", ", paths)));
   }
 
-  /** Warns if the retry of a failed instance starts a loop from its beginning. */
-  static Optional<String> ofRetry(InstanceRecord failed) {
-    return Optional.ofNullable(failed.error())
-        .filter(error -> failed.status() == Status.FAILED && error.code().equals("repeat_max"))
-        .map(
-            _ ->
-                "a retry starts the 'repeat' that has reached its max from the beginning: it"
-                    + " forgets its rounds and their results, such as a balance. To keep them in"
-                    + " other instances, move these to a version with a larger max before they"
-                    + " reach it");
-  }
-
   /** Warns if signals have completed waits of an instance that starts again. */
   Optional<String> ofRestart(InstanceRecord ended) {
     List<String> signals =
