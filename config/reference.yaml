@@ -231,7 +231,7 @@ execute:
   # option `locality`. The label `zone` is `node.zone`.
   labels: ""
 
-# Values for `secret("name")`, see `docs/secrets.md`.
+# Values for `secret("name")`, see `docs/workflows/secrets.md`.
 secrets:
   # Folder with one file for each secret; empty: only the variables `DISTRIC_SECRET_NAME`, and
   # stores in plugins.
@@ -304,7 +304,7 @@ journal:
 # A database that keeps finished workflow instances for longer than the event journal.
 history:
   # `postgresql` or `rocksdb`; empty: no database. Needs the package of the database, see
-  # `docs/history.md`.
+  # `docs/operate/history.md`.
   store: ""
   # Folder with the jars of the package; empty: the package is on the class path.
   packageDir: ""
@@ -321,7 +321,7 @@ history:
   # deleted first.
   retentionBytes: 100Gi
 
-# Messages from Kafka topics. All coordinators of a cluster need the same values. See `docs/sources.md`.
+# Messages from Kafka topics. All coordinators of a cluster need the same values. See `docs/connect/sources.md`.
 kafka:
   # Addresses of Kafka brokers, separated by commas, such as
   # `kafka1.example.com:9092,kafka2.example.com:9092`; empty: off.
@@ -350,7 +350,7 @@ kafka:
   # read them with `from_role`.
   roles: ""
 
-# Messages from an MQTT broker. All coordinators of a cluster need the same values. See `docs/sources.md`.
+# Messages from an MQTT broker. All coordinators of a cluster need the same values. See `docs/connect/sources.md`.
 mqtt:
   # Address of the broker, such as `mqtts://mqtt.example.com:8883`, or with `mqtt` instead of
   # `mqtts` for connections without TLS; empty: off.
@@ -661,7 +661,7 @@ telemetry:
   # Log file; empty: standard error.
   logFile: ""
 
-# Traces for OpenTelemetry, see `docs/tracing.md`.
+# Traces for OpenTelemetry, see `docs/operate/tracing.md`.
 tracing:
   # URL of the collector, which must accept OTLP over HTTP, such as `http://localhost:4318`; the
   # node adds `/v1/traces`. Empty: the variable `OTEL_EXPORTER_OTLP_ENDPOINT`, or no traces.
@@ -679,7 +679,7 @@ tracing:
   # Maximum number of spans that wait for the collector; further ones are dropped.
   spansMax: 8192
 
-# Files of the namespaces other than `default`, see `docs/namespaces.md`.
+# Files of the namespaces other than `default`, see `docs/operate/namespaces.md`.
 namespaces:
   # Folder with a subfolder for each namespace whose rules and workflows are applied automatically,
   # like those of `default` in `catalog.dir`; empty: none.

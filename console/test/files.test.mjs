@@ -77,7 +77,7 @@ test('keeps by, time, late and uncount when it saves, and shows how a table is s
 });
 
 test('creates a model from a file, replaces the file, and keeps it when it saves', async (t) => {
-  const trees = await example('models.md', 'fraud.txt');
+  const trees = await example('rules/models.md', 'fraud.txt');
   const page = await open(t, 'rules/new/model');
   await page.locator('.cm-content').fill('model fraud from "x.json" { amount: amount, recent: 1 }');
   await choose(page, 'first.txt', trees);
@@ -108,7 +108,7 @@ test('replaces selected text although the editor does not know the selection yet
 });
 
 test('creates a decision from a DMN file, replaces the file, and keeps it when it saves', async (t) => {
-  const dmn = await example('dmn.md', 'loan.dmn');
+  const dmn = await example('rules/dmn.md', 'loan.dmn');
   const changed = dmn.replace('"review"', () => '"${a} \\\\ é"').replaceAll('\n', '\r\n');
   const page = await open(t, 'rules?kind=decision');
   await link(page, 'New from a DMN file').click();

@@ -171,7 +171,7 @@ export async function assertAccessible(page) {
 }
 
 /**
- * Takes pictures on request. With CONSOLE_PICTURES=docs, writes those that have a `docs` theme to docs/console-NAME.png.
+ * Takes pictures on request. With CONSOLE_PICTURES=docs, writes those that have a `docs` theme to docs/operate/console-NAME.png.
  * With CONSOLE_PICTURES=FOLDER, writes all of them in both themes to that folder.
  */
 export async function picture(page, name, { docs } = {}) {
@@ -179,7 +179,7 @@ export async function picture(page, name, { docs } = {}) {
   if (!folder) return;
   for (const theme of folder === 'docs' ? [docs ?? []].flat() : ['dark', 'light']) {
     await setTheme(page, theme);
-    const path = folder === 'docs' ? join(ROOT, `docs/console-${name}.png`) : join(folder, `${name}-${theme}.png`);
+    const path = folder === 'docs' ? join(ROOT, `docs/operate/console-${name}.png`) : join(folder, `${name}-${theme}.png`);
     await page.screenshot({ path });
   }
   await setTheme(page, 'light');

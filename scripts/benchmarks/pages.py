@@ -11,9 +11,9 @@ from benchmarks.results import Result
 
 Results = Mapping[str, Result]
 
-PAGE = ROOT / "docs/benchmarks.md"
+PAGE = ROOT / "docs/internals/benchmarks.md"
 README = ROOT / "README.md"
-CHART = ROOT / "docs/benchmarks.svg"
+CHART = ROOT / "docs/internals/benchmarks.svg"
 HEADLINES = (
     (
         "matching",
@@ -67,7 +67,7 @@ def headlines(results: Results) -> str:
         for part, question, result in HEADLINES
         if part in results
     ]
-    image = "![Rates of DistriC beside those of Drools, Restate and others](docs/benchmarks.svg)"
+    image = "![Rates of DistriC beside those of Drools, Restate and others](docs/internals/benchmarks.svg)"
     blocks = image if chart.svg(results) else "", table("| measurement | result |", rows)
     return "\n\n".join(filter(None, blocks))
 

@@ -47,7 +47,7 @@ def test_should_import_neither_grpc_nor_protobuf(user, installed):
 
 
 def test_should_run_the_programs_of_the_manual(user, tmp_path):
-    page = (ROOT / "docs/python.md").read_text()
+    page = (ROOT / "docs/connect/python.md").read_text()
     for name, text in re.findall(r"^```\w+ (\S+)\n(.*?)^```", page, re.MULTILINE | re.DOTALL):
         (tmp_path / name).write_text(text)
     runs = re.findall(r"^\$ python (\S+)\n([^$`]+)", page, re.MULTILINE)

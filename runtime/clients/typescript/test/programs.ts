@@ -32,7 +32,7 @@ export function write(file: string, text: string): void {
 /** A folder with the package, and with each code block of the manual that has a file name. */
 export function projectOfTheManual(t: TestContext): string {
   const folder = temporaryFolder(t);
-  const page = readFileSync(join(REPOSITORY, "docs/typescript.md"), "utf8");
+  const page = readFileSync(join(REPOSITORY, "docs/connect/typescript.md"), "utf8");
   for (const [, name = "", text = ""] of page.matchAll(/^```\w+ (\S+)\n(.*?)^```/gms)) write(join(folder, name), text);
   mkdirSync(join(folder, "node_modules"));
   symlinkSync(PACKAGE, join(folder, "node_modules/distric"));

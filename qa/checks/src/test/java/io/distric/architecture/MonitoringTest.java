@@ -37,7 +37,8 @@ final class MonitoringTest {
   void shouldSayWhatToDoAboutEachAlert() throws IOException {
     // when
     Set<String> alerts = find("(?<=alert: )\\w+", text("deploy/monitoring/alerts.yaml"));
-    Set<String> described = find("(?<=\\| `)Distric\\w+(?=` \\|)", text("docs/operations.md"));
+    Set<String> described =
+        find("(?<=\\| `)Distric\\w+(?=` \\|)", text("docs/operate/operations.md"));
 
     // then
     assertFalse(alerts.isEmpty());

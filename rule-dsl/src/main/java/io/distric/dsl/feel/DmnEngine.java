@@ -1,6 +1,8 @@
 package io.distric.dsl.feel;
 
-/** The engine for which a DMN file was written. {@code docs/dmn-engines.md} compares them. */
+/**
+ * The engine for which a DMN file was written. {@code docs/reference/dmn-engines.md} compares them.
+ */
 public enum DmnEngine {
   /** The file names no engine. */
   STANDARD("DMN"),

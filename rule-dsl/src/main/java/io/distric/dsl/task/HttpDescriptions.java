@@ -54,7 +54,7 @@ final class HttpDescriptions {
             "connection",
             TEXT,
             "none",
-            "name of a [connection](../secrets.md#connections), in place of `url`")
+            "name of a [connection](../workflows/secrets.md#connections), in place of `url`")
         .optional(
             "path", TEXT, "none", "continues the URL of `connection`, which needs it: `/orders`")
         .optional(

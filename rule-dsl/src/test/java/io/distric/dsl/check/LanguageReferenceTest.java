@@ -26,7 +26,7 @@ class LanguageReferenceTest {
     // given
     StringBuilder text =
         new StringBuilder("# The language: reference\n\nMade from the code by the build; the guide")
-            .append(" is [rules.md](../rules.md).\n");
+            .append(" is [rules.md](../rules/rules.md).\n");
 
     // when
     functions(text);

@@ -7,7 +7,7 @@ import java.time.Duration;
  * {@code history}.
  *
  * @param store {@code postgresql} or {@code rocksdb}; empty: no database. Needs the package of the
- *     database, see {@code docs/history.md}
+ *     database, see {@code docs/operate/history.md}
  * @param packageDir folder with the jars of the package; empty: the package is on the class path
  * @param url address of the database server, such as {@code
  *     postgresql://distric@db.example.com:5432/distric}

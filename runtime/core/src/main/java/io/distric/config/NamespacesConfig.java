@@ -1,8 +1,8 @@
 package io.distric.config;
 
 /**
- * Files of the namespaces other than {@code default}, see {@code docs/namespaces.md}. Section
- * {@code namespaces}.
+ * Files of the namespaces other than {@code default}, see {@code docs/operate/namespaces.md}.
+ * Section {@code namespaces}.
  *
  * @param catalogDir folder with a subfolder for each namespace whose rules and workflows are
  *     applied automatically, like those of {@code default} in {@code catalog.dir}; empty: none

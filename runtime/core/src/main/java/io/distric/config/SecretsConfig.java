@@ -4,7 +4,8 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
- * Values for {@code secret("name")}, see {@code docs/secrets.md}. Section {@code secrets}.
+ * Values for {@code secret("name")}, see {@code docs/workflows/secrets.md}. Section {@code
+ * secrets}.
  *
  * @param dir folder with one file for each secret; empty: only the variables {@code
  *     DISTRIC_SECRET_NAME}, and stores in plugins

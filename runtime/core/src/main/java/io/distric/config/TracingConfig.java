@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
- * Traces for OpenTelemetry, see {@code docs/tracing.md}. Section {@code tracing}.
+ * Traces for OpenTelemetry, see {@code docs/operate/tracing.md}. Section {@code tracing}.
  *
  * @param endpoint URL of the collector, which must accept OTLP over HTTP, such as {@code
  *     http://localhost:4318}; the node adds {@code /v1/traces}. Empty: the variable {@code

@@ -286,7 +286,8 @@ final class ReplicatedMachine extends BaseStateMachine {
     String advice =
         failed instanceof Error
             ? "applying entry %s failed: %s"
-            : "entry %s cannot be applied: %s; see 'Recovery from faults' in docs/operations.md";
+            : "entry %s cannot be applied: %s; see 'Recovery from faults' in"
+                  + " docs/operate/operations.md";
     return new Fault(advice.formatted(entry, failed), entry, false);
   }
 

@@ -92,7 +92,7 @@ public final class HistoryPackage {
     }
     throw new IOException(
         ("there is no package for history.store = '%s'; found: %s. Set history.packageDir to the"
-                + " folder with the jars of the package, see docs/history.md")
+                + " folder with the jars of the package, see docs/operate/history.md")
             .formatted(config.store(), known.isEmpty() ? "none" : String.join(", ", known)));
   }
 

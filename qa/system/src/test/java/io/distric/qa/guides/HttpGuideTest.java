@@ -14,8 +14,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs the commands in {@code docs/http-api.md} and other documents. Each {@code sh} block is a
- * command, and the {@code json} block after it is part of the expected response.
+ * Runs the commands in {@code docs/connect/http-api.md} and other documents. Each {@code sh} block
+ * is a command, and the {@code json} block after it is part of the expected response.
  */
 final class HttpGuideTest {
 
@@ -28,7 +28,7 @@ final class HttpGuideTest {
   @Test
   void shouldAnswerAsDocumentedInTheGuide() throws Exception {
     // given
-    Matcher example = EXAMPLE.matcher(Files.readString(Path.of("../../docs/http-api.md")));
+    Matcher example = EXAMPLE.matcher(Files.readString(Path.of("../../docs/connect/http-api.md")));
     int examples = 0;
     try (LocalNode node = LocalNode.start(dir, "rules: []")) {
       while (example.find()) {

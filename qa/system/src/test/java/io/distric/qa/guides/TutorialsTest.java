@@ -58,7 +58,7 @@ final class TutorialsTest {
   @CsvSource({"tutorial-shop.md, 12", "tutorial-fraud.md, 9"})
   void shouldPrintTheOutputOfTheTutorial(String page, int outputsMin) throws Exception {
     // given
-    String tutorial = Files.readString(Path.of("../../docs", page));
+    String tutorial = Files.readString(Path.of("../../docs/start", page));
     int outputs = 0;
 
     for (MatchResult block : BLOCK.matcher(tutorial).results().toList()) {

@@ -24,7 +24,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the application and the commands in {@code docs/vertx.md}, in processes of their own. */
+/**
+ * Runs the application and the commands in {@code docs/connect/vertx.md}, in processes of their
+ * own.
+ */
 final class VertxGuideTest {
 
   private static final String CATALOG =
@@ -37,7 +40,7 @@ final class VertxGuideTest {
       """;
   private static final long START_NANOS = TimeUnit.SECONDS.toNanos(60);
 
-  private final String guide = read(Path.of("../../docs/vertx.md"));
+  private final String guide = read(Path.of("../../docs/connect/vertx.md"));
 
   @TempDir private Path dir;
 

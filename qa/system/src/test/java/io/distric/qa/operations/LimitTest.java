@@ -28,7 +28,7 @@ final class LimitTest {
   @Test
   void shouldHaveARowForEachLimitOfTheManual() throws IOException {
     // given
-    String manual = Files.readString(Path.of("../../docs/operations.md"));
+    String manual = Files.readString(Path.of("../../docs/operate/operations.md"));
     Set<String> documented = new TreeSet<>();
 
     // when

@@ -11,12 +11,12 @@ import java.util.List;
 import java.util.Map;
 import javax.tools.ToolProvider;
 
-/** The programs of docs/java.md, compiled for Java 17. */
+/** The programs of docs/connect/java.md, compiled for Java 17. */
 final class GuidePrograms {
 
   private static final String CLASS_PATH = System.getProperty("java.class.path");
 
-  private final String page = Files.readString(Path.of("../../../docs/java.md"));
+  private final String page = Files.readString(Path.of("../../../docs/connect/java.md"));
   private final Path folder;
 
   GuidePrograms(Path folder) throws IOException {

@@ -45,7 +45,7 @@ final class Guards {
   private static final String ADMIN = "admin";
 
   private static final String CONFIGURE_CLAIM =
-      "configure the claim that identifies a person in access tokens, see docs/sso.md";
+      "configure the claim that identifies a person in access tokens, see docs/operate/sso.md";
 
   private final EntryContext context;
   private final NestedStarts.Definitions definitions;

@@ -103,7 +103,9 @@ final class ScenarioTest {
     }
   }
 
-  /** Checks the values that {@code docs/gossip-protocol.md} states for a thousand members. */
+  /**
+   * Checks the values that {@code docs/internals/gossip-protocol.md} states for a thousand members.
+   */
   private static boolean promised(Scenario scenario, SimulationResult outcome) {
     boolean nobodyFalsely = outcome.verdictsOnHealthy == 0;
     return switch (scenario) {

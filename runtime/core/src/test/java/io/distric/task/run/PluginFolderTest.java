@@ -306,7 +306,7 @@ final class PluginFolderTest {
 
   /** Returns an example of the plugin guide. */
   private static String guide(String file) throws IOException {
-    String guide = Files.readString(Path.of("../../docs/plugins.md"));
+    String guide = Files.readString(Path.of("../../docs/connect/plugins.md"));
     Matcher source = Pattern.compile("(?ms)^```java " + file + "\n(.*?)^```$").matcher(guide);
     assertTrue(source.find());
     return source.group(1);

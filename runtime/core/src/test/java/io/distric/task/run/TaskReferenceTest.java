@@ -88,7 +88,8 @@ final class TaskReferenceTest {
 
   @Test
   void shouldReadTheExampleOfTheSqlGuide() throws IOException {
-    List<String> examples = matches(EXAMPLE, Files.readString(Path.of("../../docs/sql.md")));
+    List<String> examples =
+        matches(EXAMPLE, Files.readString(Path.of("../../docs/workflows/sql.md")));
 
     assertEquals(1, examples.size());
     assertReadable(examples.getFirst());

@@ -287,9 +287,9 @@ final class GuardsTest {
     Outcome byRule = rig.accept(TOKEN.name(), TOKEN, "rule", TaggedFields.NONE);
 
     // then
-    assertRefused(START_NOT_ALLOWED, "docs/sso.md", text(byRule));
-    assertRefused(START_NOT_ALLOWED, "docs/sso.md", text(rig.run(TOKEN)));
-    assertRefused(ROLE_MISSING, "docs/sso.md", rig.approve(TOKEN));
+    assertRefused(START_NOT_ALLOWED, "docs/operate/sso.md", text(byRule));
+    assertRefused(START_NOT_ALLOWED, "docs/operate/sso.md", text(rig.run(TOKEN)));
+    assertRefused(ROLE_MISSING, "docs/operate/sso.md", rig.approve(TOKEN));
   }
 
   @Test

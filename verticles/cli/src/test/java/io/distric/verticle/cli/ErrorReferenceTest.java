@@ -21,7 +21,7 @@ final class ErrorReferenceTest {
       # Error codes
 
       Each error of the API or of a command has a code, whose meaning never changes. `distric help CODE` prints
-      the same text. [The HTTP API](../http-api.md#errors) shows the form of an error, and says which requests to repeat.
+      the same text. [The HTTP API](../connect/http-api.md#errors) shows the form of an error, and says which requests to repeat.
       Mistakes in rule files have codes such as `R204`, which `distric help` also explains. The errors of tasks are in
       [built-in tasks](tasks.md).
 

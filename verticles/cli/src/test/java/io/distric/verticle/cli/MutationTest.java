@@ -113,8 +113,8 @@ final class MutationTest {
 
   private static List<String> examples() throws IOException {
     List<String> examples = new ArrayList<>();
-    try (Stream<Path> pages = Files.list(ROOT.resolve("docs"))) {
-      for (Path page : pages.filter(it -> it.toString().endsWith(".md")).sorted().toList()) {
+    try (Stream<Path> pages = Files.walk(ROOT.resolve("docs"))) {
+      for (Path page : pages.filter(MutationTest::isGuide).sorted().toList()) {
         BLOCK.matcher(Files.readString(page)).results().forEach(it -> examples.add(it.group(1)));
       }
     }
@@ -128,6 +128,10 @@ final class MutationTest {
       examples.add(text);
     }
     return examples;
+  }
+
+  private static boolean isGuide(Path page) {
+    return page.toString().endsWith(".md") && !page.getParent().endsWith("reference");
   }
 
   private static List<Model> models(Path folder) throws IOException {

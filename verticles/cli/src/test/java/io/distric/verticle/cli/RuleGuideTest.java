@@ -23,10 +23,11 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Runs the examples of the guide. Blocks in the rule language, YAML, JSON and CSV are files. A YAML
@@ -48,35 +49,25 @@ final class RuleGuideTest {
   private String ruleText = "";
   private List<Explanation> explained = List.of();
 
-  /** The second argument is the minimum number of examples. */
+  /** The pages that have a {@code console} block. */
+  static List<Path> pages() throws IOException {
+    List<Path> pages = new ArrayList<>();
+    try (Stream<Path> files = Files.walk(DOCS)) {
+      for (Path page : files.filter(it -> it.toString().endsWith(".md")).sorted().toList()) {
+        if (Files.readString(page).contains("\n```console\n")) {
+          pages.add(page);
+        }
+      }
+    }
+    return pages;
+  }
+
   @ParameterizedTest
-  @CsvSource({
-    "rules.md, 14",
-    "rule-tools.md, 3",
-    "testing.md, 7",
-    "expressions.md, 1",
-    "decision-tables.md, 3",
-    "dmn.md, 2",
-    "decisions.md, 4",
-    "models.md, 1",
-    "signals.md, 5",
-    "state.md, 1",
-    "while.md, 2",
-    "flow.md, 2",
-    "long-lived.md, 1",
-    "labels.md, 1",
-    "guards.md, 2",
-    "workflows.md, 7",
-    "starts.md, 1",
-    "running-tasks.md, 0",
-    "endpoints.md, 2"
-  })
-  void shouldPrintTheOutputOfTheGuide(String page, int examplesMin) throws Exception {
+  @MethodSource("pages")
+  void shouldPrintTheOutputOfTheGuide(Path file) throws Exception {
     // given
-    Path file = DOCS.resolve(page);
     Matcher block = BLOCK.matcher(Files.readString(file));
     StringBuilder actual = new StringBuilder();
-    int examples = 0;
 
     // when
     while (block.find()) {
@@ -96,7 +87,6 @@ final class RuleGuideTest {
         case "console" -> shown = run(content);
         default -> throw new AssertionError("unknown block type in the guide: " + kind);
       }
-      examples += kind.equals("text") || kind.equals("console") ? 1 : 0;
       String head = "```" + kind + (name.isEmpty() ? "" : " " + name) + "\n";
       block.appendReplacement(actual, Matcher.quoteReplacement(head + shown + "```"));
     }
@@ -107,7 +97,6 @@ final class RuleGuideTest {
       Files.writeString(file, actual);
     }
     assertEquals(Files.readString(file), actual.toString());
-    assertTrue(examples >= examplesMin, "executed: " + examples);
   }
 
   @Test

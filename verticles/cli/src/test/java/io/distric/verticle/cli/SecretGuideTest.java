@@ -24,7 +24,10 @@ final class SecretGuideTest {
   void shouldAcceptTheExamplesOfTheGuide() throws IOException {
     // given
     List<MatchResult> blocks =
-        BLOCK.matcher(Files.readString(Path.of("../../docs/secrets.md"))).results().toList();
+        BLOCK
+            .matcher(Files.readString(Path.of("../../docs/workflows/secrets.md")))
+            .results()
+            .toList();
 
     // then
     assertEquals(3, blocks.size());

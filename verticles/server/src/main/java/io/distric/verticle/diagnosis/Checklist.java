@@ -13,8 +13,8 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Finds the open points of the checklist for production in {@code docs/security.md}. A point is a
- * hint if there can be a good reason for it, such as a proxy that ends TLS.
+ * Finds the open points of the checklist for production in {@code docs/operate/security.md}. A
+ * point is a hint if there can be a good reason for it, such as a proxy that ends TLS.
  */
 public final class Checklist {
 
@@ -134,7 +134,7 @@ public final class Checklist {
     hintIf(
         takesTokens && oidc.tokenPersonClaim().isEmpty(),
         node + " cannot identify people with access tokens, so that they cannot approve",
-        "set oidc.tokenPersonClaim, see docs/sso.md");
+        "set oidc.tokenPersonClaim, see docs/operate/sso.md");
     for (OidcConfig.Grant grant : oidc.grants()) {
       hintIf(
           grant.group().equals("*"),

@@ -155,8 +155,8 @@ public final class Diagnosis {
                     report
                         .recovery()
                         .orElse(
-                            "see 'Recovery from faults' in docs/operations.md, and the log of the"
-                                + " node")));
+                            "see 'Recovery from faults' in docs/operate/operations.md, and the log"
+                                + " of the node")));
   }
 
   private void checkLogs(Report report) {
@@ -255,7 +255,7 @@ public final class Diagnosis {
     if (versions.size() > 1) {
       addHint(
           "the nodes run different releases: " + String.join(", ", versions),
-          "upgrade the older ones, see 'Upgrade' in docs/operations.md");
+          "upgrade the older ones, see 'Upgrade' in docs/operate/operations.md");
     }
   }
 
@@ -364,7 +364,7 @@ public final class Diagnosis {
                 "raise %s. If no sender repeats so late, lower"
                         .formatted(reports.getFirst().toRaise(limit))
                     + " coordinate.dedupWindow; see 'Memory and deduplication' in"
-                    + " docs/operations.md"));
+                    + " docs/operate/operations.md"));
   }
 
   /**

@@ -20,21 +20,22 @@ final class ReplicaFindings {
           new Advice(
               true,
               "acknowledged messages may be lost; see 'Replicas that differ' in"
-                  + " docs/operations.md"),
+                  + " docs/operate/operations.md"),
           COMPLETE_LOGS,
           new Advice(
               false,
               "it copies the data while a majority of the coordinators runs without it; see 'An old"
-                  + " copy of a data folder' in docs/operations.md"),
+                  + " copy of a data folder' in docs/operate/operations.md"),
           "windows",
           new Advice(
               true,
-              "raise facts.windowBytesMax or the heap on all coordinators; see docs/decisions.md"),
+              "raise facts.windowBytesMax or the heap on all coordinators; see"
+                  + " docs/rules/decisions.md"),
           "namespaces",
           new Advice(
               true,
               "admins of the cluster get the names and the reasons here and in its log; see"
-                  + " 'Faults' in docs/namespaces.md"),
+                  + " 'Faults' in docs/operate/namespaces.md"),
           "log-writes",
           new Advice(false, "check the disk and the log of this coordinator"));
 

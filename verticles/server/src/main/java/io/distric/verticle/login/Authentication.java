@@ -101,7 +101,7 @@ public final class Authentication implements Keys, AutoCloseable {
     if (!oidc.audience().isEmpty() && oidc.tokenPersonClaim().isEmpty()) {
       LOG.warn(
           "Access tokens cannot approve proposals or answer separate waits, because"
-              + " oidc.tokenPersonClaim is not set; see docs/sso.md");
+              + " oidc.tokenPersonClaim is not set; see docs/operate/sso.md");
     }
   }
 

@@ -43,8 +43,8 @@ public final class DoctorCommand implements CliCommand {
   @Option(
       names = "--production",
       description =
-          "Also check the list for production in docs/security.md; needs the role admin. An unsafe"
-              + " setting gives exit code 1.")
+          "Also check the list for production in docs/operate/security.md; needs the role admin. An"
+              + " unsafe setting gives exit code 1.")
   private boolean production;
 
   @Override
