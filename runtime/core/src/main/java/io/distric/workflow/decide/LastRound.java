@@ -4,12 +4,8 @@ import io.distric.api.Status;
 import io.distric.dsl.value.Value;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.plan.WorkflowLanguage;
-import io.distric.workflow.state.ChunkedList;
 import io.distric.workflow.state.NestedRuns;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Objects;
 import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
 
@@ -24,9 +20,6 @@ final class LastRound {
 
   /** Position in {@link NestedRuns#results} of the status, error and sender of each step. */
   static final int STEPS = 1;
-
-  /** Added to both positions, it gives the values from before a round with a {@code finish}. */
-  private static final int BEFORE_FINISH = 2;
 
   private static final String RESULT = "result";
 
@@ -75,27 +68,8 @@ final class LastRound {
               }
             });
     results.putAll(fields(end.result(), language));
-    return runs.completed(BEFORE_FINISH + RESULTS, orNothing(runs, RESULTS))
-        .completed(BEFORE_FINISH + STEPS, orNothing(runs, STEPS))
-        .completed(RESULTS, language.print(new Value.Fields(results)))
+    return runs.completed(RESULTS, language.print(new Value.Fields(results)))
         .completed(STEPS, language.print(new Value.Fields(steps)));
-  }
-
-  /** Takes back {@link #keepFinished}, so that a retried round does not read its own values. */
-  static NestedRuns beforeFinish(NestedRuns runs) {
-    if (runs.results().size() <= BEFORE_FINISH) {
-      return runs;
-    }
-    List<byte @Nullable []> before = new ArrayList<>();
-    if (runs.next() > 1) {
-      before.add(runs.results().get(BEFORE_FINISH + RESULTS));
-      before.add(runs.results().get(BEFORE_FINISH + STEPS));
-    }
-    return runs.withResults(ChunkedList.of(before), false);
-  }
-
-  private static byte[] orNothing(NestedRuns runs, int position) {
-    return Objects.requireNonNullElse(runs.results().get(position), InstanceDraft.NOTHING);
   }
 
   private static boolean isCancelled(Value step) {

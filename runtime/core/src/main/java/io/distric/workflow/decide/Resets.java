@@ -158,7 +158,7 @@ final class Resets {
       return runs.items().size() == 0 ? null : runs.again(0);
     }
     if (runs.next() > 0 && runs.stopped().get(runs.next() - 1) != null) {
-      return LastRound.beforeFinish(runs).again(runs.next() - 1);
+      return runs.again(runs.next() - 1);
     }
     boolean betweenRounds =
         node.work() instanceof PlanNode.Repeat loop

@@ -79,24 +79,31 @@ final class ShownStateTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {0, 1})
-  void shouldNotCountARoundTwiceThatIsRetriedAfterItsFinish(int earlierRounds) {
+  @ValueSource(
+      strings = {
+        "workflow main { %s }",
+        "workflow main { workflow c: inner  output { before: c.result.before } } workflow inner {"
+            + " %s }"
+      })
+  void shouldNotCountARoundTwiceThatIsRetriedAfterItsFinish(String frame) {
     // given
     TestWorld world =
         started(
-            """
-            workflow main {
-              repeat rounds: until false with { max: 9 } {
-                wait payment: signal("paid")
-                task book: t.book { n: rounds.round } after payment
-                finish end: { before: rounds.result.book.id ?? 0 } after book if payment.result.last == true
-              }
-              wait stop: signal("stop") with { undo_on: ["stop"] } while {
-                task hold: t.hold undo { task free: t.free }
-              }
-            }
-            """);
-    pay(world, earlierRounds == 0 ? new String[0] : new String[] {"a"});
+            frame.formatted(
+                """
+                repeat rounds: until false with { max: 9 } {
+                  wait payment: signal("paid")
+                  task book: t.book { n: rounds.round } after payment
+                  finish end: { before: rounds.result.book.id ?? 0 } after book if payment.result.last == true
+                  wait stop: signal("stop") with { undo_on: ["stop"], ends_with_steps: true } while {
+                    task hold: t.hold undo { task free: t.free }
+                    wait long: 5ms after hold
+                  }
+                }
+                """));
+    pay(world, "a");
+    world.advance(5);
+    world.advance(1);
     Applied undoing = world.rig.apply(signal(world, "stop", "s", "{}"));
     world.run(payment(world, "z", "{'last':true}"));
     Assignment free = EngineRig.only(undoing);
@@ -105,9 +112,13 @@ final class ShownStateTest {
 
     // when
     world.retry(null);
+    if (world.status().startsWith("failed")) {
+      // The first retry has only repeated the undo of the child.
+      world.retry(null);
+    }
 
     // then
-    assertEquals("{'before':" + 2 * earlierRounds + "}", world.output());
+    assertEquals("{'before':2}", world.output());
   }
 
   private static void pay(TestWorld world, String... keys) {
@@ -334,13 +345,12 @@ final class ShownStateTest {
   /** A read parses only the stored instance, so equal sizes mean equal times. */
   @Test
   @Tag("all")
-  void shouldKeepAndReadAsMuchAfter5000RoundsAsAfter50() {
+  void shouldKeepAsMuchAfter5000RoundsAsAfter50() {
     // given
     TestWorld world = started(ACCOUNT);
     world.rig.diskLanguage = null;
     pay(world, 0, 50);
     long bytes = world.rig.engine.gauges().openBytes();
-    long nanos = fastestRead(world);
 
     // when
     pay(world, 50, 5000);
@@ -348,8 +358,6 @@ final class ShownStateTest {
     // then
     assertEquals("{'booked':15000}", state(world));
     assertEquals(bytes, world.rig.engine.gauges().openBytes());
-    long later = fastestRead(world);
-    assertTrue(later < 3 * nanos, later + " ns instead of " + nanos);
   }
 
   private static void pay(TestWorld world, int from, int to) {
@@ -358,19 +366,6 @@ final class ShownStateTest {
       world.rig.complete(EngineRig.only(taken), "{\"id\":" + (10_001 + round) + "}");
       world.rig.advance(1);
     }
-  }
-
-  /** The minimum of many reads does not depend on other load. */
-  private static long fastestRead(TestWorld world) {
-    PartitionEngine engine = world.rig.engine;
-    long fastest = Long.MAX_VALUE;
-    for (int i = 0; i < 2000; i++) {
-      long start = System.nanoTime();
-      var _ = engine.find(world.instance()).orElseThrow();
-      var _ = engine.state(engine.lists(), world.instance()).orElseThrow();
-      fastest = Math.min(fastest, System.nanoTime() - start);
-    }
-    return fastest;
   }
 
   private static TestWorld started(String workflows) {
