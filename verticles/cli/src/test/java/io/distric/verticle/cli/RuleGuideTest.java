@@ -83,6 +83,9 @@ final class RuleGuideTest {
         case "sh", "python" -> {
           // These commands need a node, or other programs.
         }
+        case "mermaid" -> {
+          // A picture.
+        }
         case "text" -> shown = shown(content) + "\n";
         case "console" -> shown = run(content);
         default -> throw new AssertionError("unknown block type in the guide: " + kind);

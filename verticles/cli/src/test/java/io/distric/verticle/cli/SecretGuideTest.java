@@ -12,25 +12,24 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Checks the examples of the guide to secrets, and runs tests without any secret. */
+/** Checks the examples of the pages on secrets, and runs tests without any secret. */
 final class SecretGuideTest {
 
   private static final Pattern BLOCK =
-      Pattern.compile("(?ms)^```(distric|yaml(?=\\nconnections))\\n(.*?)^```$");
+      Pattern.compile("(?ms)^```(distric|yaml(?=\\nconnections))(?: \\S+)?\\n(.*?)^```$");
 
   @TempDir private Path dir;
 
   @Test
   void shouldAcceptTheExamplesOfTheGuide() throws IOException {
     // given
-    List<MatchResult> blocks =
-        BLOCK
-            .matcher(Files.readString(Path.of("../../docs/workflows/secrets.md")))
-            .results()
-            .toList();
+    String pages =
+        Files.readString(Path.of("../../docs/workflows/secrets.md"))
+            + Files.readString(Path.of("../../docs/reference/secrets.md"));
+    List<MatchResult> blocks = BLOCK.matcher(pages).results().toList();
 
     // then
-    assertEquals(3, blocks.size());
+    assertEquals(4, blocks.size());
     for (MatchResult block : blocks) {
       String output = run("check", "a." + block.group(1), block.group(2));
       assertTrue(output.strip().endsWith("0 errors") && !output.contains("warning"), output);
