@@ -32,6 +32,10 @@ import java.util.List;
  *     removed, first those that a step {@code fail} has ended. Partitions share a percentage
  * @param keepDeadLetters whether a partition keeps all failed instances when they reach {@code
  *     deadLetterBytesMax}. Messages that start workflows then get status 429
+ * @param deadLetterRetention time after its failure at which a dead letter is removed, also with
+ *     {@code keepDeadLetters}; 0s: no time limit
+ * @param purgeWithin maximum time from the expiry or erasure of data until no file of a running
+ *     coordinator has it; from 1s to 1d. Twice in this time, each log writes two snapshots
  * @param keptSignalBytesMax maximum memory for the signals of a partition that wait for their
  *     workflow instance. One client can use half of it; further messages get status 429. Partitions
  *     share a percentage
@@ -56,6 +60,8 @@ public record CoordinateConfig(
     @Default(HeapBudget.ACCEPTED_IDS) MemorySize dedupBytesMax,
     @Default(HeapBudget.DEAD_LETTERS) MemorySize deadLetterBytesMax,
     @Default("false") boolean keepDeadLetters,
+    @Default("0s") Duration deadLetterRetention,
+    @Default("1d") Duration purgeWithin,
     @Default(HeapBudget.KEPT_SIGNALS) MemorySize keptSignalBytesMax,
     @Default("10s") Duration leaseDuration,
     @Default("least-loaded") String placement,
@@ -74,10 +80,25 @@ public record CoordinateConfig(
         .positive("dedupWindow", dedupWindow)
         .positive("dedupBytesMax", dedupBytesMax.nodeBytes())
         .positive("deadLetterBytesMax", deadLetterBytesMax.nodeBytes())
+        .require(!deadLetterRetention.isNegative(), "deadLetterRetention", "must not be negative")
+        .require(
+            purgeWithin.toSeconds() >= 1 && purgeWithin.compareTo(Duration.ofDays(1)) <= 0,
+            "purgeWithin",
+            "must be from 1s to 1d")
         .positive("keptSignalBytesMax", keptSignalBytesMax.nodeBytes())
         .positive("leaseDuration", leaseDuration)
         .filled("placement", placement)
         .verify();
+  }
+
+  /**
+   * Returns how often an idle leader writes an entry, so that expired data leaves the state early
+   * enough for {@code purgeWithin}.
+   *
+   * @param atLeast the interval that the log has for other reasons
+   */
+  public long idleMillis(Duration atLeast) {
+    return Math.min(atLeast.toMillis(), purgeWithin.toMillis() / 4);
   }
 
   /** Returns the names in {@code builtInTasks}. */

@@ -2,6 +2,7 @@ package io.distric.partition;
 
 import io.distric.api.InstanceRecord;
 import io.distric.command.Command;
+import io.distric.command.EngineFeature;
 import io.distric.command.Entry;
 import io.distric.command.EntryCodec;
 import io.distric.config.NodeConfig;
@@ -170,6 +171,11 @@ public final class PartitionMachine implements LogMachine {
     }
   }
 
+  /** See {@link InstanceFiles#outdate}. Blocks, so that event loops must not call it. */
+  public synchronized void outdateFiles() {
+    engine.outdateFiles();
+  }
+
   /**
    * Returns the limits of the journal and the history database on a node. Empty while the state is
    * older than the journal, whose later events can have been stored under higher limits. Blocks, so
@@ -189,6 +195,14 @@ public final class PartitionMachine implements LogMachine {
   /** Returns the same limits for a leader, whose state is complete. Any thread; never blocks. */
   public StoredRetention retention(NodeConfig config) {
     return StoredRetention.choose(config, engine.values(), journal.found());
+  }
+
+  /**
+   * Returns whether the partition is new: its first leader has not raised its engine level, and it
+   * has had no event. Only a leader can rely on this. Any thread.
+   */
+  public boolean isNew() {
+    return engine.gauges().level() == EngineFeature.LEVEL_MIN && journal.lastIndex() == 0;
   }
 
   @Override

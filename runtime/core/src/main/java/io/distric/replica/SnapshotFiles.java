@@ -73,6 +73,12 @@ final class SnapshotFiles implements StateMachineStorage {
     return newest;
   }
 
+  /** Whether a file is a snapshot from before an index, or a part or a damaged copy of one. */
+  static boolean isBefore(Path file, long index) {
+    Matcher name = NAME.matcher(String.valueOf(file.getFileName()));
+    return name.lookingAt() && position(name).getIndex() < index;
+  }
+
   private static TermIndex position(Matcher name) {
     return TermIndex.valueOf(Long.parseLong(name.group(1)), Long.parseLong(name.group(2)));
   }

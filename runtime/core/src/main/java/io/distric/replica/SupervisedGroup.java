@@ -1,9 +1,11 @@
 package io.distric.replica;
 
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -203,6 +205,33 @@ public final class SupervisedGroup implements ReplicaGroup {
   @Override
   public CompletableFuture<Long> takeSnapshot() {
     return ask(RatisGroup::takeSnapshot);
+  }
+
+  /**
+   * Begins to replace all files of the log on this node: closes the segment that is being written,
+   * and writes new snapshots. The old files are deleted soon afterwards. Blocks.
+   *
+   * @return an index for {@link #finishRenewal}, not below that of any entry committed before
+   * @throws ExecutionException if the log has no leader, or a snapshot was not written
+   */
+  public long renewFiles() throws IOException, ExecutionException, InterruptedException {
+    return renewal().begin();
+  }
+
+  /**
+   * Returns whether the entries up to an index and the snapshots before it are gone from the disk.
+   * A leader keeps entries while a member that gets a snapshot needs them. Blocks.
+   */
+  public boolean finishRenewal(long index) throws IOException {
+    return renewal().finish(index);
+  }
+
+  private LogRenewal renewal() throws IOException {
+    RatisGroup group = group();
+    if (group == null) {
+      throw new IOException(notOpen().getMessage());
+    }
+    return new LogRenewal(group);
   }
 
   private <T> CompletableFuture<T> propose(

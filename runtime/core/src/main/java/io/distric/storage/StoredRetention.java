@@ -23,8 +23,10 @@ import java.util.Optional;
  *
  * @param journal limit of the event journal
  * @param history limit of the history database
+ * @param upperLimit whether the age of the journal is an upper limit, and not only the age at which
+ *     full files are deleted. True for a new partition, and once the operator has set the age
  */
-public record StoredRetention(RetentionLimit journal, RetentionLimit history) {
+public record StoredRetention(RetentionLimit journal, RetentionLimit history, boolean upperLimit) {
 
   private static final String KEY = "retention";
   private static final int VALUE_BYTES = 4 * Long.BYTES;
@@ -40,7 +42,7 @@ public record StoredRetention(RetentionLimit journal, RetentionLimit history) {
     byte[] value = values.get(KEY);
     StoredRetention stored =
         value == null || value.length < VALUE_BYTES
-            ? new StoredRetention(found, RetentionLimit.ZERO)
+            ? new StoredRetention(found, RetentionLimit.ZERO, false)
             : read(ByteBuffer.wrap(value));
     return new StoredRetention(
         limit(
@@ -48,7 +50,18 @@ public record StoredRetention(RetentionLimit journal, RetentionLimit history) {
             JOURNAL_BYTES.choose(config, stored.journal.bytes())),
         limit(
             HISTORY_AGE.choose(config, stored.history.age().toMillis()),
-            HISTORY_BYTES.choose(config, stored.history.bytes())));
+            HISTORY_BYTES.choose(config, stored.history.bytes())),
+        stored.upperLimit || isSet(config));
+  }
+
+  /** Returns whether the operator has set the age of the journal, which makes it an upper limit. */
+  public static boolean isSet(NodeConfig config) {
+    return config.retentionsSet().contains(JOURNAL_AGE);
+  }
+
+  /** Returns these limits for a new partition, which has no data that a default could delete. */
+  public StoredRetention ofNewPartition() {
+    return new StoredRetention(journal, history, true);
   }
 
   /**
@@ -69,11 +82,12 @@ public record StoredRetention(RetentionLimit journal, RetentionLimit history) {
   /** Returns the command that stores these limits, unless the values of a partition have them. */
   public Optional<Command> change(Map<String, byte[]> values) {
     byte[] value =
-        ByteBuffer.allocate(VALUE_BYTES)
+        ByteBuffer.allocate(VALUE_BYTES + 1)
             .putLong(journal.age().toMillis())
             .putLong(journal.bytes())
             .putLong(history.age().toMillis())
             .putLong(history.bytes())
+            .put((byte) (upperLimit ? 1 : 0))
             .array();
     return Arrays.equals(value, values.get(KEY))
         ? Optional.empty()
@@ -82,7 +96,9 @@ public record StoredRetention(RetentionLimit journal, RetentionLimit history) {
 
   private static StoredRetention read(ByteBuffer in) {
     return new StoredRetention(
-        limit(in.getLong(), in.getLong()), limit(in.getLong(), in.getLong()));
+        limit(in.getLong(), in.getLong()),
+        limit(in.getLong(), in.getLong()),
+        in.hasRemaining() && in.get() == 1);
   }
 
   private static RetentionLimit limit(long millis, long bytes) {

@@ -177,6 +177,13 @@ public final class PartitionEngine {
     return disk == null ? null : disk.files().hold();
   }
 
+  /** See {@link InstanceFiles#outdate}. */
+  public void outdateFiles() {
+    if (disk != null) {
+      disk.files().outdate();
+    }
+  }
+
   /** Returns the memory that the open instances take on this node. Any thread. */
   public InstanceMemory memory() {
     return memory;

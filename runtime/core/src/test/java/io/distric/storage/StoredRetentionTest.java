@@ -27,7 +27,8 @@ import org.junit.jupiter.api.io.TempDir;
 final class StoredRetentionTest {
 
   private static final NodeConfig DEFAULTS = NodeConfig.defaults();
-  private static final StoredRetention HIGH = new StoredRetention(limit(90, 50), limit(400, 500));
+  private static final StoredRetention HIGH =
+      new StoredRetention(limit(90, 50), limit(400, 500), false);
 
   @TempDir private Path dir;
 
@@ -36,8 +37,8 @@ final class StoredRetentionTest {
     assertEquals(HIGH, choose(DEFAULTS, HIGH));
     assertEquals(Optional.empty(), HIGH.change(values(HIGH)));
     assertEquals(
-        new StoredRetention(limit(7, 8), limit(90, 100)),
-        choose(DEFAULTS, new StoredRetention(limit(1, 1), limit(1, 1))));
+        new StoredRetention(limit(7, 8), limit(90, 100), false),
+        choose(DEFAULTS, new StoredRetention(limit(1, 1), limit(1, 1), false)));
   }
 
   @Test
@@ -46,7 +47,7 @@ final class StoredRetentionTest {
         ConfigLoader.with(Map.of("journal.retention", "7d", "history.retentionBytes", "1Gi"));
 
     assertEquals(
-        new StoredRetention(limit(7, 50), limit(400, 1)),
+        new StoredRetention(limit(7, 50), limit(400, 1), true),
         choose(NamespaceSettings.withMemory(node, () -> 1), HIGH));
   }
 
@@ -64,7 +65,7 @@ final class StoredRetentionTest {
     StoredRetention chosen = StoredRetention.choose(DEFAULTS, Map.of(), Retention.shownBy(files));
 
     // then
-    assertEquals(new StoredRetention(limit(30, 21), limit(90, 100)), chosen);
+    assertEquals(new StoredRetention(limit(30, 21), limit(90, 100), false), chosen);
   }
 
   @Test
@@ -85,7 +86,7 @@ final class StoredRetentionTest {
           new PartitionMachine(0, new PartitionEngine(0, DefinitionReader::read), journal);
       assertEquals(Optional.empty(), machine.knownRetention(DEFAULTS));
       journal.append(TestRecords.batch(2, 2, 1), TestRecords.finished(2, 1));
-      apply(machine, 1, new StoredRetention(limit(7, 8), limit(90, 100)));
+      apply(machine, 1, new StoredRetention(limit(7, 8), limit(90, 100), false));
       assertEquals(Optional.empty(), machine.knownRetention(DEFAULTS));
 
       // when

@@ -33,6 +33,7 @@ public final class InstanceFiles implements AutoCloseable {
 
   private final Map<Integer, Segment> segments = new ConcurrentSkipListMap<>();
   private final AtomicLong bytes = new AtomicLong();
+  private final List<Path> undeleted = new ArrayList<>();
 
   /** Segments that only earlier states need, in the order of their retirement. */
   private final List<Segment> retired = new ArrayList<>();
@@ -115,6 +116,24 @@ public final class InstanceFiles implements AutoCloseable {
     }
   }
 
+  /**
+   * Marks the files that have records which no current state needs. The compaction replaces them.
+   * Call it on the apply thread, or while no entry is applied.
+   */
+  public synchronized void outdate() {
+    for (Segment segment : segments.values()) {
+      // A failed write can have left bytes after the last record.
+      segment.outdated |= segment.liveBytes < segment.path.toFile().length();
+    }
+    retired.forEach(segment -> segment.outdated = true);
+  }
+
+  /** Returns whether a file that {@link #outdate} has marked is still on disk. */
+  public synchronized boolean hasOutdated() {
+    undeleted.removeIf(file -> file.toFile().delete() || Files.notExists(file));
+    return !undeleted.isEmpty() || segments.values().stream().anyMatch(it -> it.outdated);
+  }
+
   /** Returns the number of a new state. Earlier holds do not keep its segments. */
   synchronized long nextState() {
     return states++;
@@ -176,7 +195,9 @@ public final class InstanceFiles implements AutoCloseable {
       segment.close();
       Files.deleteIfExists(segment.path);
     } catch (IOException failed) {
-      LOG.warn("{} stays until the next start of the node: {}", segment.path, failed.toString());
+      undeleted.add(segment.path);
+      LOG.warn(
+          "{} was not deleted; the next sweep tries again: {}", segment.path, failed.toString());
     }
   }
 
@@ -201,6 +222,9 @@ public final class InstanceFiles implements AutoCloseable {
 
     /** Size of the records that the current state needs. Only its {@link InstanceStore} uses it. */
     int liveBytes;
+
+    /** Whether the file has to be replaced, however few of its records are unneeded. */
+    volatile boolean outdated;
 
     private Segment(int number, long state, Path path) throws IOException {
       this.number = number;

@@ -173,12 +173,17 @@ final class InstanceStore {
   }
 
   /**
-   * Copies the next needed records out of a segment that is less than half used. Returns the number
-   * of bytes that it has read; 0 if there is no such segment.
+   * Copies the next needed records out of a segment that is outdated or less than half used.
+   * Returns the number of bytes that it has read; 0 if there is no such segment.
    *
    * @throws IOException if the copy cannot be written; nothing has changed
    */
   int compact(Function<UUID, @Nullable InstanceSlot> slots) throws IOException {
+    Segment last = current;
+    if (last != null && last.outdated) {
+      current = null;
+      retireIfEmpty(last);
+    }
     Segment from = compacted == null ? sparsest() : compacted;
     if (from == null) {
       return 0;
@@ -209,7 +214,7 @@ final class InstanceStore {
     Segment sparsest = null;
     for (Segment segment : segments.values()) {
       if (segment != current
-          && segment.liveBytes < segment.size / 2
+          && (segment.outdated || segment.liveBytes < segment.size / 2)
           && (sparsest == null || segment.liveBytes < sparsest.liveBytes)) {
         sparsest = segment;
       }

@@ -34,6 +34,9 @@ final class EngineSettings {
   private final StoredLimit deadLetters;
   private final StoredLimit open;
 
+  /** Whether this node has led the partition while it was new. Its level can rise much later. */
+  private boolean foundNew;
+
   EngineSettings(NodeConfig config) {
     CoordinateConfig limits = config.coordinate();
     this.config = config;
@@ -81,9 +84,12 @@ final class EngineSettings {
    * @param level engine level that the partition has, or is about to get
    */
   Optional<Command> retention(PartitionMachine machine, int level) {
-    return EngineFeature.STORED_RETENTION.isIn(level)
-        ? machine.retention(config).change(machine.engine().values())
-        : Optional.empty();
+    foundNew |= machine.isNew();
+    if (!EngineFeature.STORED_RETENTION.isIn(level)) {
+      return Optional.empty();
+    }
+    StoredRetention limits = machine.retention(config);
+    return (foundNew ? limits.ofNewPartition() : limits).change(machine.engine().values());
   }
 
   /** Logs the stored retention settings that apply in place of their defaults. */

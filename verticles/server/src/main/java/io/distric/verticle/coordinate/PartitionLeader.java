@@ -14,6 +14,7 @@ import io.distric.workflow.decide.Applied;
 import io.distric.workflow.state.EngineGauges;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -40,7 +41,7 @@ final class PartitionLeader {
   private static final long SETTINGS_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   /** An idle leader writes an entry at this interval, so that old ids and history expire. */
-  private static final long IDLE_MILLIS_MAX = TimeUnit.HOURS.toMillis(1);
+  private static final Duration IDLE_MAX = Duration.ofHours(1);
 
   private final Vertx vertx;
   private final Context context;
@@ -349,7 +350,7 @@ final class PartitionLeader {
   private void repeatOwnCommands() {
     timer.schedule(state.nextTimer());
     endSessions(workers.unknownSessions(state.runningSessions()));
-    if (clock.now() - state.now() > IDLE_MILLIS_MAX && !awaitsWorkers()) {
+    if (clock.now() - state.now() > config.coordinate().idleMillis(IDLE_MAX) && !awaitsWorkers()) {
       addOwn(ADVANCE);
     }
   }

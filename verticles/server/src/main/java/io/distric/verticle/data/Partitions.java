@@ -52,6 +52,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -176,6 +177,22 @@ public final class Partitions implements AutoCloseable {
     noteLevel();
   }
 
+  /** Continues to replace the outdated files of waiting instances. Returns whether all are gone. */
+  boolean replaceInstanceFiles(int partition) {
+    WaitingFiles.move(machine(partition), InstantSource.system());
+    return !waiting.hasOutdated(partition);
+  }
+
+  /** Removes expired and erased records from a journal. Returns false if this has to wait. */
+  boolean rewriteJournal(int partition) throws IOException {
+    Optional<StoredRetention> known = machine(partition).knownRetention(config);
+    if (known.isPresent()) {
+      journal(partition).limit(known.get().journal());
+      journal(partition).retain(Long.MAX_VALUE);
+    }
+    return known.isPresent();
+  }
+
   private void noteLevel() throws IOException {
     // The last regular call can overlap with the call at the end.
     if (noting.compareAndSet(false, true)) {
@@ -216,6 +233,11 @@ public final class Partitions implements AutoCloseable {
   /** Name of a partition's log. */
   public static String group(int partition) {
     return "tasks-" + partition;
+  }
+
+  /** Number of the partition that has a log. */
+  static int number(String log) {
+    return Integer.parseInt(log.substring("tasks-".length()));
   }
 
   /** Whether a log belongs to a partition. */

@@ -54,6 +54,11 @@ final class WaitingFiles implements AutoCloseable {
     }
   }
 
+  /** See {@link InstanceFiles#hasOutdated}. */
+  boolean hasOutdated(int partition) {
+    return opened.get(partition).hasOutdated();
+  }
+
   @Override
   public void close() {
     opened.forEach(InstanceFiles::close);

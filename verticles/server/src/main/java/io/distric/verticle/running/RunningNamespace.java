@@ -24,6 +24,7 @@ import io.distric.verticle.cluster.NodeStatus;
 import io.distric.verticle.data.DataFolder;
 import io.distric.verticle.data.Partitions;
 import io.distric.verticle.data.StoredData;
+import io.distric.verticle.data.Sweep;
 import io.distric.verticle.gateway.ClusterTable;
 import io.distric.verticle.gateway.PartitionGateway;
 import io.distric.verticle.gateway.PartitionLog;
@@ -64,6 +65,7 @@ public final class RunningNamespace {
   public final DataFolder.Identity identity;
   public final Partitions partitions;
   public final Replicas replicas;
+  public final Sweep sweep;
   public final PartitionQueries queries;
   public final ClusterCursors cursors;
   public final PartitionGateway gateway;
@@ -126,6 +128,7 @@ public final class RunningNamespace {
     upgrade = cluster.upgrade(replicas, partitions);
     catalog = new NodeCatalog(place, jobs, loops, table).open(machine, replicas, upgrade);
     status = new NodeStatus(config, identity, catalog, replicas, upgrade);
+    sweep = new Sweep(folder, replicas, partitions, config.coordinate().purgeWithin());
     watchLogs();
     this.clients = clients == null ? openAccess() : clients;
   }
@@ -140,6 +143,7 @@ public final class RunningNamespace {
     cluster.watch(replicas, catalog, health, registry, jobs);
     resources.add(
         "deletion of old data", shared.disk().add(missing -> partitions.retain(folder, missing)));
+    sweep.start(jobs);
     for (ReplicaGroup group : replicas.groups()) {
       GroupHealth.register(group, health);
       NodeWatch.measure(group, registry);

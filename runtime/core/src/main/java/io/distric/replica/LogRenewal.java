@@ -1,0 +1,117 @@
+package io.distric.replica;
+
+import java.io.IOException;
+import java.nio.file.FileVisitResult;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.RaftServer;
+
+/**
+ * Replaces all files of a log on this node by newer ones, so that none has data that has left the
+ * state. It needs a majority of the members, but no election. Its methods block.
+ */
+final class LogRenewal {
+
+  private static final byte[] EMPTY = {};
+
+  /** A member that has been silent for this long is not waited for. It gets a snapshot. */
+  private static final long SILENCE_MILLIS_MAX = 2000;
+
+  private static final long MEMBERS_NANOS_MAX = TimeUnit.SECONDS.toNanos(10);
+  private static final long POLL_MILLIS = 50;
+
+  private final RatisGroup group;
+  private final RaftServer.Division division;
+
+  LogRenewal(RatisGroup group) throws IOException {
+    RaftServer.Division open = group.division();
+    if (open == null) {
+      throw new IOException("replicated log '" + group.name() + "' is not open");
+    }
+    this.group = group;
+    this.division = open;
+  }
+
+  /** See {@link SupervisedGroup#renewFiles}. */
+  long begin() throws ExecutionException, InterruptedException {
+    applyEmptyEntry();
+    long index = group.status().applied();
+    OpenSegment.close(division);
+    applyEmptyEntry();
+    awaitMembers(index);
+    // Each snapshot needs an index of its own, and Ratis deletes segments only after another entry.
+    for (int i = 0; i < RatisSettings.SNAPSHOTS_RETAINED; i++) {
+      group.takeSnapshot().get();
+      applyEmptyEntry();
+    }
+    return index;
+  }
+
+  private void applyEmptyEntry() throws ExecutionException, InterruptedException {
+    group.submitToLeader(EMPTY).get();
+  }
+
+  /** Gives slow members some time, because entries are cheaper to send than a snapshot. */
+  private void awaitMembers(long index) throws InterruptedException {
+    long start = System.nanoTime();
+    while (isNeededByMember(index) && System.nanoTime() - start < MEMBERS_NANOS_MAX) {
+      TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
+    }
+  }
+
+  private boolean isNeededByMember(long index) {
+    if (!division.getInfo().isLeader()) {
+      return false;
+    }
+    Map<String, Long> silence = SilentMembers.silence(division);
+    return division.getCommitInfos().stream()
+        .filter(member -> member.getCommitIndex() <= index)
+        .map(member -> RaftPeerId.valueOf(member.getServer().getId()).toString())
+        .anyMatch(member -> silence.getOrDefault(member, Long.MAX_VALUE) <= SILENCE_MILLIS_MAX);
+  }
+
+  /** See {@link SupervisedGroup#finishRenewal}. */
+  boolean finish(long index) throws IOException {
+    var folders = division.getRaftStorage().getStorageDir();
+    long firstEntry = LogSegment.firstIndex(folders.getCurrentDir().toPath());
+    boolean hasOldSnapshot =
+        group.machine().getStateMachineStorage().newestFirst().stream()
+            .anyMatch(snapshot -> snapshot.getIndex() < index);
+    if (hasOldSnapshot || (firstEntry >= 0 && firstEntry <= index)) {
+      return false;
+    }
+    deleteLeftovers(folders.getRoot().toPath(), index);
+    return true;
+  }
+
+  /** Deletes damaged snapshots, and the parts of those whose transfer was interrupted. */
+  private static void deleteLeftovers(Path folder, long index) throws IOException {
+    Files.walkFileTree(
+        folder,
+        new SimpleFileVisitor<>() {
+          @Override
+          public FileVisitResult visitFile(Path file, BasicFileAttributes attributes)
+              throws IOException {
+            if (SnapshotFiles.isBefore(file, index)) {
+              Files.deleteIfExists(file);
+            }
+            return FileVisitResult.CONTINUE;
+          }
+
+          @Override
+          public FileVisitResult visitFileFailed(Path file, IOException failed) throws IOException {
+            // The log renames and deletes files meanwhile.
+            return failed instanceof NoSuchFileException
+                ? FileVisitResult.CONTINUE
+                : super.visitFileFailed(file, failed);
+          }
+        });
+  }
+}

@@ -1,0 +1,140 @@
+package io.distric.verticle.data;
+
+import io.distric.job.Jobs;
+import io.distric.job.NextRound;
+import io.distric.job.RunsOn;
+import io.distric.replica.ReplicaGroup;
+import io.distric.replica.Replicas;
+import io.distric.replica.SupervisedGroup;
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Removes old data of a namespace from the disk of this coordinator. After a sweep, no log,
+ * snapshot, file of instances or journal has data that had left the state or the journal before the
+ * sweep began. It runs twice in {@code coordinate.purgeWithin}, and on request. Thread-safe.
+ */
+public final class Sweep {
+
+  private static final NextRound BUSY = NextRound.after(Duration.ofMillis(100));
+  private static final NextRound IDLE = NextRound.after(Duration.ofMillis(500));
+
+  /** Requested sweeps of a log take at most one part in so many of the time. */
+  private static final int REST_FACTOR = 10;
+
+  private static final long PATIENCE_MILLIS_MIN = 5000;
+  private static final long PATIENCE_MILLIS_MAX = 600_000;
+
+  private final DataFolder folder;
+  private final Replicas replicas;
+  private final Partitions partitions;
+  private final long withinMillis;
+  private final SweptFile swept;
+  private final Map<String, Long> requested = new ConcurrentHashMap<>();
+
+  /** Only the job uses these two maps. */
+  private final Map<String, LogSweep> running = new HashMap<>();
+
+  private final Map<String, Long> restsUntil = new HashMap<>();
+
+  /** Reads how far earlier sweeps have got. */
+  public Sweep(DataFolder folder, Replicas replicas, Partitions partitions, Duration within)
+      throws IOException {
+    this.folder = folder;
+    this.replicas = replicas;
+    this.partitions = partitions;
+    this.withinMillis = within.toMillis();
+    this.swept = new SweptFile(folder.raft());
+  }
+
+  /** Starts the job. */
+  public void start(Jobs jobs) {
+    var _ = jobs.start("sweep", RunsOn.PLATFORM_THREAD, this::round);
+  }
+
+  /** Returns the index of the last entry that this node has applied, for each log. */
+  public Map<String, Long> positions() {
+    Map<String, Long> positions = new TreeMap<>();
+    replicas.groups().forEach(log -> positions.put(log.name(), log.status().applied()));
+    return positions;
+  }
+
+  /**
+   * Returns whether the disk has no data that had left the state or the journal at an index of each
+   * log. If it may have some, asks for a sweep, which begins when this node has applied the entry.
+   * Never blocks.
+   */
+  public boolean reach(Map<String, Long> positions) {
+    positions.forEach((log, index) -> requested.merge(log, index, Math::max));
+    return positions.entrySet().stream().allMatch(it -> index(it.getKey()) >= it.getValue());
+  }
+
+  private long index(String log) {
+    return swept.of(log).map(SweptFile.Swept::index).orElse(-1L);
+  }
+
+  /** Returns by how many seconds a log has exceeded {@code coordinate.purgeWithin}; else 0. */
+  public double overdueSeconds() {
+    long now = System.currentTimeMillis();
+    long oldest =
+        replicas.groups().stream()
+            .flatMap(log -> swept.of(log.name()).stream())
+            .mapToLong(SweptFile.Swept::beganAt)
+            .reduce(now, Math::min);
+    return Math.max(0, now - oldest - withinMillis) / 1000.0;
+  }
+
+  /** Returns the folders with old copies of the data, which only an operator deletes. Blocks. */
+  public List<String> unreached() throws IOException {
+    List<String> found = new ArrayList<>();
+    try (DirectoryStream<Path> old = Files.newDirectoryStream(folder.dir(), "removed-*")) {
+      old.forEach(copy -> found.add(copy.toString()));
+    }
+    return found.stream().sorted().toList();
+  }
+
+  private NextRound round() throws IOException, InterruptedException {
+    for (SupervisedGroup group : replicas.groups()) {
+      String log = group.name();
+      if (!running.containsKey(log) && group.status().running() && isDue(group)) {
+        long patience = Math.clamp(withinMillis / 8, PATIENCE_MILLIS_MIN, PATIENCE_MILLIS_MAX);
+        running.put(log, new LogSweep(group, partitions, Duration.ofMillis(patience)));
+      }
+      LogSweep sweep = running.get(log);
+      if (sweep != null && sweep.advance()) {
+        swept.store(log, sweep.result());
+        running.remove(log);
+        restsUntil.put(log, System.nanoTime() + (REST_FACTOR - 1) * sweep.workNanos());
+      }
+    }
+    return running.isEmpty() ? IDLE : BUSY;
+  }
+
+  private boolean isDue(ReplicaGroup group) throws IOException {
+    long now = System.currentTimeMillis();
+    SweptFile.Swept last = swept.of(group.name()).orElse(null);
+    if (last == null) {
+      // The stored time keeps frequent restarts from delaying the first sweep.
+      swept.store(group.name(), new SweptFile.Swept(-1, now));
+      return false;
+    }
+    // A time in the future means that the clock was set back.
+    if (now - last.beganAt() >= withinMillis / 2 || now < last.beganAt()) {
+      return true;
+    }
+    long wanted = requested.getOrDefault(group.name(), -1L);
+    Long restEnd = restsUntil.get(group.name());
+    return wanted > last.index()
+        && wanted <= group.status().applied()
+        && (restEnd == null || System.nanoTime() - restEnd >= 0);
+  }
+}
