@@ -181,6 +181,12 @@ coordinate:
   # Whether a partition keeps all failed instances when they reach `deadLetterBytesMax`. Messages
   # that start workflows then get status 429.
   keepDeadLetters: false
+  # Time after its failure at which a dead letter is removed, also with `keepDeadLetters`; 0s: no
+  # time limit.
+  deadLetterRetention: 0s
+  # Maximum time from the expiry or erasure of data until no file of a running coordinator has it;
+  # from 1s to 1d. Twice in this time, each log writes two snapshots.
+  purgeWithin: 1d
   # Maximum memory for the signals of a partition that wait for their workflow instance. One client
   # can use half of it; further messages get status 429. Partitions share a percentage.
   keptSignalBytesMax: 2%

@@ -220,7 +220,8 @@ public final class PartitionMachine implements LogMachine {
       restores = false;
     }
     dropOldView(index);
-    journal.restored(index);
+    // Empty entries, which the journal never sees, can follow the last one of the engine.
+    journal.restored(Math.min(index, engine.gauges().index()));
     if (listener != null) {
       listener.restored(engine.gauges());
     }

@@ -111,8 +111,9 @@ public final class Partitions implements AutoCloseable {
     for (int p = 0; p < config.coordinate().partitions(); p++) {
       InstanceDisk disk = partitions.waiting.open(folder.dir(), p, config.coordinate(), registry);
       PartitionEngine engine = new PartitionEngine(p, DefinitionReader::read, engineLevelMax, disk);
-      // Unlike the wall clock, engine time does not jump when somebody sets a wrong time.
-      InstantSource clock = () -> Instant.ofEpochMilli(engine.gauges().now());
+      InstantSource clock =
+          new RetentionClock(
+              () -> engine.gauges().now(), System.currentTimeMillis(), System::nanoTime);
       // If there is a database, expired events are kept until they have been copied to it.
       FileJournal journal =
           config.history().enabled()
