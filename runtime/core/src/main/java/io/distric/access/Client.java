@@ -15,6 +15,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,8 +59,17 @@ public record Client(
   /** Name of clients of a node that needs no key. */
   public static final String ANONYMOUS = "anonymous";
 
+  /** Among the roles of a namespace, this word marks that data is hidden. No role has its form. */
+  private static final String HIDES_DATA = "?hide-data";
+
   public Client {
-    roles = Set.copyOf(roles);
+    // The entrances for the other roles do not hide data, so such a client must not pass them.
+    roles =
+        scope.hidesData()
+            ? roles.stream()
+                .filter(Role.WITHOUT_DATA::contains)
+                .collect(Collectors.toUnmodifiableSet())
+            : Set.copyOf(roles);
     events = Map.copyOf(events);
     namedRoles = Set.copyOf(namedRoles);
   }
@@ -103,12 +113,23 @@ public record Client(
     Map<String, List<String>> all = new TreeMap<>();
     for (String word : roleWords) {
       GrantedRole granted = GrantedRole.of(word);
-      all.computeIfAbsent(granted.namespace(), _ -> new ArrayList<>()).add(granted.role());
+      List<String> words = all.computeIfAbsent(granted.namespace(), _ -> new ArrayList<>());
+      words.add(granted.role());
+      if (granted.hidesData()) {
+        words.add(HIDES_DATA);
+      }
     }
+    all.values().stream()
+        .filter(words -> words.contains(HIDES_DATA))
+        .forEach(words -> words.removeIf(Client::needsData));
     List<String> here = Objects.requireNonNullElse(all.remove(NamespaceInfo.DEFAULT), List.of());
     return new Client(
             id, Set.of(), Map.of(), Set.of(), name, groupsNote, KeyScope.NONE, Membership.DEFAULT)
         .with(here, new Membership(NamespaceInfo.DEFAULT, all, null));
+  }
+
+  private static boolean needsData(String word) {
+    return Role.find(word).filter(role -> !Role.WITHOUT_DATA.contains(role)).isPresent();
   }
 
   private Client with(Collection<String> roleWords, Membership changed) {
@@ -118,7 +139,21 @@ public record Client(
     if (namedRoles.contains(SenderRoles.UNIDENTIFIED)) {
       named.add(SenderRoles.UNIDENTIFIED);
     }
-    return new Client(name, builtIn, events, named, displayName, groupsNote, scope, changed);
+    boolean hidesData = named.remove(HIDES_DATA);
+    return new Client(
+        name,
+        builtIn,
+        events,
+        named,
+        displayName,
+        groupsNote,
+        scope.hidingData(hidesData),
+        changed);
+  }
+
+  /** Returns whether it may not read data, such as inputs, results and error texts. */
+  public boolean hidesData() {
+    return scope.hidesData();
   }
 
   /** Returns the name of the namespace in which its roles count. */
@@ -150,12 +185,13 @@ public record Client(
     return allRoles().keySet().stream().filter(this::hasBuiltInRole).toList();
   }
 
-  /** Returns its roles in all namespaces, as {@link GrantedRole}s. */
+  /** Returns its roles in all namespaces, in a form that {@link #person} reads. */
   public List<String> grantedRoles() {
     List<String> words = new ArrayList<>();
     allRoles()
         .forEach(
-            (other, all) -> all.forEach(role -> words.add(new GrantedRole(other, role).word())));
+            (other, all) ->
+                all.forEach(role -> words.add(new GrantedRole(other, role, false).word())));
     return words;
   }
 
@@ -218,7 +254,11 @@ public record Client(
 
   private Map<String, List<String>> allRoles() {
     Map<String, List<String>> all = new TreeMap<>(membership.others());
-    all.putIfAbsent(namespace(), roleWords());
+    List<String> here = new ArrayList<>(roleWords());
+    if (hidesData()) {
+      here.add(HIDES_DATA);
+    }
+    all.putIfAbsent(namespace(), here);
     return all;
   }
 
@@ -295,6 +335,12 @@ public record Client(
     }
     if (has(needed)) {
       return null;
+    }
+    if (hidesData() && Collections.disjoint(needed, Role.WITHOUT_DATA)) {
+      return ProblemCode.ROLE_MISSING.problem(
+          ("this request needs one of the roles %s, but '%s' may not read data, and so can have"
+                  + " only the roles viewer and operator; use another key")
+              .formatted(Role.words(needed), who()));
     }
     if (People.isPerson(name)) {
       return ProblemCode.ROLE_MISSING.problem(

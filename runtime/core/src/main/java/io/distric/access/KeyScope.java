@@ -11,19 +11,25 @@ import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Limits what the roles of an access key allow.
+ * Limits what the roles of an access key allow. A certificate or a person can have only {@code
+ * hidesData}.
  *
  * @param workflows the workflows that it may start, signal, read and operate
  * @param taskTypes the task types that it may run
  * @param tables the live tables that it may read and change
  * @param rate limit for its messages, starts and signals; null: none
+ * @param hidesData whether it may not read data, such as inputs, results and error texts
  */
 public record KeyScope(
-    NamePatterns workflows, NamePatterns taskTypes, NamePatterns tables, @Nullable Rate rate) {
+    NamePatterns workflows,
+    NamePatterns taskTypes,
+    NamePatterns tables,
+    @Nullable Rate rate,
+    boolean hidesData) {
 
   /** Limits nothing. */
   public static final KeyScope NONE =
-      new KeyScope(NamePatterns.ALL, NamePatterns.ALL, NamePatterns.ALL, null);
+      new KeyScope(NamePatterns.ALL, NamePatterns.ALL, NamePatterns.ALL, null, false);
 
   private static final Set<Role> WITH_WORKFLOWS = Set.of(Role.CLIENT, Role.VIEWER, Role.OPERATOR);
   private static final Set<Role> WITH_CATALOG = Set.of(Role.AUTHOR, Role.APPROVER);
@@ -41,8 +47,18 @@ public record KeyScope(
     return !equals(NONE);
   }
 
+  /** Returns the same scope with or without the right to read data. */
+  public KeyScope hidingData(boolean hidden) {
+    return new KeyScope(workflows, taskTypes, tables, rate, hidden);
+  }
+
   /** Returns why a key with these roles cannot have this scope: it has no effect, or a gap. */
   public Optional<String> conflict(Set<Role> roles) {
+    if (hidesData && !Role.WITHOUT_DATA.containsAll(roles)) {
+      return Optional.of(
+          "only the roles viewer and operator work without data, because the other built-in roles"
+              + " get or can obtain it; create a separate key for them");
+    }
     if (isLimited() && roles.contains(Role.ADMIN)) {
       return Optional.of(
           "a key with the role admin cannot have a scope, because it can create keys without one");
@@ -112,6 +128,9 @@ public record KeyScope(
     }
     if (rate != null) {
       parts.add("rate " + rate);
+    }
+    if (hidesData) {
+      parts.add("data hidden");
     }
     return parts.toString();
   }

@@ -35,6 +35,9 @@ public enum Role {
   /** Roles that may read events and instances. */
   public static final Set<Role> READERS = Set.of(VIEWER, OPERATOR, AUTHOR, APPROVER, ADMIN);
 
+  /** Roles that a client can have without the right to read data. */
+  public static final Set<Role> WITHOUT_DATA = Set.of(VIEWER, OPERATOR);
+
   /** Roles that may run tasks. */
   public static final Set<Role> WORKERS = Set.of(WORKER, ADMIN);
 

@@ -1,6 +1,7 @@
 package io.distric.api;
 
 import io.distric.codec.JsonText;
+import java.util.function.Consumer;
 
 /** Writes events as CloudEvents 1.0 in JSON. */
 public final class CloudEventJson {
@@ -21,10 +22,15 @@ public final class CloudEventJson {
 
   /** Returns the rest of an event after its id. Event streams write their own cursor as the id. */
   public static String tail(Event event) {
+    return tail(event, out -> EventJson.data(out, event));
+  }
+
+  /** Does the same with a function that writes the object {@code data}. */
+  public static String tail(Event event, Consumer<JsonText> data) {
     JsonText out = new JsonText(512);
     out.name("type").text(EventJson.type(event)).name("subject").text(EventJson.subject(event));
     out.name("time").time(event.time()).name("data");
-    EventJson.data(out, event);
+    data.accept(out);
     return "\"," + out.endObject();
   }
 

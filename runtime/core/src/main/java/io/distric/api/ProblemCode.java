@@ -101,6 +101,7 @@ public enum ProblemCode implements ProblemKind {
   UPGRADE_REFUSED(5015, 409, "Upgrade cannot be finished"),
   ROLE_MISSING(5016, 403, "Role missing"),
   OUTSIDE_OF_SCOPE(5170, 403, "Outside of the key's scope"),
+  DATA_HIDDEN(5171, 403, "Data is hidden"),
   NAMESPACE_NOT_FOUND(5460, 404, "No such namespace"),
   WRONG_NAMESPACE(5461, 403, "Wrong namespace"),
   NAMESPACE_REFUSED(5462, 409, "Change of a namespace refused"),

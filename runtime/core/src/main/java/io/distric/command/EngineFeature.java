@@ -400,6 +400,9 @@ public enum EngineFeature {
   /** An access key can be limited to workflows, task types, tables and a rate. */
   KEY_SCOPES(7),
 
+  /** An access key can lack the right to read data. */
+  HIDDEN_DATA(8),
+
   /**
    * Declared times and durations count in the operators of workflows, durations in ISO 8601 are
    * read, and negative positions count from the end of a list.

@@ -35,7 +35,8 @@ import org.jspecify.annotations.Nullable;
  * @param roles roles of the groups, as {@code ROLE=GROUP} separated by commas: {@code
  *     admin=platform, viewer=staff, finance=accounting}. The group {@code *} has every person and
  *     program that the provider knows. A role in another namespace than {@code default} is written
- *     as {@code NAMESPACE/ROLE}
+ *     as {@code NAMESPACE/ROLE}. {@code viewer:hide-data} and {@code operator:hide-data} remove the
+ *     right to read data
  * @param authoritiesFile PEM file with the authorities that sign the certificate of the provider;
  *     empty: those of the JDK
  */
@@ -55,7 +56,9 @@ public record OidcConfig(
 
   private static final Set<String> LOOPBACK = Set.of("localhost", "127.0.0.1", "[::1]");
   private static final Pattern GRANT =
-      Pattern.compile("([a-z][a-z0-9-]{0,39}/)?[a-z][a-z0-9._-]{0,63}\\s*=.+");
+      Pattern.compile(
+          "([a-z][a-z0-9-]{0,39}/)?"
+              + "([a-z][a-z0-9._-]{0,63}|(viewer|operator):hide-data)\\s*=.+");
   private static final int ROLES_MAX = 32;
 
   /** A cookie has room for this number of characters of roles, with quotes and commas. */
@@ -67,6 +70,7 @@ public record OidcConfig(
    * A role that the members of a group have.
    *
    * @param role a built-in role, or one that users have named, possibly after {@code NAMESPACE/}
+   *     and before {@code :hide-data}
    * @param group name of the group; {@code *}: everyone
    */
   public record Grant(String role, String group) {}
@@ -98,7 +102,8 @@ public record OidcConfig(
         .require(
             readable && (issuer.isEmpty() || !ValueParser.list(roles).isEmpty()),
             "roles",
-            "must list ROLE=GROUP, such as admin=platform, viewer=staff, with roles in lower case")
+            "must list ROLE=GROUP, such as admin=platform, viewer=staff, with roles in lower case;"
+                + " only viewer and operator can end with :hide-data")
         .require(
             !readable || rolesOfNamespaceMax(roles) <= ROLES_MAX,
             "roles",

@@ -20,7 +20,8 @@ import java.util.List;
  * @param clients roles of clients without an API key, by the names in their certificates: {@code
  *     client=*.apps.example.com, viewer=*.apps.example.com, operator=ops.example.com}. Other names,
  *     such as {@code finance}, allow to answer waits with this role. A role in another namespace
- *     than {@code default} is written as {@code NAMESPACE/ROLE}
+ *     than {@code default} is written as {@code NAMESPACE/ROLE}. {@code viewer:hide-data} and
+ *     {@code operator:hide-data} remove the right to read data
  */
 public record TlsConfig(
     @Default("") String certificateFile,

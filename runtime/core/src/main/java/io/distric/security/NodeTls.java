@@ -99,7 +99,8 @@ public final class NodeTls {
                 .formatted(part)
             + " are "
             + Role.words(Role.all())
-            + ", and besides these your own names in lower case, each also as NAMESPACE/ROLE");
+            + ", and besides these your own names in lower case, each also as NAMESPACE/ROLE;"
+            + " only viewer and operator can end with :hide-data");
   }
 
   /**

@@ -57,6 +57,34 @@ final class ClientTest {
     assertEquals(maria, person(maria.grantedRoles().toArray(String[]::new)));
   }
 
+  @Test
+  void shouldKeepOnlyTheRolesThatWorkWithoutData() {
+    // when
+    Client person = person("admin", "client", "operator", "finance", "viewer:hide-data");
+
+    // then
+    assertTrue(person.hidesData());
+    assertEquals(List.of("viewer", "operator", "finance"), person.roleWords());
+    assertFalse(person.administersCluster());
+    assertEquals(person, person(person.grantedRoles().toArray(String[]::new)));
+  }
+
+  @Test
+  void shouldHideDataOnlyInTheNamespaceOfTheOption() {
+    // when
+    Client person = person("viewer", "pay/viewer:hide-data", "pay/admin", "shop/viewer");
+    Client inPay = person.in("pay");
+
+    // then
+    assertFalse(person.hidesData());
+    assertEquals(List.of("viewer"), inPay.roleWords());
+    assertTrue(inPay.hidesData());
+    assertFalse(inPay.in("shop").hidesData());
+    assertTrue(inPay.in("shop").in("pay").hidesData());
+    assertEquals(List.of("viewer"), person("admin", "pay/viewer:hide-data").in("pay").roleWords());
+    assertFalse(GrantedRole.of("admin:hide-data").isValid());
+  }
+
   private static Client person(String... roles) {
     return Client.person(People.id("issuer", "maria"), "Maria", List.of(roles), "");
   }

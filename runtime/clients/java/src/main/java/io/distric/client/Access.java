@@ -43,12 +43,29 @@ public final class Access {
   /** Creates an access key whose roles are limited by a scope. */
   public AccessKey createKey(
       String client, List<String> roles, @Nullable Instant expiresAt, KeyScope scope) {
+    return create(client, roles, expiresAt, scope.fields());
+  }
+
+  /**
+   * Creates an access key that may not read data, such as inputs, results and error texts.
+   *
+   * @param roles {@code viewer} or {@code operator}, and roles of your own
+   */
+  public AccessKey createKeyWithoutData(
+      String client, List<String> roles, @Nullable Instant expiresAt, KeyScope scope) {
+    Map<String, Object> limits = new LinkedHashMap<>(scope.fields());
+    limits.put("hide_data", true);
+    return create(client, roles, expiresAt, limits);
+  }
+
+  private AccessKey create(
+      String client, List<String> roles, @Nullable Instant expiresAt, Map<String, Object> scope) {
     Map<String, Object> body = new LinkedHashMap<>(Map.of("client", client, "roles", roles));
     if (expiresAt != null) {
       body.put("expires_at", expiresAt);
     }
-    if (!scope.equals(KeyScope.NONE)) {
-      body.put("scope", scope.fields());
+    if (!scope.isEmpty()) {
+      body.put("scope", scope);
     }
     return transport.call(Request.post("/tokens").json(body), AccessKey::new);
   }

@@ -107,6 +107,11 @@ public final class AccessService {
       return Optional.of(upgradeUnfinished("keys with named roles or the role data"));
     }
     if (change instanceof TokenChange.Create(Token token)
+        && token.scope().hidesData()
+        && !upgrade.allowsHiddenData()) {
+      return Optional.of(upgradeUnfinished("keys that hide data"));
+    }
+    if (change instanceof TokenChange.Create(Token token)
         && token.scope().isLimited()
         && !upgrade.allowsKeyScopes()) {
       return Optional.of(upgradeUnfinished("keys with a scope"));

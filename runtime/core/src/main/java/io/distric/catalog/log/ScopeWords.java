@@ -17,6 +17,7 @@ final class ScopeWords {
   private static final String TASK_TYPE = "task:";
   private static final String TABLE = "table:";
   private static final String RATE = "rate:";
+  private static final String HIDE_DATA = "hide:data";
 
   private ScopeWords() {}
 
@@ -29,11 +30,15 @@ final class ScopeWords {
     if (rate != null) {
       words.add(RATE + rate.count() + "/" + rate.period().toMillis());
     }
+    if (scope.hidesData()) {
+      words.add(HIDE_DATA);
+    }
     return words;
   }
 
   static boolean includes(String word) {
-    return Stream.of(WORKFLOW, TASK_TYPE, TABLE, RATE).anyMatch(word::startsWith);
+    return word.equals(HIDE_DATA)
+        || Stream.of(WORKFLOW, TASK_TYPE, TABLE, RATE).anyMatch(word::startsWith);
   }
 
   /** Returns the scope in a list that also has other words. */
@@ -42,7 +47,8 @@ final class ScopeWords {
         new NamePatterns(values(words, WORKFLOW)),
         new NamePatterns(values(words, TASK_TYPE)),
         new NamePatterns(values(words, TABLE)),
-        values(words, RATE).stream().map(ScopeWords::rate).findFirst().orElse(null));
+        values(words, RATE).stream().map(ScopeWords::rate).findFirst().orElse(null),
+        words.contains(HIDE_DATA));
   }
 
   private static List<String> values(List<String> words, String prefix) {

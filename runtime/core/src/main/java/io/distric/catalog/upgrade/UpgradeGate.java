@@ -52,6 +52,11 @@ public final class UpgradeGate {
     return available.test(EngineFeature.KEY_SCOPES);
   }
 
+  /** Returns whether all coordinators hide data from the keys that may not read it. */
+  public boolean allowsHiddenData() {
+    return available.test(EngineFeature.HIDDEN_DATA);
+  }
+
   /** Returns whether all coordinators know namespaces. */
   public boolean allowsNamespaces() {
     return available.test(EngineFeature.NAMESPACES);

@@ -322,7 +322,8 @@ final class AccessServiceTest {
             new NamePatterns(List.of("shop_*", "rate:1")),
             new NamePatterns(List.of("shop.*")),
             new NamePatterns(List.of("blocked")),
-            new KeyScope.Rate(100, Duration.ofMinutes(1)));
+            new KeyScope.Rate(100, Duration.ofMinutes(1)),
+            false);
     Token token =
         new Token(
             "id", "shop", Set.of(Role.CLIENT), Sha256.hex("k"), 1, "", 0, 0, Set.of(), scope, "");
@@ -342,6 +343,26 @@ final class AccessServiceTest {
             "shop", Set.of(Role.CLIENT), Map.of(), Set.of(), "shop", "", scope, Membership.DEFAULT),
         access.client("k"));
     assertEquals(access.client("k"), access.clientWithKeyId("id"));
+  }
+
+  @Test
+  void shouldStoreAKeyWithoutDataOnlyWhenAllCoordinatorsHideIt() throws Exception {
+    // given
+    KeyScope scope = KeyScope.NONE.hidingData(true);
+    Token token =
+        new Token(
+            "id", "help", Set.of(Role.VIEWER), Sha256.hex("k"), 1, "", 0, 0, Set.of(), scope, "");
+    harness.level = 7;
+
+    // when
+    Optional<Problem> refused = access.change(AUTHOR, "create", new TokenChange.Create(token));
+    harness.level = 8;
+    Optional<Problem> stored = access.change(AUTHOR, "create", new TokenChange.Create(token));
+
+    // then
+    assertEquals(ProblemCode.UPGRADE_UNFINISHED.code(), refused.orElseThrow().code());
+    assertEquals(Optional.empty(), stored);
+    assertEquals(Optional.of(token), access.state().token("id"));
   }
 
   private Optional<Problem> create(String key, String client, long expiresAt)

@@ -25,7 +25,8 @@ final class ScopeJson {
   private static final String TASK_TYPES = "task_types";
   private static final String TABLES = "tables";
   private static final String RATE = "rate";
-  private static final List<String> KEYS = List.of(WORKFLOWS, TASK_TYPES, TABLES, RATE);
+  private static final String HIDE_DATA = "hide_data";
+  private static final List<String> KEYS = List.of(WORKFLOWS, TASK_TYPES, TABLES, RATE, HIDE_DATA);
   private static final int PATTERNS_MAX = 32;
   private static final Pattern RATE_FORM = Pattern.compile("([1-9]\\d{0,5})/(\\S+)");
   private static final Duration PERIOD_MIN = Duration.ofSeconds(1);
@@ -51,12 +52,20 @@ final class ScopeJson {
             names(fields, WORKFLOWS),
             names(fields, TASK_TYPES),
             names(fields, TABLES),
-            fields.containsKey(RATE) ? rate(text(fields.get(RATE))) : null);
+            fields.containsKey(RATE) ? rate(text(fields.get(RATE))) : null,
+            hidesData(fields));
     String conflict = scope.conflict(roles).orElse(null);
     if (conflict != null) {
       throw invalid(conflict);
     }
     return scope;
+  }
+
+  private static boolean hidesData(Map<String, Value> fields) {
+    if (fields.getOrDefault(HIDE_DATA, new Value.Bool(false)) instanceof Value.Bool(boolean set)) {
+      return set;
+    }
+    throw invalid("'%s' must be true or false".formatted(HIDE_DATA));
   }
 
   private static NamePatterns names(Map<String, Value> fields, String key) {
@@ -114,6 +123,9 @@ final class ScopeJson {
     KeyScope.Rate rate = scope.rate();
     if (rate != null) {
       out.name(RATE).text(rate.toString());
+    }
+    if (scope.hidesData()) {
+      out.name(HIDE_DATA).bool(true);
     }
     out.endObject();
   }

@@ -6,11 +6,13 @@ import io.distric.codec.JsonText;
 import io.distric.dsl.value.Json;
 import io.distric.dsl.value.Value;
 import io.distric.verticle.gateway.Changed;
+import io.distric.verticle.instances.DeadLetterSelection;
 import io.distric.verticle.instances.Signals;
 import io.distric.verticle.refusal.RefusedException;
 import io.distric.verticle.route.AuditedActions;
 import io.distric.verticle.route.BlockingReads;
 import io.distric.verticle.route.Call;
+import io.distric.verticle.route.DataAccess;
 import io.distric.verticle.route.Handlers;
 import io.distric.verticle.route.JsonBody;
 import io.distric.verticle.route.Parameters;
@@ -78,6 +80,10 @@ record BulkRoutes(
     if (workflow != null) {
       RefusedException.ifPresent(scope.refusalOfWorkflow(workflow));
     }
+    DeadLetterSelection failed = request.failure();
+    if (call.client().hidesData() && failed != null && failed.errorText() != null) {
+      throw DataAccess.refusal("the filter 'error_text'");
+    }
     if (request.operation() instanceof BulkOperation.Signal signal) {
       if (scope.rate() != null) {
         // The rate of a key counts each signal, which an action in the background cannot do.
@@ -85,7 +91,7 @@ record BulkRoutes(
       }
       if (workflow != null) {
         Signals.warnIfUnknown(
-            call.warnings(), signalNames.apply(workflow), workflow, signal.name(), true);
+            call.warningsWithoutData(), signalNames.apply(workflow), workflow, signal.name(), true);
       }
     }
   }

@@ -12,7 +12,10 @@ import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import java.util.Objects;
 
-/** Sends JSON and errors as HTTP responses. Does nothing if the client has disconnected. */
+/**
+ * Sends JSON and errors as HTTP responses. Does nothing if the client has disconnected. The answer
+ * to a {@link FilteredRequest} has no data.
+ */
 public final class HttpResponses {
 
   private static final CharSequence JSON = HttpHeaders.createOptimized("application/json");
@@ -37,12 +40,30 @@ public final class HttpResponses {
     if (problem.code().equals(ProblemCode.UNAUTHORIZED.code())) {
       response.putHeader(CHALLENGE, BearerChallenge.of(problem));
     }
-    Buffer body = Buffer.buffer(ProblemJson.bytes(problem, path(request)));
-    return send(request, problem.status(), PROBLEM, body);
+    Problem shown =
+        request instanceof FilteredRequest ? FilteredRequest.withoutData(problem) : problem;
+    Buffer body = Buffer.buffer(ProblemJson.bytes(shown, path(request)));
+    return write(request, problem.status(), PROBLEM, body);
   }
 
   /** Sends a body of any media type. The future completes when it has been sent. */
   public static Future<Void> send(
+      HttpServerRequest request, int status, CharSequence mediaType, Buffer body) {
+    if (request instanceof FilteredRequest filtered) {
+      return filtered
+          .withoutData(body)
+          .compose(
+              shown -> write(request, status, JSON, shown),
+              _ ->
+                  problem(
+                      request,
+                      ProblemCode.INTERNAL.problem(
+                          "internal error; the log of the node has the cause")));
+    }
+    return write(request, status, mediaType, body);
+  }
+
+  private static Future<Void> write(
       HttpServerRequest request, int status, CharSequence mediaType, Buffer body) {
     HttpServerResponse response = request.response();
     if (response.ended() || response.closed()) {

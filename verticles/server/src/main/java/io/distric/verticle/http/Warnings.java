@@ -23,16 +23,30 @@ public final class Warnings {
 
   private static final int CHARS_MAX = 400;
 
+  private static final String HIDDEN =
+      "the text of a warning is hidden, because you may not read data";
+
   private final HttpServerResponse response;
+  private final boolean hidden;
 
   public Warnings(HttpServerResponse response) {
+    this(response, false);
+  }
+
+  private Warnings(HttpServerResponse response, boolean hidden) {
     this.response = response;
+    this.hidden = hidden;
+  }
+
+  /** Returns warnings of which the client learns only that they exist. */
+  public static Warnings hidden(HttpServerResponse response) {
+    return new Warnings(response, true);
   }
 
   /** Adds a warning, unless there are too many. */
   public void add(String warning) {
     if (response.headers().getAll(HEADER).size() < COUNT_MAX) {
-      response.headers().add(HEADER, HeaderText.encode(warning, CHARS_MAX));
+      response.headers().add(HEADER, HeaderText.encode(hidden ? HIDDEN : warning, CHARS_MAX));
     }
   }
 

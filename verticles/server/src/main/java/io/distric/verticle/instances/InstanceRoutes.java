@@ -204,7 +204,7 @@ public final class InstanceRoutes implements Routes {
     if (page.instances().isEmpty() && request.cursor().isEmpty()) {
       names
           .unknown(request.filter(), null, allowed)
-          .ifPresent(it -> call.warnings().add(it.message()));
+          .ifPresent(it -> call.warningsWithoutData().add(it.message()));
     }
     JsonText out = new JsonText(4096);
     out.object().name("instances").list();

@@ -134,7 +134,7 @@ record OperatorRoutes(
           }
           Changed<InstanceRecord> changed =
               instances.repair(within(call, id), repair, call.client());
-          warnings.ofRepair(changed.value(), repair).ifPresent(call.warnings()::add);
+          warnings.ofRepair(changed.value(), repair).ifPresent(call.warningsWithoutData()::add);
           String what = repair.result() == null ? "skip" : "supply the result of";
           AuditedActions.describe(
               call, List.of("done: %s step %s of instance %s".formatted(what, repair.step(), id)));
@@ -154,7 +154,7 @@ record OperatorRoutes(
   private JsonText preview(Call call, UUID id, Repair repair) throws IOException {
     List<MoveEffect> effects = instances.previewRepair(id, repair, call.client());
     InstanceRecord failed = instances.find(id);
-    warnings.ofRepair(failed, repair).ifPresent(call.warnings()::add);
+    warnings.ofRepair(failed, repair).ifPresent(call.warningsWithoutData()::add);
     AuditedActions.describe(call, List.of("done: dry run of a repair of instance " + id));
     return MoveEffectJson.add(answers.json(call, failed), effects);
   }
@@ -190,7 +190,7 @@ record OperatorRoutes(
           InstanceRestarts restart =
               instances.restarts(body.json("input"), call.client(), call.warnings()::add);
           Changed<InstanceRecord> started = undo ? restart.afterUndo(id) : restart.atOnce(id);
-          warnings.ofRestart(ended).ifPresent(call.warnings()::add);
+          warnings.ofRestart(ended).ifPresent(call.warningsWithoutData()::add);
           AuditedActions.describe(
               call,
               List.of(

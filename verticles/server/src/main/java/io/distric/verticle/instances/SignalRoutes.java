@@ -130,7 +130,11 @@ record SignalRoutes(
     Changed<InstanceRecord> changed = receiver.send(signal);
     String workflow = changed.value().workflow();
     Signals.warnIfUnknown(
-        call.warnings(), signalNames.apply(workflow), workflow, signal.name(), isReader(call));
+        call.warningsWithoutData(),
+        signalNames.apply(workflow),
+        workflow,
+        signal.name(),
+        isReader(call));
     return changed;
   }
 

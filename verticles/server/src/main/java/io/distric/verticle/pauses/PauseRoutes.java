@@ -76,7 +76,7 @@ record PauseRoutes(
               instances.resume(instances.within(call.workflows(), id));
           PauseMark other = PauseMark.of(resumed.value().fields());
           if (other != null && !other.cause().equals(Pause.Target.of(id))) {
-            call.warnings().add("the instance still waits for " + other.awaited());
+            call.warningsWithoutData().add("the instance still waits for " + other.awaited());
           }
           return answers.json(call, resumed);
         });

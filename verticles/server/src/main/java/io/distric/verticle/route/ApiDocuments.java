@@ -1,5 +1,6 @@
 package io.distric.verticle.route;
 
+import io.distric.verticle.http.VisibleFields;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.json.JsonObject;
@@ -28,6 +29,12 @@ public final class ApiDocuments implements Routes {
   /** Reads the operations of the OpenAPI document. */
   public static Operations operations() {
     return new Operations(new JsonObject(resource("openapi.json")));
+  }
+
+  /** Returns the fields of a schema of the AsyncAPI document that all clients may read. */
+  public static VisibleFields visibleInEvent(String schema) {
+    JsonObject document = new JsonObject(asyncApi());
+    return VisibleFields.of(schemas(document).getJsonObject(schema), document);
   }
 
   @Override

@@ -158,6 +158,6 @@ public final class ApiRouter {
   }
 
   private static void refuse(RoutingContext context, RefusedException refused) {
-    HttpResponses.problem(context.request(), refused.problem());
+    HttpResponses.problem(Call.request(context), refused.problem());
   }
 }

@@ -4,6 +4,8 @@ import io.distric.access.Client;
 import io.distric.access.NamePatterns;
 import io.distric.catalog.log.Author;
 import io.distric.verticle.http.ClientAddress;
+import io.distric.verticle.http.FilteredRequest;
+import io.distric.verticle.http.VisibleFields;
 import io.distric.verticle.http.Warnings;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerRequest;
@@ -19,6 +21,8 @@ import java.util.Set;
 public final class Call {
 
   private static final Client UNIDENTIFIED = new Client(Client.ANONYMOUS, Set.of());
+
+  private static final String FILTERED = FilteredRequest.class.getName();
 
   private final RoutingContext context;
   private final Client client;
@@ -54,6 +58,7 @@ public final class Call {
     return operations.all().stream()
         .filter(operation -> client.has(operation.roles()))
         .filter(operation -> operation.scope().isOpenTo(client))
+        .filter(operation -> !client.hidesData() || operation.data().isOpen())
         .map(Operations.Operation::id)
         .sorted()
         .toList();
@@ -70,16 +75,34 @@ public final class Call {
     return operations.path(operationId).replace("{id}", encoded);
   }
 
+  /** Returns the request. Answer it with {@code HttpResponses}, which hides data if necessary. */
   public HttpServerRequest request() {
-    return context.request();
+    return request(context);
+  }
+
+  /** Does the same for a request whose handler has failed. */
+  static HttpServerRequest request(RoutingContext context) {
+    return context.get(FILTERED, context.request());
+  }
+
+  /** From now on, the answer keeps only some fields, and errors and warnings have no data. */
+  void filter(VisibleFields fields) {
+    context.put(FILTERED, new FilteredRequest(context.request(), fields));
   }
 
   public HttpServerResponse response() {
     return context.response();
   }
 
-  /** Returns the warnings for the response. */
+  /** Returns the warnings for the response. A filtered answer does not have their texts. */
   public Warnings warnings() {
+    return request() instanceof FilteredRequest
+        ? Warnings.hidden(context.response())
+        : warningsWithoutData();
+  }
+
+  /** Returns the warnings for texts that consist only of the request and of the catalog. */
+  public Warnings warningsWithoutData() {
     return new Warnings(context.response());
   }
 

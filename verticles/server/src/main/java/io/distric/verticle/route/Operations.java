@@ -40,6 +40,7 @@ public final class Operations {
    * @param parameters names of its query parameters
    * @param roles roles that may use it: {@code x-roles}
    * @param scope how the scope of a key applies: {@code x-scope}
+   * @param data how it treats a client that may not read data: {@code x-data}
    * @param audit text for the audit log, with parameters of the path and the query: {@code
    *     x-audit}. Null if it changes nothing, or if its result has an audit record anyway
    */
@@ -50,6 +51,7 @@ public final class Operations {
       Set<String> parameters,
       Set<Role> roles,
       OperationScope scope,
+      DataAccess data,
       @Nullable String audit) {
 
     public boolean reads() {
@@ -92,18 +94,18 @@ public final class Operations {
   private Operations() {}
 
   public Operations(JsonObject openApi) {
-    JsonObject shared = openApi.getJsonObject("components").getJsonObject("parameters");
     JsonObject paths = openApi.getJsonObject("paths");
     for (String path : paths.fieldNames()) {
       JsonObject methods = paths.getJsonObject(path);
       for (String method : methods.fieldNames()) {
-        all.add(operation(method, path, methods.getJsonObject(method), shared));
+        all.add(operation(method, path, methods.getJsonObject(method), openApi));
       }
     }
   }
 
   private static Operation operation(
-      String method, String path, JsonObject operation, JsonObject shared) {
+      String method, String path, JsonObject operation, JsonObject openApi) {
+    JsonObject shared = openApi.getJsonObject("components").getJsonObject("parameters");
     Set<String> parameters = new TreeSet<>();
     for (Object each : operation.getJsonArray("parameters", new JsonArray())) {
       JsonObject parameter = (JsonObject) each;
@@ -130,6 +132,7 @@ public final class Operations {
         parameters,
         roles,
         OperationScope.valueOf(scope.toUpperCase(Locale.ROOT)),
+        DataAccess.of(operation, openApi),
         operation.getString("x-audit"));
   }
 

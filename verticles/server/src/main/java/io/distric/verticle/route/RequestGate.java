@@ -17,8 +17,9 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Decides whether a request may continue: checks the key, the namespace, the roles and the names of
- * parameters, waits for the position of a read, and writes the audit log.
+ * Decides whether a request may continue: checks the key, the namespace, the roles, the right to
+ * read data and the names of parameters, waits for the position of a read, and writes the audit
+ * log.
  */
 public final class RequestGate {
 
@@ -73,11 +74,14 @@ public final class RequestGate {
 
     String named = context.pathParams().getOrDefault("id", "");
     RefusedException.ifPresent(operation.scope().refusal(call.client(), operation.id(), named));
+    if (call.client().hidesData()) {
+      operation.data().applyTo(call, operation);
+    }
     Set<String> parameters = parameters(context);
     if (!operation.reads()) {
       RefusedException.ifPresent(QueryNames.refusal(parameters, operation.parameters()));
     }
-    QueryNames.warn(parameters, operation.parameters(), call.warnings());
+    QueryNames.warn(parameters, operation.parameters(), call.warningsWithoutData());
     Runnable handle = () -> handle(call, handler);
     if (operation.audit() != null) {
       audit.begin(call, operation.audit(context.pathParams(), context.queryParams()::get), handle);

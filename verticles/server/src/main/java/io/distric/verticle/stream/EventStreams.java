@@ -24,6 +24,7 @@ final class EventStreams implements Routes {
 
   EventStreams(StreamParts parts) {
     this.parts = parts;
+    VisibleEvents.load();
     parts.registry().gauge(Metrics.STREAMS_OPEN, open);
   }
 

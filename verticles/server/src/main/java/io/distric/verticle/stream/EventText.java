@@ -13,6 +13,7 @@ final class EventText {
 
   private final int partition;
   private @Nullable String tail;
+  private @Nullable String tailWithoutData;
   private @Nullable String cursor;
 
   EventText(int partition) {
@@ -25,6 +26,14 @@ final class EventText {
       tail = CloudEventJson.tail(event);
     }
     return tail;
+  }
+
+  /** Does the same for a client that may not read data. */
+  String tailWithoutData(Event event) {
+    if (tailWithoutData == null) {
+      tailWithoutData = CloudEventJson.tail(event, out -> out.raw(VisibleEvents.fields(event)));
+    }
+    return tailWithoutData;
   }
 
   /** The cursor after the event, if there is only one partition. */

@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param topic topic of an event that a rule emits
  * @param types types of the events
  * @param allowed the workflows of the client's key; if they are limited, only their events pass
+ * @param hidesData whether the client gets the events without their data
  */
 record StreamFilter(
     @Nullable String messageId,
@@ -35,17 +36,26 @@ record StreamFilter(
     @Nullable UUID instance,
     @Nullable String topic,
     @Nullable EventTypes types,
-    NamePatterns allowed) {
+    NamePatterns allowed,
+    boolean hidesData) {
 
   /** Selects all events. */
   static final StreamFilter ALL =
-      new StreamFilter(null, null, null, null, null, null, NamePatterns.ALL);
+      new StreamFilter(null, null, null, null, null, null, NamePatterns.ALL, false);
 
   /** Returns the filter that selects the events which a client may follow. */
   static StreamFilter of(Client follower) {
     StreamFilter ofTicket = StreamRequest.filter(new JsonObject(Map.copyOf(follower.events())));
     return ofTicket.within(
-        new StreamFilter(null, null, null, null, null, null, follower.scope().workflows()));
+        new StreamFilter(
+            null,
+            null,
+            null,
+            null,
+            null,
+            null,
+            follower.scope().workflows(),
+            follower.hidesData()));
   }
 
   /** Returns whether an event passes all parts except the client. */
@@ -80,7 +90,8 @@ record StreamFilter(
         both("workflow_instance_id", instance, scope.instance),
         both("topic", topic, scope.topic),
         both("type", types, scope.types),
-        scope.allowed);
+        scope.allowed,
+        scope.hidesData);
   }
 
   private static <T> @Nullable T both(String key, @Nullable T wanted, @Nullable T allowed) {

@@ -156,7 +156,8 @@ sealed interface StreamRequest {
         instance == null ? null : PathIds.parse(instance),
         filter.getString("topic"),
         types(filter.getString("type")),
-        NamePatterns.ALL);
+        NamePatterns.ALL,
+        false);
   }
 
   private static @Nullable EventTypes types(@Nullable String text) {

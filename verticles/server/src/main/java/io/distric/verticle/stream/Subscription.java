@@ -146,7 +146,8 @@ final class Subscription {
         && (owner == null || clients.belongsTo(owner, batch.events(), place))) {
       // With one partition, the cursor is the same for all subscriptions, so it is created once.
       String cursor = index.length == 1 ? text.cursor(cursors, at, place) : cursor();
-      client.sendEvent(head + cursor + text.tail(event), cursor);
+      String tail = request.filter().hidesData() ? text.tailWithoutData(event) : text.tail(event);
+      client.sendEvent(head + cursor + tail, cursor);
     }
   }
 }

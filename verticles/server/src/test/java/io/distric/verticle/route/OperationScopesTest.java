@@ -61,6 +61,29 @@ final class OperationScopesTest {
   }
 
   @Test
+  void shouldRefuseAnOperationThatDoesNotSayHowItTreatsData() {
+    // given
+    JsonObject document = new JsonObject(ApiDocuments.resource("openapi.json"));
+    JsonObject rules =
+        document.getJsonObject("paths").getJsonObject("/api/v1/rules").getJsonObject("get");
+
+    // when
+    rules.remove("x-data");
+    RuntimeException missing = assertThrows(RuntimeException.class, () -> new Operations(document));
+    rules.put("x-data", "filtered");
+    RuntimeException unlisted =
+        assertThrows(RuntimeException.class, () -> new Operations(document));
+
+    // then
+    assertEquals(
+        "the operation listRules needs x-data: none, filtered, events or refused",
+        missing.getMessage());
+    assertEquals(
+        "the schema with the fields [catalog_version, rules, next] has no x-visible",
+        unlisted.getMessage());
+  }
+
+  @Test
   void shouldFindTheCheckedNameInThePath() {
     for (Operation operation : ApiDocuments.operations().all()) {
       OperationScope scope = operation.scope();

@@ -34,6 +34,11 @@ public record AccessKey(JsonMap json) implements View {
     return json.findObject("scope").map(KeyScope::of).orElse(KeyScope.NONE);
   }
 
+  /** Returns whether it may not read data, such as inputs, results and error texts. */
+  public boolean hidesData() {
+    return KeyScope.hidesData(json);
+  }
+
   public Instant createdAt() {
     return json.time("created_at");
   }

@@ -29,6 +29,11 @@ public record Identity(JsonMap json) implements View {
     return json.findObject("scope").map(KeyScope::of).orElse(KeyScope.NONE);
   }
 
+  /** Returns whether it may not read data, such as inputs, results and error texts. */
+  public boolean hidesData() {
+    return KeyScope.hidesData(json);
+  }
+
   /** The operations that the roles allow, by their ids in the OpenAPI file. */
   public List<String> operations() {
     return json.texts("operations");

@@ -35,6 +35,14 @@ public record KeyScope(
         json.findText("rate").orElse(null));
   }
 
+  /** Returns whether the scope of a key or an identity removes the right to read data. */
+  static boolean hidesData(JsonMap owner) {
+    return owner
+        .findObject("scope")
+        .filter(it -> Boolean.TRUE.equals(it.get("hide_data")))
+        .isPresent();
+  }
+
   private static List<String> names(JsonMap json, String field) {
     return json.containsKey(field) ? json.texts(field) : List.of();
   }

@@ -1,5 +1,6 @@
 package io.distric.verticle.cli.client;
 
+import io.distric.client.Access;
 import io.distric.client.model.AccessKey;
 import io.distric.client.model.KeyScope;
 import io.distric.verticle.cli.session.AnswerJson;
@@ -95,10 +96,17 @@ public final class TokenCommand implements CliCommand {
               + " Default: no limit.")
   private @Nullable String rate;
 
+  @Option(
+      names = "--hide-data",
+      description =
+          "Hides inputs, payloads, results, states, error texts and log lines from the key. Only"
+              + " for the roles viewer and operator.")
+  private boolean hideData;
+
   @Override
   public int run(Session session) throws Exception {
     Terminal terminal = session.terminal();
-    if (verb != Verb.create && !scope().equals(KeyScope.NONE)) {
+    if (verb != Verb.create && (hideData || !scope().equals(KeyScope.NONE))) {
       throw CliException.usage("only create takes a scope; to change one, create a new key");
     }
     switch (verb) {
@@ -131,7 +139,11 @@ public final class TokenCommand implements CliCommand {
       throw CliException.usage("create needs --role, for example --role client");
     }
     Instant expiresAt = days == null ? null : Instant.now().plus(days, ChronoUnit.DAYS);
-    AccessKey token = node.client().access().createKey(client, roles, expiresAt, scope());
+    Access access = node.client().access();
+    AccessKey token =
+        hideData
+            ? access.createKeyWithoutData(client, roles, expiresAt, scope())
+            : access.createKey(client, roles, expiresAt, scope());
     // Only the key, so that scripts can store the output in a file.
     terminal.print(output.json() ? AnswerJson.of(token).encode() : token.secret().orElseThrow());
   }
