@@ -13,7 +13,7 @@ CORPORA = (
     ("adversarial", 100_000, "ranges and negations, without equality"),
     ("wide", 100_000, "80 fields in a message"),
     ("texts", 10_000, "parts of texts"),
-    ("formulas", 10_000, "about 30 [shared expressions](../rules/expressions.md#speed)"),
+    ("formulas", 10_000, "about 30 [shared expressions](../reference/expressions.md#speed)"),
     ("patterns", 10_000, "regular expressions"),
     ("choices", 10_000, "`or` within `and`"),
 )

@@ -193,6 +193,6 @@ record FeelFunctions(String name, List<Term> arguments, Names names) {
   private DmnRefusal refusal() {
     return DmnRefusal.unsupported(
         "'" + name + "' with " + arguments.size() + " arguments",
-        "docs/rules/dmn.md lists the functions");
+        "docs/reference/dmn.md lists the functions");
   }
 }

@@ -244,7 +244,7 @@ final class FeelParser {
   private Term call(String name) throws DmnRefusal {
     if (!names.isFunction(name) && !FeelFunctions.NAMES.contains(name)) {
       throw DmnRefusal.unsupported(
-          "the function '" + name + "'", "docs/rules/dmn.md lists the functions");
+          "the function '" + name + "'", "docs/reference/dmn.md lists the functions");
     }
     List<Term> arguments = elements(")");
     return names.isFunction(name)

@@ -210,7 +210,7 @@ final class FeelText {
   }
 
   DmnRefusal unexpected() {
-    String hint = "docs/rules/dmn.md lists the FEEL that can be used";
+    String hint = "docs/reference/dmn.md lists the FEEL that can be used";
     if (atEnd()) {
       return DmnRefusal.invalid("the expression is incomplete", hint);
     }

@@ -131,7 +131,7 @@ final class MutationTest {
   }
 
   private static boolean isGuide(Path page) {
-    return page.toString().endsWith(".md") && !page.getParent().endsWith("reference");
+    return page.toString().endsWith(".md") && !page.endsWith("reference/tasks.md");
   }
 
   private static List<Model> models(Path folder) throws IOException {

@@ -30,7 +30,7 @@ final class ReplicaFindings {
           new Advice(
               true,
               "raise facts.windowBytesMax or the heap on all coordinators; see"
-                  + " docs/rules/decisions.md"),
+                  + " docs/reference/windows.md"),
           "namespaces",
           new Advice(
               true,
