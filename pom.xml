@@ -61,6 +61,7 @@
 
     <antlr.version>4.13.2</antlr.version>
     <archunit.version>1.5.0</archunit.version>
+    <aws-sdk.version>2.59.7</aws-sdk.version>
     <error-prone.version>2.52.0</error-prone.version>
     <google-java-format.version>1.37.0</google-java-format.version>
     <hazelcast.version>5.3.8</hazelcast.version>
@@ -97,6 +98,7 @@
     <re2j.version>1.8</re2j.version>
     <slf4j.version>2.0.17</slf4j.version>
     <snakeyaml-engine.version>2.10</snakeyaml-engine.version>
+    <tink.version>1.24.0</tink.version>
     <vertx.version>5.2.3</vertx.version>
 
     <test.jvm.args>-Xss2m -XX:+UseCompactObjectHeaders -XX:+ExitOnOutOfMemoryError --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.jvm.args>
@@ -398,6 +400,17 @@
         <groupId>org.apache.kafka</groupId>
         <artifactId>kafka-metadata</artifactId>
         <version>${kafka.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.google.crypto.tink</groupId>
+        <artifactId>tink</artifactId>
+        <version>${tink.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>com.google.code.findbugs</groupId>
+            <artifactId>jsr305</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>com.google.re2j</groupId>

@@ -327,6 +327,29 @@ history:
   # deleted first.
   retentionBytes: 100Gi
 
+# Backups that the cluster writes by itself. All coordinators of a cluster need the same values. See `docs/operate/backups.md`.
+backup:
+  # A folder that all coordinators share, or `s3://BUCKET/PREFIX`; empty: off.
+  target: ""
+  # Time from the beginning of a backup to that of the next one; at least 1s.
+  every: 15m
+  # Age at which a backup is deleted, unless it is the last good one.
+  keep: 30d
+  # File with the key that encrypts the backups; `distric backup key` creates it.
+  keyFile: ""
+  # Folder with the jars of the package for S3; empty: the package is on the class path.
+  packageDir: ""
+  # URL of a store other than Amazon's, such as `https://s3.example.com`.
+  endpoint: ""
+  # Region of the bucket; empty: `us-east-1` if an endpoint is set, and otherwise as in other
+  # programs for AWS, for example from `AWS_REGION`.
+  region: ""
+  # Id of the access key for S3; empty: as in other programs for AWS, for example from
+  # `AWS_ACCESS_KEY_ID` or from the role of the machine.
+  accessKey: ""
+  # Secret of the access key. Prefer `DISTRIC_BACKUP_SECRET_KEY_FILE`, which names a file.
+  secretKey: ""
+
 # Messages from Kafka topics. All coordinators of a cluster need the same values. See `docs/connect/sources.md`.
 kafka:
   # Addresses of Kafka brokers, separated by commas, such as

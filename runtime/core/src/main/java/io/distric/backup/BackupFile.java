@@ -38,7 +38,7 @@ public final class BackupFile {
   private BackupFile() {}
 
   /** Receives the files of a backup, in their order. */
-  interface Reader {
+  public interface Reader {
     /**
      * Reads the content of a file, or a part of it.
      *
@@ -55,18 +55,37 @@ public final class BackupFile {
    *     the operator
    */
   public static BackupInfo verify(Path file) throws IOException {
-    return read(file, (info, name, changed, content) -> {});
+    return at(file).verify();
+  }
+
+  /** Returns the backup in a file. */
+  public static BackupSource at(Path file) {
+    return new Zip(file);
+  }
+
+  private record Zip(Path file) implements BackupSource {
+    @Override
+    public BackupInfo read(Reader reader) throws IOException {
+      return BackupFile.read(Files.newInputStream(file), toString(), reader);
+    }
+
+    @Override
+    public long bytes() throws IOException {
+      return Files.size(file);
+    }
+
+    @Override
+    public String toString() {
+      return file.toString();
+    }
   }
 
   /**
-   * Does the same as {@link #verify}, and passes all files on. They are only valid if this method
-   * returns, and if the result does not name their namespace as skipped.
+   * Does the same as {@link BackupSource#read} for a stream, and closes it.
+   *
+   * @param file its name in messages
    */
-  static BackupInfo read(Path file, Reader reader) throws IOException {
-    return read(Files.newInputStream(file), file, reader);
-  }
-
-  private static BackupInfo read(InputStream in, Path file, Reader reader) throws IOException {
+  public static BackupInfo read(InputStream in, String file, Reader reader) throws IOException {
     StringBuilder found = new StringBuilder();
     Parts parts = new Parts(file, reader);
     BackupInfo info = null;
@@ -104,7 +123,7 @@ public final class BackupFile {
 
     private static final int REASON_BYTES_MAX = 8 << 10;
 
-    private final Path file;
+    private final String file;
     private final Reader reader;
     private final Map<String, String> ids = new TreeMap<>();
     private final Map<String, String> skipped = new TreeMap<>();
@@ -112,7 +131,7 @@ public final class BackupFile {
     /** By the names of the namespaces. The next file can say that the writer has skipped one. */
     private final SortedMap<String, IOException> failures = new TreeMap<>();
 
-    Parts(Path file, Reader reader) {
+    Parts(String file, Reader reader) {
       this.file = file;
       this.reader = reader;
     }
@@ -159,7 +178,7 @@ public final class BackupFile {
   }
 
   /** Keeps a reader from taking the files of a nested backup for those of another one. */
-  private static Reader ofNamespace(BackupInfo outer, Path file, Reader reader) {
+  private static Reader ofNamespace(BackupInfo outer, String file, Reader reader) {
     return (info, name, changed, content) -> {
       if (!info.cluster().equals(outer.namespaces().get(info.namespace()))) {
         throw damaged(file, "it has a namespace that its description lacks", null);
@@ -168,7 +187,7 @@ public final class BackupFile {
     };
   }
 
-  private static BackupInfo first(ZipEntry entry, InputStream content, Path file)
+  private static BackupInfo first(ZipEntry entry, InputStream content, String file)
       throws IOException {
     if (!entry.getName().equals(BackupInfo.FILE)) {
       throw damaged(file, "the file has another format", null);
@@ -176,7 +195,7 @@ public final class BackupFile {
     return BackupInfo.read(content);
   }
 
-  private static IOException damaged(Path file, String why, @Nullable Exception cause) {
+  private static IOException damaged(String file, String why, @Nullable Exception cause) {
     return new IOException(
         "'%s' is not a complete backup: %s. Use another backup".formatted(file, why), cause);
   }

@@ -70,7 +70,7 @@ public record BackupInfo(
   }
 
   /** Returns the description without the namespaces that could not be saved. */
-  BackupInfo without(Map<String, String> reasons) {
+  public BackupInfo without(Map<String, String> reasons) {
     Map<String, String> saved = new TreeMap<>(namespaces);
     saved.keySet().removeAll(reasons.keySet());
     return new BackupInfo(
@@ -85,7 +85,8 @@ public record BackupInfo(
    */
   public record Position(long term, long index) {}
 
-  void writeTo(OutputStream out) throws IOException {
+  /** Writes the description, without {@link #skipped}. */
+  public void writeTo(OutputStream out) throws IOException {
     StringBuilder text = new StringBuilder();
     boolean plain = namespace.isEmpty() && namespaces.isEmpty();
     text.append("format=").append(plain ? FORMAT : FORMAT_WITH_NAMESPACES).append('\n');
@@ -104,7 +105,8 @@ public record BackupInfo(
     out.write(text.toString().getBytes(StandardCharsets.UTF_8));
   }
 
-  static BackupInfo read(InputStream in) throws IOException {
+  /** Reads the result of {@link #writeTo}. */
+  public static BackupInfo read(InputStream in) throws IOException {
     Properties values = new Properties();
     values.load(in);
     String format = values.getProperty("format");

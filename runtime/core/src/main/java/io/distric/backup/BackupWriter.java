@@ -18,7 +18,7 @@ import java.util.zip.ZipOutputStream;
  * Writes a backup as a ZIP file. The last file in it contains the checksums of all others. Confined
  * to one thread.
  */
-public final class BackupWriter {
+public final class BackupWriter implements BackupOutput {
 
   /** Name of the file with the checksums, in the format of the program {@code sha256sum}. */
   static final String CHECKSUMS = "SHA256SUMS";
@@ -31,17 +31,6 @@ public final class BackupWriter {
     zip = new ZipOutputStream(out);
     zip.setLevel(Deflater.BEST_SPEED);
     add(BackupInfo.FILE, info.created(), info::writeTo);
-  }
-
-  /** Adds the state of a replicated log. */
-  public void addLog(String log, Instant now, Content state) throws IOException {
-    add(BackupFile.LOGS + log, now, state);
-  }
-
-  /** Adds a file of a partition's event journal. */
-  public void addJournal(int partition, String file, Instant changed, Content content)
-      throws IOException {
-    add(BackupFile.JOURNALS + partition + "/" + file, changed, content);
   }
 
   /**
@@ -66,7 +55,8 @@ public final class BackupWriter {
     add(BackupFile.NAMESPACES + name + BackupFile.SKIPPED, now, out -> out.write(text));
   }
 
-  private void add(String name, Instant changed, Content content) throws IOException {
+  @Override
+  public void add(String name, Instant changed, Content content) throws IOException {
     MessageDigest digest = Sha256.digest();
     ZipEntry entry = new ZipEntry(name);
     entry.setLastModifiedTime(FileTime.from(changed));

@@ -45,7 +45,8 @@ public final class RestoredFolder {
    * @param hold whether the new cluster starts no work until it is released
    * @throws IOException if this is not possible; the message is for the operator
    */
-  public static Result create(Path backup, Path target, String node, boolean replace, boolean hold)
+  public static Result create(
+      BackupSource backup, Path target, String node, boolean replace, boolean hold)
       throws IOException {
     Path data = target.toAbsolutePath().normalize();
     boolean filled = hasFiles(data);
@@ -91,12 +92,11 @@ public final class RestoredFolder {
     }
   }
 
-  private static BackupInfo fill(Path backup, Path folder, String node, boolean hold)
+  private static BackupInfo fill(BackupSource backup, Path folder, String node, boolean hold)
       throws IOException {
     Map<String, RestoredData> parts = new TreeMap<>();
     BackupInfo info =
-        BackupFile.read(
-            backup,
+        backup.read(
             (of, name, changed, content) ->
                 parts
                     .computeIfAbsent(

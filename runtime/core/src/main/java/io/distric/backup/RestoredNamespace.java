@@ -54,7 +54,7 @@ public record RestoredNamespace(
    * @throws IOException if this is not possible; the message is for the operator
    */
   public static BackupInfo create(
-      Path backup,
+      BackupSource backup,
       String namespace,
       Path dataFolder,
       String name,
@@ -102,11 +102,10 @@ public record RestoredNamespace(
     }
   }
 
-  private static BackupInfo fill(Path backup, String namespace, RestoredData target)
+  private static BackupInfo fill(BackupSource backup, String namespace, RestoredData target)
       throws IOException {
     BackupInfo whole =
-        BackupFile.read(
-            backup,
+        backup.read(
             (of, file, changed, content) -> {
               if (of.namespace().equals(namespace)) {
                 target.restore(of, file, changed, content);

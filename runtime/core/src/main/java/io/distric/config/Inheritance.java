@@ -25,6 +25,7 @@ enum Inheritance {
       replica: host port electionTimeoutMin electionTimeoutMax snapshotLogBytes snapshotInterval
       replica: segmentBytes freeSpaceMin firstElectionTimeoutMin firstElectionTimeoutMax
       replica: entryBytesMax closeTimeout folderAwayMax advertise
+      backup: target every keep keyFile packageDir endpoint region accessKey secretKey
       stream: queueBytesMax frameBytesMax
       catalog: uploadBytesMax entryBytesMax
       namespaces: catalogDir configDir

@@ -46,6 +46,7 @@ public record LoadedConfig(NodeConfig config, Map<String, Setting> settings) {
     private static final Set<String> SECRETS =
         Set.of(
             "http.key",
+            "backup.secretKey",
             "history.password",
             "mqtt.password",
             "oidc.clientSecret",

@@ -18,6 +18,7 @@ import java.util.Set;
  * @param replica section {@code replica}
  * @param journal section {@code journal}
  * @param history section {@code history}
+ * @param backup section {@code backup}
  * @param kafka section {@code kafka}
  * @param mqtt section {@code mqtt}
  * @param stream section {@code stream}
@@ -48,6 +49,7 @@ public record NodeConfig(
     ReplicaConfig replica,
     JournalConfig journal,
     HistoryConfig history,
+    BackupConfig backup,
     KafkaConfig kafka,
     MqttConfig mqtt,
     StreamConfig stream,
@@ -89,6 +91,7 @@ public record NodeConfig(
         replica,
         journal,
         history,
+        backup,
         kafka,
         mqtt,
         stream,

@@ -309,6 +309,18 @@ public final class Metrics {
   /** Gauge: seconds until the TLS certificate of this node expires; below 0, it has expired. */
   public static final String CERTIFICATE_EXPIRES = "distric.certificate.expires";
 
+  /** Gauge: seconds since the last good scheduled backup began, or since they were turned on. */
+  public static final String BACKUP_AGE = "distric.backup.age";
+
+  /** Gauge: planned seconds between two scheduled backups. */
+  public static final String BACKUP_INTERVAL = "distric.backup.interval";
+
+  /** Gauge: 1 if the cluster has written a good backup to its target, else 0. */
+  public static final String BACKUP_SAVED = "distric.backup.saved";
+
+  /** Gauge: 1 if the last scheduled backup, or the deletion of old ones, has failed, else 0. */
+  public static final String BACKUP_FAILING = "distric.backup.failing";
+
   /** Counter: log lines that were dropped because they could not be written in time. */
   public static final String LOG_DROPPED = "distric.log.dropped";
 

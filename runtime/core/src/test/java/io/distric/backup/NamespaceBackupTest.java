@@ -58,7 +58,7 @@ class NamespaceBackupTest {
     Path data = dir.resolve("data");
 
     // when
-    RestoredFolder.create(backup, data, "n1", false, false);
+    RestoredFolder.create(BackupFile.at(backup), data, "n1", false, false);
 
     // then
     List<RestoredNamespace> waiting = RestoredNamespace.in(data);
@@ -91,7 +91,8 @@ class NamespaceBackupTest {
       Path data = dir.resolve("data" + length);
 
       // when
-      BackupInfo info = RestoredFolder.create(backup, data, "n1", false, false).info();
+      BackupInfo info =
+          RestoredFolder.create(BackupFile.at(backup), data, "n1", false, false).info();
 
       // then
       assertEquals(Map.of("pay", "no leader"), info.skipped());
@@ -100,7 +101,9 @@ class NamespaceBackupTest {
       assertTrue(hasState(data, "state of b"));
       assertRefused(
           "could not be saved: no leader",
-          () -> RestoredNamespace.create(backup, "pay", data, "pay", false, OptionalInt.empty()));
+          () ->
+              RestoredNamespace.create(
+                  BackupFile.at(backup), "pay", data, "pay", false, OptionalInt.empty()));
     }
   }
 
@@ -125,7 +128,8 @@ class NamespaceBackupTest {
             Map.of("pay", alone("pay", "a"), "pay2", alone("pay2", "b")));
 
     // when
-    RestoredNamespace.create(backup, "pay2", data, "copy", false, OptionalInt.empty());
+    RestoredNamespace.create(
+        BackupFile.at(backup), "pay2", data, "copy", false, OptionalInt.empty());
 
     // then
     List<RestoredNamespace> waiting = RestoredNamespace.in(data);
@@ -134,7 +138,9 @@ class NamespaceBackupTest {
     assertFalse(hasState(data, "state of a"));
     assertRefused(
         "already waits",
-        () -> RestoredNamespace.create(backup, "pay", data, "copy", false, OptionalInt.empty()));
+        () ->
+            RestoredNamespace.create(
+                BackupFile.at(backup), "pay", data, "copy", false, OptionalInt.empty()));
   }
 
   @Test
@@ -147,21 +153,33 @@ class NamespaceBackupTest {
     // when
     assertRefused(
         "only [pay]",
-        () -> RestoredNamespace.create(pay, "x", data, "x", false, OptionalInt.empty()));
+        () ->
+            RestoredNamespace.create(
+                BackupFile.at(pay), "x", data, "x", false, OptionalInt.empty()));
     assertRefused(
         "the name",
-        () -> RestoredNamespace.create(pay, "pay", data, "../x", false, OptionalInt.empty()));
+        () ->
+            RestoredNamespace.create(
+                BackupFile.at(pay), "pay", data, "../x", false, OptionalInt.empty()));
     assertRefused(
         "the name",
-        () -> RestoredNamespace.create(pay, "pay", data, "default", false, OptionalInt.empty()));
+        () ->
+            RestoredNamespace.create(
+                BackupFile.at(pay), "pay", data, "default", false, OptionalInt.empty()));
     assertRefused(
         "not the data",
-        () -> RestoredNamespace.create(pay, "pay", empty, "x", false, OptionalInt.empty()));
-    assertRefused("--namespace pay", () -> RestoredFolder.create(pay, empty, "", false, false));
+        () ->
+            RestoredNamespace.create(
+                BackupFile.at(pay), "pay", empty, "x", false, OptionalInt.empty()));
+    assertRefused(
+        "--namespace pay",
+        () -> RestoredFolder.create(BackupFile.at(pay), empty, "", false, false));
     Files.writeString(data.resolve("raft/groups"), "1 tasks-0\n2 tasks-1\n");
     assertRefused(
         "partitions=1",
-        () -> RestoredNamespace.create(pay, "pay", data, "x", false, OptionalInt.empty()));
+        () ->
+            RestoredNamespace.create(
+                BackupFile.at(pay), "pay", data, "x", false, OptionalInt.empty()));
 
     // then
     assertFalse(Files.exists(empty));
@@ -175,7 +193,7 @@ class NamespaceBackupTest {
 
   private Path coordinator() throws IOException {
     Path data = dir.resolve("data");
-    RestoredFolder.create(cluster(Map.of(), Map.of()), data, "n1", false, false);
+    RestoredFolder.create(BackupFile.at(cluster(Map.of(), Map.of())), data, "n1", false, false);
     return data;
   }
 

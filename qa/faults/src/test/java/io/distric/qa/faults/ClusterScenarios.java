@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.api.Cursor;
+import io.distric.backup.BackupFile;
 import io.distric.backup.RestoredFolder;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -118,7 +119,8 @@ record ClusterScenarios(ClusterProcesses cluster) {
     Cursor cursor = accepted(cluster.url(i));
     Cursor.Position old = cursor.positions().getFirst();
     int copy = cluster.size();
-    RestoredFolder.create(backup, cluster.data(copy), ClusterLinks.name(copy), false, false);
+    RestoredFolder.create(
+        BackupFile.at(backup), cluster.data(copy), ClusterLinks.name(copy), false, false);
     Files.delete(backup);
     cluster.restart(copy, Map.of("cluster.coordinators", "", "gossip.enabled", "false"));
     cluster.awaitReady(copy);

@@ -26,9 +26,12 @@ final class AlertRulesTest {
   /** A metric, with the labels that a rule selects. */
   private static final Pattern SELECTOR = Pattern.compile("(distric_\\w+)(?:\\{([^}]*)})?");
 
-  /** Only nodes with a history database, TLS or a source of messages have these metrics. */
+  /** Only nodes with scheduled backups, a history database, TLS or a source have these metrics. */
   private static final Set<String> OPTIONAL =
       Set.of(
+          "distric_backup_age",
+          "distric_backup_interval",
+          "distric_backup_failing",
           "distric_history_lag",
           "distric_certificate_expires",
           "distric_source_failing",

@@ -1,6 +1,7 @@
 package io.distric.verticle.cli;
 
 import io.distric.api.ProblemCode;
+import io.distric.backup.target.UnusableObjectException;
 import io.distric.client.DistricException;
 import io.distric.config.ConfigException;
 import io.distric.dsl.value.ValueTooLargeException;
@@ -156,6 +157,7 @@ public final class Cli {
       // The message of the operating system does not name the folder.
       case IOException _ when message.equals("Is a directory") ->
           "a folder was given where a file is needed; check the arguments";
+      case UnusableObjectException _ -> message;
       case IOException _ when broken.getClass() == IOException.class -> message;
       // Without the type, the message is often only a path.
       default -> broken.getClass().getSimpleName() + ": " + message;

@@ -107,7 +107,7 @@ enum CommandName {
   NAMESPACE("Cluster", "create, place and delete namespaces", NamespaceCommand::new),
   EVENT("Cluster", "print events of the cluster as they happen", EventCommand::new),
   WEBHOOK("Cluster", "create, list and delete webhooks for events", WebhookCommand::new),
-  BACKUP("Cluster", "write, check and restore backups", BackupCommand::new),
+  BACKUP("Cluster", "write, list, check and restore backups", BackupCommand::new),
   TOKEN("Cluster", "create, list and revoke access keys", TokenCommand::new),
   AUDIT("Cluster", "show and verify the audit log", AuditCommand::new),
   SIMULATE("Cluster", "simulate gossip between many members", SimulateCommand::new),

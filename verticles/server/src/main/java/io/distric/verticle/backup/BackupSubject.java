@@ -4,6 +4,7 @@ import io.distric.facts.FactsLog;
 import io.distric.verticle.route.Routes;
 import io.distric.verticle.running.RunningNamespace;
 import io.distric.verticle.running.Subject;
+import java.io.IOException;
 import java.util.List;
 
 /** Writes the backups of a namespace, and ends its hold after a restore. */
@@ -25,6 +26,13 @@ public final class BackupSubject implements Subject {
         new BackupRoutes(backup, namespace.clients.gate()::keyOf),
         new ReleaseRoute(
             new ClusterHold(namespace.gateway, namespace::reportedStatus), namespace.reads));
+  }
+
+  /** Starts the scheduled backups of the cluster, if it has a target. Only for {@code default}. */
+  public void schedule() throws IOException {
+    if (namespace.config.backup().enabled()) {
+      new ScheduledBackups(namespace, backup, others).start();
+    }
   }
 
   /** Lets a backup of the cluster take this namespace from this node. */

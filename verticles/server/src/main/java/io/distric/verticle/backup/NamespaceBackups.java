@@ -2,6 +2,7 @@ package io.distric.verticle.backup;
 
 import io.distric.access.NamespaceInfo;
 import io.distric.api.ProblemCode;
+import io.distric.backup.target.Upload;
 import io.distric.verticle.cluster.NamespaceDirectory.Holder;
 import io.distric.verticle.entrance.Fronts;
 import io.distric.verticle.refusal.RefusedException;
@@ -40,14 +41,14 @@ public final class NamespaceBackups {
   private final Fronts fronts;
 
   /** By the ids of the namespaces. */
-  private final Map<String, BackupRoutes.Source> local = new ConcurrentHashMap<>();
+  private final Map<String, NodeBackup> local = new ConcurrentHashMap<>();
 
   public NamespaceBackups(Fronts fronts) {
     this.fronts = fronts;
   }
 
   /** Uses a namespace of this node until the result is closed. */
-  AutoCloseable add(String id, BackupRoutes.Source source) {
+  AutoCloseable add(String id, NodeBackup source) {
     local.put(id, source);
     return () -> local.remove(id, source);
   }
@@ -68,8 +69,7 @@ public final class NamespaceBackups {
     List<NamespaceInfo> required = new ArrayList<>();
     for (NamespaceInfo namespace : listed.values()) {
       boolean hasData = namespace.state() != NamespaceInfo.State.CREATING;
-      boolean runs = local.containsKey(namespace.id()) || !holders(namespace).isEmpty();
-      if (runs || (hasData && order.skipsBroken())) {
+      if (runs(namespace) || (hasData && order.skipsBroken())) {
         required.add(namespace);
       } else if (hasData) {
         throw new RefusedException(
@@ -83,6 +83,22 @@ public final class NamespaceBackups {
     return required;
   }
 
+  /** Returns whether each namespace runs on a coordinator that answers. */
+  boolean allRun() {
+    return listed().values().stream().allMatch(this::runs);
+  }
+
+  private boolean runs(NamespaceInfo namespace) {
+    return local.containsKey(namespace.id()) || !holders(namespace).isEmpty();
+  }
+
+  /** Returns the request of the cluster itself. */
+  BackupRoutes.Order scheduled() {
+    // Without certificates, the coordinators send each other this key without TLS in any case.
+    return new BackupRoutes.Order(
+        true, true, fronts.config().tls().enabled() ? "" : fronts.clusterKey());
+  }
+
   private List<Holder> holders(NamespaceInfo namespace) {
     return fronts.directory().serving(namespace);
   }
@@ -90,13 +106,31 @@ public final class NamespaceBackups {
   /** Writes the complete backup of one namespace. */
   void write(NamespaceInfo namespace, OutputStream out, BackupRoutes.Order order)
       throws IOException, InterruptedException {
-    BackupRoutes.Source here = local.get(namespace.id());
+    NodeBackup here = local.get(namespace.id());
     if (here != null) {
       here.writeTo(out, order);
       return;
     }
     try (InputStream backup = fetch(namespace, order)) {
       backup.transferTo(out);
+    }
+  }
+
+  /** Adds one namespace to a backup in a target. */
+  void upload(NamespaceInfo namespace, Upload upload, BackupRoutes.Order order)
+      throws IOException, InterruptedException {
+    NodeBackup here = local.get(namespace.id());
+    if (here != null) {
+      here.upload(upload, order);
+      return;
+    }
+    if (!fronts.config().http().tls() && order.key().isEmpty() && fronts.gate().asksForKey()) {
+      throw new IOException(
+          "it runs only on other coordinators, and the key of a cluster with certificates is not"
+              + " sent without TLS; set http.tls");
+    }
+    try (InputStream backup = fetch(namespace, order)) {
+      upload.addZip(namespace.name(), namespace.id(), backup);
     }
   }
 

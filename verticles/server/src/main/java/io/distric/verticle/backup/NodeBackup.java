@@ -3,8 +3,10 @@ package io.distric.verticle.backup;
 import io.distric.access.NamespaceInfo;
 import io.distric.api.ProblemCode;
 import io.distric.backup.BackupInfo;
+import io.distric.backup.BackupOutput;
 import io.distric.backup.BackupWriter;
 import io.distric.backup.NamespaceBudget;
+import io.distric.backup.target.Upload;
 import io.distric.config.Scope;
 import io.distric.facts.FactsLog;
 import io.distric.facts.FactsMachine;
@@ -75,14 +77,44 @@ final class NodeBackup implements BackupRoutes.Source {
       throws IOException, InterruptedException {
     Map<String, StateCopy> copies = new LinkedHashMap<>();
     try {
-      write(out, order, copies);
+      Plan plan = copy(order, copies);
+      BackupWriter backup = new BackupWriter(out, plan.info);
+      write(plan.info, copies, backup);
+      for (NamespaceInfo other : plan.contained) {
+        add(backup, other, plan.info.created(), order);
+      }
+      backup.finish();
     } finally {
       copies.values().forEach(StateCopy::close);
     }
   }
 
+  /** Does the same as {@link #writeTo} for a target. Leaves out namespaces that fail. */
+  void upload(Upload upload, BackupRoutes.Order order) throws IOException, InterruptedException {
+    Map<String, StateCopy> copies = new LinkedHashMap<>();
+    try {
+      Plan plan = copy(order, copies);
+      write(plan.info, copies, upload.part(plan.info));
+      for (NamespaceInfo other : plan.contained) {
+        try {
+          others.upload(other, upload, order);
+        } catch (IOException | RuntimeException failed) {
+          if (upload.hasFailed() || Thread.currentThread().isInterrupted()) {
+            throw failed;
+          }
+          upload.skip(other.name(), FailureText.of(failed));
+        }
+      }
+    } finally {
+      copies.values().forEach(StateCopy::close);
+    }
+  }
+
+  /** The description of a backup, and the other namespaces that it must have. */
+  private record Plan(BackupInfo info, List<NamespaceInfo> contained) {}
+
   /** Adds each copy of a log to a map, so that the caller can close it. */
-  private void write(OutputStream out, BackupRoutes.Order order, Map<String, StateCopy> copies)
+  private Plan copy(BackupRoutes.Order order, Map<String, StateCopy> copies)
       throws IOException, InterruptedException {
     List<SupervisedGroup> logs = confirmedLogs();
     Map<String, NamespaceInfo> listed = listed();
@@ -97,11 +129,10 @@ final class NodeBackup implements BackupRoutes.Source {
       throw new IOException("a namespace was created or deleted meanwhile; repeat it");
     }
     List<NamespaceInfo> contained = others.required(listed, order);
-    Instant now = Instant.now();
     BackupInfo info =
         new BackupInfo(
             ProductVersion.text(),
-            now,
+            Instant.now(),
             identity.clusterId(),
             identity.nodeId(),
             order.history(),
@@ -109,22 +140,25 @@ final class NodeBackup implements BackupRoutes.Source {
             namespace,
             ids(contained),
             NamespaceBudget.of(scope));
-    BackupWriter backup = new BackupWriter(out, info);
-    for (Map.Entry<String, StateCopy> copy : copies.entrySet()) {
-      backup.addLog(copy.getKey(), now, copy.getValue().state()::writeTo);
+    return new Plan(info, contained);
+  }
+
+  /** Closes each copy when it is written, so that a slow receiver keeps less memory in use. */
+  private void write(BackupInfo info, Map<String, StateCopy> copies, BackupOutput backup)
+      throws IOException {
+    for (String log : List.copyOf(copies.keySet())) {
+      try (StateCopy copy = Objects.requireNonNull(copies.remove(log), "the name is a key")) {
+        backup.addLog(log, info.created(), copy.state()::writeTo);
+      }
     }
-    for (int p = 0; order.history() && p < partitions.size(); p++) {
+    for (int p = 0; info.history() && p < partitions.size(); p++) {
       int partition = p;
-      StateCopy state = Objects.requireNonNull(copies.get(Partitions.group(p)), "each has a log");
+      var at = Objects.requireNonNull(info.logs().get(Partitions.group(p)), "each has a log");
       JournalCopy.write(
           partitions.journal(p),
-          state.index(),
+          at.index(),
           (name, changed, content) -> backup.addJournal(partition, name, changed, content));
     }
-    for (NamespaceInfo other : contained) {
-      add(backup, other, now, order);
-    }
-    backup.finish();
   }
 
   private Map<String, NamespaceInfo> listed() {

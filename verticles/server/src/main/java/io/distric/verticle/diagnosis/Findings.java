@@ -8,6 +8,7 @@ import io.distric.verticle.diagnosis.Diagnosis.Report;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 
 /** Collects the answers of coordinators, and lists the findings. Confined to one thread. */
 public final class Findings {
@@ -40,11 +41,25 @@ public final class Findings {
   }
 
   /**
-   * Adds those findings of a coordinator that name a namespace. Only it can ask the others why a
-   * namespace does not work there.
+   * Adds those findings of a coordinator that only it can know: why a namespace does not work on
+   * the others, and why a backup failed.
    */
-  public void addOfNamespaces(List<OpenPoint> all) {
-    all.stream().filter(it -> it.what().startsWith("namespace '")).forEach(this::add);
+  public void addOfCoordinator(List<OpenPoint> all) {
+    all.stream()
+        .filter(
+            it ->
+                it.what().startsWith("namespace '") || it.what().startsWith(BackupFindings.FAILURE))
+        .forEach(this::add);
+  }
+
+  /** Adds why the last scheduled backup failed. */
+  public void addBackupFailure(String what) {
+    found.add(BackupFindings.failure(what));
+  }
+
+  /** Describes the age of the last good backup; empty without scheduled backups. */
+  public Optional<String> backupAge() {
+    return BackupFindings.summary(reports);
   }
 
   /** Adds the first page of the list of pauses. */
@@ -60,6 +75,7 @@ public final class Findings {
   /** Returns each finding once, problems before hints. */
   public List<Finding> list() {
     List<Finding> all = new ArrayList<>(reports.isEmpty() ? List.of() : Diagnosis.of(reports));
+    all.addAll(BackupFindings.of(reports));
     all.addAll(found);
     return all.stream().distinct().sorted(Comparator.comparing(it -> !it.problem())).toList();
   }

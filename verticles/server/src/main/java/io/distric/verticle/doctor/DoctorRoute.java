@@ -8,6 +8,7 @@ import io.distric.client.model.SecretReport;
 import io.distric.codec.JsonText;
 import io.distric.protocol.Addresses;
 import io.distric.protocol.Question;
+import io.distric.verticle.backup.BackupState;
 import io.distric.verticle.cluster.Coordinators;
 import io.distric.verticle.diagnosis.Diagnosis;
 import io.distric.verticle.diagnosis.Finding;
@@ -124,6 +125,10 @@ record DoctorRoute(
     }
     findings.add(new SecretReport(Json.parseObject(secretReport.toString())));
     findings.addPauses(Json.parseObject(pauses.list(Findings.PAUSES_MAX).toString()));
+    BackupState.of(namespace)
+        .map(BackupState::failure)
+        .filter(failure -> !failure.isEmpty())
+        .ifPresent(findings::addBackupFailure);
     return findings.list();
   }
 

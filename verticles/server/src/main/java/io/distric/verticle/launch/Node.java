@@ -215,6 +215,7 @@ public final class Node implements RunningNode {
         (other, entrances, wanted) ->
             serve(new Subjects(other, namespaces, backups, metrics), opened, entrances, wanted),
         () -> handsOver);
+    subjects.backup.schedule();
 
     Readiness readiness = home.readiness();
     subjects.awaitReachable(readiness);

@@ -18,7 +18,7 @@ final class SharedFile {
   /** Sections and keys that only coordinators use. */
   private static final Pattern OF_COORDINATORS =
       Pattern.compile(
-          "(catalog|evaluate|history|ingest|journal|kafka|mqtt|replica|stream|webhook)\\..*"
+          "(backup|catalog|evaluate|history|ingest|journal|kafka|mqtt|replica|stream|webhook)\\..*"
               + "|cluster\\.host|ports\\.(admin|grpc|tcp)");
 
   private final LoadedConfig loaded;

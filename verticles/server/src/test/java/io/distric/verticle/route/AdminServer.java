@@ -248,6 +248,7 @@ public final class AdminServer implements AutoCloseable {
         plain.replica(),
         plain.journal(),
         plain.history(),
+        plain.backup(),
         plain.kafka(),
         plain.mqtt(),
         limits,

@@ -5,15 +5,22 @@ import io.distric.access.NamespaceList;
 import io.distric.api.ProblemCode;
 import io.distric.backup.BackupFile;
 import io.distric.backup.BackupInfo;
+import io.distric.backup.BackupSource;
 import io.distric.backup.RestoredFolder;
 import io.distric.backup.RestoredNamespace;
+import io.distric.backup.target.BackupKey;
+import io.distric.backup.target.BackupTarget;
+import io.distric.backup.target.StoredBackup;
 import io.distric.client.Client;
+import io.distric.config.ConfigException;
 import io.distric.verticle.cli.client.NodeOption;
 import io.distric.verticle.cli.session.CliCommand;
 import io.distric.verticle.cli.session.CliException;
 import io.distric.verticle.cli.session.ExitCode;
+import io.distric.verticle.cli.session.OutputOption;
 import io.distric.verticle.cli.session.Session;
 import io.distric.verticle.cli.session.Terminal;
+import io.distric.verticle.diagnosis.BackupFindings;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.channels.Channels;
@@ -22,6 +29,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.OptionalInt;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -30,11 +39,13 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code distric backup create|verify|restore}. */
+/** {@code distric backup create|key|list|verify|restore}. */
 @Command(
     description = {
       "create: writes a backup of a cluster, or of one namespace, to a file.",
-      "verify: checks that a backup is complete and unchanged.",
+      "key: writes a new key for scheduled backups to a file.",
+      "list: lists the scheduled backups in a target, which is a folder or s3://BUCKET/PREFIX.",
+      "verify: checks that a backup is complete and unchanged; of a target, the newest one.",
       "restore: creates the data folder --data for the first node of a new cluster. With"
           + " --namespace, adds this namespace to the coordinator that has the folder."
     })
@@ -42,17 +53,24 @@ public final class BackupCommand implements CliCommand {
 
   enum Verb {
     create,
+    key,
+    list,
     verify,
     restore
   }
 
   @Mixin private final NodeOption node = new NodeOption();
+  @Mixin private final TargetOptions targets = new TargetOptions();
+  @Mixin private final OutputOption output = new OutputOption();
 
   @Parameters(index = "0", description = "${COMPLETION-CANDIDATES}")
   private Verb verb = Verb.verify;
 
-  @Parameters(index = "1", paramLabel = "FILE", description = "The backup.")
-  private Path file = Path.of("");
+  @Parameters(index = "1", paramLabel = "FILE|TARGET", description = "The file, or the target.")
+  private String place = "";
+
+  @Option(names = "--all", description = "For list: all backups, instead of the newest 20.")
+  private boolean all;
 
   @Option(
       names = "--without-history",
@@ -110,15 +128,66 @@ public final class BackupCommand implements CliCommand {
         && (verb != Verb.create || !Set.of("", NamespaceInfo.DEFAULT).contains(restoredAlone()))) {
       throw CliException.usage("--skip-broken is an option of 'backup create' for a whole cluster");
     }
+    if (verb != Verb.list && (all || output.json() || output.names())) {
+      throw CliException.usage("--all and --output are options of 'backup list'");
+    }
     switch (verb) {
-      case create -> create(terminal, node.client());
-      case verify -> verify(terminal);
-      case restore -> restore(terminal);
+      case create -> create(terminal, file(), node.client());
+      case key -> createKey(terminal, file());
+      case list -> list(terminal);
+      case verify, restore -> read(terminal);
     }
     return ExitCode.OK;
   }
 
-  private void create(Terminal terminal, Client client)
+  private Path file() throws CliException {
+    if (targets.areGiven() || TargetOptions.isTarget(place)) {
+      throw CliException.usage(
+          ("'backup %s' writes a file, and takes no target and none of its options. The cluster"
+                  + " writes to a target by itself if backup.target is set")
+              .formatted(verb));
+    }
+    return Path.of(place);
+  }
+
+  private static void createKey(Terminal terminal, Path file) throws IOException {
+    terminal.print(
+        ("The key %s was written to '%s'. Give this file to all coordinators in backup.keyFile."
+                + " Keep a copy at another site: without it, nobody can restore the backups.")
+            .formatted(BackupKey.create(file).idText(), file));
+  }
+
+  private void list(Terminal terminal) throws CliException, IOException, ConfigException {
+    try (BackupTarget target = targets.open(place)) {
+      new BackupTable(terminal, output, Instant.now()).print(targets.list(target), all);
+    }
+  }
+
+  private void read(Terminal terminal) throws CliException, IOException, ConfigException {
+    if (!targets.areGiven() && !TargetOptions.isTarget(place)) {
+      read(terminal, BackupFile.at(Path.of(place)));
+      return;
+    }
+    try (BackupTarget target = targets.open(place)) {
+      StoredBackup backup = targets.choose(target);
+      read(terminal, backup);
+      terminal.print(
+          "The backup is %s old."
+              .formatted(BackupFindings.spell(Duration.between(backup.time(), Instant.now()))));
+    }
+  }
+
+  private void read(Terminal terminal, BackupSource backup) throws CliException, IOException {
+    if (verb == Verb.verify) {
+      verify(terminal, backup);
+    } else if (restoredAlone().isEmpty()) {
+      restoreCluster(terminal, backup);
+    } else {
+      restoreNamespace(terminal, backup, restoredAlone());
+    }
+  }
+
+  private void create(Terminal terminal, Path file, Client client)
       throws CliException, IOException, InterruptedException {
     Path target = file.toAbsolutePath();
     if (Files.exists(target) && !replace) {
@@ -149,15 +218,19 @@ public final class BackupCommand implements CliCommand {
       }
       BackupInfo info = BackupFile.verify(part);
       Files.move(part, target, StandardCopyOption.ATOMIC_MOVE);
-      print(terminal, "was written", info);
+      print(terminal, BackupFile.at(file), "was written", info);
     } finally {
       Files.deleteIfExists(part);
     }
   }
 
-  private void verify(Terminal terminal) throws IOException {
-    BackupInfo info = BackupFile.verify(file);
-    print(terminal, info.skipped().isEmpty() ? "is complete" : "is intact, but partial", info);
+  private void verify(Terminal terminal, BackupSource backup) throws IOException {
+    BackupInfo info = backup.verify();
+    print(
+        terminal,
+        backup,
+        info.skipped().isEmpty() ? "is complete" : "is intact, but partial",
+        info);
   }
 
   /** The variable DISTRIC_NAMESPACE does not count, because it is meant for requests. */
@@ -166,15 +239,7 @@ public final class BackupCommand implements CliCommand {
     return chosen == null ? "" : chosen;
   }
 
-  private void restore(Terminal terminal) throws CliException, IOException {
-    if (restoredAlone().isEmpty()) {
-      restoreCluster(terminal);
-    } else {
-      restoreNamespace(terminal, restoredAlone());
-    }
-  }
-
-  private void restoreNamespace(Terminal terminal, String namespace)
+  private void restoreNamespace(Terminal terminal, BackupSource backup, String namespace)
       throws CliException, IOException {
     if (namespace.equals(NamespaceInfo.DEFAULT)) {
       throw CliException.usage(
@@ -187,8 +252,8 @@ public final class BackupCommand implements CliCommand {
     }
     String name = newName == null ? namespace : newName;
     OptionalInt percent = memoryPercent();
-    BackupInfo info = RestoredNamespace.create(file, namespace, node.data(), name, hold, percent);
-    print(terminal, "was restored to '" + node.data() + "'", info);
+    BackupInfo info = RestoredNamespace.create(backup, namespace, node.data(), name, hold, percent);
+    print(terminal, backup, "was restored to '" + node.data() + "'", info);
     percent.ifPresent(
         it -> terminal.print("The namespace gets the share --memory %d.".formatted(it)));
     terminal.print(
@@ -221,10 +286,10 @@ public final class BackupCommand implements CliCommand {
     return OptionalInt.of(percent);
   }
 
-  private void restoreCluster(Terminal terminal) throws IOException {
+  private void restoreCluster(Terminal terminal, BackupSource backup) throws IOException {
     RestoredFolder.Result restored =
-        RestoredFolder.create(file, node.data(), nodeId, replace, hold);
-    print(terminal, "was restored to '" + node.data() + "'", restored.info());
+        RestoredFolder.create(backup, node.data(), nodeId, replace, hold);
+    print(terminal, backup, "was restored to '" + node.data() + "'", restored.info());
     restored.replaced().ifPresent(old -> terminal.print("the previous data is in '" + old + "'"));
     terminal.print(
         "Stop all coordinators of the old cluster before you %s: otherwise both clusters run the open workflows, and each task runs twice."
@@ -245,13 +310,14 @@ public final class BackupCommand implements CliCommand {
     }
   }
 
-  private void print(Terminal terminal, String done, BackupInfo info) throws IOException {
+  private void print(Terminal terminal, BackupSource backup, String done, BackupInfo info)
+      throws IOException {
     terminal.print(
         "%s %s: %d bytes, written at %s by node %s of %s, %s"
             .formatted(
-                file,
+                backup,
                 done,
-                Files.size(file),
+                backup.bytes(),
                 info.created(),
                 info.node(),
                 origin(info),

@@ -14,6 +14,7 @@ import io.distric.verticle.cli.session.ExitCode;
 import io.distric.verticle.cli.session.OutputOption;
 import io.distric.verticle.cli.session.Session;
 import io.distric.verticle.cli.session.Terminal;
+import io.distric.verticle.diagnosis.BackupFindings;
 import io.distric.verticle.diagnosis.Diagnosis.Report;
 import io.distric.verticle.diagnosis.Finding;
 import io.distric.verticle.diagnosis.Findings;
@@ -66,8 +67,9 @@ public final class DoctorCommand implements CliCommand {
         optional(client.pauses().list().pageSize(Findings.PAUSES_MAX)::page)
             .ifPresent(page -> collected.addPauses(page.json()));
         // Only admins of the cluster get the list, which always has default.
-        if (report.cluster().getJsonArray("namespaces", new JsonArray()).size() > 1) {
-          optional(client.cluster()::findings).ifPresent(collected::addOfNamespaces);
+        if (report.cluster().getJsonArray("namespaces", new JsonArray()).size() > 1
+            || BackupFindings.isFailing(report)) {
+          optional(client.cluster()::findings).ifPresent(collected::addOfCoordinator);
         }
         if (production) {
           client.cluster().checklist().forEach(collected::add);
@@ -78,6 +80,9 @@ public final class DoctorCommand implements CliCommand {
     }
     List<Finding> findings = collected.list();
     findings.forEach(finding -> print(terminal, finding));
+    if (!output.json()) {
+      collected.backupAge().ifPresent(age -> terminal.print("Scheduled backups: " + age + "."));
+    }
     if (findings.isEmpty() && !output.json()) {
       terminal.print("No problems found.");
     }

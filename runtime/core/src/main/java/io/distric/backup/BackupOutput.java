@@ -1,0 +1,24 @@
+package io.distric.backup;
+
+import io.distric.storage.JournalCopy.Content;
+import java.io.IOException;
+import java.time.Instant;
+
+/** Receives the files of one namespace for a backup. */
+@FunctionalInterface
+public interface BackupOutput {
+
+  /** Adds a file. */
+  void add(String name, Instant changed, Content content) throws IOException;
+
+  /** Adds the state of a replicated log. */
+  default void addLog(String log, Instant now, Content state) throws IOException {
+    add(BackupFile.LOGS + log, now, state);
+  }
+
+  /** Adds a file of a partition's event journal. */
+  default void addJournal(int partition, String file, Instant changed, Content content)
+      throws IOException {
+    add(BackupFile.JOURNALS + partition + "/" + file, changed, content);
+  }
+}

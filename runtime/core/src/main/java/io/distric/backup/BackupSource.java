@@ -1,0 +1,24 @@
+package io.distric.backup;
+
+import java.io.IOException;
+import java.io.OutputStream;
+
+/** A backup that can be restored: a ZIP file, or one in a target. Its text names it in messages. */
+public interface BackupSource {
+
+  /**
+   * Passes all files on. They are only valid if this method returns, and if the result does not
+   * name their namespace as skipped.
+   *
+   * @throws IOException if the backup is damaged or incomplete; the message is for the operator
+   */
+  BackupInfo read(BackupFile.Reader reader) throws IOException;
+
+  /** Reads everything, and checks it. */
+  default BackupInfo verify() throws IOException {
+    return read((_, _, _, content) -> content.transferTo(OutputStream.nullOutputStream()));
+  }
+
+  /** Returns the size in which it is stored. */
+  long bytes() throws IOException;
+}

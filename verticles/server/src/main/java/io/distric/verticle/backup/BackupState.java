@@ -1,0 +1,121 @@
+package io.distric.verticle.backup;
+
+import io.distric.access.Sha256;
+import io.distric.backup.target.ClusterBackups;
+import io.distric.command.Command.SetValue;
+import io.distric.config.BackupConfig;
+import io.distric.verticle.running.RunningNamespace;
+import io.vertx.core.json.JsonObject;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HexFormat;
+import java.util.Optional;
+
+/**
+ * The progress of the scheduled backups, which all coordinators share.
+ *
+ * @param owner the cluster and the target to which it applies. A backup has this value too, and a
+ *     cluster that is restored from it must not take the folder of its origin
+ * @param folder of the cluster in the target
+ * @param since when the last good backup began; before the first one, when they were turned on
+ * @param saved whether there has been a good backup
+ * @param ended when the last attempt ended
+ * @param failures number of failed attempts in a row
+ * @param failure why the last attempt failed; empty if it did not
+ */
+public record BackupState(
+    String owner,
+    String folder,
+    Instant since,
+    boolean saved,
+    Instant ended,
+    int failures,
+    String failure) {
+
+  private static final String KEY = "backups";
+  private static final Duration RETRY_FIRST = Duration.ofSeconds(10);
+  private static final int DOUBLINGS_MAX = 16;
+  private static final int FAILURE_CHARS_MAX = 2000;
+
+  /** Returns the state; empty if the cluster has not used the target of this node yet. */
+  public static Optional<BackupState> of(RunningNamespace home) {
+    return stored(home).filter(it -> it.owner.equals(owner(home)));
+  }
+
+  /** Returns the state for a target that the cluster has not used last. */
+  static BackupState first(RunningNamespace home, Instant now) {
+    String cluster = home.identity.clusterId();
+    // A cluster that returns to an earlier target must find its backups, to delete the old ones.
+    String folder =
+        stored(home)
+            .filter(it -> it.owner.startsWith(cluster + "\n"))
+            .map(BackupState::folder)
+            .orElseGet(() -> ClusterBackups.newFolder(cluster));
+    return new BackupState(owner(home), folder, now, false, now, 0, "");
+  }
+
+  private static String owner(RunningNamespace home) {
+    BackupConfig config = home.config.backup();
+    byte[] target = (config.endpoint() + " " + config.target()).getBytes(StandardCharsets.UTF_8);
+    return home.identity.clusterId()
+        + "\n"
+        + HexFormat.of().formatHex(Sha256.digest().digest(target));
+  }
+
+  private static Optional<BackupState> stored(RunningNamespace home) {
+    return Optional.ofNullable(home.table.values().get(KEY))
+        .map(bytes -> new JsonObject(new String(bytes, StandardCharsets.UTF_8)))
+        .map(
+            json ->
+                new BackupState(
+                    json.getString("owner"),
+                    json.getString("folder"),
+                    Instant.ofEpochMilli(json.getLong("since")),
+                    json.getBoolean("saved"),
+                    Instant.ofEpochMilli(json.getLong("ended")),
+                    json.getInteger("failures"),
+                    json.getString("failure")));
+  }
+
+  SetValue toCommand() {
+    JsonObject json =
+        new JsonObject()
+            .put("owner", owner)
+            .put("folder", folder)
+            .put("since", since.toEpochMilli())
+            .put("saved", saved)
+            .put("ended", ended.toEpochMilli())
+            .put("failures", failures)
+            .put("failure", failure);
+    return new SetValue(KEY, json.encode().getBytes(StandardCharsets.UTF_8), null);
+  }
+
+  /** Returns whether the next attempt should begin. */
+  boolean isDue(Instant now, Duration every) {
+    if (now.isBefore(ended)) {
+      // The clock was set back, or that of the last leader is ahead.
+      return Duration.between(now, ended).compareTo(every) > 0;
+    }
+    if (failures == 0) {
+      return !saved || Duration.between(since, now).compareTo(every) >= 0;
+    }
+    Duration waited = Duration.between(ended, now);
+    Duration retry = RETRY_FIRST.multipliedBy(1L << Math.min(failures - 1, DOUBLINGS_MAX));
+    return waited.compareTo(retry) >= 0 || waited.compareTo(every) >= 0;
+  }
+
+  BackupState succeeded(Instant began, Instant now) {
+    return new BackupState(owner, folder, began, true, now, 0, "");
+  }
+
+  BackupState failed(String why, Instant now) {
+    return new BackupState(owner, folder, since, saved, now, failures + 1, "").with(why);
+  }
+
+  /** Reports a failure without planning another attempt. */
+  BackupState with(String why) {
+    String text = why.substring(0, Math.min(why.length(), FAILURE_CHARS_MAX));
+    return new BackupState(owner, folder, since, saved, ended, failures, text);
+  }
+}

@@ -1,0 +1,183 @@
+package io.distric.verticle.backup;
+
+import io.distric.backup.target.BackupTarget;
+import io.distric.backup.target.ClusterBackups;
+import io.distric.config.BackupConfig;
+import io.distric.config.NodeConfig;
+import io.distric.job.RunsOn;
+import io.distric.telemetry.Metrics;
+import io.distric.verticle.data.Partitions;
+import io.distric.verticle.gateway.ClusterTable;
+import io.distric.verticle.node.FailureText;
+import io.distric.verticle.running.RunningNamespace;
+import io.micrometer.core.instrument.Gauge;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Writes backups of the whole cluster to its target, while this node leads the first partition of
+ * {@code default}. Confined to its job, except for {@link #own}.
+ */
+final class ScheduledBackups {
+
+  private static final Logger LOG = LoggerFactory.getLogger(ScheduledBackups.class);
+  private static final Duration CHECK = Duration.ofSeconds(1);
+  private static final long CATCH_UP_SECONDS = 10;
+
+  /** How long a node that has just started waits for the namespaces before it leaves one out. */
+  private static final Duration NAMESPACES_START_MAX = Duration.ofSeconds(30);
+
+  private final RunningNamespace home;
+  private final BackupConfig config;
+  private final BackupTarget target;
+  private final NodeBackup backup;
+  private final NamespaceBackups others;
+  private final Instant started = Instant.now();
+
+  /** The result of the last attempt of this node, which the log may have refused. */
+  private @Nullable BackupState last;
+
+  /** Reads the key, so that a wrong configuration ends the start of the node. */
+  ScheduledBackups(RunningNamespace home, NodeBackup backup, NamespaceBackups others)
+      throws IOException {
+    this.home = home;
+    this.config = home.config.backup();
+    this.backup = backup;
+    this.others = others;
+    requireOutsideOfData(home.config);
+    this.target = BackupTarget.open(config);
+    home.resources.add("backup target", target);
+    gauge(Metrics.BACKUP_AGE, () -> Math.max(0, age().toSeconds()));
+    gauge(Metrics.BACKUP_INTERVAL, config.every()::toSeconds);
+    gauge(Metrics.BACKUP_SAVED, () -> state().filter(BackupState::saved).isPresent() ? 1 : 0);
+    gauge(
+        Metrics.BACKUP_FAILING, () -> state().map(it -> it.failure().isEmpty() ? 0 : 1).orElse(0));
+  }
+
+  private static void requireOutsideOfData(NodeConfig config) throws IOException {
+    Path data = Path.of(config.node().data()).toAbsolutePath().normalize();
+    String target = config.backup().target();
+    if (!config.backup().isS3() && Path.of(target).toAbsolutePath().normalize().startsWith(data)) {
+      throw new IOException(
+          "backup.target '%s' is in the data folder '%s', and would be lost with it; choose another disk"
+              .formatted(target, data));
+    }
+  }
+
+  private void gauge(String name, Supplier<Number> value) {
+    Gauge.builder(name, value).register(home.registry);
+  }
+
+  private Optional<BackupState> state() {
+    return BackupState.of(home);
+  }
+
+  private Duration age() {
+    return Duration.between(state().map(BackupState::since).orElse(started), Instant.now());
+  }
+
+  /** Returns the backups of this cluster; empty until the leader has chosen their folder. */
+  Optional<ClusterBackups> own() {
+    return state().map(state -> new ClusterBackups(target, state.folder()));
+  }
+
+  void start() {
+    home.jobs.every("backups", RunsOn.PLATFORM_THREAD, CHECK, this::round);
+  }
+
+  private void round() throws InterruptedException {
+    // A held cluster may be a test of a restore, whose backups must not pass for the newest ones.
+    if (!home.table.leads() || home.partitions.isHeld() || !isDue() || !catchUp() || !isDue()) {
+      return;
+    }
+    BackupState state = state().orElse(null);
+    if (state == null) {
+      var _ = home.table.put(List.of(BackupState.first(home, Instant.now()).toCommand()));
+    } else if (others.allRun() || started.plus(NAMESPACES_START_MAX).isBefore(Instant.now())) {
+      ClusterBackups backups = new ClusterBackups(target, state.folder());
+      BackupState result = deleteOld(backups, write(backups, state));
+      last = result;
+      var _ = home.table.put(List.of(result.toCommand()));
+    }
+  }
+
+  private boolean isDue() {
+    Instant now = Instant.now();
+    return (last == null || last.isDue(now, config.every()))
+        && state().map(it -> it.isDue(now, config.every())).orElse(true);
+  }
+
+  /** A new leader may not have applied the state that the last one has stored. */
+  private boolean catchUp() throws InterruptedException {
+    try {
+      home.replicas
+          .group(Partitions.group(ClusterTable.PARTITION))
+          .catchUp()
+          .get(CATCH_UP_SECONDS, TimeUnit.SECONDS);
+      return true;
+    } catch (ExecutionException | TimeoutException _) {
+      return false;
+    }
+  }
+
+  private BackupState write(ClusterBackups backups, BackupState state) throws InterruptedException {
+    Instant began = Instant.now();
+    try {
+      ClusterBackups.Written written =
+          backups.write(began, new Pace(), upload -> backup.upload(upload, others.scheduled()));
+      LOG.info(
+          "Backup {} was written to '{}' in {} ms, with {} new bytes",
+          written.name().id(),
+          target,
+          Duration.between(began, Instant.now()).toMillis(),
+          written.uploadedBytes());
+      return written.skipped().isEmpty()
+          ? state.succeeded(began, Instant.now())
+          : state.failed(logged(lacking(written.skipped())), Instant.now());
+    } catch (IOException | RuntimeException failed) {
+      return state.failed(logged("the last backup failed: " + reason(failed)), Instant.now());
+    }
+  }
+
+  private static String lacking(Map<String, String> skipped) {
+    Map.Entry<String, String> first = skipped.entrySet().iterator().next();
+    return "the last backup lacks the namespaces %s. '%s': %s"
+        .formatted(skipped.keySet(), first.getKey(), first.getValue());
+  }
+
+  /** Also runs after a failure, because a full store needs the space. */
+  private BackupState deleteOld(ClusterBackups backups, BackupState state)
+      throws InterruptedException {
+    try {
+      backups.deleteOld(Instant.now(), config.keep());
+      return state;
+    } catch (IOException | RuntimeException failed) {
+      String why = "the last backup could not delete the old ones: " + reason(failed);
+      return state.failure().isEmpty() ? state.with(logged(why)) : state;
+    }
+  }
+
+  private static String reason(Exception failed) throws InterruptedException {
+    if (Thread.currentThread().isInterrupted()) {
+      throw new InterruptedException("the node stops");
+    }
+    return FailureText.of(failed);
+  }
+
+  private static String logged(String failure) {
+    LOG.warn("Scheduled backups need attention: {}", failure);
+    return failure;
+  }
+}
