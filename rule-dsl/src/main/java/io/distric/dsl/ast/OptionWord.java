@@ -63,6 +63,11 @@ public enum OptionWord {
       "In `defaults`. `true`: a step fails if its condition reads a missing value, or compares"
           + " values of different types.",
       Place.WORKFLOW),
+  RETENTION(
+      Form.DURATION,
+      "In `defaults`. Finished instances, events and messages of the workflow are deleted after"
+          + " this time, if the node keeps them longer: `1d`.",
+      Place.WORKFLOW),
 
   KEY(Form.VALUE, "Business key of the instance, such as `order.id`.", Place.RUN),
   ON_RUNNING(

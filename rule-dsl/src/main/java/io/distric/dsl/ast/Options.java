@@ -53,6 +53,9 @@ public record Options(
   /** Name of the option with which a step fails if its condition reads a missing value. */
   public static final String STRICT_VALUES = "strict_values";
 
+  /** Name of the option that {@link #retention} reads. */
+  public static final String RETENTION = "retention";
+
   public Options {
     more = List.copyOf(more);
   }
@@ -98,6 +101,13 @@ public record Options(
    */
   public Optional<Boolean> exclusive() {
     return find(EXCLUSIVE).flatMap(Options::constant);
+  }
+
+  /** Returns how long the finished instances and the events of a workflow are kept at most. */
+  public Optional<Duration> retention() {
+    return find(RETENTION).orElse(null) instanceof Expr.Literal(Value.Length(Duration time), _)
+        ? Optional.of(time)
+        : Optional.empty();
   }
 
   /** Returns the value of an option that is {@code true} or {@code false}. */

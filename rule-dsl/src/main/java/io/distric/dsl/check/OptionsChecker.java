@@ -98,7 +98,7 @@ record OptionsChecker(ExpressionChecker expressions, ItemDiagnostics diagnostics
               "write exclusive: true");
         }
       }
-      case Options.OPTIONAL, Options.STRICT_INPUT, Options.STRICT_VALUES -> {
+      case Options.OPTIONAL, Options.STRICT_INPUT, Options.STRICT_VALUES, Options.RETENTION -> {
         // The reader has checked its value.
       }
       default ->

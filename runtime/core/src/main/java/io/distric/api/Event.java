@@ -194,6 +194,19 @@ public sealed interface Event {
   }
 
   /**
+   * The place of an erased or expired event in a batch from the journal. It keeps the cursors of
+   * the events after it valid, and is never sent to a client.
+   *
+   * @param time engine time of the event
+   */
+  record Removed(long time) implements Event {
+    @Override
+    public String messageId() {
+      return "";
+    }
+  }
+
+  /**
    * A stored message.
    *
    * @param type declared message type, or null

@@ -27,6 +27,7 @@ public final class EventJson {
       case Event.DeadLetterRemoved _ -> "dead_letter.removed";
       case Event.WaitTimedOut _ -> "wait.timed_out";
       case ClusterChanged changed -> changed.type();
+      case Event.Removed _ -> throw notShown();
     };
   }
 
@@ -42,6 +43,7 @@ public final class EventJson {
       case Event.DeadLetterRemoved removed -> subject(removed.failed());
       case Event.WaitTimedOut wait -> subject(wait.step());
       case ClusterChanged changed -> changed.subject();
+      case Event.Removed _ -> throw notShown();
     };
   }
 
@@ -56,7 +58,12 @@ public final class EventJson {
       case Event.DeadLetterRemoved removed -> fields(out.object(), removed);
       case Event.WaitTimedOut wait -> fields(out.object(), wait.step());
       case ClusterChanged changed -> out.raw(changed.data());
+      case Event.Removed _ -> throw notShown();
     }
+  }
+
+  private static IllegalStateException notShown() {
+    return new IllegalStateException("internal error: a removed event must not be sent");
   }
 
   private static String instanceType(Status status) {

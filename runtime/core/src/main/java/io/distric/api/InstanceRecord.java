@@ -1,6 +1,7 @@
 package io.distric.api;
 
 import io.distric.command.TaggedFields;
+import io.distric.command.WorkflowRetention;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -38,6 +39,11 @@ public record InstanceRecord(
   /** Returns the task with an id. */
   public Optional<TaskRecord> task(UUID task) {
     return tasks.stream().filter(each -> each.id().equals(task)).findFirst();
+  }
+
+  /** Returns the time at which the retention of its workflow ends, or {@link Long#MAX_VALUE}. */
+  public long expiresAt() {
+    return WorkflowRetention.expiry(completedAt, WorkflowRetention.of(fields));
   }
 
   /** Returns a copy with other additional fields. */

@@ -504,6 +504,9 @@ public enum EngineFeature {
   /** The values of a partition have the limits of its journal and of the history database. */
   STORED_RETENTION(8),
 
+  /** Workflows can have the option {@code retention}, see {@link WorkflowRetention}. */
+  WORKFLOW_RETENTION(8),
+
   /** New instances keep a record of their effects, which undos, retries, moves and keys read. */
   EFFECT_RECORD(8);
 

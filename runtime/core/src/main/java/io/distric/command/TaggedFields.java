@@ -118,6 +118,8 @@ public final class TaggedFields {
     HELD_SIGNALS(212),
     /** The ids of the signals on which an instance was working at its end. */
     TAKEN_SIGNALS(213),
+    /** Milliseconds for which the records and events of an instance are kept at most. */
+    RETENTION(230),
     /** The client that retries an instance by a new start. */
     RETRIED_BY(114),
     /** The approvals that an ended instance has not passed, see {@code Protection}. */

@@ -128,7 +128,11 @@ public final class PartitionMachine implements LogMachine {
   private synchronized Applied apply(long index, Entry entry) {
     Applied applied = engine.apply(index, entry);
     dropOldView(index);
-    journal.append(new EventBatch(partition, index, applied.events()), applied.finished());
+    journal.hide(engine.erasures().hidden(), index);
+    journal.append(
+        new EventBatch(partition, index, applied.events()),
+        applied.finished(),
+        engine::retentionOf);
     if (listener != null) {
       listener.applied(entry.seed(), applied, engine.gauges());
     }
@@ -220,6 +224,7 @@ public final class PartitionMachine implements LogMachine {
       restores = false;
     }
     dropOldView(index);
+    journal.hide(engine.erasures().hidden(), index);
     // Empty entries, which the journal never sees, can follow the last one of the engine.
     journal.restored(Math.min(index, engine.gauges().index()));
     if (listener != null) {

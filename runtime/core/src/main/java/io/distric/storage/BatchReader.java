@@ -23,12 +23,19 @@ final class BatchReader {
    */
   static Batch read(FileJournal journal, int partition, long after, int instancesMax, long bytesMax)
       throws IOException {
+    JournalFilter filter = journal.filter();
     return SegmentReads.repeated(
-        journal::segments, segments -> read(segments, partition, after, instancesMax, bytesMax));
+        journal::segments,
+        segments -> read(segments, filter, partition, after, instancesMax, bytesMax));
   }
 
   private static Batch read(
-      List<Segment> segments, int partition, long after, int instancesMax, long bytesMax)
+      List<Segment> segments,
+      JournalFilter filter,
+      int partition,
+      long after,
+      int instancesMax,
+      long bytesMax)
       throws IOException {
     List<InstanceRecord> instances = new ArrayList<>();
     long to = after;
@@ -50,7 +57,9 @@ final class BatchReader {
             to = frames.index();
             RecordReader payload = frames.payload();
             for (int ordinal = 0; ordinal < payload.instances(); ordinal++) {
-              instances.add(RecordDecoder.instance(payload, ordinal));
+              if (filter.shows(payload, ordinal)) {
+                instances.add(RecordDecoder.instance(payload, ordinal));
+              }
             }
             bytes += payload.instances() == 0 ? 0 : frames.endOffset() - frames.offset();
           }

@@ -33,6 +33,8 @@ public final class DatabaseHistory implements HistoryStore, AutoCloseable {
   private final String name;
   private final List<HistoryFollower> followers = new ArrayList<>();
   private final List<Runnable> stops;
+  private final HistoryPurge purge;
+  private final InstantSource clock;
 
   /** Why the last list had no instances of the database; empty if it had them. */
   private volatile String listFailure = "";
@@ -62,6 +64,7 @@ public final class DatabaseHistory implements HistoryStore, AutoCloseable {
       Jobs jobs) {
     this.name = name;
     this.backend = backend;
+    this.clock = clock;
     this.journals = List.copyOf(journals);
     this.listScanMax = listScanMax;
     files = new FileHistory(journals, listScanMax);
@@ -69,6 +72,20 @@ public final class DatabaseHistory implements HistoryStore, AutoCloseable {
       followers.add(new HistoryFollower(p, journals.get(p), backend, limits, clock, alone));
     }
     stops = followers.stream().map(follower -> follower.start(jobs)).toList();
+    purge = new HistoryPurge(backend, journals, followers, clock, jobs);
+  }
+
+  /**
+   * Returns the log index up to which the erasures of a partition have left the database, also its
+   * files if they are on this node.
+   */
+  public long erasedUpTo(int partition) {
+    return purge.erasedUpTo(partition);
+  }
+
+  /** Begins to delete expired instances, and to remove deleted ones from the files. */
+  public void purge() {
+    purge.ask();
   }
 
   /** How far the database is behind the event journal, in seconds. */
@@ -106,7 +123,7 @@ public final class DatabaseHistory implements HistoryStore, AutoCloseable {
       return recent;
     }
     try {
-      Optional<InstanceRecord> stored = backend.find(instance);
+      Optional<InstanceRecord> stored = backend.find(instance).filter(this::exists);
       findFailure = "";
       return stored;
     } catch (IOException failed) {
@@ -141,10 +158,13 @@ public final class DatabaseHistory implements HistoryStore, AutoCloseable {
         Found found = backend.newest(filter, before, limit);
         findFailure = "";
         NavigableMap<UUID, InstanceRecord> newest = new TreeMap<>();
-        found.instances().forEach(instance -> newest.put(instance.id(), instance));
+        found.instances().stream().filter(this::exists).forEach(it -> newest.put(it.id(), it));
+        // If hidden instances have filled the page, the list goes on after them.
+        boolean shortened = found.instances().size() == limit && newest.size() < limit;
+        UUID reached = shortened ? found.instances().getLast().id() : found.reached();
         if (addRecent(filter, before, stored, newest)) {
           listFailure = "";
-          return page(newest, found.reached(), limit);
+          return page(newest, reached, limit);
         }
         listFailure = state();
       } catch (IOException failed) {
@@ -152,6 +172,12 @@ public final class DatabaseHistory implements HistoryStore, AutoCloseable {
       }
     }
     return files.newest(filter, before, since, limit);
+  }
+
+  /** Whether an instance of the database is neither erased nor expired. */
+  private boolean exists(InstanceRecord instance) {
+    return instance.expiresAt() > clock.millis()
+        && journals.stream().noneMatch(journal -> journal.hidden().ids().contains(instance.id()));
   }
 
   /**
@@ -196,8 +222,7 @@ public final class DatabaseHistory implements HistoryStore, AutoCloseable {
 
   /** Whether queries can use the database. */
   private boolean isDatabaseUsable() {
-    return followers.stream()
-        .allMatch(follower -> follower.position() >= 0 && follower.failure().isEmpty());
+    return followers.stream().allMatch(HistoryFollower::isUsable);
   }
 
   @Override
@@ -217,6 +242,7 @@ public final class DatabaseHistory implements HistoryStore, AutoCloseable {
 
   @Override
   public void close() {
+    purge.stop();
     stops.forEach(Runnable::run);
     backend.close();
   }

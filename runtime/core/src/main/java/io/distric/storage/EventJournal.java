@@ -1,9 +1,12 @@
 package io.distric.storage;
 
+import io.distric.api.ErasedIds;
 import io.distric.api.InstanceRecord;
 import io.distric.protocol.EventBatch;
 import java.io.IOException;
 import java.util.List;
+import java.util.UUID;
+import java.util.function.ToLongFunction;
 
 /**
  * The events and finished instances of a partition on this node, in the order of the replicated
@@ -16,6 +19,23 @@ public interface EventJournal extends AutoCloseable {
    * #lastIndex}, because a restart applies the log again from the last snapshot.
    */
   void append(EventBatch batch, List<InstanceRecord> finished);
+
+  /**
+   * Appends like the other method. The messages and signals of an open instance expire with it.
+   *
+   * @param retentions returns the retention of an open instance's workflow in milliseconds
+   */
+  default void append(
+      EventBatch batch, List<InstanceRecord> finished, ToLongFunction<UUID> retentions) {
+    append(batch, finished);
+  }
+
+  /**
+   * Hides erased instances and messages in all reads. The apply thread calls it for each entry.
+   *
+   * @param index the entry after which the state has these ids
+   */
+  default void hide(ErasedIds erased, long index) {}
 
   /**
    * Marks the events up to an index as missing, unless the journal already has them. Called when
@@ -65,7 +85,8 @@ public interface EventJournal extends AutoCloseable {
   void sync() throws IOException;
 
   /**
-   * Reads batches in order, without those that have no events.
+   * Reads batches in order, without those that have no events. They have an {@link
+   * io.distric.api.Event.Removed} for each event that is erased or has expired with its workflow.
    *
    * @param index index of the first batch
    * @param eventsMax reading ends with the batch that reaches this number of events

@@ -1,5 +1,6 @@
 package io.distric.storage;
 
+import io.distric.api.ErasedIds;
 import io.distric.api.Event;
 import io.distric.api.InstanceRecord;
 import io.distric.codec.WireWriter;
@@ -13,14 +14,15 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -47,13 +49,14 @@ public final class FileJournal implements EventJournal {
   private final InstantSource clock;
   private final SegmentFolder folder;
   private final SegmentMaintenance maintenance;
+  private final SegmentList segments;
   private final RecordEncoder encoder;
   private final RetentionLimit found;
+  private final HiddenIds hidden;
 
   /** Held while the end of the journal is stored, see {@link SegmentFolder#mark}. */
   private final ReentrantLock marking = new ReentrantLock();
 
-  private volatile List<Segment> segments;
   private volatile FileChannel channel;
 
   /** Length of the active segment at the last fsync. */
@@ -71,6 +74,9 @@ public final class FileJournal implements EventJournal {
 
   private volatile RetentionLimit limit;
 
+  /** Null if only whole segments are deleted by age. */
+  private volatile @Nullable AgeLimit upperLimit;
+
   private FileJournal(
       int partition, JournalConfig config, InstantSource clock, SegmentFolder folder, long heldFrom)
       throws IOException {
@@ -81,13 +87,15 @@ public final class FileJournal implements EventJournal {
     this.folder = folder;
     encoder = new RecordEncoder(config.messages());
     limit = new RetentionLimit(config.retention(), config.retentionBytes());
-    segments = List.copyOf(folder.open(Long.MAX_VALUE));
-    found = Retention.shownBy(segments.stream().map(this::forRetention).toList());
+    maintenance = new SegmentMaintenance("journal-" + partition, folder, this::failed);
+    segments = new SegmentList(folder, maintenance);
+    segments.open(Long.MAX_VALUE);
+    hidden = new HiddenIds(folder.erased());
+    found = Retention.shownBy(parts(segments()));
     lastIndex = active().extent().lastIndex();
     completeTo = completeOnDisk();
     channel = openForWriting(active());
     forcedAt = active().extent().length();
-    maintenance = new SegmentMaintenance("journal-" + partition, folder, this::failed);
     if (lastIndex < folder.marked()) {
       LOG.error(
           "The event journal of partition {} is damaged: it was on disk up to index {}, but ends at"
@@ -139,7 +147,7 @@ public final class FileJournal implements EventJournal {
   private synchronized void reopenFiles() throws IOException {
     maintenance.awaitIdle();
     channel.close();
-    segments = List.copyOf(folder.open(folder.marked()));
+    segments.reopen();
     lastIndex = active().extent().lastIndex();
     completeTo = completeOnDisk();
     channel = openForWriting(active());
@@ -158,6 +166,12 @@ public final class FileJournal implements EventJournal {
 
   @Override
   public void append(EventBatch batch, List<InstanceRecord> finished) {
+    append(batch, finished, _ -> Expiries.NEVER);
+  }
+
+  @Override
+  public void append(
+      EventBatch batch, List<InstanceRecord> finished, ToLongFunction<UUID> retentions) {
     boolean nothing = batch.events().isEmpty() && finished.isEmpty();
     if (nothing || batch.index() <= lastIndex) {
       completeTo = Math.max(lastIndex, batch.index());
@@ -167,27 +181,29 @@ public final class FileJournal implements EventJournal {
       throw new UncheckedIOException(stopped());
     }
     try {
-      write(batch, finished);
+      write(batch, finished, Expiries.of(batch.events(), finished, retentions));
     } catch (IOException failed) {
       failed("writing to '" + active().file() + "' failed: " + failed);
       throw new UncheckedIOException(failed);
     }
   }
 
-  private void write(EventBatch batch, List<InstanceRecord> finished) throws IOException {
+  private synchronized void write(
+      EventBatch batch, List<InstanceRecord> finished, Expiries expiries) throws IOException {
     Segment segment = active();
     long from = segment.extent().length();
     if (from >= config.segmentBytes()) {
       segment = roll(segment.extent().lastIndex() + 1);
       from = segment.extent().length();
     }
-    WireWriter frame = encoder.encode(batch, finished);
+    WireWriter frame = encoder.encode(batch, finished, expiries);
     ByteBuffer bytes = ByteBuffer.wrap(frame.buffer(), 0, frame.size());
     for (long at = from; bytes.hasRemaining(); ) {
       at += channel.write(bytes, at);
     }
     long to = from + frame.size();
     Iterable<UUID> ids = () -> finished.stream().map(InstanceRecord::id).iterator();
+    segment.expires(expiries.min());
     segment.note(batch.index(), from, to, ids, messages(batch));
     lastIndex = batch.index();
     completeTo = lastIndex;
@@ -207,7 +223,7 @@ public final class FileJournal implements EventJournal {
    * missing.
    */
   @Override
-  public void restored(long index) throws IOException {
+  public synchronized void restored(long index) throws IOException {
     if (completeTo == SegmentFolder.UNKNOWN) {
       // Data of a release that had no clusters: the snapshot was written by this node.
       completeTo = Math.max(lastIndex, index);
@@ -229,41 +245,90 @@ public final class FileJournal implements EventJournal {
 
   @Override
   public List<Gap> gaps() {
-    return SegmentReads.gaps(segments);
+    long first = Math.min(unexpired(), heldFrom);
+    return SegmentReads.gaps(segments()).stream().filter(gap -> gap.to() >= first).toList();
   }
 
   /** Reads events for a coordinator that does not have them. Any thread. */
   public JournalPart part(long from, long to) throws IOException {
     long complete = completeTo == SegmentFolder.UNKNOWN ? lastIndex : completeTo;
-    return SegmentReads.part(segments, from, Math.min(to, complete), clock.millis());
+    JournalFilter filter = filter();
+    return SegmentReads.repeated(
+        this::segments, now -> SegmentReads.part(now, filter, from, Math.min(to, complete)));
   }
 
   /**
-   * Begins to fill a gap. One thread at a time.
+   * Begins to fill a gap. The same thread must close the result.
    *
    * @param from first log entry, in one of the {@link #gaps}
    */
   public GapFiller fill(long from) throws IOException {
-    return new GapFiller(folder, partition, from, config.segmentBytes(), this::insert);
+    segments.beginCopy();
+    try {
+      return new GapFiller(this, segments, folder, partition, from, config.segmentBytes());
+    } catch (IOException | RuntimeException failed) {
+      segments.endCopy();
+      throw failed;
+    }
   }
 
-  /** Adds a segment. It can replace an empty one. */
-  private synchronized void insert(Segment added) {
-    List<Segment> all = new ArrayList<>(segments);
-    all.removeIf(segment -> segment.base() == added.base());
-    all.add(added);
-    all.sort(Comparator.comparingLong(Segment::base));
-    segments = List.copyOf(all);
+  @Override
+  public void hide(ErasedIds erased, long index) {
+    if (hidden.update(erased, index)) {
+      maintenance.store(hidden);
+    }
+  }
+
+  HiddenIds hidden() {
+    return hidden;
+  }
+
+  /** Returns what exists at the moment. Take it before the segments. */
+  JournalFilter filter() throws IOException {
+    long now = clock.millis();
+    AgeLimit age = upperLimit;
+    long first =
+        age == null ? 0 : SegmentReads.repeated(this::segments, all -> age.advance(all, now));
+    return new JournalFilter(hidden.ids(), now, first, Math.min(first, heldFrom));
+  }
+
+  private long unexpired() {
+    AgeLimit age = upperLimit;
+    return age == null ? 0 : age.first();
+  }
+
+  /**
+   * Removes the records that are erased or expired at the time of the call from all files. Changes
+   * only the files that have such records. Blocks its caller, but not those who append or read.
+   */
+  public void rewrite() throws IOException {
+    new JournalRewrite(this, segments, folder, filter()).run();
+  }
+
+  /** Begins a new segment, unless another one has become the active one. */
+  synchronized void closeActive(Segment segment) throws IOException {
+    if (!failure.isEmpty()) {
+      throw stopped();
+    }
+    if (segment.equals(active())) {
+      roll(segment.extent().lastIndex() + 1);
+    }
   }
 
   private Segment roll(long base) throws IOException {
     Segment full = active();
     full.changed(clock.instant());
     maintenance.seal(full, channel);
-    Segment next = folder.create(base);
-    channel = openForWriting(next);
+    Segment next;
+    try {
+      next = folder.create(base);
+      channel = openForWriting(next);
+    } catch (IOException failed) {
+      failed("creating the file after '" + full.file() + "' failed: " + failed);
+      throw failed;
+    }
     forcedAt = next.extent().length();
-    insert(next);
+    segments.insert(next);
     retain(Long.MAX_VALUE);
     return next;
   }
@@ -273,21 +338,24 @@ public final class FileJournal implements EventJournal {
    *
    * @param bytesMax maximum size of the journal, if this is less than its limit
    */
-  public synchronized void retain(long bytesMax) {
+  public void retain(long bytesMax) {
     RetentionLimit current = limit;
-    int surplus =
-        Retention.surplus(
-            segments.stream().map(this::forRetention).toList(),
-            Math.min(bytesMax, current.bytes()),
-            clock.instant().minus(current.age()));
-    List<Segment> old = segments.subList(0, surplus);
-    segments = List.copyOf(segments.subList(surplus, segments.size()));
-    old.forEach(maintenance::delete);
+    long bytes = Math.min(bytesMax, current.bytes());
+    Instant since = clock.instant().minus(current.age());
+    segments.removeOldest(all -> Retention.surplus(parts(all), bytes, since));
   }
 
-  /** Replaces the limit of the configuration, from the next {@link #retain} on. Any thread. */
-  public void limit(RetentionLimit other) {
+  /**
+   * Replaces the limit of the configuration, from the next {@link #retain} on. Any thread.
+   *
+   * @param upper whether reads hide each entry at its age, and {@link #rewrite} removes it
+   */
+  public synchronized void limit(RetentionLimit other, boolean upper) {
     limit = other;
+    AgeLimit old = upperLimit;
+    if (!upper || old == null || !old.age().equals(other.age())) {
+      upperLimit = upper ? new AgeLimit(other.age()) : null;
+    }
   }
 
   @Override
@@ -295,9 +363,10 @@ public final class FileJournal implements EventJournal {
     return found;
   }
 
-  private Part forRetention(Segment segment) {
-    boolean held = segment.extent().lastIndex() >= heldFrom;
-    return new Part(segment.bytes(), segment.changed(), held);
+  private List<Part> parts(List<Segment> all) {
+    return all.stream()
+        .map(it -> new Part(it.bytes(), it.changed(), it.extent().lastIndex() >= heldFrom))
+        .toList();
   }
 
   /**
@@ -329,7 +398,7 @@ public final class FileJournal implements EventJournal {
 
   @Override
   public long firstIndex() {
-    return lastIndex == 0 ? 0 : Math.max(1, segments.getFirst().base());
+    return lastIndex == 0 ? 0 : Math.max(Math.max(1, unexpired()), segments().getFirst().base());
   }
 
   @Override
@@ -351,23 +420,26 @@ public final class FileJournal implements EventJournal {
 
   @Override
   public List<EventBatch> read(long index, int eventsMax) throws IOException {
+    JournalFilter filter = filter();
     return SegmentReads.repeated(
-        this::segments, now -> SegmentReads.read(now, partition, index, eventsMax));
+        this::segments, now -> SegmentReads.read(now, filter, partition, index, eventsMax));
   }
 
   /** The finished instance with an id. */
   Optional<InstanceRecord> find(UUID id) throws IOException {
-    return SegmentReads.find(segments, id);
+    JournalFilter filter = filter();
+    return SegmentReads.repeated(this::segments, now -> SegmentReads.find(now, filter, id));
   }
 
   /** The last accepted message that a query selects. */
   Optional<Event.MessageAccepted> message(MessageQuery query) throws IOException {
-    return SegmentReads.message(segments, query);
+    JournalFilter filter = filter();
+    return SegmentReads.repeated(this::segments, now -> SegmentReads.message(now, filter, query));
   }
 
   /** The segments, oldest first. */
   List<Segment> segments() {
-    return segments;
+    return segments.all();
   }
 
   @Override
@@ -377,7 +449,7 @@ public final class FileJournal implements EventJournal {
 
   /** Bytes on disk. */
   public long bytes() {
-    return segments.stream().mapToLong(Segment::bytes).sum();
+    return segments().stream().mapToLong(Segment::bytes).sum();
   }
 
   @Override
@@ -396,7 +468,7 @@ public final class FileJournal implements EventJournal {
   }
 
   private Segment active() {
-    return segments.getLast();
+    return segments().getLast();
   }
 
   private void failed(String why) {

@@ -1,12 +1,14 @@
 package io.distric.storage;
 
 import io.distric.api.InstanceRecord;
+import io.distric.storage.SegmentReads.Frame;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.UUID;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,8 +18,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class FinishedInstances {
 
-  private final List<Segment> segments;
-  private final Position before;
+  private final FileJournal journal;
+  private final JournalFilter filter;
+  private List<Segment> segments;
+  private Position before;
   private int segment;
   private int block = -1;
 
@@ -45,10 +49,10 @@ final class FinishedInstances {
     }
   }
 
-  private record Frame(long index, RecordReader payload) {}
-
   /** Starts before a position, so that the first instance is the last one before it. */
-  FinishedInstances(FileJournal journal, Position before) {
+  FinishedInstances(FileJournal journal, Position before) throws IOException {
+    this.journal = journal;
+    this.filter = journal.filter();
     this.segments = journal.segments();
     this.before = before;
     this.position = before;
@@ -60,6 +64,9 @@ final class FinishedInstances {
     while (true) {
       while (!frames.isEmpty()) {
         Frame frame = frames.getLast();
+        while (ordinal >= 0 && !filter.shows(frame.index(), frame.payload(), ordinal)) {
+          ordinal--;
+        }
         if (ordinal >= 0) {
           position = new Position(frame.index(), ordinal--);
           payload = frame.payload();
@@ -115,7 +122,7 @@ final class FinishedInstances {
   /** Loads the frames of the previous block. */
   private boolean load() throws IOException {
     while (block < 0) {
-      if (--segment < 0) {
+      if (--segment < 0 || segments.get(segment).extent().lastIndex() < filter.instancesFrom()) {
         return false;
       }
       OptionalInt last = segments.get(segment).blockOf(before.index());
@@ -131,8 +138,9 @@ final class FinishedInstances {
     try (FrameReader reader = file.framesOf(number)) {
       frames = new ArrayList<>();
       while (reader.next()) {
-        skippable &= reader.payload().instances() == 0;
-        if (reader.index() <= before.index() && reader.payload().instances() > 0) {
+        boolean shown = hasInstances(reader.payload());
+        skippable &= !shown;
+        if (reader.index() <= before.index() && shown) {
           frames.add(new Frame(reader.index(), reader.payloadCopy()));
         }
       }
@@ -141,10 +149,23 @@ final class FinishedInstances {
         file.blocksWithoutInstances.add(number);
       }
     } catch (NoSuchFileException removed) {
-      // This segment was deleted because of its age, and so were all earlier ones.
-      return false;
+      return restart();
     }
     beginFrame();
     return true;
+  }
+
+  private boolean hasInstances(RecordReader frame) {
+    return IntStream.range(0, frame.instances()).anyMatch(each -> filter.shows(frame, each));
+  }
+
+  /** Continues in the current segments, because one was deleted or rewritten. */
+  private boolean restart() {
+    List<Segment> old = segments;
+    segments = journal.segments();
+    before = position;
+    segment = segments.equals(old) ? 0 : segments.size();
+    block = -1;
+    return segment > 0;
   }
 }

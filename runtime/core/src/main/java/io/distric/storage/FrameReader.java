@@ -1,13 +1,14 @@
 package io.distric.storage;
 
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the frames in a part of a segment file, in order. {@link RecordEncoder} describes a frame.
@@ -18,10 +19,13 @@ final class FrameReader implements AutoCloseable {
 
   private static final int BUFFER_BYTES = 1 << 17;
 
-  private final FileChannel channel;
+  /** Null if all frames are in the buffer. */
+  private final @Nullable FileChannel channel;
+
+  private final boolean closes;
   private final CRC32C crc = new CRC32C();
   private final long to;
-  private byte[] buffer = new byte[BUFFER_BYTES];
+  private byte[] buffer;
   private int frameStart;
   private int end;
 
@@ -33,9 +37,29 @@ final class FrameReader implements AutoCloseable {
 
   /** Opens a file. Both offsets must be boundaries between frames. */
   FrameReader(Path file, long from, long to) throws IOException {
-    channel = FileChannel.open(file, StandardOpenOption.READ);
-    bufferAt = from;
+    this(FileChannel.open(file, StandardOpenOption.READ), true, from, to);
+  }
+
+  /** Reads a file that the caller closes. */
+  FrameReader(FileChannel file, long from, long to) {
+    this(file, false, from, to);
+  }
+
+  private FrameReader(FileChannel channel, boolean closes, long from, long to) {
+    this.channel = channel;
+    this.closes = closes;
     this.to = to;
+    buffer = new byte[BUFFER_BYTES];
+    bufferAt = from;
+  }
+
+  /** Reads frames in memory. */
+  FrameReader(byte[] frames) {
+    channel = null;
+    closes = false;
+    to = frames.length;
+    buffer = frames;
+    end = frames.length;
   }
 
   /** Moves to the next frame. Returns false if there is none or if it is damaged. */
@@ -92,7 +116,7 @@ final class FrameReader implements AutoCloseable {
   }
 
   /** Appends the whole frame to a copy of the journal. */
-  void copyTo(ByteArrayOutputStream out) {
+  void copyTo(OutputStream out) throws IOException {
     out.write(buffer, frameStart, frameBytes);
   }
 
@@ -110,6 +134,9 @@ final class FrameReader implements AutoCloseable {
   private boolean fill(int wanted) throws IOException {
     if (end - frameStart >= wanted) {
       return true;
+    }
+    if (channel == null) {
+      return false;
     }
     System.arraycopy(buffer, frameStart, buffer, 0, end - frameStart);
     bufferAt += frameStart;
@@ -132,6 +159,8 @@ final class FrameReader implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
-    channel.close();
+    if (closes && channel != null) {
+      channel.close();
+    }
   }
 }

@@ -1,8 +1,12 @@
 package io.distric.storage;
 
+import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
+import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
+
 import io.distric.codec.WireWriter;
 import io.distric.protocol.EventBatch;
 import io.distric.protocol.JournalPart;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -12,7 +16,6 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.List;
-import java.util.function.Consumer;
 
 /**
  * Writes events of other coordinators into a gap of a journal. They become visible together, as a
@@ -24,26 +27,36 @@ public final class GapFiller implements AutoCloseable {
   private final int partition;
   private final long from;
   private final long bytesMax;
-  private final Consumer<Segment> ready;
+  private final FileJournal journal;
+  private final SegmentList segments;
+  private final RecordEncoder encoder = new RecordEncoder(true);
   private final Path copy;
   private final FileChannel channel;
   private long next;
+  private boolean damaged;
   private Instant changed = Instant.EPOCH;
 
   /**
-   * Creates an empty file.
+   * Creates an empty file. The caller has called {@link SegmentList#beginCopy}; {@link #close} ends
+   * it.
    *
    * @param from first log entry to write
    * @param bytesMax size at which the segment is full
-   * @param ready receives the complete segment
    */
-  GapFiller(SegmentFolder folder, int partition, long from, long bytesMax, Consumer<Segment> ready)
+  GapFiller(
+      FileJournal journal,
+      SegmentList segments,
+      SegmentFolder folder,
+      int partition,
+      long from,
+      long bytesMax)
       throws IOException {
     this.folder = folder;
     this.partition = partition;
     this.from = from;
     this.bytesMax = bytesMax;
-    this.ready = ready;
+    this.journal = journal;
+    this.segments = segments;
     this.next = from;
     copy = folder.createCopy();
     channel = FileChannel.open(copy, StandardOpenOption.WRITE, StandardOpenOption.APPEND);
@@ -65,7 +78,16 @@ public final class GapFiller implements AutoCloseable {
       throw new IllegalArgumentException(
           "internal error: the part begins at entry %d, not at %d".formatted(part.from(), next));
     }
-    write(ByteBuffer.wrap(part.frames()));
+    // The other coordinator may not have applied an erasure yet.
+    JournalFilter filter = journal.filter();
+    ByteArrayOutputStream kept = new ByteArrayOutputStream(part.frames().length);
+    try (FrameReader frames = new FrameReader(part.frames())) {
+      while (frames.next()) {
+        filter.copy(frames, encoder, kept);
+      }
+      damaged |= frames.damaged();
+    }
+    write(ByteBuffer.wrap(kept.toByteArray()));
     changed = Instant.ofEpochMilli(part.changed());
     next = part.to() + 1;
   }
@@ -82,32 +104,37 @@ public final class GapFiller implements AutoCloseable {
    * @throws IOException if they are damaged, or cannot be written
    */
   public void finish() throws IOException {
-    Segment segment = folder.adopt(copy, from);
+    Segment segment = folder.describe(copy, SegmentName.of(from));
     long end = channel.size();
-    if (segment.extent().length() != end || segment.extent().lastIndex() >= next) {
-      segment.delete(folder.index(from));
+    if (damaged || segment.extent().length() != end || segment.extent().lastIndex() >= next) {
       throw new IOException(
           "the events of log entries %d to %d are damaged".formatted(from, next - 1));
     }
     if (segment.extent().lastIndex() < next - 1) {
       // Without this frame, the last entries, which have no events, would be a gap.
       EventBatch nothing = new EventBatch(partition, next - 1, List.of());
-      WireWriter frame = new RecordEncoder(false).encode(nothing, List.of());
+      WireWriter frame = encoder.encode(nothing, List.of());
       write(ByteBuffer.wrap(frame.buffer(), 0, frame.size()));
       segment.note(next - 1, end, channel.size(), List.of(), List.of());
     }
     channel.force(true);
-    Files.setLastModifiedTime(segment.file(), FileTime.from(changed));
+    Files.setLastModifiedTime(copy, FileTime.from(changed));
     segment.changed(changed);
-    segment.seal(folder.index(from));
+    // The segment may replace an empty one.
+    Files.move(copy, segment.file(), ATOMIC_MOVE, REPLACE_EXISTING);
+    segment.seal();
     folder.sync();
-    ready.accept(segment);
+    segments.insert(segment);
   }
 
   /** Deletes the events if {@link #finish} was not called. */
   @Override
   public void close() throws IOException {
-    channel.close();
-    Files.deleteIfExists(copy);
+    try {
+      channel.close();
+      Files.deleteIfExists(copy);
+    } finally {
+      segments.endCopy();
+    }
   }
 }

@@ -51,6 +51,23 @@ public interface HistoryBackend extends AutoCloseable {
    */
   boolean retain(long endedBefore, long bytesMax) throws IOException;
 
+  /** Deletes instances. Ignores unknown ids. */
+  void erase(List<UUID> instances) throws IOException;
+
+  /**
+   * Deletes some instances whose {@link InstanceRecord#expiresAt} has passed.
+   *
+   * @param now time in milliseconds since the epoch
+   * @return whether there are more to delete
+   */
+  boolean expire(long now) throws IOException;
+
+  /** Removes deleted instances from the files, if the node can. May take many minutes. */
+  default void compact() throws IOException {}
+
+  /** Lets the current and all further calls of {@link #compact} end early, before a close. */
+  default void stopCompacting() {}
+
   @Override
   void close();
 

@@ -101,6 +101,11 @@ final class HistoryFollower {
     return failure;
   }
 
+  /** Whether the database has answered the last access. */
+  boolean isUsable() {
+    return position >= 0 && failure.isEmpty();
+  }
+
   /** The database has all instances that ended up to this number of nanoseconds ago. */
   long lagNanos() {
     return failure.isEmpty() && position >= journal.lastIndex()

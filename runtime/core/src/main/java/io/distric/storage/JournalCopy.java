@@ -1,5 +1,6 @@
 package io.distric.storage;
 
+import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.Channels;
@@ -27,28 +28,83 @@ public final class JournalCopy {
   public interface Content {
     /** Writes everything. */
     void writeTo(OutputStream out) throws IOException;
+
+    /**
+     * Whether the content lacks records that the journal's file still has. Otherwise the name and
+     * the length of a file identify its content.
+     */
+    default boolean isFiltered() {
+      return false;
+    }
   }
 
   /**
-   * Copies the events and finished instances up to a log entry. The node can append to the journal
-   * at the same time.
+   * Copies the events and finished instances up to a log entry, without erased and expired ones.
+   * The node can append to the journal and rewrite it at the same time.
    */
   public static void write(FileJournal journal, long index, Target target) throws IOException {
-    for (Segment segment : journal.segments()) {
-      if (segment.base() > index + 1) {
+    JournalFilter filter = journal.filter();
+    long copied = -1;
+    while (true) {
+      long after = copied;
+      // A rewrite can raise the base of a segment, but does not change its last index.
+      Segment segment =
+          journal.segments().stream()
+              .filter(each -> each.base() > after && each.base() <= index + 1)
+              .findFirst()
+              .orElse(null);
+      if (segment == null) {
         return;
       }
-      long length = length(segment, index);
       try (FileChannel file = FileChannel.open(segment.file(), StandardOpenOption.READ)) {
-        Instant changed = segment.changed();
-        target.file(
-            segment.file().getFileName().toString(),
-            // The node is still writing this file, which gets its time when it is full.
-            changed.equals(Instant.EPOCH) ? Instant.now() : changed,
-            out -> copy(file, length, out));
-      } catch (NoSuchFileException deleted) {
-        // It was the oldest file, and has become too old in the meantime.
+        write(segment, file, filter, index, target);
+        copied = Math.max(segment.base(), segment.extent().lastIndex());
+      } catch (NoSuchFileException gone) {
+        if (journal.segments().contains(segment)
+            || !segment.file().toString().equals(gone.getFile())) {
+          throw gone;
+        }
       }
+    }
+  }
+
+  private static void write(
+      Segment segment, FileChannel file, JournalFilter filter, long index, Target target)
+      throws IOException {
+    long length = length(segment, index);
+    // The node is still writing a file without a time. It gets its time when it is full.
+    Instant changed = segment.changed().equals(Instant.EPOCH) ? Instant.now() : segment.changed();
+    if (!segment.hasHidden(filter)) {
+      target.file(segment.name().segmentFile(), changed, out -> copy(file, length, out));
+      return;
+    }
+    SegmentName name = segment.nameAfter(filter);
+    if (name.base() <= Math.min(index, segment.extent().lastIndex())) {
+      target.file(name.segmentFile(), changed, new Filtered(segment, file, length, filter));
+    }
+  }
+
+  /** The first bytes of a segment's file, without the records that a filter hides. */
+  private record Filtered(Segment segment, FileChannel file, long length, JournalFilter filter)
+      implements Content {
+
+    @Override
+    public void writeTo(OutputStream out) throws IOException {
+      copy(file, Segment.HEADER_BYTES, out);
+      RecordEncoder encoder = new RecordEncoder(true);
+      OutputStream buffered = new BufferedOutputStream(out);
+      try (FrameReader frames = new FrameReader(file, Segment.HEADER_BYTES, length)) {
+        while (frames.next()) {
+          filter.copy(frames, encoder, buffered);
+        }
+        SegmentReads.requireWhole(segment, frames);
+      }
+      buffered.flush();
+    }
+
+    @Override
+    public boolean isFiltered() {
+      return true;
     }
   }
 
@@ -64,8 +120,6 @@ public final class JournalCopy {
         }
       }
       return frames.offset();
-    } catch (NoSuchFileException deleted) {
-      return 0;
     }
   }
 

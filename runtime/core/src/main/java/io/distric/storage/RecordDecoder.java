@@ -26,6 +26,16 @@ final class RecordDecoder {
     return list(in.events(), () -> event(in));
   }
 
+  /** Returns the engine time of a payload's log entry; 0 if the payload is empty. */
+  static long time(RecordReader in) {
+    if (in.events() == 0) {
+      return in.instances() == 0 ? 0 : instance(in, 0).completedAt();
+    }
+    in.seekEvents();
+    int _ = in.readByte();
+    return in.readTime();
+  }
+
   static InstanceRecord instance(RecordReader in, int ordinal) {
     in.seekInstance(ordinal);
     UUID id = in.readUuid();
@@ -103,6 +113,7 @@ final class RecordDecoder {
       case RecordEncoder.WAIT_TIMED_OUT -> new Event.WaitTimedOut(taskChanged(in, time));
       case RecordEncoder.CLUSTER_CHANGED ->
           new Event.ClusterChanged(time, in.readText(), in.readText(), present(in.readBytes()));
+      case RecordEncoder.REMOVED -> new Event.Removed(time);
       default ->
           throw new IllegalStateException(
               ("the event journal has an event of unknown type %d; it is damaged or from a newer"

@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  * <p>A frame consists of the length of the payload, a checksum of the following bytes, the log
  * index and the payload. A payload consists of a version number, the events, the instances, a table
  * of the texts that both contain, a directory with the id and offset of each instance, and a
- * footer. The directory makes it possible to read a single instance.
+ * footer. The directory makes it possible to read a single instance. If a record has an {@link
+ * Expiries expiry}, a table with that of each event and instance follows the directory.
  */
 final class RecordEncoder {
 
@@ -25,6 +26,9 @@ final class RecordEncoder {
 
   /** Version of payloads in which each instance ends with additional fields. */
   static final int VERSION_WITH_FIELDS = 2;
+
+  /** Like {@link #VERSION_WITH_FIELDS}, with a table of expiries. */
+  static final int VERSION_WITH_EXPIRIES = 3;
 
   static final int HEADER_BYTES = 16;
   static final int FOOTER_BYTES = 20;
@@ -49,6 +53,8 @@ final class RecordEncoder {
   /** A cancellation, or a signal with labels. */
   static final int BROADCAST_CHANGED = 114;
 
+  static final int REMOVED = 120;
+
   private static final int CAPACITY = 1 << 16;
   private static final int CAPACITY_KEPT = 4 << 20;
 
@@ -72,6 +78,11 @@ final class RecordEncoder {
 
   /** Encodes a frame. The result is valid until the next call. */
   WireWriter encode(EventBatch batch, List<InstanceRecord> finished) {
+    return encode(batch, finished, Expiries.NONE);
+  }
+
+  /** Encodes a frame whose records can expire. */
+  WireWriter encode(EventBatch batch, List<InstanceRecord> finished, Expiries expiries) {
     if (out.buffer().length > CAPACITY_KEPT) {
       out = new WireWriter(CAPACITY);
     }
@@ -81,8 +92,9 @@ final class RecordEncoder {
     out.i64(batch.index());
     texts.clear();
     List<TaggedFields> fields = finished.stream().map(StoredDetails::fields).toList();
-    boolean hasFields = fields.stream().anyMatch(each -> each.size() > 0);
-    out.u8(hasFields ? VERSION_WITH_FIELDS : VERSION);
+    boolean hasFields = !expiries.isEmpty() || fields.stream().anyMatch(each -> each.size() > 0);
+    int plain = hasFields ? VERSION_WITH_FIELDS : VERSION;
+    out.u8(expiries.isEmpty() ? plain : VERSION_WITH_EXPIRIES);
     time = 0;
     for (Event event : batch.events()) {
       event(event);
@@ -97,12 +109,12 @@ final class RecordEncoder {
         out.bytesOrNull(fields.get(i).toByteArray());
       }
     }
-    ending(batch.events().size(), finished);
+    ending(batch.events().size(), finished, expiries);
     seal();
     return out;
   }
 
-  private void ending(int events, List<InstanceRecord> finished) {
+  private void ending(int events, List<InstanceRecord> finished, Expiries expiries) {
     int textsAt = out.size() - HEADER_BYTES;
     texts.writeTo(out);
     int directoryAt = out.size() - HEADER_BYTES;
@@ -110,6 +122,7 @@ final class RecordEncoder {
       out.uuid(finished.get(i).id());
       out.i32(offsets[i]);
     }
+    expiries.writeTo(out);
     out.i32(events);
     out.i32(finished.size());
     out.i32(texts.size());
@@ -155,6 +168,7 @@ final class RecordEncoder {
       }
       case Event.TaskChanged changed -> task(TASK_CHANGED, changed);
       case Event.WaitTimedOut wait -> task(WAIT_TIMED_OUT, wait.step());
+      case Event.Removed removed -> begin(REMOVED, removed.time());
       case Event.ClusterChanged changed -> {
         begin(CLUSTER_CHANGED, changed.time());
         text(changed.type());

@@ -42,11 +42,11 @@ final class RecordReader {
     this.from = from;
     this.length = length;
     int version = bytes[from];
-    if (version != RecordEncoder.VERSION && version != RecordEncoder.VERSION_WITH_FIELDS) {
+    if (version < RecordEncoder.VERSION || version > RecordEncoder.VERSION_WITH_EXPIRIES) {
       throw new IllegalStateException(
           ("a record of the event journal has format %d, but this release reads formats up to %d;"
                   + " start the newer release that wrote it")
-              .formatted(version, RecordEncoder.VERSION_WITH_FIELDS));
+              .formatted(version, RecordEncoder.VERSION_WITH_EXPIRIES));
     }
     texts = new String[footer(TEXTS)];
     textOffsets = new int[texts.length];
@@ -60,7 +60,7 @@ final class RecordReader {
 
   /** Whether each instance ends with additional fields. */
   boolean hasFields() {
-    return bytes[from] == RecordEncoder.VERSION_WITH_FIELDS;
+    return bytes[from] >= RecordEncoder.VERSION_WITH_FIELDS;
   }
 
   int events() {
@@ -74,6 +74,28 @@ final class RecordReader {
   UUID instanceId(int ordinal) {
     int entry = directory(ordinal);
     return new UUID(longAt(entry), longAt(entry + Long.BYTES));
+  }
+
+  /**
+   * Returns the time at which a record expires, or {@link Expiries#NEVER}.
+   *
+   * @param place position among the events, followed by the instances
+   */
+  long expiry(int place) {
+    return bytes[from] == RecordEncoder.VERSION_WITH_EXPIRIES
+        ? longAt(directory(instances()) + place * Long.BYTES)
+        : Expiries.NEVER;
+  }
+
+  /** Returns the earliest expiry of all records. */
+  long expiryMin() {
+    long first = Expiries.NEVER;
+    if (bytes[from] == RecordEncoder.VERSION_WITH_EXPIRIES) {
+      for (int place = events() + instances() - 1; place >= 0; place--) {
+        first = Math.min(first, expiry(place));
+      }
+    }
+    return first;
   }
 
   void seekEvents() {

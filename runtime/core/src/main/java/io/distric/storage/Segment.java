@@ -1,5 +1,6 @@
 package io.distric.storage;
 
+import io.distric.api.ErasedIds;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,26 +24,34 @@ final class Segment {
   final Set<Integer> blocksWithoutInstances = ConcurrentHashMap.newKeySet();
 
   private final Path file;
-  private final long base;
+  private final SegmentName name;
   private SparseIndex sparse = new SparseIndex(BLOCK_BYTES);
   private @Nullable IdTable ids = new IdTable();
   private @Nullable SegmentIndexFile indexFile;
   private long createdMin = Long.MAX_VALUE;
   private long createdMax = -1;
+  private long expiryMin = Expiries.NEVER;
   private long length = HEADER_BYTES;
   private long lastIndex;
   private Instant changed = Instant.EPOCH;
 
-  /** Creates an empty segment for log entries from index {@code base} on. */
-  Segment(Path file, long base) {
-    this.file = file;
-    this.base = base;
-    this.lastIndex = Math.max(0, base - 1);
+  /** The last search that found no hidden record. */
+  private volatile @Nullable Search clean;
+
+  /** Whether the file goes on after a damaged frame, at which the segment ends. */
+  volatile boolean hasDamagedEnd;
+
+  /** Creates an empty segment in a folder. */
+  Segment(Path dir, SegmentName name) {
+    this.file = dir.resolve(name.segmentFile());
+    this.name = name;
+    this.lastIndex = Math.max(0, name.base() - 1);
   }
 
   /** Creates a sealed segment from its index file. */
-  Segment(Path file, long base, SegmentIndexFile.Loaded loaded) {
-    this(file, base);
+  Segment(Path dir, SegmentName name, SegmentIndexFile.Loaded loaded) {
+    this(dir, name);
+    expiryMin = loaded.summary().expiryMin();
     sparse = loaded.sparse();
     ids = null;
     indexFile = loaded.file();
@@ -57,7 +66,15 @@ final class Segment {
   }
 
   long base() {
-    return base;
+    return name.base();
+  }
+
+  SegmentName name() {
+    return name;
+  }
+
+  private Path index() {
+    return file.resolveSibling(name.indexFile());
   }
 
   /** The content of the segment at one moment. */
@@ -65,6 +82,66 @@ final class Segment {
 
   synchronized Extent extent() {
     return new Extent(length, lastIndex);
+  }
+
+  /** Whether the segment has no frames. */
+  synchronized boolean isEmpty() {
+    return length == HEADER_BYTES;
+  }
+
+  /** Notes that a record expires at a time. Call it before the frame is registered. */
+  synchronized void expires(long time) {
+    expiryMin = Math.min(expiryMin, time);
+  }
+
+  private synchronized long expiryMin() {
+    return expiryMin;
+  }
+
+  /** The parts of a filter, except its time, that decide what it hides in this segment. */
+  private record Search(ErasedIds erased, long eventsFrom, long instancesFrom, long length) {}
+
+  /**
+   * Returns whether the file has a record that a filter hides. Reads it only if this is possible,
+   * and if no earlier call has answered the same question.
+   */
+  boolean hasHidden(JournalFilter filter) throws IOException {
+    Extent extent = extent();
+    long end = Math.max(base(), extent.lastIndex() + 1);
+    Search search =
+        new Search(
+            filter.erased(),
+            Math.clamp(filter.eventsFrom(), base(), end),
+            Math.clamp(filter.instancesFrom(), base(), end),
+            extent.length());
+    boolean expires = expiryMin() <= filter.now();
+    boolean hidesNothing = filter.erased().isEmpty() && search.eventsFrom() == base();
+    if (!expires && (hidesNothing || search.equals(clean))) {
+      return false;
+    }
+    // Nobody can tell what the bytes after a damaged frame contain.
+    if (hasDamagedEnd) {
+      return true;
+    }
+    try (FrameReader frames = new FrameReader(file, HEADER_BYTES, extent.length())) {
+      while (frames.next()) {
+        if (filter.changes(frames.index(), frames.payload())) {
+          return true;
+        }
+      }
+      SegmentReads.requireWhole(this, frames);
+    }
+    clean = search;
+    return false;
+  }
+
+  /** Returns the name of this segment after a rewrite. */
+  SegmentName nameAfter(JournalFilter filter) {
+    long end = extent().lastIndex() + 1;
+    long first = isEmpty() ? end : Math.min(filter.instancesFrom(), end);
+    return first > base() || isEmpty()
+        ? SegmentName.of(first)
+        : new SegmentName(base(), name.rewrites() + 1);
   }
 
   synchronized boolean sealed() {
@@ -86,10 +163,13 @@ final class Segment {
     sparse.note(index, from);
     int ordinal = 0;
     for (UUID id : instances) {
-      long created = createdAt(id);
-      createdMin = Math.min(createdMin, created);
-      createdMax = Math.max(createdMax, created);
-      ids.put(IdTable.hash(id), IdTable.location(from, ordinal++));
+      if (!id.equals(JournalFilter.REMOVED)) {
+        long created = createdAt(id);
+        createdMin = Math.min(createdMin, created);
+        createdMax = Math.max(createdMax, created);
+        ids.put(IdTable.hash(id), IdTable.location(from, ordinal));
+      }
+      ordinal++;
     }
     for (String id : messages) {
       ids.put(IdTable.hash(id), IdTable.location(from, IdTable.MESSAGE));
@@ -99,18 +179,18 @@ final class Segment {
   }
 
   /** Seals the segment: writes the ids to an index file and removes them from memory. */
-  void seal(Path index) throws IOException {
+  void seal() throws IOException {
     SegmentIndexFile.Summary summary;
     long[] pairs;
     synchronized (this) {
       if (ids == null) {
         return;
       }
-      summary = new SegmentIndexFile.Summary(length, lastIndex, createdMin, createdMax);
+      summary = new SegmentIndexFile.Summary(length, lastIndex, createdMin, createdMax, expiryMin);
       pairs = ids.sorted();
     }
     // No frames are added to a full segment, so the sparse index does not change.
-    SegmentIndexFile written = SegmentIndexFile.write(index, summary, sparse, pairs);
+    SegmentIndexFile written = SegmentIndexFile.write(index(), summary, sparse, pairs);
     synchronized (this) {
       indexFile = written;
       ids = null;
@@ -190,8 +270,8 @@ final class Segment {
   }
 
   /** Deletes the segment and its index file. */
-  void delete(Path index) throws IOException {
-    Files.deleteIfExists(index);
+  void delete() throws IOException {
+    Files.deleteIfExists(index());
     Files.deleteIfExists(file);
   }
 

@@ -1,8 +1,5 @@
 package io.distric.storage;
 
-import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
-import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
-
 import io.distric.api.Event;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -14,9 +11,7 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.IntStream;
@@ -31,8 +26,7 @@ final class SegmentFolder {
 
   private static final Logger LOG = LoggerFactory.getLogger(SegmentFolder.class);
   private static final long MAGIC = 0x4443_4a52_4e4c_3031L;
-  private static final String SEGMENT = ".journal";
-  private static final String INDEX = ".index";
+  private static final String COPY = "copy";
   private static final int MARK_BYTES = 12;
 
   /** Older releases did not store up to which index the journal is complete. */
@@ -58,21 +52,25 @@ final class SegmentFolder {
   List<Segment> open(long trusted) throws IOException {
     Files.createDirectories(dir);
     List<Segment> segments = new ArrayList<>();
-    List<Long> bases = bases();
-    for (int i = 0; i < bases.size(); i++) {
-      boolean last = i == bases.size() - 1;
-      Segment segment = open(bases.get(i), last, trusted);
+    List<SegmentName> names = names();
+    for (int i = 0; i < names.size(); i++) {
+      boolean last = i == names.size() - 1;
+      Segment segment = open(names.get(i), last, trusted);
+      if (!segments.isEmpty() && replaces(segment, segments.getLast())) {
+        segments.removeLast().delete();
+      }
       segments.add(segment);
       if (segment.extent().length() == Files.size(segment.file())) {
         continue;
       }
-      if (!last && bases.get(i + 1) <= marked()) {
-        reportHole(segment, bases.get(i + 1));
+      if (!last && names.get(i + 1).base() <= marked()) {
+        segment.hasDamagedEnd = true;
+        reportHole(segment, names.get(i + 1).base());
         continue;
       }
       cut(segment);
-      for (long later : bases.subList(i + 1, bases.size())) {
-        new Segment(path(later), later).delete(index(later));
+      for (SegmentName later : names.subList(i + 1, names.size())) {
+        new Segment(dir, later).delete();
       }
       break;
     }
@@ -82,52 +80,71 @@ final class SegmentFolder {
     return segments;
   }
 
+  /** Whether a segment is the rewrite of another one, which a crash has left. */
+  private static boolean replaces(Segment later, Segment earlier) {
+    return !later.isEmpty() && later.extent().lastIndex() == earlier.extent().lastIndex();
+  }
+
   /** Deletes the oldest segments of a journal that is not open. */
   void retain(long bytesMax, Duration age) throws IOException {
     if (!Files.exists(dir)) {
       return;
     }
-    List<Long> bases = bases();
+    List<SegmentName> names = names();
     List<Retention.Part> parts = new ArrayList<>();
     Instant last = Instant.EPOCH;
-    for (long base : bases) {
-      last = Files.getLastModifiedTime(path(base)).toInstant();
-      long index = Files.exists(index(base)) ? Files.size(index(base)) : 0;
-      parts.add(new Retention.Part(Files.size(path(base)) + index, last, false));
+    for (SegmentName name : names) {
+      last = Files.getLastModifiedTime(path(name)).toInstant();
+      long index = Files.exists(index(name)) ? Files.size(index(name)) : 0;
+      parts.add(new Retention.Part(Files.size(path(name)) + index, last, false));
     }
-    for (long base : bases.subList(0, Retention.surplus(parts, bytesMax, last.minus(age)))) {
-      new Segment(path(base), base).delete(index(base));
+    for (SegmentName name : names.subList(0, Retention.surplus(parts, bytesMax, last.minus(age)))) {
+      new Segment(dir, name).delete();
     }
   }
 
   /** Creates the file of a new segment. */
   Segment create(long base) throws IOException {
-    create(path(base));
-    return new Segment(path(base), base);
+    return create(SegmentName.of(base));
   }
 
-  /** Creates a file for the events of another coordinator, see {@link #adopt}. */
-  Path createCopy() throws IOException {
-    Path copy = dir.resolve("copy");
-    create(copy);
-    return copy;
+  private Segment create(SegmentName name) throws IOException {
+    Files.write(path(name), header());
+    return new Segment(dir, name);
   }
 
-  /** Makes a copy a segment, which the caller has to seal. It may replace an empty one. */
-  Segment adopt(Path copy, long base) throws IOException {
-    Files.move(copy, path(base), ATOMIC_MOVE, REPLACE_EXISTING);
-    return scan(path(base), base, true, Long.MAX_VALUE);
-  }
-
-  private void create(Path file) throws IOException {
+  /** The first bytes of each segment file. */
+  byte[] header() {
     ByteBuffer header = ByteBuffer.allocate(Segment.HEADER_BYTES);
-    Files.write(
-        file, header.putLong(MAGIC).putInt(RecordEncoder.VERSION).putInt(partition).array());
+    return header.putLong(MAGIC).putInt(RecordEncoder.VERSION).putInt(partition).array();
   }
 
-  /** The index file of the segment that begins with a log entry. */
-  Path index(long base) {
-    return dir.resolve(name(base) + INDEX);
+  /** Creates a file for a rewrite, or for the events of another coordinator. */
+  Path createCopy() throws IOException {
+    return Files.write(dir.resolve(COPY), header());
+  }
+
+  /** Returns the segment that a copy is when it has been moved to its name. */
+  Segment describe(Path copy, SegmentName name) throws IOException {
+    return scan(copy, name, Long.MAX_VALUE);
+  }
+
+  /** Deletes the copy and the indexes that a crash has left. No copy may be in use. */
+  void deleteUnused() throws IOException {
+    Files.deleteIfExists(dir.resolve(COPY));
+    try (DirectoryStream<Path> files = Files.newDirectoryStream(dir, "*" + SegmentName.INDEX)) {
+      for (Path file : files) {
+        String name = file.getFileName().toString();
+        if (Files.notExists(dir.resolve(name.replace(SegmentName.INDEX, SegmentName.SEGMENT)))) {
+          Files.deleteIfExists(file);
+        }
+      }
+    }
+  }
+
+  /** The file of the {@link HiddenIds}. */
+  Path erased() {
+    return dir.resolve("erased");
   }
 
   /**
@@ -177,39 +194,41 @@ final class SegmentFolder {
     DurableFile.force(dir);
   }
 
-  private Segment open(long base, boolean last, long trusted) throws IOException {
-    Path file = path(base);
+  private Segment open(SegmentName name, boolean last, long trusted) throws IOException {
+    Path file = path(name);
+    long size = Files.size(file);
     Optional<SegmentIndexFile.Loaded> loaded =
-        SegmentIndexFile.load(index(base), Segment.BLOCK_BYTES);
+        SegmentIndexFile.load(index(name), Segment.BLOCK_BYTES);
     Segment segment;
-    if (loaded.isPresent() && loaded.get().summary().length() == Files.size(file)) {
-      segment = new Segment(file, base, loaded.get());
+    if (loaded.isPresent() && loaded.get().summary().length() == size) {
+      segment = new Segment(dir, name, loaded.get());
+    } else if (size < Segment.HEADER_BYTES) {
+      segment = create(name);
     } else {
-      segment = scan(file, base, last, trusted);
+      segment = scan(file, name, trusted);
+      if (!last && segment.extent().length() == size) {
+        LOG.info(
+            "The index of journal segment '{}' was missing or damaged; it is created again", file);
+        segment.seal();
+      }
     }
     segment.changed(Files.getLastModifiedTime(file).toInstant());
     return segment;
   }
 
-  private Segment scan(Path file, long base, boolean last, long trusted) throws IOException {
-    long size = Files.size(file);
-    if (size < Segment.HEADER_BYTES) {
-      return create(base);
-    }
+  private Segment scan(Path file, SegmentName name, long trusted) throws IOException {
     requireHeader(file);
-    Segment segment = new Segment(file, base);
-    try (FrameReader frames = new FrameReader(file, Segment.HEADER_BYTES, size)) {
+    Segment segment = new Segment(dir, name);
+    try (FrameReader frames = new FrameReader(file, Segment.HEADER_BYTES, Files.size(file))) {
       while (frames.next() && frames.index() <= trusted) {
         RecordReader payload = frames.payload();
         List<String> messages =
-            SegmentReads.messages(payload).stream().map(Event.MessageAccepted::messageId).toList();
+            SegmentReads.messages(RecordDecoder.events(payload)).stream()
+                .map(Event.MessageAccepted::messageId)
+                .toList();
+        segment.expires(payload.expiryMin());
         segment.note(frames.index(), frames.offset(), frames.endOffset(), ids(payload), messages);
       }
-    }
-    if (!last && segment.extent().length() == size) {
-      LOG.info(
-          "The index of journal segment '{}' was missing or damaged; it is created again", file);
-      segment.seal(index(base));
     }
     return segment;
   }
@@ -234,8 +253,8 @@ final class SegmentFolder {
   }
 
   private static void reportHole(Segment segment, long next) {
-    if (next == segment.extent().lastIndex() + 1) {
-      // The next segment has the lost entries, copied from another coordinator.
+    if (next <= segment.extent().lastIndex() + 1) {
+      // The next segment has the lost entries from another coordinator, or replaces this one.
       return;
     }
     LOG.error(
@@ -263,24 +282,23 @@ final class SegmentFolder {
     }
   }
 
-  private List<Long> bases() throws IOException {
-    List<Long> bases = new ArrayList<>();
-    try (DirectoryStream<Path> files = Files.newDirectoryStream(dir, "*" + SEGMENT)) {
+  private List<SegmentName> names() throws IOException {
+    List<SegmentName> names = new ArrayList<>();
+    try (DirectoryStream<Path> files = Files.newDirectoryStream(dir, "*" + SegmentName.SEGMENT)) {
       for (Path file : files) {
-        String name = file.getFileName().toString();
-        bases.add(Long.parseLong(name.substring(0, name.length() - SEGMENT.length())));
+        names.add(SegmentName.parse(file.getFileName().toString()));
       }
     }
-    Collections.sort(bases);
-    return bases;
+    names.sort(SegmentName.ORDER);
+    return names;
   }
 
-  private Path path(long base) {
-    return dir.resolve(name(base) + SEGMENT);
+  private Path path(SegmentName name) {
+    return dir.resolve(name.segmentFile());
   }
 
-  private static String name(long base) {
-    return String.format(Locale.ROOT, "%019d", base);
+  private Path index(SegmentName name) {
+    return dir.resolve(name.indexFile());
   }
 
   private static int crc(long index) {

@@ -40,8 +40,9 @@ final class SegmentIndexFile {
    * @param lastIndex log index of the last frame
    * @param createdMin earliest creation time of an instance, in milliseconds since the epoch
    * @param createdMax latest creation time
+   * @param expiryMin no record expires before this time; the file has it in whole seconds
    */
-  record Summary(long length, long lastIndex, long createdMin, long createdMax) {}
+  record Summary(long length, long lastIndex, long createdMin, long createdMax, long expiryMin) {}
 
   /** The content of an index file. */
   record Loaded(SegmentIndexFile file, Summary summary, SparseIndex sparse) {}
@@ -62,13 +63,23 @@ final class SegmentIndexFile {
     int tailCrc = crc(tail);
     whole.putLong(MAGIC).putLong(summary.length()).putLong(summary.lastIndex());
     whole.putLong(summary.createdMin()).putLong(summary.createdMax());
-    whole.putInt(sparse.size()).putInt(pairs.length / 2).putInt(tailCrc).putInt(0);
+    whole.putInt(sparse.size()).putInt(pairs.length / 2).putInt(tailCrc);
+    whole.putInt(seconds(summary.expiryMin()));
     for (int i = 0; i < sparse.size(); i++) {
       whole.putLong(sparse.index(i)).putLong(sparse.offset(i));
     }
     whole.putInt(crc(whole.duplicate().flip()));
     DurableFile.replace(file, whole.array());
     return new SegmentIndexFile(file, sparse.size(), pairs.length / 2, tailCrc);
+  }
+
+  /** Converts an expiry to an unsigned number. Files without expiries have 0. */
+  private static int seconds(long expiry) {
+    return expiry == Expiries.NEVER ? 0 : (int) Math.clamp(expiry / 1000, 1, 0xFFFF_FFFFL);
+  }
+
+  private static long millis(int seconds) {
+    return seconds == 0 ? Expiries.NEVER : Integer.toUnsignedLong(seconds) * 1000;
   }
 
   /** Reads the part that is kept in memory; empty if the file is missing or damaged. */
@@ -81,7 +92,9 @@ final class SegmentIndexFile {
       if (!read(channel, head, 0) || head.getLong() != MAGIC) {
         return Optional.empty();
       }
-      Summary summary = new Summary(head.getLong(), head.getLong(), head.getLong(), head.getLong());
+      long expiryMin = millis(head.getInt(HEADER_BYTES - Integer.BYTES));
+      Summary summary =
+          new Summary(head.getLong(), head.getLong(), head.getLong(), head.getLong(), expiryMin);
       int blocks = head.getInt();
       int entries = head.getInt();
       int entriesCrc = head.getInt();

@@ -46,12 +46,25 @@ final class SegmentMaintenance implements AutoCloseable {
           channel.close();
           // Retention uses this time after a restart. The time of the file system may be wrong.
           Files.setLastModifiedTime(segment.file(), FileTime.from(segment.changed()));
-          segment.seal(folder.index(segment.base()));
+          segment.seal();
         });
   }
 
   void delete(Segment segment) {
-    later(() -> segment.delete(folder.index(segment.base())));
+    later(segment::delete);
+  }
+
+  /** Deletes a segment when the name of its rewrite is on disk. */
+  void deleteReplaced(Segment segment) {
+    later(
+        () -> {
+          folder.sync();
+          segment.delete();
+        });
+  }
+
+  void store(HiddenIds ids) {
+    later(ids::store);
   }
 
   /** Waits until everything that was written before is on disk. */

@@ -17,8 +17,9 @@ import java.util.UUID;
 import java.util.function.Supplier;
 
 /**
- * Reads events, messages and instances from a list of segments. If a segment was deleted in the
- * meantime, the result ends there; a damaged segment causes an exception.
+ * Reads events, messages and instances from a list of segments, through a {@link JournalFilter}. A
+ * damaged segment causes an exception, and so does one that was deleted or rewritten in the
+ * meantime; see {@link #repeated}.
  */
 final class SegmentReads {
 
@@ -33,7 +34,7 @@ final class SegmentReads {
     T from(List<Segment> segments) throws IOException;
   }
 
-  /** Repeats a read if another thread has deleted a segment in the meantime. */
+  /** Repeats a read if another thread has deleted or rewritten a segment in the meantime. */
   static <T> T repeated(Supplier<List<Segment>> segments, Reading<T> reading) throws IOException {
     while (true) {
       List<Segment> now = segments.get();
@@ -53,8 +54,12 @@ final class SegmentReads {
    * @throws GapException if the entry with this index is missing, but later ones exist
    * @throws NoSuchFileException if the first segment was deleted in the meantime
    */
-  static List<EventBatch> read(List<Segment> segments, int partition, long index, int eventsMax)
+  static List<EventBatch> read(
+      List<Segment> segments, JournalFilter filter, int partition, long index, int eventsMax)
       throws IOException {
+    if (index < filter.eventsFrom()) {
+      throw new GapException(index, Math.max(filter.eventsFrom(), segments.getFirst().base()));
+    }
     List<EventBatch> batches = new ArrayList<>();
     int events = 0;
     for (int i = 0; i < segments.size(); i++) {
@@ -72,7 +77,8 @@ final class SegmentReads {
       try (FrameReader frames = segment.framesFrom(index)) {
         while (events < eventsMax && frames.next()) {
           if (frames.index() >= index && frames.payload().events() > 0) {
-            batches.add(batch(partition, frames));
+            List<Event> shown = filter.events(frames.index(), frames.payload());
+            batches.add(new EventBatch(partition, frames.index(), shown));
             events += batches.getLast().events().size();
           }
         }
@@ -90,39 +96,36 @@ final class SegmentReads {
     return batches;
   }
 
-  private static EventBatch batch(int partition, FrameReader frames) {
-    return new EventBatch(partition, frames.index(), RecordDecoder.events(frames.payload()));
-  }
-
   /**
    * Reads a part of the journal for another coordinator. The part begins later if earlier entries
    * are missing here, too.
    *
    * @param to last entry; the journal must be complete up to it
-   * @param now current time; counts as the last change of a segment that is still written
    */
-  static JournalPart part(List<Segment> segments, long from, long to, long now) throws IOException {
+  static JournalPart part(List<Segment> segments, JournalFilter filter, long from, long to)
+      throws IOException {
     for (int i = 0; i < segments.size(); i++) {
       Segment segment = segments.get(i);
       boolean active = i == segments.size() - 1;
-      long begin = Math.max(from, segment.base());
+      long begin = Math.max(Math.max(from, filter.instancesFrom()), segment.base());
       long end = active ? to : Math.min(to, segment.extent().lastIndex());
       if (begin <= end) {
-        long changed = active ? now : segment.changed().toEpochMilli();
-        return part(segment, begin, end, changed);
+        long changed = active ? filter.now() : segment.changed().toEpochMilli();
+        return part(segment, filter, begin, end, changed);
       }
     }
     return new JournalPart(from, from - 1, 0, new byte[0]);
   }
 
-  private static JournalPart part(Segment segment, long from, long to, long changed)
-      throws IOException {
+  private static JournalPart part(
+      Segment segment, JournalFilter filter, long from, long to, long changed) throws IOException {
     ByteArrayOutputStream copied = new ByteArrayOutputStream();
+    RecordEncoder encoder = new RecordEncoder(true);
     long reached = to;
     try (FrameReader frames = segment.framesFrom(from)) {
       while (reached == to && frames.next() && frames.index() <= to) {
         if (frames.index() >= from) {
-          frames.copyTo(copied);
+          filter.copy(frames, encoder, copied);
         }
         if (copied.size() >= PART_BYTES) {
           reached = frames.index();
@@ -160,59 +163,67 @@ final class SegmentReads {
   }
 
   /** The finished instance with an id. */
-  static Optional<InstanceRecord> find(List<Segment> segments, UUID id) throws IOException {
+  static Optional<InstanceRecord> find(List<Segment> segments, JournalFilter filter, UUID id)
+      throws IOException {
     for (Segment segment : segments.reversed()) {
-      try {
-        // A retried instance has several records. The last one counts.
-        long[] locations = segment.locations(id);
-        Arrays.sort(locations);
-        for (int i = locations.length - 1; i >= 0; i--) {
-          Optional<InstanceRecord> found = at(segment, locations[i], id);
-          if (found.isPresent()) {
-            return found;
-          }
+      // A retried instance has several records. The last one counts.
+      long[] locations = segment.locations(id);
+      Arrays.sort(locations);
+      for (int i = locations.length - 1; i >= 0; i--) {
+        Optional<InstanceRecord> found = instanceAt(segment, filter, locations[i], id);
+        if (found.isPresent()) {
+          return found;
         }
-      } catch (NoSuchFileException removed) {
-        return Optional.empty();
       }
     }
     return Optional.empty();
   }
 
+  private static Optional<InstanceRecord> instanceAt(
+      Segment segment, JournalFilter filter, long location, UUID id) throws IOException {
+    int ordinal = IdTable.ordinal(location);
+    if (ordinal == IdTable.MESSAGE) {
+      return Optional.empty();
+    }
+    return frameAt(segment, location)
+        .filter(frame -> frame.payload().instanceId(ordinal).equals(id))
+        .filter(frame -> filter.shows(frame.index(), frame.payload(), ordinal))
+        .map(frame -> RecordDecoder.instance(frame.payload(), ordinal));
+  }
+
   /** The last accepted message that a query selects. */
-  static Optional<Event.MessageAccepted> message(List<Segment> segments, MessageQuery query)
-      throws IOException {
+  static Optional<Event.MessageAccepted> message(
+      List<Segment> segments, JournalFilter filter, MessageQuery query) throws IOException {
     for (Segment segment : segments.reversed()) {
-      try {
-        Optional<Event.MessageAccepted> found = Optional.empty();
-        for (long location : segment.locations(query.id())) {
-          if (IdTable.ordinal(location) == IdTable.MESSAGE) {
-            found = later(found, messageAt(segment, location, query));
-          }
+      Optional<Event.MessageAccepted> found = Optional.empty();
+      for (long location : segment.locations(query.id())) {
+        if (IdTable.ordinal(location) == IdTable.MESSAGE) {
+          found = later(found, messageAt(segment, filter, location, query));
         }
-        if (found.isPresent()) {
-          return found;
-        }
-      } catch (NoSuchFileException removed) {
-        return Optional.empty();
+      }
+      if (found.isPresent()) {
+        return found;
       }
     }
     return Optional.empty();
   }
 
   private static Optional<Event.MessageAccepted> messageAt(
-      Segment segment, long location, MessageQuery query) throws IOException {
-    return payloadAt(segment, location).map(SegmentReads::messages).orElse(List.of()).stream()
+      Segment segment, JournalFilter filter, long location, MessageQuery query) throws IOException {
+    return frameAt(segment, location).stream()
+        .flatMap(frame -> messages(filter.events(frame.index(), frame.payload())).stream())
         .filter(query::selects)
         .reduce((_, last) -> last);
   }
 
-  /** The payload of the frame at a location; empty if the segment ends there. */
-  private static Optional<RecordReader> payloadAt(Segment segment, long location)
-      throws IOException {
+  /** A frame that was read. */
+  record Frame(long index, RecordReader payload) {}
+
+  /** The frame at a location; empty if the segment ends there. */
+  private static Optional<Frame> frameAt(Segment segment, long location) throws IOException {
     try (FrameReader frames = segment.frameAt(IdTable.offset(location))) {
       if (frames.next()) {
-        return Optional.of(frames.payload());
+        return Optional.of(new Frame(frames.index(), frames.payload()));
       }
       requireWhole(segment, frames);
       return Optional.empty();
@@ -228,11 +239,6 @@ final class SegmentReads {
     return one.get().time() > other.get().time() ? one : other;
   }
 
-  /** The messages whose content is in a frame. */
-  static List<Event.MessageAccepted> messages(RecordReader payload) {
-    return messages(RecordDecoder.events(payload));
-  }
-
   /** The accepted messages among events, if they have their content. */
   static List<Event.MessageAccepted> messages(List<Event> events) {
     List<Event.MessageAccepted> kept = new ArrayList<>();
@@ -242,16 +248,5 @@ final class SegmentReads {
       }
     }
     return kept;
-  }
-
-  private static Optional<InstanceRecord> at(Segment segment, long location, UUID id)
-      throws IOException {
-    if (IdTable.ordinal(location) == IdTable.MESSAGE) {
-      return Optional.empty();
-    }
-    int ordinal = IdTable.ordinal(location);
-    return payloadAt(segment, location)
-        .filter(payload -> payload.instanceId(ordinal).equals(id))
-        .map(payload -> RecordDecoder.instance(payload, ordinal));
   }
 }

@@ -6,6 +6,8 @@
  * contains a <i>frame</i>: a header with length, checksum and log index, and a payload in the
  * format of {@link io.distric.storage.RecordEncoder}. New frames go into the last segment, the
  * active one. When this is full, it is <i>sealed</i>: it gets an index file and stays unchanged.
+ * {@link io.distric.storage.JournalFilter} hides erased and expired records in all reads, and
+ * {@link io.distric.storage.JournalRewrite} replaces the segments that have them.
  *
  * <p>{@link io.distric.storage.FileJournal} is the entry point for writing, and {@link
  * io.distric.storage.FileHistory} for queries. {@link io.distric.storage.DurableFile} writes files

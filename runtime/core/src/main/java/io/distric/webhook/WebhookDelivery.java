@@ -20,6 +20,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -102,7 +103,8 @@ final class WebhookDelivery implements Jobs.Round, WebhookEvents.Receiver {
   }
 
   @Override
-  public boolean take(String id, String event, String next) throws InterruptedException {
+  public boolean take(String id, String event, String next, BooleanSupplier exists)
+      throws InterruptedException {
     long begin = clock.millis();
     for (int attempt = 1; ; attempt++) {
       Command report = send(id, event, attempt);
@@ -140,6 +142,9 @@ final class WebhookDelivery implements Jobs.Round, WebhookEvents.Receiver {
         return true;
       }
       TimeUnit.MILLISECONDS.sleep(delay(attempt, failure.retryAfterMillis()));
+      if (!exists.getAsBoolean()) {
+        return true;
+      }
     }
   }
 

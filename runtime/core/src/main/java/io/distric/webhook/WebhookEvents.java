@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.channels.ClosedByInterruptException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,6 +25,9 @@ final class WebhookEvents {
 
   private static final Logger LOG = LoggerFactory.getLogger(WebhookEvents.class);
   private static final int PAGE_EVENTS = 64;
+
+  /** An older page is read again, because its events may have been erased or have expired. */
+  private static final long PAGE_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(100);
 
   /** How long missing events can be copied from other coordinators before they are skipped. */
   private static final int FILL_SECONDS_MAX = 60;
@@ -66,9 +70,11 @@ final class WebhookEvents {
      * @param id id of the event, the same whenever it is read
      * @param event the event as a CloudEvent in JSON
      * @param next cursor after the event
+     * @param exists returns false if the event was erased or has expired since it was read
      * @return false if no more events should come
      */
-    boolean take(String id, String event, String next) throws InterruptedException;
+    boolean take(String id, String event, String next, BooleanSupplier exists)
+        throws InterruptedException;
 
     /** All events before a cursor were delivered, or were not selected. */
     void skipped(String next);
@@ -122,10 +128,19 @@ final class WebhookEvents {
           e);
       return skipTo(partition, last + 1, receiver);
     }
+    long began = System.nanoTime();
     for (EventBatch batch : page) {
-      if (!read(batch, receiver)) {
-        return false;
+      Position start = next[partition];
+      int first = batch.index() == start.index() ? start.ordinal() : 0;
+      for (int i = first; i < batch.events().size(); i++) {
+        if (!deliver(batch, i, receiver)) {
+          return false;
+        }
+        if (System.nanoTime() - began > PAGE_NANOS_MAX) {
+          return true;
+        }
       }
+      next[partition] = new Position(partition, batch.index() + 1, 0);
     }
     // The entries up to the last one have no events.
     if (page.isEmpty()) {
@@ -134,22 +149,30 @@ final class WebhookEvents {
     return true;
   }
 
-  private boolean read(EventBatch batch, Receiver receiver) throws InterruptedException {
+  private boolean deliver(EventBatch batch, int ordinal, Receiver receiver)
+      throws InterruptedException {
     int partition = batch.partition();
-    Position from = next[partition];
-    int first = batch.index() == from.index() ? from.ordinal() : 0;
-    for (int i = first; i < batch.events().size(); i++) {
-      Event event = batch.events().get(i);
-      if (types.includes(EventJson.type(event))) {
-        String id = cursors.after(partition, batch.index(), i);
-        next[partition] = new Position(partition, batch.index(), i + 1);
-        if (!receiver.take(id, CloudEventJson.of(id, event), cursor())) {
-          return false;
-        }
-      }
+    Event event = batch.events().get(ordinal);
+    next[partition] = new Position(partition, batch.index(), ordinal + 1);
+    if (event instanceof Event.Removed || !types.includes(EventJson.type(event))) {
+      return true;
     }
-    next[partition] = new Position(partition, batch.index() + 1, 0);
-    return true;
+    String id = cursors.after(partition, batch.index(), ordinal);
+    return receiver.take(id, CloudEventJson.of(id, event), cursor(), () -> exists(batch, ordinal));
+  }
+
+  private boolean exists(EventBatch batch, int ordinal) {
+    try {
+      return journals.get(batch.partition()).read(batch.index(), 1).stream()
+          .filter(again -> again.index() == batch.index())
+          .anyMatch(again -> !(again.events().get(ordinal) instanceof Event.Removed));
+    } catch (EventJournal.GapException expired) {
+      // The next read reports the gap, which begins with this event.
+      next[batch.partition()] = new Position(batch.partition(), batch.index(), ordinal);
+      return false;
+    } catch (IOException _) {
+      return true;
+    }
   }
 
   /**
@@ -172,6 +195,7 @@ final class WebhookEvents {
     String from = cursors.text(List.of(next));
     next[partition] = new Position(partition, index, 0);
     String to = cursors.text(List.of(next));
-    return receiver.take("gap-" + to, CloudEventJson.gap("gap-" + to, from, to), cursor());
+    return receiver.take(
+        "gap-" + to, CloudEventJson.gap("gap-" + to, from, to), cursor(), () -> true);
   }
 }

@@ -8,6 +8,7 @@ import io.distric.command.Entry;
 import io.distric.command.RefusedRecord;
 import io.distric.command.Room;
 import io.distric.command.TaskLimit;
+import io.distric.command.WorkflowRetention;
 import io.distric.dsl.value.EarlierMeaning;
 import io.distric.dsl.value.Times;
 import io.distric.message.ForgottenIds;
@@ -26,6 +27,7 @@ import io.distric.workflow.state.InstanceFiles;
 import io.distric.workflow.state.InstanceIds;
 import io.distric.workflow.state.InstanceMemory;
 import io.distric.workflow.state.InstanceRecords;
+import io.distric.workflow.state.InstanceState;
 import io.distric.workflow.state.MovePreview;
 import io.distric.workflow.state.Outcome;
 import io.distric.workflow.state.Pauses;
@@ -268,6 +270,15 @@ public final class PartitionEngine {
   public Optional<InstanceRecord> find(UUID instance) {
     return InstanceRecords.found(
         instance, state.instances::get, state.deadLetters.get(instance), state.limitReasons());
+  }
+
+  /** Returns the {@link WorkflowRetention} of an open instance or dead letter. */
+  public long retentionOf(UUID id) {
+    InstanceState open = state.instances.get(id);
+    InstanceState instance = open == null ? state.deadLetters.get(id) : open;
+    return instance == null
+        ? WorkflowRetention.NONE
+        : WorkflowRetention.of(instance.header.fieldsWithRetention());
   }
 
   /** Returns the steps of an instance, see {@link InstanceQueries#graph}. */

@@ -185,6 +185,16 @@ final class DatabaseHistoryTest {
     }
 
     @Override
+    public void erase(List<UUID> instances) {
+      instances.forEach(stored::remove);
+    }
+
+    @Override
+    public boolean expire(long now) {
+      return false;
+    }
+
+    @Override
     public void close() {}
   }
 }

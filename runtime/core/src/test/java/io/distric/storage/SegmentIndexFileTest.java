@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 class SegmentIndexFileTest {
 
   private static final SegmentIndexFile.Summary SUMMARY =
-      new SegmentIndexFile.Summary(1000, 77, 5, 6);
+      new SegmentIndexFile.Summary(1000, 77, 5, 6, 7000);
 
   @TempDir Path dir;
 

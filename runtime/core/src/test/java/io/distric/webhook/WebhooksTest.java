@@ -31,6 +31,7 @@ import java.util.SortedMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -235,7 +236,7 @@ final class WebhooksTest {
     WebhookEvents.Receiver receiver =
         new WebhookEvents.Receiver() {
           @Override
-          public boolean take(String id, String event, String next) {
+          public boolean take(String id, String event, String next, BooleanSupplier exists) {
             throw new AssertionError(event);
           }
 

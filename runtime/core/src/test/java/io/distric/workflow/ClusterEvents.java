@@ -56,7 +56,8 @@ final class ClusterEvents {
           Event.WaitTimedOut _,
           Event.DeadLetterRemoved _,
           Event.SignalChanged _,
-          Event.ClusterChanged _ -> {}
+          Event.ClusterChanged _,
+          Event.Removed _ -> {}
     }
   }
 

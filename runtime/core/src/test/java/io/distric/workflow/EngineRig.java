@@ -262,6 +262,7 @@ public final class EngineRig {
       case Event.DeadLetterRemoved removed -> "removed " + removed.kind();
       case Event.WaitTimedOut wait -> wait.step().step() + " timed out";
       case Event.ClusterChanged changed -> changed.type() + " " + changed.subject();
+      case Event.Removed _ -> "removed";
       case Event.InstanceChanged changed ->
           changed.status() == Status.RUNNING ? "started" : changed.status().word();
       case Event.TaskChanged changed ->

@@ -67,7 +67,8 @@ final class EventChecker {
           Event.WaitTimedOut _,
           Event.DeadLetterRemoved _,
           Event.SignalChanged _,
-          Event.ClusterChanged _ -> {}
+          Event.ClusterChanged _,
+          Event.Removed _ -> {}
     }
   }
 

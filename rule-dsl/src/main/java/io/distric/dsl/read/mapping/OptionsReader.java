@@ -50,6 +50,9 @@ public record OptionsReader(ReadContext context, ParameterReader parameters) {
       if (FLAGS.contains(member.key())) {
         Value value = Value.Bool.of(context.bool(member.value(), member.key()));
         more.add(new Expr.Entry(member.key(), new Expr.Literal(value, member.value().span())));
+      } else if (member.key().equals(Options.RETENTION)) {
+        Value value = new Value.Length(context.duration(member.value(), member.key()));
+        more.add(new Expr.Entry(member.key(), new Expr.Literal(value, member.value().span())));
       } else if (ALL.contains(member.key()) && !COMPONENTS.contains(member.key())) {
         more.add(new Expr.Entry(member.key(), parameters.value(member.value())));
       }

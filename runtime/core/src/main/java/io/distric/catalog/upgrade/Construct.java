@@ -193,6 +193,11 @@ public record Construct(
               "the option 'strict_values'",
               Workflow.class,
               workflow -> workflow.defaults().find(Options.STRICT_VALUES).isPresent()),
+          item(
+              EngineFeature.WORKFLOW_RETENTION,
+              "the option 'retention'",
+              Workflow.class,
+              workflow -> workflow.defaults().retention().isPresent()),
           item(EngineFeature.LABELS, "labels", Workflow.class, it -> !it.labels().isEmpty()),
           item(EngineFeature.SHOWN_STATE, "state", Workflow.class, it -> !it.state().isEmpty()),
           item(

@@ -48,6 +48,7 @@ final class AppliedHash {
       case Event.DeadLetterRemoved removed -> bits(removed.instance());
       case Event.WaitTimedOut wait -> bits(wait.step().task());
       case Event.ClusterChanged changed -> changed.time() * 31 + changed.data().length;
+      case Event.Removed removed -> removed.time();
     };
   }
 

@@ -64,7 +64,7 @@ final class DeadLetterProcessor {
             Status.FAILED,
             null,
             failed.error,
-            header.fields),
+            header.fieldsWithRetention()),
         header.start.key(),
         FailureKind.of(failed).word());
   }

@@ -319,7 +319,7 @@ final class InstanceDraft {
             worker == null ? null : worker.worker(),
             result,
             cause,
-            header.fields));
+            header.fieldsWithRetention()));
   }
 
   /**
@@ -341,7 +341,7 @@ final class InstanceDraft {
             status,
             output,
             cause,
-            header.fields));
+            header.fieldsWithRetention()));
   }
 
   /** Ends the instance and adds it to the history. */

@@ -183,7 +183,7 @@ final class NestedStarts {
 
   private static TaggedFields inherited(InstanceHeader outer) {
     return outer
-        .fields
+        .fieldsWithRetention()
         .without(Field.VIOLATIONS)
         .without(Field.LABEL_FAULTS)
         .without(Field.PAUSE)

@@ -1,6 +1,7 @@
 package io.distric.workflow.plan;
 
 import io.distric.command.EngineFeature;
+import io.distric.command.WorkflowRetention;
 import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.Schema;
 import io.distric.dsl.ast.Workflow;
@@ -67,6 +68,9 @@ public final class WorkflowPlan {
   /** The deadline in the defaults if it is an expression; else null. */
   public final @Nullable DeclaredDeadline deadline;
 
+  /** The option {@code retention} in milliseconds, or {@link WorkflowRetention#NONE}. */
+  public final long retention;
+
   public final FixedValues fixed;
 
   final PlanTypes types;
@@ -119,6 +123,8 @@ public final class WorkflowPlan {
     this.key = key;
     this.labels = labels;
     this.deadline = deadline;
+    this.retention =
+        source.defaults().retention().map(TaskPolicy::millis).orElse(WorkflowRetention.NONE);
     this.fixed = fixed;
     this.types = types;
     this.body = body;

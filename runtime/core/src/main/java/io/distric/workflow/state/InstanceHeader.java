@@ -5,6 +5,7 @@ import io.distric.command.PauseMark;
 import io.distric.command.TaggedFields;
 import io.distric.command.TaggedFields.Field;
 import io.distric.command.TraceParent;
+import io.distric.command.WorkflowRetention;
 import io.distric.dsl.ast.Options;
 import io.distric.workflow.plan.DeclaredKey;
 import io.distric.workflow.plan.DeclaredLabels;
@@ -126,6 +127,11 @@ public final class InstanceHeader implements Timed {
     // The deadline that a rule sets is only for the outermost instance.
     Options run = nesting == null ? options.options() : Options.NONE;
     return plan.body == null ? plan.deadlineMillis(run, startValues()) : Long.MAX_VALUE;
+  }
+
+  /** Returns the fields for events, records and nested instances: with the plan's retention. */
+  public TaggedFields fieldsWithRetention() {
+    return WorkflowRetention.shorten(fields, plan.retention);
   }
 
   /** Returns the values from which the key and the deadline are computed. */

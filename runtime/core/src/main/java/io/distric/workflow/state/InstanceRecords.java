@@ -101,13 +101,13 @@ public final class InstanceRecords {
   private static TaggedFields fields(InstanceHeader header) {
     Nesting nesting = header.nesting;
     if (nesting == null) {
-      return header.fields;
+      return header.fieldsWithRetention();
     }
     boolean inLoop = header.plan.body != null;
     InstanceRecord.Parent parent =
         new InstanceRecord.Parent(
             inLoop ? nesting.workflow() : nesting.outer(), nesting.step(), inLoop);
-    return header.fields.with(TaggedFields.Field.PARENT, parent.toText());
+    return header.fieldsWithRetention().with(TaggedFields.Field.PARENT, parent.toText());
   }
 
   /**

@@ -38,7 +38,16 @@ record Columns(List<InstanceRecord> instances, ColumnText text) {
             column(UUID[]::new, it -> it.parent() == null ? null : it.parent().instance()))
         .addArrayOfBoolean(column(Boolean[]::new, it -> it.parent() != null && it.parent().part()))
         .addArrayOfBuffer(column(Buffer[]::new, it -> Buffer.buffer(codec.encode(it))));
-    return addLabelsTo(parameters);
+    return addExpiriesTo(addLabelsTo(parameters));
+  }
+
+  /** Adds the columns of the table {@code distric_expiries}. */
+  private Tuple addExpiriesTo(Tuple parameters) {
+    List<InstanceRecord> expiring =
+        instances.stream().filter(it -> it.expiresAt() < PostgresHistory.YEAR_9999).toList();
+    return parameters
+        .addArrayOfUUID(expiring.stream().map(InstanceRecord::id).toArray(UUID[]::new))
+        .addArrayOfLong(expiring.stream().map(InstanceRecord::expiresAt).toArray(Long[]::new));
   }
 
   /** Adds the columns of the table {@code distric_labels}. */

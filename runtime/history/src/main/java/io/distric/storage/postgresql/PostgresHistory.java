@@ -31,7 +31,7 @@ final class PostgresHistory implements HistoryBackend {
   private static final int SEARCHED_MAX = 2000;
 
   /** A time in milliseconds after the end of every instance. PostgreSQL can represent it. */
-  private static final long YEAR_9999 = 253_370_764_800_000L;
+  static final long YEAR_9999 = 253_370_764_800_000L;
 
   /** The lock prevents an error if several coordinators create the tables at the same time. */
   private static final String CREATE =
@@ -70,6 +70,10 @@ final class PostgresHistory implements HistoryBackend {
         value text not null,
         primary key (id, name));
       create index if not exists distric_labels_value on distric_labels (name, value, id);
+      create table if not exists distric_expiries (
+        id uuid primary key,
+        expires_at timestamptz not null);
+      create index if not exists distric_expiries_time on distric_expiries (expires_at);
       create table if not exists distric_history (
         cluster_id text,
         log_partition integer,
@@ -97,7 +101,8 @@ final class PostgresHistory implements HistoryBackend {
   static final String DROP =
       """
       select pg_advisory_xact_lock(4919371603);
-      drop table if exists distric_instances, distric_labels, distric_history, distric_history_gaps
+      drop table if exists distric_instances, distric_labels, distric_expiries, distric_history,
+        distric_history_gaps
       """;
 
   private static final String INSPECT =
@@ -145,6 +150,16 @@ final class PostgresHistory implements HistoryBackend {
           delete from distric_labels old using stored
           where old.id = stored.id
             and not exists (select 1 from new_labels where id = old.id and name = old.name)),
+        expiring as (
+          insert into distric_expiries
+            select id, to_timestamp(expiry / 1000.0)
+              from unnest($22::uuid[], $23::bigint[]) as new (id, expiry)
+              where id in (select id from stored)
+          on conflict (id) do update set expires_at = excluded.expires_at),
+        -- It can also have removed the retention.
+        lasting as (
+          delete from distric_expiries old using stored
+          where old.id = stored.id and old.id <> all($22::uuid[])),
         replaced as (
         select octet_length(old.record) as size
           from distric_instances old join stored on old.id = stored.id)
@@ -168,12 +183,11 @@ final class PostgresHistory implements HistoryBackend {
   private static final String POSITION =
       "select log_index from distric_history where cluster_id = $1 and log_partition = $2";
 
+  /** Follows a part {@code old}, which selects the ids. */
   private static final String DELETE =
       """
-      with old as (
-        select id from distric_instances
-          where completed_at < to_timestamp($3 / 1000.0)
-          order by completed_at limit $4 for update skip locked),
+      unexpiring as (
+          delete from distric_expiries using old where distric_expiries.id = old.id),
       unlabelled as (
           delete from distric_labels using old where distric_labels.id = old.id),
         deleted as (
@@ -183,8 +197,34 @@ final class PostgresHistory implements HistoryBackend {
         set instances = instances - (select count(*) from deleted),
           bytes = bytes - (select coalesce(sum(size), 0) from deleted)
         where cluster_id = $1 and log_partition = $2
-        returning (select count(*) from deleted)
+        returning (select count(*) from old)
       """;
+
+  private static final String DELETE_ENDED =
+      """
+      with old as (
+        select id from distric_instances
+          where completed_at < to_timestamp($3 / 1000.0)
+          order by completed_at limit $4 for update skip locked),
+      """
+          + DELETE;
+
+  private static final String DELETE_EXPIRED =
+      """
+      with old as (
+        select id from distric_expiries
+          where expires_at <= to_timestamp($3 / 1000.0)
+          order by expires_at limit $4 for update skip locked),
+      """
+          + DELETE;
+
+  /** Skips no locked row, because another transaction can fail after this one has ended. */
+  private static final String DELETE_ERASED =
+      """
+      with old as (
+        select id from distric_instances where id = any($3::uuid[]) order by id for update),
+      """
+          + DELETE;
 
   private final Database database;
   private final String cluster;
@@ -324,10 +364,30 @@ final class PostgresHistory implements HistoryBackend {
     return delete(YEAR_9999, Math.min(share, DELETED_MAX)) > 0;
   }
 
+  @Override
+  public void erase(List<UUID> instances) throws IOException {
+    delete(DELETE_ERASED, sizeRow().addArrayOfUUID(instances.toArray(UUID[]::new)));
+  }
+
+  @Override
+  public boolean expire(long now) throws IOException {
+    return delete(DELETE_EXPIRED, sizeRow().addLong(now).addLong((long) DELETED_MAX))
+        == DELETED_MAX;
+  }
+
   private long delete(long endedBefore, long instancesMax) throws IOException {
-    // Only the sum over all partitions is used, so the size is subtracted from partition 0.
-    RowSet<Row> deleted = database.run(DELETE, Tuple.of(cluster, 0, endedBefore, instancesMax));
+    return delete(DELETE_ENDED, sizeRow().addLong(endedBefore).addLong(instancesMax));
+  }
+
+  private long delete(String statement, Tuple parameters) throws IOException {
+    prepare();
+    RowSet<Row> deleted = database.run(statement, parameters);
     return deleted.size() == 0 ? 0 : deleted.iterator().next().getLong(0);
+  }
+
+  /** Only the sum over all partitions is used, so the size is subtracted from partition 0. */
+  private Tuple sizeRow() {
+    return Tuple.tuple().addString(cluster).addInteger(0);
   }
 
   @Override

@@ -33,6 +33,12 @@ final class Keys {
   /** Followed by the number of a partition and the first log index. The value is the last one. */
   static final byte GAP = 'g';
 
+  /** Followed by the time at which an instance expires with its workflow, and its id. No value. */
+  static final byte EXPIRY = 'x';
+
+  /** Present while the files can have deleted instances. No value. */
+  static final byte[] DELETED = {'d'};
+
   /** The total size of all instances. */
   static final byte[] SIZE = {'s'};
 
@@ -51,10 +57,18 @@ final class Keys {
   }
 
   static byte[] ended(InstanceRecord instance) {
-    return buffer(ENDED, 24)
-        .putLong(instance.completedAt())
-        .putLong(instance.id().getMostSignificantBits())
-        .putLong(instance.id().getLeastSignificantBits())
+    return timed(ENDED, instance.completedAt(), instance.id());
+  }
+
+  static byte[] expiry(InstanceRecord instance) {
+    return timed(EXPIRY, instance.expiresAt(), instance.id());
+  }
+
+  private static byte[] timed(byte kind, long time, UUID id) {
+    return buffer(kind, 24)
+        .putLong(time)
+        .putLong(id.getMostSignificantBits())
+        .putLong(id.getLeastSignificantBits())
         .array();
   }
 
@@ -90,7 +104,8 @@ final class Keys {
         && Arrays.equals(left, 0, left.length - 16, right, 0, right.length - 16);
   }
 
-  static long endedAt(byte[] key) {
+  /** The time in a key of the kind {@link #ENDED} or {@link #EXPIRY}. */
+  static long time(byte[] key) {
     return ByteBuffer.wrap(key).getLong(1);
   }
 

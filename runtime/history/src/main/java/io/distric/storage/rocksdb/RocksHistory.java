@@ -3,6 +3,7 @@ package io.distric.storage.rocksdb;
 import io.distric.api.InstanceFilter;
 import io.distric.api.InstanceRecord;
 import io.distric.command.Labels;
+import io.distric.command.WorkflowRetention;
 import io.distric.storage.EventJournal.Gap;
 import io.distric.storage.HistoryBackend;
 import io.distric.storage.HistoryProvider.NodeContext;
@@ -18,7 +19,11 @@ import java.util.UUID;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.BlockBasedTableConfig;
+import org.rocksdb.CompactRangeOptions;
+import org.rocksdb.CompactRangeOptions.BottommostLevelCompaction;
 import org.rocksdb.CompressionType;
+import org.rocksdb.FlushOptions;
+import org.rocksdb.InfoLogLevel;
 import org.rocksdb.LRUCache;
 import org.rocksdb.NativeLibraryLoader;
 import org.rocksdb.Options;
@@ -40,15 +45,23 @@ final class RocksHistory implements HistoryBackend {
   private static final long WRITE_BUFFER_BYTES = 16 << 20;
   private static final int OPEN_FILES_MAX = 256;
   private static final int DELETED_MAX = 10_000;
+  private static final byte[] NO_VALUE = new byte[0];
 
   private final Options options;
   private final LRUCache cache;
   private final WriteOptions writing = new WriteOptions();
+  private final CompactRangeOptions compacting =
+      new CompactRangeOptions()
+          .setExclusiveManualCompaction(false)
+          .setBottommostLevelCompaction(BottommostLevelCompaction.kForceOptimized);
   private final RocksDB database;
   private final int scanMax;
 
   /** Protects the total size from changes by two threads. */
   private final ReentrantLock sizeLock = new ReentrantLock();
+
+  /** Whether instances were deleted since the last compaction began. Guarded by the lock. */
+  private boolean deletedMeanwhile;
 
   private RocksHistory(Options options, LRUCache cache, RocksDB database, int scanMax) {
     this.options = options;
@@ -69,6 +82,9 @@ final class RocksHistory implements HistoryBackend {
             .setWriteBufferSize(WRITE_BUFFER_BYTES)
             .setMaxOpenFiles(OPEN_FILES_MAX)
             .setKeepLogFileNum(2)
+            // The manifest and the log name the first and last keys of files, which can be labels.
+            .setMaxManifestFileSize(1)
+            .setInfoLogLevel(InfoLogLevel.WARN_LEVEL)
             .setCompressionType(CompressionType.LZ4_COMPRESSION)
             .setTableFormatConfig(new BlockBasedTableConfig().setBlockCache(cache));
     try {
@@ -101,20 +117,17 @@ final class RocksHistory implements HistoryBackend {
       InstanceCodec codec = new InstanceCodec();
       long size = number(Keys.SIZE);
       for (InstanceRecord instance : batch.instances()) {
-        byte[] outdated = database.get(Keys.instance(instance.id()));
-        if (outdated != null) {
-          // The instance was retried after it had failed.
-          InstanceRecord old = InstanceCodec.decode(outdated);
-          changes.delete(Keys.ended(old));
-          deleteLabels(changes, Labels.of(old.fields()), old.id());
-          size -= outdated.length;
-        }
+        // An instance that was retried after it had failed has an older record.
+        size -= delete(changes, instance.id());
         byte[] encoded = codec.encode(instance);
         changes.put(Keys.instance(instance.id()), encoded);
         Labels labels = Labels.of(instance.fields());
         changes.put(Keys.ended(instance), Keys.endedValue(labels, encoded.length));
         for (String label : labels.pairs()) {
-          changes.put(Keys.label(label, instance.id()), new byte[0]);
+          changes.put(Keys.label(label, instance.id()), NO_VALUE);
+        }
+        if (instance.expiresAt() != WorkflowRetention.NONE) {
+          changes.put(Keys.expiry(instance), NO_VALUE);
         }
         size += encoded.length;
       }
@@ -130,6 +143,20 @@ final class RocksHistory implements HistoryBackend {
     } finally {
       sizeLock.unlock();
     }
+  }
+
+  /** Adds the deletion of an instance to some changes. Returns its size; 0 if it is unknown. */
+  private int delete(WriteBatch changes, UUID id) throws RocksDBException {
+    byte[] stored = database.get(Keys.instance(id));
+    if (stored == null) {
+      return 0;
+    }
+    InstanceRecord old = InstanceCodec.decode(stored);
+    changes.delete(Keys.instance(id));
+    changes.delete(Keys.ended(old));
+    changes.delete(Keys.expiry(old));
+    deleteLabels(changes, Labels.of(old.fields()), id);
+    return stored.length;
   }
 
   private static void deleteLabels(WriteBatch changes, Labels labels, UUID id)
@@ -273,7 +300,7 @@ final class RocksHistory implements HistoryBackend {
       int deleted = 0;
       cursor.seek(new byte[] {Keys.ENDED});
       for (; isKind(cursor, Keys.ENDED) && deleted < DELETED_MAX; cursor.next()) {
-        if (Keys.endedAt(cursor.key()) >= endedBefore && size <= bytesMax) {
+        if (Keys.time(cursor.key()) >= endedBefore && size <= bytesMax) {
           break;
         }
         size -= Keys.number(cursor.value());
@@ -284,14 +311,105 @@ final class RocksHistory implements HistoryBackend {
       }
       cursor.status();
       if (deleted > 0) {
-        changes.put(Keys.SIZE, Keys.number(size));
-        database.write(writing, changes);
+        writeDeletions(changes, size);
       }
       return deleted == DELETED_MAX;
     } catch (RocksDBException failed) {
       throw toIoException(failed);
     } finally {
       sizeLock.unlock();
+    }
+  }
+
+  @Override
+  public void erase(List<UUID> instances) throws IOException {
+    sizeLock.lock();
+    try (WriteBatch changes = new WriteBatch()) {
+      long size = number(Keys.SIZE);
+      for (UUID id : instances) {
+        size -= delete(changes, id);
+      }
+      if (changes.count() > 0) {
+        writeDeletions(changes, size);
+      }
+    } catch (RocksDBException failed) {
+      throw toIoException(failed);
+    } finally {
+      sizeLock.unlock();
+    }
+  }
+
+  @Override
+  public boolean expire(long now) throws IOException {
+    sizeLock.lock();
+    try (RocksIterator cursor = database.newIterator();
+        WriteBatch changes = new WriteBatch()) {
+      long size = number(Keys.SIZE);
+      int deleted = 0;
+      cursor.seek(new byte[] {Keys.EXPIRY});
+      for (; isKind(cursor, Keys.EXPIRY) && deleted < DELETED_MAX; cursor.next()) {
+        if (Keys.time(cursor.key()) > now) {
+          break;
+        }
+        // The key can be left of an instance that retain() has deleted.
+        changes.delete(cursor.key());
+        size -= delete(changes, Keys.id(cursor.key()));
+        deleted++;
+      }
+      cursor.status();
+      if (deleted > 0) {
+        writeDeletions(changes, size);
+      }
+      return deleted == DELETED_MAX;
+    } catch (RocksDBException failed) {
+      throw toIoException(failed);
+    } finally {
+      sizeLock.unlock();
+    }
+  }
+
+  private void writeDeletions(WriteBatch changes, long size) throws RocksDBException {
+    changes.put(Keys.SIZE, Keys.number(size));
+    changes.put(Keys.DELETED, NO_VALUE);
+    database.write(writing, changes);
+    deletedMeanwhile = true;
+  }
+
+  @Override
+  public void compact() throws IOException {
+    try (FlushOptions waiting = new FlushOptions().setWaitForFlush(true)) {
+      sizeLock.lock();
+      deletedMeanwhile = false;
+      sizeLock.unlock();
+      if (database.get(Keys.DELETED) == null) {
+        return;
+      }
+      // The flush also ends the write-ahead log.
+      database.flush(waiting);
+      database.compactRange(null, null, null, compacting);
+      noteCompaction();
+      // The manifest has the state before the last change, so it needs one more.
+      database.flush(waiting);
+    } catch (RocksDBException failed) {
+      throw toIoException(failed);
+    }
+  }
+
+  private void noteCompaction() throws RocksDBException {
+    sizeLock.lock();
+    try {
+      if (!deletedMeanwhile) {
+        database.delete(writing, Keys.DELETED);
+      }
+    } finally {
+      sizeLock.unlock();
+    }
+  }
+
+  @Override
+  public void stopCompacting() {
+    if (compacting.isOwningHandle()) {
+      compacting.setCanceled(true);
     }
   }
 
@@ -316,6 +434,7 @@ final class RocksHistory implements HistoryBackend {
   public void close() {
     database.close();
     writing.close();
+    compacting.close();
     options.close();
     cache.close();
   }

@@ -30,6 +30,7 @@ import io.distric.storage.HistoryBackend;
 import io.distric.storage.HistoryPackage;
 import io.distric.storage.HistoryProvider;
 import io.distric.storage.HistoryStore;
+import io.distric.storage.RetentionLimit;
 import io.distric.storage.StoredRetention;
 import io.distric.telemetry.Health;
 import io.distric.telemetry.Metrics;
@@ -46,7 +47,6 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -80,7 +80,7 @@ public final class Partitions implements AutoCloseable {
   private final int listScanMax;
   private final boolean isDefault;
   private final int engineLevelMax;
-  private @Nullable DatabaseHistory database;
+  private volatile @Nullable DatabaseHistory database;
 
   private Partitions(DataFolder data, NodeConfig config, Jobs jobs, int engineLevelMax) {
     this.jobs = jobs;
@@ -119,6 +119,9 @@ public final class Partitions implements AutoCloseable {
           config.history().enabled()
               ? FileJournal.openHeld(folder.journal(p), p, settings, clock)
               : FileJournal.open(folder.journal(p), p, settings, clock);
+      journal.limit(
+          new RetentionLimit(settings.retention(), settings.retentionBytes()),
+          StoredRetention.isSet(config));
       partitions.journals.add(journal);
       partitions.machines.add(new PartitionMachine(p, engine, journal));
       health.register("journal-" + p, () -> health(journal));
@@ -172,7 +175,9 @@ public final class Partitions implements AutoCloseable {
     long floor = missing == 0 ? 0 : floor(folder.dir(), isDefault);
     for (int p = 0; p < size(); p++) {
       FileJournal journal = journal(p);
-      machine(p).knownRetention(config).ifPresent(known -> journal.limit(known.journal()));
+      machine(p)
+          .knownRetention(config)
+          .ifPresent(known -> journal.limit(known.journal(), known.upperLimit()));
       journal.retain(bytesMax(floor, size(), journal.bytes(), missing));
     }
     noteLevel();
@@ -188,10 +193,18 @@ public final class Partitions implements AutoCloseable {
   boolean rewriteJournal(int partition) throws IOException {
     Optional<StoredRetention> known = machine(partition).knownRetention(config);
     if (known.isPresent()) {
-      journal(partition).limit(known.get().journal());
-      journal(partition).retain(Long.MAX_VALUE);
+      journal(partition).limit(known.get().journal(), known.get().upperLimit());
+      journal(partition).rewrite();
+      if (database != null) {
+        database.purge();
+      }
     }
     return known.isPresent();
+  }
+
+  /** Returns the log index up to which the erasures of a partition have left the history. */
+  public long historyErasedUpTo(int partition) {
+    return database == null ? Long.MAX_VALUE : database.erasedUpTo(partition);
   }
 
   private void noteLevel() throws IOException {
@@ -411,7 +424,8 @@ public final class Partitions implements AutoCloseable {
         new HistoryProvider.NodeContext(
             folder.dir().resolve("history"), folder.identity().clusterId(), listScanMax);
     HistoryBackend backend = HistoryPackage.open(config.history(), context.in(config.scope()));
-    InstantSource clock = () -> Instant.ofEpochMilli(machines.getFirst().gauges().now());
+    InstantSource clock =
+        new RetentionClock(this::engineTime, System.currentTimeMillis(), System::nanoTime);
     DatabaseHistory opened =
         new DatabaseHistory(
             config.history().store(),

@@ -95,7 +95,7 @@ final class BackwardReader {
           case Event.SignalChanged it -> it.payload();
           case Event.InstanceChanged it -> it.output();
           case Event.TaskChanged it -> it.result();
-          case Event.DeadLetterRemoved _ -> null;
+          case Event.DeadLetterRemoved _, Event.Removed _ -> null;
           case Event.WaitTimedOut it -> it.step().result();
           case Event.ClusterChanged it -> it.data();
         };

@@ -55,7 +55,7 @@ record EventClients(Map<UUID, TaggedFields> stored) {
       case Event.TaskChanged changed -> owns(client, changed.instance(), changed.fields());
       case Event.DeadLetterRemoved it -> owns(client, it.instance(), it.failed().fields());
       case Event.WaitTimedOut wait -> owns(client, wait.instance(), wait.step().fields());
-      case Event.RuleEmitted _, Event.ClusterChanged _ -> false;
+      case Event.RuleEmitted _, Event.ClusterChanged _, Event.Removed _ -> false;
     };
   }
 

@@ -60,7 +60,8 @@ record StreamFilter(
 
   /** Returns whether an event passes all parts except the client. */
   boolean passes(Event event) {
-    return (messageId == null || messageId.equals(event.messageId()))
+    return !(event instanceof Event.Removed)
+        && (messageId == null || messageId.equals(event.messageId()))
         && (workflow == null || workflow.equals(workflowOf(event)))
         && (topic == null || topic.equals(topicOf(event)))
         && (types == null || types.includes(EventJson.type(event)))
@@ -119,6 +120,7 @@ record StreamFilter(
       case MessageAccepted accepted -> null;
       case RuleEmitted emitted -> null;
       case ClusterChanged changed -> null;
+      case Event.Removed _ -> null;
     };
   }
 }
