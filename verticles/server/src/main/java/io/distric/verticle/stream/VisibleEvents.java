@@ -26,6 +26,7 @@ final class VisibleEvents {
     EventJson.data(out, event);
     byte[] all = out.toBytes();
     return switch (event) {
+      case Event.Removed _ -> all;
       case Event.MessageAccepted _ -> MESSAGE.filter(all);
       case Event.RuleEmitted _ -> EMITTED.filter(all);
       case Event.SignalChanged _ -> SIGNAL.filter(all);
