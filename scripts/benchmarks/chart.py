@@ -32,12 +32,12 @@ class Panel:
 PANELS = (
     Panel(
         "decisions",
-        "Decisions with two time windows: DistriC with HTTP and disk, Drools in memory",
+        "Replies with two time windows: one node with HTTP and disk, Drools in memory",
         {"DistriC": "batch_rate", "Drools": "drools_rate"},
     ),
     Panel(
         "workflows",
-        "Durable workflows of three tasks, with a worker in another process",
+        "Durable workflows of three tasks: one node, and a worker in another process",
         {"DistriC": "rate", "Restate": "restate_rate"},
     ),
     Panel(

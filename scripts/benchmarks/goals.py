@@ -30,21 +30,21 @@ def _p99_below(millis: float) -> Callable[[Figures], bool]:
 GOALS = (
     Goal(
         "decisions",
-        "CPU time for a decision in batches, stored, over HTTP",
+        "CPU time for a reply in batches, stored, over HTTP",
         "{batch_cpu}",
         "at most 8 µs",
         lambda it: it["batch_cpu"].median <= 8,
     ),
     Goal(
         "decisions",
-        "rate of these decisions, compared with Drools in memory",
-        "{drools_ratio} times; {different:exact} decisions differ",
+        "rate of these replies, compared with Drools in memory",
+        "{drools_ratio} times; {different:exact} replies differ",
         "twice, and none differ",
         lambda it: it["drools_ratio"].median >= 2 and it["different"].median == 0,
     ),
     Goal(
         "decisions",
-        "p99 of single decisions at 2 000/s after a flood, one node",
+        "p99 of single replies at 2 000/s after a flood, one node",
         "{single_p99}; {single_failed:exact} failed",
         "below 10 ms",
         _p99_below(10),

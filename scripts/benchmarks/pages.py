@@ -14,27 +14,38 @@ Results = Mapping[str, Result]
 PAGE = ROOT / "docs/internals/benchmarks.md"
 README = ROOT / "README.md"
 CHART = ROOT / "docs/internals/benchmarks.svg"
+# Each headline has its part, its measurement, the number of nodes and the result.
 HEADLINES = (
     (
         "matching",
-        "from the bytes of a message to its matches among 10 000 rules, on one thread",
+        "matching 10 000 rules on one thread",
+        "none",
         "{payments_10000_p50} (median), {payments_10000_p99} (p99)",
     ),
     (
         "messages",
-        "messages that are all stored on disk",
+        "messages stored on disk",
+        "1",
         "{stored_single_rate:median}, or {stored_batch_rate:median} in batches of 100",
     ),
     (
         "decisions",
-        "a decision with two windows and a live table, at 2 000/s",
+        "a reply with two windows and a live table, at 2 000/s",
+        "1",
         "{single_p50:median} (median), {single_p99:median} (p99)",
     ),
-    ("workflows", "from a message to the result of three tasks", "{result_p50} (median)"),
-    ("rule-changes", "a change of one rule among 100 000", "{edit_p50} (median)"),
+    (
+        "cluster-decisions",
+        "the same",
+        "3",
+        "{single_p50:median} (median), {single_p99:median} (p99)",
+    ),
+    ("workflows", "a workflow of three tasks", "1 + worker", "{result_p50} (median)"),
+    ("rule-changes", "changing one rule among 100 000", "1", "{edit_p50} (median)"),
     (
         "availability",
-        "receipts within one second, on three coordinators with a fault every few minutes",
+        "receipts within one second, with a fault every few minutes",
+        "3 + worker",
         "{prompt:floor} in {minutes:exact}",
     ),
 )
@@ -46,6 +57,7 @@ def table(head: str, rows: list[str]) -> str:
 
 
 def goals(results: Results) -> str:
+    """Returns the table that a run prints at its end. No document has it."""
     rows = [goal.row(results[goal.part].figures) for goal in GOALS if goal.part in results]
     return table("| question | result | goal | reached |", rows)
 
@@ -63,17 +75,17 @@ def runs(results: Results) -> str:
 
 def headlines(results: Results) -> str:
     rows = [
-        f"| {question} | {result.format_map(results[part].figures)} |"
-        for part, question, result in HEADLINES
+        f"| {question} | {nodes} | {result.format_map(results[part].figures)} |"
+        for part, question, nodes, result in HEADLINES
         if part in results
     ]
-    image = "![Rates of DistriC beside those of Drools, Restate and others](docs/internals/benchmarks.svg)"
-    blocks = image if chart.svg(results) else "", table("| measurement | result |", rows)
+    image = "![One node beside Drools, Restate and others](docs/internals/benchmarks.svg)"
+    blocks = image if chart.svg(results) else "", table("| measurement | nodes | result |", rows)
     return "\n\n".join(filter(None, blocks))
 
 
 def block(name: str, results: Results) -> str:
-    summaries = {"goals": goals, "runs": runs, "headlines": headlines}
+    summaries = {"runs": runs, "headlines": headlines}
     if name in summaries:
         return summaries[name](results)
     if name not in PARTS:

@@ -35,7 +35,7 @@ def test_documents_and_chart_agree_with_the_saved_results() -> None:
 
 def test_page_has_a_place_for_each_part() -> None:
     places = re.findall(r"<!-- figures: (\S+) -->", pages.PAGE.read_text("utf-8"))
-    assert sorted(places) == sorted([*PARTS, "goals", "runs"])
+    assert sorted(places) == sorted([*PARTS, "runs"])
 
 
 def test_table_replaces_only_the_text_between_its_markers() -> None:
@@ -57,7 +57,15 @@ def test_unknown_marker_is_refused() -> None:
         pages.filled("<!-- figures: mesages -->\n<!-- end -->", {})
 
 
-def test_missed_goal_is_shown() -> None:
+def test_headlines_name_their_nodes_and_put_the_cluster_beside_one_node() -> None:
+    rows = pages.headlines(results.read_all(results.FOLDER)).splitlines()
+    nodes = [row.split(" | ")[1] for row in rows if " | " in row]
+    assert nodes == ["nodes", *(count for _, _, count, _ in pages.HEADLINES)]
+    parts = [part for part, _, _, _ in pages.HEADLINES]
+    assert parts[parts.index("decisions") + 1] == "cluster-decisions"
+
+
+def test_missed_goal_is_printed() -> None:
     assert pages.goals({"lost-worker": LOST_WORKER}).endswith(
         "2.5 times | at most twice | **no** |"
     )
@@ -76,7 +84,7 @@ def test_headlines_and_chart_use_figures_of_the_tables() -> None:
     def names(template: str) -> set[str]:
         return {name for _, name, _, _ in string.Formatter().parse(template) if name}
 
-    for part, _, result in pages.HEADLINES:
+    for part, _, _, result in pages.HEADLINES:
         assert names(result) <= names(PARTS[part].table)
     for panel in chart.PANELS:
         assert set(panel.bars.values()) <= names(PARTS[panel.part].table)

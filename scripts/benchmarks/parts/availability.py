@@ -183,7 +183,7 @@ TABLE = """
 | requests with a receipt within one second | {prompt:floor} of {requests:exact} |
 | requests with a later receipt or none | {late:exact}, of which {unanswered:exact} got none |
 | time until the receipt | p50 {p50}, p99 {p99}, longest {longest} |
-| acknowledged messages without their decision or their completed instance | {lost:exact} |
+| acknowledged messages without their reply or their completed instance | {lost:exact} |
 | pauses of the leader | {leader_paused:exact} |
 | kills of the leader | {leader_killed:exact} |
 | kills of a follower | {follower_killed:exact} |

@@ -20,7 +20,7 @@ TABLE = """
 | three coordinators, with clients at each | result |
 |---|---|
 | batches of 500 | {batch_rate} |
-| single decisions at 2 000/s, after the batches | p50 {single_p50}, p99 {single_p99} |
+| single replies at 2 000/s, after the batches | p50 {single_p50}, p99 {single_p99} |
 | those of them that failed | {single_failed:exact} |
 """
-PART = Part("cluster-decisions", "the same decisions on three coordinators", measure, TABLE)
+PART = Part("cluster-decisions", "the same replies on three coordinators", measure, TABLE)

@@ -118,21 +118,21 @@ def measure(run: Run) -> None:
 
 
 TABLE = """
-| measurement | result |
+| one node | result |
 |---|---|
 | batches of 500 | {batch_rate}; CPU time for each: {batch_cpu} |
 | the same with message ids | {ids_rate}; CPU time for each: {ids_cpu} |
 | Drools in its fastest pass | {drools_rate}; CPU time of its thread for each: {drools_cpu} |
-| decisions that differ from those of Drools | {different:exact} of {compared:exact} |
-| single decisions at 2 000/s, after the batches | p50 {single_p50}, p99 {single_p99} |
+| replies that differ from those of Drools | {different:exact} of {compared:exact} |
+| single replies at 2 000/s, after the batches | p50 {single_p50}, p99 {single_p99} |
 | those of them that failed | {single_failed:exact} |
 | `distric table load` of 1 million rows | from CSV {table_csv}, from NDJSON {table_ndjson} |
-| longest wait of a decision during this load, at 2 000/s | {table_wait} |
+| longest wait for a reply during this load, at 2 000/s | {table_wait} |
 | heap in use with {keys} keys in windows | {keys_heap}; {keys_evicted:exact} keys were evicted |
 """
 PART = Part(
     "decisions",
-    "decisions with time windows and a live table on one node, beside Drools",
+    "replies with time windows and a live table on one node, beside Drools",
     measure,
     TABLE,
     lambda options: java.peers(options.product),
