@@ -14,6 +14,9 @@ import java.util.stream.Collectors;
 /**
  * Prints an expression in the rule language, without unnecessary parentheses. Reading the text
  * returns an equal expression.
+ *
+ * <p>The text is a stored format: ids of windows, hashes of guards and the faults of conditions
+ * contain it. Another spelling would empty windows, and would need a new engine level.
  */
 public final class ExpressionPrinter {
 

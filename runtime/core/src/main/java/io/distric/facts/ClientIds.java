@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The counted messages of one client, the oldest first. Guarded by the lock of the {@link
  * FactsMachine}.
+ *
+ * <p>They are packed into bytes, because objects for each message would all survive young
+ * collections. Each client has its own log, so that a full memory drops the ids of the largest one.
  */
 final class ClientIds {
 

@@ -24,7 +24,10 @@ final class CountedIds {
   /** A node repeats a message for seconds, after a change of the leader or of the rules. */
   private static final long GENERATED_MILLIS = 120_000;
 
-  /** Estimated memory of an id without its characters and values. */
+  /**
+   * Estimated memory of an id without its characters and values. A packed id takes less, but the
+   * estimate is part of the hash that replicas compare, so it must not change.
+   */
   private static final int OVERHEAD = 144;
 
   private final Map<String, ClientIds> clients = new TreeMap<>();

@@ -7,7 +7,7 @@ import java.util.List;
 
 /**
  * Copies some instances into a state of their own, in which commands can be tried. Call it on the
- * apply thread.
+ * apply thread. It must also copy each other part of the state that these commands read.
  */
 public final class TrialState {
 

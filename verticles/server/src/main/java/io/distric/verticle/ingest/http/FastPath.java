@@ -30,10 +30,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Handles plain requests with one message before Vert.x creates its request objects, which saves
- * most of the time. Passes all other requests, and those that will be refused, on to Vert.x.
- * Handles one request of a connection at a time and stops reading while further ones wait. While
- * the node is overloaded, a client that ignores {@code Retry-After} also waits. Confined to the
- * event loop of its connection.
+ * about a quarter of the CPU time. Passes all other requests, and those that will be refused, on to
+ * Vert.x. Handles one request of a connection at a time and stops reading while further ones wait.
+ * While the node is overloaded, a client that ignores {@code Retry-After} also waits. Confined to
+ * the event loop of its connection.
  */
 public final class FastPath extends ChannelDuplexHandler implements PendingTable.Answer {
 
