@@ -23,5 +23,6 @@
     <module>clients/java</module>
     <module>history</module>
     <module>sources</module>
+    <module>s3</module>
   </modules>
 </project>

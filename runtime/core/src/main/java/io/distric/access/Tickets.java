@@ -51,7 +51,9 @@ public final class Tickets {
   public enum Stream {
     EVENTS("/api/v1/stream"),
     /** Messages over a WebSocket. */
-    MESSAGES("/api/v1/messages");
+    MESSAGES("/api/v1/messages"),
+    /** The backup of a namespace. Only coordinators create such tickets, for each other. */
+    BACKUP("/api/v1/backup");
 
     private final String path;
 
@@ -73,6 +75,7 @@ public final class Tickets {
       return switch (this) {
         case EVENTS -> Role.READERS;
         case MESSAGES -> Role.SENDERS;
+        case BACKUP -> Set.of(Role.ADMIN);
       };
     }
   }

@@ -188,7 +188,9 @@ final class BrowserTest {
     // then
     assertEquals(403, tickets(sender, "{\"path\":\"/api/v1/stream\"}").statusCode());
     assertEquals(400, tickets(sender, "{\"path\":\"/api/v1/rules\"}").statusCode());
-    for (String path : List.of("/api/v1/stream", "/api/v1/rules", "/api/v1//messages")) {
+    assertEquals(400, tickets(key, "{\"path\":\"/api/v1/backup\"}").statusCode());
+    for (String path :
+        List.of("/api/v1/stream", "/api/v1/rules", "/api/v1//messages", "/api/v1/backup")) {
       assertEquals(401, CLIENT.send(events(path + "?ticket=" + ticket), ofString()).statusCode());
     }
     assertEquals(401, node.post("/api/v1/messages?ticket=" + ticket, "", new byte[2]).statusCode());

@@ -1,7 +1,7 @@
 package io.distric.verticle.cli;
 
 import io.distric.api.ProblemCode;
-import io.distric.backup.target.UnusableObjectException;
+import io.distric.backup.store.UnusableObjectException;
 import io.distric.client.DistricException;
 import io.distric.config.ConfigException;
 import io.distric.dsl.value.ValueTooLargeException;

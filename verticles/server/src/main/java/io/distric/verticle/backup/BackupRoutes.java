@@ -80,7 +80,7 @@ final class BackupRoutes implements Routes {
       return;
     }
     Order order = new Order(history, skipsBroken, keys.apply(call.request()).orElse(""));
-    Semaphore permit = permitOf(call.client());
+    Semaphore permit = isScheduled(call) ? ofCluster : permitOf(call.client());
     if (!permit.tryAcquire()) {
       HttpResponses.problem(
           call.request(),
@@ -90,6 +90,12 @@ final class BackupRoutes implements Routes {
     }
     ResponseStream out = new ResponseStream(call.response(), "application/zip");
     Thread.ofVirtual().name("distric-backup").start(() -> write(call, out, order, permit));
+  }
+
+  /** The ticket of a coordinator gives rights in only one namespace, but serves the cluster. */
+  private static boolean isScheduled(Call call) {
+    return call.request().getParam("ticket") != null
+        && call.client().name().equals(Client.WITH_NODE_KEY);
   }
 
   /** The admins of a namespace must not keep a backup of the cluster from getting its part. */

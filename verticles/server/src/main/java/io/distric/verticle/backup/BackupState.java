@@ -1,7 +1,7 @@
 package io.distric.verticle.backup;
 
 import io.distric.access.Sha256;
-import io.distric.backup.target.ClusterBackups;
+import io.distric.backup.store.ClusterBackups;
 import io.distric.command.Command.SetValue;
 import io.distric.config.BackupConfig;
 import io.distric.verticle.running.RunningNamespace;

@@ -1,8 +1,9 @@
 package io.distric.verticle.backup;
 
 import io.distric.access.NamespaceInfo;
+import io.distric.access.Tickets;
 import io.distric.api.ProblemCode;
-import io.distric.backup.target.Upload;
+import io.distric.backup.store.Upload;
 import io.distric.verticle.cluster.NamespaceDirectory.Holder;
 import io.distric.verticle.entrance.Fronts;
 import io.distric.verticle.refusal.RefusedException;
@@ -39,11 +40,13 @@ public final class NamespaceBackups {
   private static final int PROBLEM_BYTES_MAX = 1_000;
 
   private final Fronts fronts;
+  private final Tickets tickets;
 
   /** By the ids of the namespaces. */
   private final Map<String, NodeBackup> local = new ConcurrentHashMap<>();
 
-  public NamespaceBackups(Fronts fronts) {
+  public NamespaceBackups(Fronts fronts, Tickets tickets) {
+    this.tickets = tickets;
     this.fronts = fronts;
   }
 
@@ -92,13 +95,6 @@ public final class NamespaceBackups {
     return local.containsKey(namespace.id()) || !holders(namespace).isEmpty();
   }
 
-  /** Returns the request of the cluster itself. */
-  BackupRoutes.Order scheduled() {
-    // Without certificates, the coordinators send each other this key without TLS in any case.
-    return new BackupRoutes.Order(
-        true, true, fronts.config().tls().enabled() ? "" : fronts.clusterKey());
-  }
-
   private List<Holder> holders(NamespaceInfo namespace) {
     return fronts.directory().serving(namespace);
   }
@@ -111,7 +107,7 @@ public final class NamespaceBackups {
       here.writeTo(out, order);
       return;
     }
-    try (InputStream backup = fetch(namespace, order)) {
+    try (InputStream backup = fetch(namespace, order, "")) {
       backup.transferTo(out);
     }
   }
@@ -124,20 +120,22 @@ public final class NamespaceBackups {
       here.upload(upload, order);
       return;
     }
-    if (!fronts.config().http().tls() && order.key().isEmpty() && fronts.gate().asksForKey()) {
-      throw new IOException(
-          "it runs only on other coordinators, and the key of a cluster with certificates is not"
-              + " sent without TLS; set http.tls");
-    }
-    try (InputStream backup = fetch(namespace, order)) {
+    // The port for clients may have no TLS, so the key of the cluster is not sent there.
+    long end = System.currentTimeMillis() + Tickets.LIFETIME.toMillis();
+    String ticket =
+        tickets
+            .create(fronts.clusterKey(), namespace.name(), Tickets.Stream.BACKUP, Map.of(), end)
+            .orElseThrow(() -> new IOException("it was deleted meanwhile"));
+    try (InputStream backup = fetch(namespace, order, "&ticket=" + ticket)) {
       upload.addZip(namespace.name(), namespace.id(), backup);
     }
   }
 
-  private InputStream fetch(NamespaceInfo namespace, BackupRoutes.Order order) throws IOException {
+  private InputStream fetch(NamespaceInfo namespace, BackupRoutes.Order order, String query)
+      throws IOException {
     List<String> failures = new ArrayList<>();
     for (Holder holder : holders(namespace)) {
-      HttpURLConnection request = request(holder, namespace.name(), order);
+      HttpURLConnection request = request(holder, namespace.name(), order, query);
       try {
         if (request.getResponseCode() == HttpURLConnection.HTTP_OK) {
           return request.getInputStream();
@@ -153,13 +151,13 @@ public final class NamespaceBackups {
             + (failures.isEmpty() ? "none answers" : failures));
   }
 
-  private HttpURLConnection request(Holder holder, String namespace, BackupRoutes.Order order)
-      throws IOException {
+  private HttpURLConnection request(
+      Holder holder, String namespace, BackupRoutes.Order order, String query) throws IOException {
     boolean tls = fronts.config().http().tls();
     URI uri =
         URI.create(
-            "%s://%s/api/v1/backup?history=%b"
-                .formatted(tls ? "https" : "http", holder.http(), order.history()));
+            "%s://%s/api/v1/backup?history=%b%s"
+                .formatted(tls ? "https" : "http", holder.http(), order.history(), query));
     HttpURLConnection request = (HttpURLConnection) uri.toURL().openConnection(Proxy.NO_PROXY);
     if (request instanceof HttpsURLConnection secure) {
       secure.setSSLSocketFactory(trusting().getSocketFactory());

@@ -6,7 +6,7 @@ import io.distric.backup.BackupInfo;
 import io.distric.backup.BackupOutput;
 import io.distric.backup.BackupWriter;
 import io.distric.backup.NamespaceBudget;
-import io.distric.backup.target.Upload;
+import io.distric.backup.store.Upload;
 import io.distric.config.Scope;
 import io.distric.facts.FactsLog;
 import io.distric.facts.FactsMachine;

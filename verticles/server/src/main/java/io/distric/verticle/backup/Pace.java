@@ -1,6 +1,6 @@
 package io.distric.verticle.backup;
 
-import io.distric.backup.target.Upload;
+import io.distric.backup.store.Upload;
 import java.io.InterruptedIOException;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package io.distric.verticle.backup;
 
-import io.distric.backup.target.BackupTarget;
-import io.distric.backup.target.ClusterBackups;
+import io.distric.backup.store.BackupTarget;
+import io.distric.backup.store.ClusterBackups;
 import io.distric.config.BackupConfig;
 import io.distric.config.NodeConfig;
 import io.distric.job.RunsOn;
@@ -34,6 +34,7 @@ final class ScheduledBackups {
 
   private static final Logger LOG = LoggerFactory.getLogger(ScheduledBackups.class);
   private static final Duration CHECK = Duration.ofSeconds(1);
+  private static final BackupRoutes.Order EVERYTHING = new BackupRoutes.Order(true, true, "");
   private static final long CATCH_UP_SECONDS = 10;
 
   /** How long a node that has just started waits for the namespaces before it leaves one out. */
@@ -136,7 +137,7 @@ final class ScheduledBackups {
     Instant began = Instant.now();
     try {
       ClusterBackups.Written written =
-          backups.write(began, new Pace(), upload -> backup.upload(upload, others.scheduled()));
+          backups.write(began, new Pace(), upload -> backup.upload(upload, EVERYTHING));
       LOG.info(
           "Backup {} was written to '{}' in {} ms, with {} new bytes",
           written.name().id(),

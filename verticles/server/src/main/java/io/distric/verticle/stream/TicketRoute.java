@@ -63,6 +63,7 @@ final class TicketRoute implements Routes {
   private JsonText create(Client client, Optional<String> key, JsonBody body, Warnings warnings) {
     Tickets.Stream stream =
         Tickets.Stream.find(body.text("path"))
+            .filter(found -> found != Tickets.Stream.BACKUP)
             .orElseThrow(
                 () ->
                     RefusedException.badParameter(

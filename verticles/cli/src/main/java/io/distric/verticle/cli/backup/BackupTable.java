@@ -1,10 +1,10 @@
 package io.distric.verticle.cli.backup;
 
-import io.distric.backup.target.BackupList;
-import io.distric.backup.target.BackupList.Row;
-import io.distric.backup.target.BackupList.State;
-import io.distric.backup.target.BackupName;
-import io.distric.backup.target.StoredBackup;
+import io.distric.backup.store.BackupList;
+import io.distric.backup.store.BackupList.Row;
+import io.distric.backup.store.BackupList.State;
+import io.distric.backup.store.BackupName;
+import io.distric.backup.store.StoredBackup;
 import io.distric.verticle.cli.session.OutputOption;
 import io.distric.verticle.cli.session.Table;
 import io.distric.verticle.cli.session.Terminal;

@@ -1,8 +1,8 @@
 package io.distric.verticle.cli.backup;
 
-import io.distric.backup.target.BackupList;
-import io.distric.backup.target.BackupTarget;
-import io.distric.backup.target.StoredBackup;
+import io.distric.backup.store.BackupList;
+import io.distric.backup.store.BackupTarget;
+import io.distric.backup.store.StoredBackup;
 import io.distric.config.ConfigException;
 import io.distric.config.ConfigLoader;
 import io.distric.verticle.cli.client.PastMessages;

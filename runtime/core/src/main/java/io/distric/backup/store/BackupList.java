@@ -1,0 +1,133 @@
+package io.distric.backup.store;
+
+import io.distric.backup.store.Manifest.Piece;
+import io.distric.backup.store.UnusableObjectException.Reason;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+
+/**
+ * Backups in a target, of any clusters. The messages of exceptions are for the operator.
+ *
+ * @param names the newest first
+ */
+public record BackupList(BackupTarget target, List<BackupName> names) {
+
+  /** What a list shows about a backup without downloading its objects. */
+  public enum State {
+    GOOD,
+    /** It lacks a namespace. */
+    PARTIAL,
+    /** Its manifest is damaged, or an object is missing or has another size. */
+    DAMAGED,
+    OTHER_KEY
+  }
+
+  /**
+   * A row of a list.
+   *
+   * @param backup empty if the manifest cannot be read
+   */
+  public record Row(BackupName name, State state, Optional<StoredBackup> backup) {}
+
+  /** Lists all backups of a target. */
+  public static BackupList of(BackupTarget target) throws IOException {
+    return new BackupList(
+        target,
+        target.names(BackupName.MANIFESTS).stream()
+            .flatMap(name -> BackupName.parse(name).stream())
+            .sorted(BackupName.NEWEST_FIRST)
+            .toList());
+  }
+
+  public BackupList only(Predicate<BackupName> wanted) {
+    return new BackupList(target, names.stream().filter(wanted).toList());
+  }
+
+  /** Returns the folders of the clusters, first that with the newest backup. */
+  public List<String> clusters() {
+    return names.stream().map(BackupName::cluster).distinct().toList();
+  }
+
+  /**
+   * Returns the newest backup that has nothing from a time on; empty if there is none.
+   *
+   * @throws IOException if its manifest cannot be read, or if another cluster wrote to the target
+   *     at the same time, so that the operator has to choose
+   */
+  public Optional<StoredBackup> newestBefore(Instant time) throws IOException {
+    BackupList earlier = only(name -> name.began().isBefore(time));
+    for (BackupName name : earlier.names) {
+      earlier.requireSuccession(name.cluster());
+      StoredBackup backup = open(name);
+      if (backup.time().isBefore(time)) {
+        return Optional.of(backup);
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** A restored cluster follows its origin. If both went on, the newest may be that of a test. */
+  private void requireSuccession(String cluster) throws IOException {
+    int first = names.indexOf(only(it -> it.cluster().equals(cluster)).names.getLast());
+    Set<String> together = new TreeSet<>();
+    names.subList(0, first + 1).forEach(name -> together.add(name.cluster()));
+    if (together.size() > 1) {
+      throw new IOException(
+          ("the clusters %s wrote to '%s' at the same time. See 'distric backup list', and choose"
+                  + " one with --cluster")
+              .formatted(String.join(" and ", together), target));
+    }
+  }
+
+  private StoredBackup open(BackupName name) throws IOException {
+    try {
+      return new StoredBackup(target, name);
+    } catch (UnusableObjectException unusable) {
+      if (unusable.reason() == Reason.OTHER_KEY) {
+        throw unusable;
+      }
+      throw new IOException(
+          "the backup %s cannot be used: %s. Choose an earlier one with --before or --id"
+              .formatted(name.id(), unusable.getMessage()),
+          unusable);
+    }
+  }
+
+  /** Reads the manifests, and checks that their objects exist. */
+  public List<Row> rows() throws IOException {
+    List<Row> rows = new ArrayList<>();
+    for (BackupName name : names) {
+      rows.add(read(name));
+    }
+    Set<Piece> present = new HashSet<>();
+    for (String cluster : clusters()) {
+      present.addAll(
+          new ClusterBackups(target, cluster)
+              .present(
+                  rows.stream().flatMap(it -> it.backup.stream()).flatMap(StoredBackup::pieces)));
+    }
+    rows.replaceAll(
+        row ->
+            row.backup.stream().flatMap(StoredBackup::pieces).allMatch(present::contains)
+                ? row
+                : new Row(row.name, State.DAMAGED, row.backup));
+    return rows;
+  }
+
+  private Row read(BackupName name) throws IOException {
+    try {
+      State state = name.partial() ? State.PARTIAL : State.GOOD;
+      return new Row(name, state, Optional.of(new StoredBackup(target, name)));
+    } catch (UnusableObjectException unusable) {
+      State state = unusable.reason() == Reason.OTHER_KEY ? State.OTHER_KEY : State.DAMAGED;
+      return new Row(name, state, Optional.empty());
+    }
+  }
+}

@@ -1,0 +1,212 @@
+package io.distric.backup.store;
+
+import io.distric.backup.store.UnusableObjectException.Reason;
+import io.distric.config.BackupConfig;
+import io.distric.storage.HistoryPackage;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.ServiceConfigurationError;
+import java.util.ServiceLoader;
+import java.util.zip.Deflater;
+import java.util.zip.DeflaterOutputStream;
+import java.util.zip.InflaterInputStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A folder or a bucket with compressed and encrypted objects. Each object is bound to its name.
+ * Thread-safe; all methods block. The messages of exceptions are for the operator.
+ */
+public final class BackupTarget implements Closeable {
+
+  /** {@code DCB1}. The id of the key and its complement follow, and then the encrypted bytes. */
+  private static final int MAGIC = 0x4443_4231;
+
+  private static final int HEADER_BYTES = 12;
+  private static final int BUFFER_BYTES = 1 << 16;
+
+  private final String address;
+  private final ObjectStore store;
+  private final BackupKey key;
+
+  /**
+   * Creates a target.
+   *
+   * @param address its name in messages
+   */
+  public BackupTarget(String address, ObjectStore store, BackupKey key) {
+    this.address = address;
+    this.store = store;
+    this.key = key;
+  }
+
+  /** Reads the key and loads the client of {@code backup.target}, without using the store. */
+  public static BackupTarget open(BackupConfig config) throws IOException {
+    BackupKey key = BackupKey.read(Path.of(config.keyFile()));
+    ObjectStore store =
+        config.isS3()
+            ? openS3(config)
+            : new FolderStore(Path.of(config.target()).toAbsolutePath().normalize());
+    return new BackupTarget(config.target(), store, key);
+  }
+
+  private static ObjectStore openS3(BackupConfig config) throws IOException {
+    ClassLoader loader = HistoryPackage.loader(config.packageDir(), "backup.packageDir");
+    try {
+      S3Provider provider = ServiceLoader.load(S3Provider.class, loader).findFirst().orElse(null);
+      if (provider == null) {
+        throw new IOException(
+            ("the target '%s' needs the package for S3, which is missing. Set backup.packageDir to"
+                    + " the folder with its jars, see docs/operate/backups.md")
+                .formatted(config.target()));
+      }
+      return provider.open(config.bucket(), config.prefix(), config);
+    } catch (ServiceConfigurationError | LinkageError broken) {
+      throw new IOException(
+          "the package for S3 cannot be loaded: %s. Use the jars of one release in backup.packageDir"
+              .formatted(broken),
+          broken);
+    }
+  }
+
+  /** Stores an object, or replaces it. */
+  public void put(String name, byte[] content) throws IOException {
+    var _ = put(name, content, content.length, new Buffer(content.length));
+  }
+
+  /** Stores the first bytes of an array. Returns the size of the object. */
+  int put(String name, byte[] content, int length, Buffer buffer) throws IOException {
+    buffer.reset();
+    buffer.writeBytes(
+        ByteBuffer.allocate(HEADER_BYTES).putInt(MAGIC).putInt(key.id()).putInt(~key.id()).array());
+    try (Deflater deflater = new Deflater(Deflater.BEST_SPEED);
+        OutputStream out =
+            new DeflaterOutputStream(key.encrypting(buffer, name), deflater, BUFFER_BYTES)) {
+      out.write(content, 0, length);
+    }
+    try {
+      if (buffer.size() > ObjectStore.OBJECT_BYTES_MAX) {
+        throw new IOException("it has more than %d bytes".formatted(ObjectStore.OBJECT_BYTES_MAX));
+      }
+      store.put(name, buffer.bytes(), buffer.size());
+    } catch (IOException failed) {
+      throw failure("write", name, failed);
+    }
+    return buffer.size();
+  }
+
+  /**
+   * Returns the content of an object.
+   *
+   * @throws UnusableObjectException if it is missing or damaged, or has another key
+   */
+  public byte[] get(String name) throws IOException {
+    byte[] stored;
+    try {
+      stored = store.get(name).orElse(null);
+    } catch (IOException failed) {
+      throw failure("read", name, failed);
+    }
+    if (stored == null) {
+      throw missing(name);
+    }
+    checkHeader(name, ByteBuffer.wrap(stored));
+    var encrypted = new ByteArrayInputStream(stored, HEADER_BYTES, stored.length);
+    try (InputStream in = key.decrypting(encrypted, name);
+        InputStream plain = new InflaterInputStream(new ByteArrayInputStream(in.readAllBytes()))) {
+      return plain.readAllBytes();
+    } catch (IOException invalid) {
+      throw damaged(name, invalid);
+    }
+  }
+
+  private void checkHeader(String name, ByteBuffer header) throws UnusableObjectException {
+    if (header.remaining() < HEADER_BYTES || header.getInt() != MAGIC) {
+      throw damaged(name, null);
+    }
+    int id = header.getInt();
+    if (header.getInt() != ~id) {
+      throw damaged(name, null);
+    }
+    if (id != key.id()) {
+      throw new UnusableObjectException(
+          Reason.OTHER_KEY,
+          ("wrong key: '%s' in '%s' is encrypted with the key %s, but '%s' has the key %s. Use the"
+                  + " key file of this target; a new key needs a new target")
+              .formatted(name, address, BackupKey.idText(id), key.file(), key.idText()),
+          null);
+    }
+  }
+
+  /** Lists the objects in a folder, such as {@code a/b/}, and in its subfolders, in any order. */
+  public void list(String folder, ObjectStore.Listing listing) throws IOException {
+    try {
+      store.list(folder, listing);
+    } catch (IOException failed) {
+      throw failure("list", folder, failed);
+    }
+  }
+
+  /** Returns the sorted names of the objects in a folder that has few of them. */
+  public List<String> names(String folder) throws IOException {
+    List<String> names = new ArrayList<>();
+    list(folder, (name, _) -> names.add(name));
+    return names.stream().sorted().toList();
+  }
+
+  /** Deletes an object, if it exists. */
+  public void delete(String name) throws IOException {
+    try {
+      store.delete(name);
+    } catch (IOException failed) {
+      throw failure("delete", name, failed);
+    }
+  }
+
+  UnusableObjectException missing(String name) {
+    return new UnusableObjectException(
+        Reason.MISSING, "the object '%s' is missing in '%s'".formatted(name, address), null);
+  }
+
+  UnusableObjectException damaged(String name, @Nullable Exception cause) {
+    return new UnusableObjectException(
+        Reason.DAMAGED,
+        "the object '%s' in '%s' is damaged, or was renamed".formatted(name, address),
+        cause);
+  }
+
+  private IOException failure(String verb, String name, IOException cause) {
+    return new IOException(
+        "cannot %s '%s' in '%s': %s".formatted(verb, name, address, cause.getMessage()), cause);
+  }
+
+  @Override
+  public void close() throws IOException {
+    store.close();
+  }
+
+  @Override
+  public String toString() {
+    return address;
+  }
+
+  /** Holds an encrypted object. One serves all objects of a backup. */
+  static final class Buffer extends ByteArrayOutputStream {
+
+    /** Creates a buffer that need not grow for a content that cannot be compressed. */
+    Buffer(int contentBytes) {
+      super(contentBytes + contentBytes / 256 + 256);
+    }
+
+    byte[] bytes() {
+      return buf;
+    }
+  }
+}

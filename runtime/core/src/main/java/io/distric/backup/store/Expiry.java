@@ -1,0 +1,129 @@
+package io.distric.backup.store;
+
+import io.distric.backup.store.UnusableObjectException.Reason;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * Deletes the old backups of a cluster, while other nodes may write new ones. The order of the
+ * steps makes this safe: a writer stores its marker before its objects, and its manifest before it
+ * deletes the marker.
+ */
+record Expiry(ClusterBackups backups, Instant now) {
+
+  /** After this time, a backup without a manifest counts as abandoned. */
+  static final Duration RUNNING_MAX = Duration.ofDays(1);
+
+  private static final Pattern OBJECT = Pattern.compile(".*/(%s)-\\d+.*".formatted(BackupName.ID));
+
+  void run(Duration keep) throws IOException {
+    deleteManifests(keep);
+    Set<String> ended = new HashSet<>();
+    backups.listObjects((object, _) -> ended.add(writer(object)));
+    ended.remove("");
+    Set<String> used = new HashSet<>();
+    List<BackupName> before = backups.names(BackupName.MANIFESTS);
+    for (BackupName running : backups.names(BackupName.RUNNING)) {
+      boolean done = before.stream().anyMatch(it -> it.id().equals(running.id()));
+      if (done || isOlder(running, RUNNING_MAX)) {
+        backups.target().delete(running.marker());
+      } else {
+        ended.remove(running.id());
+        addObjects(running.marker(), used);
+      }
+    }
+    List<BackupName> kept = backups.names(BackupName.MANIFESTS);
+    if (!kept.containsAll(before)) {
+      // Another node is deleting, and may have deleted the base of a backup that has just begun.
+      return;
+    }
+    Set<String> ids = kept.stream().map(BackupName::id).collect(Collectors.toSet());
+    ended.removeAll(ids);
+    if (ended.isEmpty()) {
+      return;
+    }
+    for (BackupName name : kept) {
+      // A backup has only its own objects and those of its base.
+      if (!ids.contains(name.base())) {
+        addObjects(name.manifest(), used);
+      }
+    }
+    deleteObjects(ended, used);
+  }
+
+  private void deleteManifests(Duration keep) throws IOException {
+    List<BackupName> names = backups.names(BackupName.MANIFESTS);
+    List<BackupName> old = names.stream().skip(1).filter(it -> isOlder(it, keep)).toList();
+    if (old.isEmpty()) {
+      return;
+    }
+    String good = lastGood(names);
+    for (BackupName name : old.reversed()) {
+      if (!name.id().equals(good)) {
+        backups.target().delete(name.manifest());
+      }
+    }
+  }
+
+  /** Returns the id of the newest backup that has all namespaces and objects, or an empty text. */
+  private String lastGood(List<BackupName> names) throws IOException {
+    for (BackupName name : names) {
+      if (!name.partial() && isComplete(name)) {
+        return name.id();
+      }
+    }
+    if (names.stream().allMatch(BackupName::partial) && isComplete(names.getFirst())) {
+      return "";
+    }
+    throw new IOException(
+        "no backup in '%s' is complete; see 'distric backup verify'".formatted(backups.target()));
+  }
+
+  private boolean isComplete(BackupName name) throws IOException {
+    try {
+      return backups.isComplete(Manifest.read(backups.target(), name.manifest()));
+    } catch (UnusableObjectException unusable) {
+      if (unusable.reason() == Reason.OTHER_KEY) {
+        throw unusable;
+      }
+      return false;
+    }
+  }
+
+  private void addObjects(String manifest, Set<String> used) throws IOException {
+    try {
+      Manifest.read(backups.target(), manifest).pieces().forEach(it -> used.add(it.object()));
+    } catch (UnusableObjectException unusable) {
+      if (unusable.reason() == Reason.DAMAGED) {
+        throw new IOException(unusable.getMessage() + "; delete it", unusable);
+      }
+      throw unusable;
+    }
+  }
+
+  private void deleteObjects(Set<String> ended, Set<String> used) throws IOException {
+    backups.listObjects(
+        (object, _) -> {
+          if (ended.contains(writer(object)) && !used.contains(object)) {
+            backups.target().delete(object);
+          }
+        });
+  }
+
+  private boolean isOlder(BackupName name, Duration age) {
+    return Duration.between(name.began(), now).compareTo(age) > 0;
+  }
+
+  /** Returns the id of the backup that wrote an object; empty for a file of another program. */
+  private static String writer(String object) {
+    Matcher name = OBJECT.matcher(object);
+    return name.matches() ? name.group(1) : "";
+  }
+}
