@@ -20,7 +20,8 @@ from benchmarks.run import LONG_FACTOR, Options, Part, Run
 
 WORK = ROOT / "target/benchmark"
 DESCRIPTION = """\
-Measures DistriC on this machine, and writes the figures into docs/internals/benchmarks.md and README.md.
+Measures DistriC on this machine, and writes the figures into README.md and
+docs/internals/benchmarks.md.
 Without a name, all parts except availability run, which takes about 80 minutes.
 Exits with 1 if a part fails or a goal is missed; the other parts still run.
 
