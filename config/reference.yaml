@@ -350,7 +350,7 @@ backup:
   # Secret of the access key. Prefer `DISTRIC_BACKUP_SECRET_KEY_FILE`, which names a file.
   secretKey: ""
 
-# Messages from Kafka topics. All coordinators of a cluster need the same values. See `docs/connect/sources.md`.
+# Messages from Kafka topics. All coordinators of a cluster need the same values. See `docs/connect/kafka.md`.
 kafka:
   # Addresses of Kafka brokers, separated by commas, such as
   # `kafka1.example.com:9092,kafka2.example.com:9092`; empty: off.
@@ -379,7 +379,7 @@ kafka:
   # read them with `from_role`.
   roles: ""
 
-# Messages from an MQTT broker. All coordinators of a cluster need the same values. See `docs/connect/sources.md`.
+# Messages from an MQTT broker. All coordinators of a cluster need the same values. See `docs/connect/mqtt.md`.
 mqtt:
   # Address of the broker, such as `mqtts://mqtt.example.com:8883`, or with `mqtt` instead of
   # `mqtts` for connections without TLS; empty: off.
@@ -621,7 +621,8 @@ tls:
   # Roles of clients without an API key, by the names in their certificates:
   # `client=*.apps.example.com, viewer=*.apps.example.com, operator=ops.example.com`. Other names,
   # such as `finance`, allow to answer waits with this role. A role in another namespace than
-  # `default` is written as `NAMESPACE/ROLE`.
+  # `default` is written as `NAMESPACE/ROLE`. `viewer:hide-data` and `operator:hide-data` remove
+  # the right to read data.
   clients: ""
 
 # The web console that coordinators serve at `/`.
@@ -664,7 +665,8 @@ oidc:
   groupsClaim: groups
   # Roles of the groups, as `ROLE=GROUP` separated by commas: `admin=platform, viewer=staff,
   # finance=accounting`. The group `*` has every person and program that the provider knows. A role
-  # in another namespace than `default` is written as `NAMESPACE/ROLE`.
+  # in another namespace than `default` is written as `NAMESPACE/ROLE`. `viewer:hide-data` and
+  # `operator:hide-data` remove the right to read data.
   roles: ""
   # PEM file with the authorities that sign the certificate of the provider; empty: those of the
   # JDK.

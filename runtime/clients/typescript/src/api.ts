@@ -649,7 +649,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Says which past decisions some rules would have changed; has no effect */
+        /** Says for which stored messages some rules would have changed the outcome; has no effect */
         post: operations["replayMessages"];
         delete?: never;
         options?: never;
@@ -984,7 +984,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Lists changes that wait for approval, and the last decisions, newest first */
+        /** Lists changes that wait for approval, and the last closed proposals, newest first */
         get: operations["listProposals"];
         put?: never;
         post?: never;
@@ -1054,7 +1054,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Says which past decisions an open proposal would have changed; has no effect */
+        /** Says for which stored messages an open proposal would have changed the outcome; has no effect */
         post: operations["replayProposal"];
         delete?: never;
         options?: never;

@@ -1,5 +1,5 @@
 /*
- * Interface of task plugins in C. A shared library defines `distric_task_plugin`; see docs/connect/plugins.md.
+ * Interface of task plugins in C. A shared library defines `distric_task_plugin`; see docs/connect/c.md.
  *
  * All texts are UTF-8 and end with a zero byte. The node calls the functions in a process of their own,
  * one at a time and always on the same thread.

@@ -14,7 +14,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Sends messages over TCP, as {@code docs/connect/tcp.md} describes, and gets their receipts. If
+ * Sends messages over TCP, as {@code docs/reference/tcp.md} describes, and gets their receipts. If
  * the connection is lost, create another client. With it, repeat all messages that have no receipt
  * yet, with the same ids. Thread-safe.
  */

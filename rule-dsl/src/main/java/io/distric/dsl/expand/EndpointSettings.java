@@ -48,7 +48,9 @@ public final class EndpointSettings {
             .orElseGet(() -> standardIdDays(scheme)));
   }
 
-  /** Each is longer than the provider repeats a request, see {@code docs/connect/endpoints.md}. */
+  /**
+   * Each is longer than the provider repeats a request, see {@code docs/reference/endpoints.md}.
+   */
   private static int standardIdDays(Scheme scheme) {
     return switch (scheme) {
       case STRIPE, GITHUB, STANDARD_WEBHOOKS -> 4;

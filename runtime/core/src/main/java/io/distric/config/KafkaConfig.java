@@ -6,7 +6,7 @@ import java.util.List;
 
 /**
  * Messages from Kafka topics. Section {@code kafka}. All coordinators of a cluster need the same
- * values. See {@code docs/connect/sources.md}.
+ * values. See {@code docs/connect/kafka.md}.
  *
  * @param servers addresses of Kafka brokers, separated by commas, such as {@code
  *     kafka1.example.com:9092,kafka2.example.com:9092}; empty: off

@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 
 /**
  * Messages from an MQTT broker. Section {@code mqtt}. All coordinators of a cluster need the same
- * values. See {@code docs/connect/sources.md}.
+ * values. See {@code docs/connect/mqtt.md}.
  *
  * @param url address of the broker, such as {@code mqtts://mqtt.example.com:8883}, or with {@code
  *     mqtt} instead of {@code mqtts} for connections without TLS; empty: off

@@ -21,8 +21,8 @@ public record TaskReferences(List<SecretText> secrets, @Nullable Connection conn
   /**
    * A connection of the catalog. The engine knows only its name; the leader adds the settings.
    *
-   * @param settings a JSON object, see {@code docs/connect/workers.md}; no bytes if the catalog has
-   *     no such connection
+   * @param settings a JSON object, see {@code docs/reference/worker-protocol.md}; no bytes if the
+   *     catalog has no such connection
    * @param secrets the texts of the settings that contain secrets
    */
   public record Connection(String name, byte[] settings, List<SecretText> secrets) {

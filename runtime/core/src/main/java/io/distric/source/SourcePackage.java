@@ -68,7 +68,7 @@ public final class SourcePackage {
     }
     throw new IOException(
         ("the configuration has a section '%s', but its package is missing. Set %s.packageDir to"
-                + " the folder with the jars of the package, see docs/connect/sources.md")
-            .formatted(name, name));
+                + " the folder with the jars of the package, see docs/connect/%s.md")
+            .formatted(name, name, name));
   }
 }

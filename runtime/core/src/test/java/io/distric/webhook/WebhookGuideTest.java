@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Runs the example in {@code docs/connect/events.md} that verifies a signature. */
+/** Runs the example in {@code docs/connect/webhooks.md} that verifies a signature. */
 @Tag("all")
 final class WebhookGuideTest {
 
@@ -42,7 +42,7 @@ final class WebhookGuideTest {
       throws Exception {
     Matcher example =
         Pattern.compile("(?ms)^```js\n(.*?)^```$")
-            .matcher(Files.readString(Path.of("../../docs/connect/events.md")));
+            .matcher(Files.readString(Path.of("../../docs/connect/webhooks.md")));
     assertTrue(example.find());
     ProcessBuilder node =
         new ProcessBuilder(

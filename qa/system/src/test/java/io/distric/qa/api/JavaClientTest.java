@@ -63,7 +63,7 @@ final class JavaClientTest {
   @Test
   void shouldRunTheProgramOfTheManualWithOnlyTheClient() throws Exception {
     // given
-    String page = Files.readString(Path.of("../../docs/connect/java.md"));
+    String page = Files.readString(Path.of("../../docs/connect/java-client.md"));
     Path program =
         Files.writeString(dir.resolve("Payouts.java"), between(page, "```java Payouts.java\n"));
     Path library =

@@ -6,11 +6,18 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.distric.qa.fixtures.LocalNode;
 import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonObject;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -21,28 +28,80 @@ final class HttpGuideTest {
 
   private static final Pattern EXAMPLE =
       Pattern.compile("(?ms)^```sh\n(.*?)^```\n+```json\n(.*?)^```$");
-  private static final int EXAMPLES_MIN = 10;
+  private static final int EXAMPLES_MIN = 16;
+  private static final Path DOCS = Path.of("../../docs");
+
+  /** The examples of a page continue those of the pages before it. */
+  private static final List<String> PAGES =
+      List.of(
+          "connect/http-api.md",
+          "connect/web-pages.md",
+          "reference/messages.md",
+          "reference/http.md");
 
   @TempDir private Path dir;
 
   @Test
-  void shouldAnswerAsDocumentedInTheGuide() throws Exception {
+  void shouldAnswerAsDocumentedInTheManual() throws Exception {
     // given
-    Matcher example = EXAMPLE.matcher(Files.readString(Path.of("../../docs/connect/http-api.md")));
     int examples = 0;
     try (LocalNode node = LocalNode.start(dir, "rules: []")) {
-      while (example.find()) {
-        // when
-        String command = example.group(1);
-        String answer = CurlExample.run(command, node.node().url());
+      for (String page : PAGES) {
+        Matcher example = EXAMPLE.matcher(Files.readString(DOCS.resolve(page)));
+        while (example.find()) {
+          // when
+          String command = example.group(1);
+          String answer = CurlExample.run(command, node.node().url());
 
-        // then
-        CurlExample.assertPart(
-            Json.decodeValue(example.group(2)), Json.decodeValue(answer), command + answer);
-        examples++;
+          // then
+          CurlExample.assertPart(
+              Json.decodeValue(example.group(2)), Json.decodeValue(answer), command + answer);
+          examples++;
+        }
       }
     }
     assertTrue(examples >= EXAMPLES_MIN, examples + " examples were found");
+  }
+
+  @Test
+  @Timeout(120)
+  void shouldSendTheEventsOfTheGuide() throws Exception {
+    // given
+    String page = Files.readString(DOCS.resolve("connect/events.md"));
+    Matcher path = Pattern.compile("/api/v1/stream\\?[^']+").matcher(page);
+    assertTrue(path.find());
+    List<String> shown = page.lines().filter(line -> line.startsWith("data: ")).toList();
+    String catalog =
+        """
+        rules: [{id: large, actions: [{workflow: review}]}]
+        workflows: [{id: review, tasks: [{id: note, task: core.noop}]}]
+        """;
+    try (LocalNode node = LocalNode.start(dir, catalog);
+        HttpClient client = HttpClient.newHttpClient()) {
+      node.result("{}");
+      HttpRequest request =
+          HttpRequest.newBuilder(URI.create(node.node().url() + path.group()))
+              .header("Accept", "text/event-stream")
+              .build();
+
+      // when
+      try (Stream<String> lines = client.send(request, BodyHandlers.ofLines()).body()) {
+        List<String> sent = lines.filter(line -> line.startsWith("data: ")).limit(2).toList();
+
+        // then
+        assertEquals(withoutValues(shown), withoutValues(sent));
+      }
+    }
+  }
+
+  /** Removes the parts of events that differ each time. */
+  private static List<String> withoutValues(List<String> events) {
+    return events.stream()
+        .map(
+            event ->
+                event.replaceAll(
+                    "(\"cursor\"|\"subject\"|\"time\"):\"[^\"]*\"|(\"data\"):.*", "$1$2"))
+        .toList();
   }
 
   @Test

@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Sends the frames in {@code docs/connect/tcp.md} to a node, and compares the answers. */
+/** Sends the frames in {@code docs/reference/tcp.md} to a node, and compares the answers. */
 final class ProtocolGuideTest {
 
   private static final Pattern EXAMPLE = Pattern.compile("(?ms)^```frames\n(.*?)^```$");
@@ -31,7 +31,7 @@ final class ProtocolGuideTest {
   @Test
   void shouldAnswerWithTheBytesInTheGuide() throws Exception {
     // given
-    Matcher example = EXAMPLE.matcher(Files.readString(Path.of("../../docs/connect/tcp.md")));
+    Matcher example = EXAMPLE.matcher(Files.readString(Path.of("../../docs/reference/tcp.md")));
     assertTrue(example.find());
     Matcher frame = FRAME.matcher(example.group(1));
     int frames = 0;

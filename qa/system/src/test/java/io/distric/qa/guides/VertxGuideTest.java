@@ -104,7 +104,8 @@ final class VertxGuideTest {
   @Test
   void shouldReadTheConfigurationForSeveralMachines() throws Exception {
     // given
-    String yaml = guide.substring(guide.indexOf("bus:\n"));
+    String page = read(Path.of("../../docs/reference/event-bus.md"));
+    String yaml = page.substring(page.indexOf("bus:\n"));
     Path file = Files.writeString(dir.resolve("bus.yaml"), yaml.substring(0, yaml.indexOf("```")));
 
     // when

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A connection with the values of its secrets.
  *
- * @param values the settings, see {@code docs/connect/workers.md}
+ * @param values the settings, see {@code docs/reference/worker-protocol.md}
  * @param tokenSecrets names of the secrets that a request for an access token uses
  */
 public record ConnectionSettings(

@@ -257,7 +257,7 @@ final class IsolatedTaskTest {
   }
 
   private static String guide(String file) throws IOException {
-    String guide = Files.readString(Path.of("../../docs/connect/plugins.md"));
+    String guide = Files.readString(Path.of("../../docs/connect/c.md"));
     Matcher source = Pattern.compile("(?ms)^```c " + file + "\n(.*?)^```$").matcher(guide);
     assertTrue(source.find());
     return source.group(1);

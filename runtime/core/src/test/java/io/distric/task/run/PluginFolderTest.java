@@ -304,9 +304,11 @@ final class PluginFolderTest {
     assertTrue(registry.problems().getFirst().contains("cannot read the folder"));
   }
 
-  /** Returns an example of the plugin guide. */
+  /** Returns an example of the guide or the reference for plugins. */
   private static String guide(String file) throws IOException {
-    String guide = Files.readString(Path.of("../../docs/connect/plugins.md"));
+    String guide =
+        Files.readString(Path.of("../../docs/connect/plugins.md"))
+            + Files.readString(Path.of("../../docs/reference/plugins.md"));
     Matcher source = Pattern.compile("(?ms)^```java " + file + "\n(.*?)^```$").matcher(guide);
     assertTrue(source.find());
     return source.group(1);

@@ -32,7 +32,7 @@ final class KafkaFaults {
     for (Throwable cause = fault; cause != null; cause = cause.getCause()) {
       Matcher allowed = ALLOWED.matcher(String.valueOf(cause.getMessage()));
       if (allowed.find()) {
-        return "the Kafka client may not use a URL or file in kafka.propertiesFile for OAuth; add it to the system property %s, see docs/connect/sources.md"
+        return "the Kafka client may not use a URL or file in kafka.propertiesFile for OAuth; add it to the system property %s, see docs/reference/sources.md"
             .formatted(allowed.group());
       }
       switch (cause) {

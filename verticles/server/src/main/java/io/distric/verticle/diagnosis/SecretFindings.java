@@ -41,7 +41,7 @@ final class SecretFindings {
               "tasks of type %s use %s, but no worker for this type supports them"
                   .formatted(need.taskType(), need.feature()),
               "these tasks wait; upgrade the workers, or see 'Secrets and connections' in"
-                  + " docs/connect/workers.md"));
+                  + " docs/reference/worker-protocol.md"));
     }
     return findings;
   }

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.StringJoiner;
 
 /**
- * Frames over TCP, as {@code docs/connect/tcp.md} describes them.
+ * Frames over TCP, as {@code docs/reference/tcp.md} describes them.
  *
  * @param sender names the key and the namespace
  * @param hello first frame of each connection

@@ -4,7 +4,7 @@ import io.distric.verticle.http.Refused;
 import io.vertx.core.MultiMap;
 
 /**
- * A frame that a client sent over TCP. {@code docs/connect/tcp.md} describes the format.
+ * A frame that a client sent over TCP. {@code docs/reference/tcp.md} describes the format.
  *
  * @param id number of the frame; the answer repeats it
  * @param kind {@link #HELLO}, {@link #MESSAGES} or {@link #PING}

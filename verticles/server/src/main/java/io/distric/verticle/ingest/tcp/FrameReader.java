@@ -139,7 +139,7 @@ final class FrameReader {
       close();
       receiver.broken(
           ProblemCode.MALFORMED_REQUEST.problem(
-              "the bytes %s do not begin a frame; docs/connect/tcp.md describes the format"
+              "the bytes %s do not begin a frame; docs/reference/tcp.md describes the format"
                   .formatted(HexFormat.ofDelimiter(" ").formatHex(head.array()))));
     } else if (headersLength > HEADERS_BYTES_MAX) {
       skip();
