@@ -25,7 +25,7 @@ oneField: fieldDeclaration EOF;
 
 declaration
   : PACKAGE plainName? (VERSION NUMBER)?                                    # packageHeader
-  | SCHEMA id (MATCH expr)? (KEY path)? LEFT_BRACE fieldDeclaration* RIGHT_BRACE # schema
+  | SCHEMA id (MATCH expr)? (KEY path)? schemaSubject? LEFT_BRACE fieldDeclaration* RIGHT_BRACE # schema
   | CONST id ASSIGN expr                                                    # constantValue
   | LIST id ASSIGN expr                                                     # namedList
   | TABLE id (FROM plainText)? KEY id (COMMA id)* keyMatch? (ROWS expr | LIVE)? # table
@@ -47,6 +47,9 @@ modelInput: fieldName COLON expr COMMA?;
 
 /** Such as "by prefix". The reader checks the words, so that they are no keywords. */
 keyMatch: NAME NAME;
+
+/** The name is "subject", which is no keyword. */
+schemaSubject: NAME path;
 
 decisionClause
   : (WHEN | NAME) LEFT_BRACE fieldDeclaration* RIGHT_BRACE                  # decisionColumns

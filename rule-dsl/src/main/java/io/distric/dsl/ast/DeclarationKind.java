@@ -9,7 +9,11 @@ import java.util.Optional;
  * printers, the checker, editors, the catalog and the JSON Schema take them from here.
  */
 public enum DeclarationKind {
-  SCHEMA("schema", Keyword.RESERVED, Namespace.OWN, "Declares the fields of a kind of message."),
+  SCHEMA(
+      "schema",
+      Keyword.RESERVED,
+      Namespace.OWN,
+      "Declares the fields of a kind of message. `subject FIELD` names the person for erasures."),
   CONSTANT(
       "const", Keyword.RESERVED, Namespace.VALUES, "Names a value. Numbers are exact decimals."),
   LIST("list", Keyword.RESERVED, Namespace.VALUES, "Names a list of values, for use with `in`."),

@@ -123,6 +123,7 @@ public final class Checker {
     }
     WorkflowConstants sound = hasNoErrorAfter(0) ? new WorkflowConstants(model) : null;
     model.schemas().forEach(this::checkSchema);
+    SubjectChecker.check(model, it -> diagnosticsOf(Sources.Part.SCHEMA, it.name()));
     for (Configured endpoint : model.endpoints()) {
       new EndpointChecker(endpoint, diagnosticsOf(Sources.Part.ENDPOINT, endpoint.name())).check();
     }

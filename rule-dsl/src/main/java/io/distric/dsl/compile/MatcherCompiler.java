@@ -69,7 +69,10 @@ public final class MatcherCompiler {
     FactUses facts = FactUses.of(model, enabled);
     List<PlannedRule> rules = RuleCompiler.compile(facts.resolved(enabled), environment, slots);
     WindowPlan windows = WindowCompiler.compile(environment, facts, slots);
-    boolean needed = !windows.isEmpty() || enabled.stream().anyMatch(rule -> rule.on().isPresent());
+    boolean needed =
+        !windows.isEmpty()
+            || enabled.stream().anyMatch(rule -> rule.on().isPresent())
+            || model.schemas().stream().anyMatch(schema -> schema.subject().isPresent());
     SchemaSelector schemas = RuleCompiler.schemas(environment, slots, needed);
     CodeBasis basis = new CodeBasis(environment, slots, slots.size(), facts);
     return CompiledMatcher.of(

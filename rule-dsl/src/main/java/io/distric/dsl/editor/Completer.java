@@ -119,6 +119,16 @@ public final class Completer {
           proposals.words(Vocabulary.DECLARATIONS, Kind.KEYWORD, 8);
         }
       }
+      case "schema" -> {
+        if (!context.before().equals("schema")) {
+          proposals.keywords(0, "match", "subject");
+        }
+      }
+      case "match" -> {
+        if (context.operand()) {
+          proposals.keywords(0, "subject");
+        }
+      }
       case "table" -> inTable();
       case "schedule" -> proposals.keywords(0, "zone", "run", "with");
       case "zone" -> proposals.keywords(0, "run");

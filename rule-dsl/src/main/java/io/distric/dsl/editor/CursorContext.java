@@ -65,7 +65,7 @@ record CursorContext(
         scan.elements());
   }
 
-  private static boolean endsOperand(Lexeme before) {
+  static boolean endsOperand(Lexeme before) {
     return switch (before.kind()) {
       case WORD -> !Vocabulary.isOperator(before.text()) && !CLAUSE_STARTS.contains(before.text());
       case QUOTED_NAME, QUANTITY, RAW_TEXT, CLOSE_TEXT -> true;

@@ -157,11 +157,20 @@ record WordInterpreter(DocumentScanner scan) {
   }
 
   private void afterSchemaName(OpenBlock block, Lexeme lexeme) {
-    if (lexeme.is("match") || lexeme.is("key")) {
+    if (lexeme.is("match") || lexeme.is("key") || beginsSubject(block, lexeme)) {
       block.clause = lexeme.text();
     } else {
       operand(lexeme);
     }
+  }
+
+  /** In the condition, and as the key or the subject, the word is the name of a field. */
+  private boolean beginsSubject(OpenBlock block, Lexeme lexeme) {
+    Lexeme before = scan.before();
+    return lexeme.is("subject")
+        && before != null
+        && (block.clause.equals("schema")
+            || (!before.is(block.clause) && CursorContext.endsOperand(before)));
   }
 
   private void afterScheduleName(OpenBlock block, Lexeme lexeme) {

@@ -91,12 +91,13 @@ public final class Expansion {
 
   private Schema schema(Schema schema) {
     return new Schema(
-        schema.name(),
-        schema.fields(),
-        schema.match().map(match -> expand(match, Set.of())),
-        schema.key(),
-        schema.comments(),
-        schema.span());
+            schema.name(),
+            schema.fields(),
+            schema.match().map(match -> expand(match, Set.of())),
+            schema.key(),
+            schema.comments(),
+            schema.span())
+        .withSubject(schema.subject());
   }
 
   private Rule rule(Rule rule) {

@@ -87,6 +87,14 @@ public interface MessageView {
     return List.of();
   }
 
+  /**
+   * Returns the name of the message's schema, or null. {@link Matcher#match} selects it, unless no
+   * part of the model depends on it.
+   */
+  default @Nullable String schema() {
+    return null;
+  }
+
   /** Returns the text in the field {@code message_id}, or null if it is missing. */
   @Nullable String messageId();
 }

@@ -139,8 +139,9 @@ public final class LanguagePrinter {
   private void schema(Schema schema) {
     String match = schema.match().map(m -> " match " + ExpressionPrinter.print(m)).orElse("");
     String key = schema.key().map(k -> " key " + ExpressionPrinter.path(k)).orElse("");
+    String subject = schema.subject().map(s -> " subject " + ExpressionPrinter.path(s)).orElse("");
     lines.body(
-        "schema " + PrintedNames.id(schema.name()) + match + key,
+        "schema " + PrintedNames.id(schema.name()) + match + key + subject,
         () -> SchemaText.fields(schema.fields(), "fields/", lines));
   }
 

@@ -15,6 +15,8 @@ final class SchemaPrinter {
         .putUnlessEmpty("fields", fields(schema.fields()))
         .putIfPresent("match", schema.match().map(Parameters::expression))
         .putIfPresent("key", schema.key().map(p -> new Value.Text(ExpressionPrinter.path(p))))
+        .putIfPresent(
+            Schema.SUBJECT, schema.subject().map(p -> new Value.Text(ExpressionPrinter.path(p))))
         .done();
   }
 

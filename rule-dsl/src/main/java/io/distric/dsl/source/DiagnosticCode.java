@@ -131,6 +131,7 @@ public enum DiagnosticCode {
   KEY_REMOVED("R359", "a rule reads a live table by a field that an earlier rule removes"),
   WINDOW_OF_OTHER_MESSAGES("R360", "the messages of a rule never have this window"),
   LATE_BEYOND_WINDOW("R361", "late is longer than its window"),
+  SUBJECT_NOT_FOUND("R362", "an erasure cannot find the subject of a schema"),
 
   DUPLICATE_STEP("R401", "two tasks have the same id"),
   UNKNOWN_AFTER("R402", "'after' names an unknown task"),

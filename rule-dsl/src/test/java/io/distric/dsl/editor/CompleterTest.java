@@ -118,6 +118,13 @@ final class CompleterTest {
   }
 
   @Test
+  void shouldProposeTheSubjectOfASchema() {
+    assertEquals(List.of("match", "subject"), labels("schema s |"));
+    assertEquals(List.of("subject"), labels("schema s match subject == 1 |"));
+    assertEquals(List.of(), labels("schema s match subject == 1 subject customer |"));
+  }
+
+  @Test
   void shouldProposeValuesInsideAText() {
     assertEquals(List.of("EUR", "USD"), labels("rule a { on Payment when currency == \"|"));
     assertEquals(

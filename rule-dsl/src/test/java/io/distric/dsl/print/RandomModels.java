@@ -60,7 +60,8 @@ final class RandomModels {
 
   private Schema schema() {
     return new Schema(
-        exprs.name(), fields(2), maybe(() -> exprs.expr(3)), maybe(exprs::field), Span.NONE);
+            exprs.name(), fields(2), maybe(() -> exprs.expr(3)), maybe(exprs::field), Span.NONE)
+        .withSubject(maybe(exprs::field));
   }
 
   private Table table() {

@@ -29,6 +29,7 @@ public record SchemaSelector(
       return;
     }
     String schema = schema(view);
+    view.setSchema(schema);
     int number = schema == null ? -1 : view.trie().schema(schema);
     if (number < 0) {
       view.slots().setKind(SlotTable.SCHEMA, MessageSlots.MISSING);

@@ -45,6 +45,7 @@ final class SlotView implements MessageView {
   private long stalePriority = SlotReaders.NONE;
   private final MessageEdits edits = new MessageEdits();
   private @Nullable String type;
+  private @Nullable String schema;
   private List<Violation> violations = List.of();
 
   /** The slots that read from one window or live table. */
@@ -101,6 +102,7 @@ final class SlotView implements MessageView {
 
   private void begin(byte[] source, int from, int count, long now, @Nullable String declaredType) {
     type = declaredType;
+    schema = declaredType;
     slots.begin(source, now);
     slots.budget().reset(count);
     edits.begin(source, from, count);
@@ -148,6 +150,15 @@ final class SlotView implements MessageView {
   @Override
   public List<Violation> violations() {
     return violations;
+  }
+
+  @Override
+  public @Nullable String schema() {
+    return schema;
+  }
+
+  void setSchema(@Nullable String selected) {
+    schema = selected;
   }
 
   void setViolations(List<Violation> found) {

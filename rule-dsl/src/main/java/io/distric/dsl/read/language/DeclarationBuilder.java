@@ -73,12 +73,25 @@ record DeclarationBuilder(ClauseParts parts, ClauseComments comments) {
   private Schema schema(DistricParser.SchemaContext tree) {
     tree.fieldDeclaration().forEach(f -> comments.clause("fields/" + parts.fieldKey(f), f));
     return new Schema(
-        parts.name(tree.id()),
-        parts.expressions().fields(tree.fieldDeclaration()),
-        Optional.ofNullable(tree.expr()).map(parts::expr),
-        Optional.ofNullable(tree.path()).map(parts.expressions()::path),
-        comments.byClause(),
-        parts.span(tree));
+            parts.name(tree.id()),
+            parts.expressions().fields(tree.fieldDeclaration()),
+            Optional.ofNullable(tree.expr()).map(parts::expr),
+            Optional.ofNullable(tree.path()).map(parts.expressions()::path),
+            comments.byClause(),
+            parts.span(tree))
+        .withSubject(Optional.ofNullable(tree.schemaSubject()).map(this::subject));
+  }
+
+  private Expr.Path subject(DistricParser.SchemaSubjectContext tree) {
+    String word = tree.NAME().getText();
+    if (!word.equals(Schema.SUBJECT)) {
+      parts.report(
+          DiagnosticCode.BAD_VALUE,
+          tree.NAME().getSymbol(),
+          "'%s' cannot come before the fields of a schema".formatted(word),
+          "write 'subject' and a field, as in: schema payment subject customer { … }");
+    }
+    return parts.expressions().path(tree.path());
   }
 
   private Table table(DistricParser.TableContext tree) {

@@ -22,7 +22,7 @@ record DeclarationReader(
     FieldReader fields,
     OptionsReader options) {
 
-  static final Set<String> SCHEMA = Keys.of("name", "fields", "match", "key");
+  static final Set<String> SCHEMA = Keys.of("name", "fields", "match", "key", Schema.SUBJECT);
   static final Set<String> TABLE = Keys.of("name", "from", "key", "by", "rows", "live");
   static final Set<String> MACRO = Keys.of("name", "parameters", "expr");
   static final Set<String> CHAIN = Keys.of("id", "title", "mode", "edges");
@@ -35,11 +35,12 @@ record DeclarationReader(
 
   Schema schema(CheckedMap section) {
     return new Schema(
-        section.requiredName("name", "the schema"),
-        section.get("fields").map(n -> fields.fields(n, "fields")).orElse(List.of()),
-        section.get("match").map(conditions::condition),
-        section.get("key").map(n -> context.path(n, "key")),
-        section.node().span());
+            section.requiredName("name", "the schema"),
+            section.get("fields").map(n -> fields.fields(n, "fields")).orElse(List.of()),
+            section.get("match").map(conditions::condition),
+            section.get("key").map(n -> context.path(n, "key")),
+            section.node().span())
+        .withSubject(section.get(Schema.SUBJECT).map(n -> context.path(n, Schema.SUBJECT)));
   }
 
   Table table(CheckedMap section) {
