@@ -139,7 +139,7 @@ const AUDIT_COLUMNS: Column<AuditRecord>[] = [
   { title: 'Number', width: 80, right: true, cell: (it) => it.number },
   { title: 'Time', width: 156, cell: (it) => <Time at={it.created_at} /> },
   { title: 'Who', width: 170, cell: (it) => <Who of={it.who} /> },
-  { title: 'What', cell: (it) => it.what },
+  { title: 'What', cell: (it) => [it.what, it.details].filter(Boolean).join(' ') },
   { title: 'From', width: 130, cell: (it) => it.from },
 ];
 
@@ -165,8 +165,8 @@ export function AuditPage() {
   const [kind, setKind] = useState<AuditRecord['kind']>();
   const load = useLoad(() => newestRecords(kind), [kind]);
   const [search, setSearch] = useState('');
-  const matches = ({ who, what, from }: AuditRecord) =>
-    `${who} ${what} ${from}`.toLowerCase().includes(search.toLowerCase());
+  const matches = ({ who, what, details, from }: AuditRecord) =>
+    `${who} ${what} ${details ?? ''} ${from}`.toLowerCase().includes(search.toLowerCase());
   const actions = (
     <>
       <select

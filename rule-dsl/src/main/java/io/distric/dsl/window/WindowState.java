@@ -187,6 +187,16 @@ public final class WindowState {
     fills.compute(windowId, (_, _) -> past.windows.get(windowId));
   }
 
+  /** Whether a key has counted messages, or those of a fill. */
+  public boolean hasKey(WindowAccess key) {
+    return Stream.of(windows, fills)
+        .flatMap(tables -> Stream.ofNullable(tables.get(key.window().id())))
+        .anyMatch(
+            table ->
+                table.get(key.keyHigh(), key.keyLow()) != null
+                    || table.get(~key.keyHigh(), key.keyLow()) != null);
+  }
+
   /** Forgets the messages of a key, also those of a fill. */
   public void reset(WindowAccess key) {
     Stream.of(windows, fills)

@@ -7,6 +7,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -105,6 +107,16 @@ public record AccessState(
     return Stream.concat(archive.records().stream(), audit.stream());
   }
 
+  /** Replaces the details of some records, which are given by their numbers. */
+  public AccessState withDetails(Map<Long, AuditDetails> details) {
+    UnaryOperator<AuditRecord> changed =
+        it -> details.containsKey(it.number()) ? it.with(details.get(it.number())) : it;
+    AuditArchive older =
+        new AuditArchive(archive.open(), archive.records().stream().map(changed).toList());
+    return new AccessState(
+        tokens, audit.stream().map(changed).toList(), approvals, logins, older, namespaceList);
+  }
+
   /** Replaces the archive. */
   public AccessState with(AuditArchive changed) {
     return new AccessState(tokens, audit, approvals, logins, changed, namespaceList);
@@ -151,6 +163,17 @@ public record AccessState(
     switch (change) {
       case TokenChange.None _ -> {
         return this;
+      }
+      case TokenChange.Detailed(AuditDetails details) -> {
+        List<AuditRecord> records = new ArrayList<>(audit);
+        records.add(records.removeLast().with(details));
+        return new AccessState(tokens, records, approvals, logins, archive, namespaceList);
+      }
+      case TokenChange.EraseDetails(List<Long> numbers) -> {
+        return withDetails(
+            numbers.stream()
+                .distinct()
+                .collect(Collectors.toMap(it -> it, _ -> AuditDetails.NONE)));
       }
       case TokenChange.OpenArchive _ -> {
         return with(new AuditArchive(true, archive.records()));

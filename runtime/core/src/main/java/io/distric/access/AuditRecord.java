@@ -15,6 +15,7 @@ import java.util.Locale;
  * @param what description of the change in one line
  * @param from network address of the client, or path of the watched folder
  * @param previous hash of the previous record; empty for the first
+ * @param details values that can be erased; the hash covers only their seal in {@code what}
  */
 public record AuditRecord(
     long number,
@@ -25,10 +26,30 @@ public record AuditRecord(
     String what,
     String from,
     String previous,
-    String hash) {
+    String hash,
+    AuditDetails details) {
 
   private static final String IN_NAMESPACE = "in namespace ";
   private static final String WITH_VERSION = ", catalog version ";
+
+  /** Creates a record without details. */
+  public AuditRecord(
+      long number,
+      long version,
+      String root,
+      long when,
+      String who,
+      String what,
+      String from,
+      String previous,
+      String hash) {
+    this(number, version, root, when, who, what, from, previous, hash, AuditDetails.NONE);
+  }
+
+  /** Returns a copy with other details, and the same hash. */
+  public AuditRecord with(AuditDetails others) {
+    return new AuditRecord(number, version, root, when, who, what, from, previous, hash, others);
+  }
 
   /** The subject of a record. */
   public enum Kind {
@@ -94,7 +115,8 @@ public record AuditRecord(
 
   /** Returns whether the hash fits the other fields. The hash does not cover {@code number}. */
   public boolean isIntact() {
-    return hash.equals(hash(previous, version, root, when, who, what, from));
+    return hash.equals(hash(previous, version, root, when, who, what, from))
+        && (details.isEmpty() || what.endsWith(details.seal()));
   }
 
   /** Calculates the hash of a record. */

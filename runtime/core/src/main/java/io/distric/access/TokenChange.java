@@ -8,13 +8,23 @@ public sealed interface TokenChange {
   /** Returns whether the audit log gets a record. Viewers must not be able to fill the log. */
   default boolean isAudited() {
     return switch (this) {
-      case None _, Create _, Revoke _, OfNamespace _ -> true;
-      case Use _, EndLogin _, NamePerson _, OpenArchive _, CopyRecords _ -> false;
+      case None _, Detailed _, Create _, Revoke _, OfNamespace _ -> true;
+      case Use _, EndLogin _, NamePerson _, OpenArchive _, CopyRecords _, EraseDetails _ -> false;
     };
   }
 
   /** No change of the keys. Used for entries that only add a record to the audit log. */
   record None() implements TokenChange {}
+
+  /** The record of the entry gets details. */
+  record Detailed(AuditDetails details) implements TokenChange {}
+
+  /** Audit records lose their details. */
+  record EraseDetails(List<Long> numbers) implements TokenChange {
+    public EraseDetails {
+      numbers = List.copyOf(numbers);
+    }
+  }
 
   /** The {@link AuditArchive} begins to take records. */
   record OpenArchive() implements TokenChange {}

@@ -476,6 +476,15 @@ public enum EngineFeature {
   /** Instances and messages can be erased, and keys can have the right to do so. */
   ERASURE(8),
 
+  /** A schema can name its subject, and the log {@code facts} forgets erased messages. */
+  SUBJECTS(8),
+
+  /** The hash by which a repeated message is recognized covers no removed or replaced value. */
+  HASHES_OF_STORED_FIELDS(8),
+
+  /** Audit records keep values that can be erased outside of their hashes. */
+  AUDIT_DETAILS(8),
+
   /**
    * Workflows can have {@code allow}, waits {@code separate}, and expressions can read {@code
    * instance.started_by}. Moves, retries and cancellations cannot avoid an approval.

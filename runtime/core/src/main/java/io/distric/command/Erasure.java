@@ -19,8 +19,10 @@ import javax.crypto.spec.SecretKeySpec;
  *     message; empty for a subject, and for a message of any client
  * @param key random key of the hash
  * @param time the entry covers only data up to this engine time, in milliseconds since the epoch
+ * @param hints the stored form of {@code ErasureHints}, or an empty text
  */
-public record Erasure(String id, Kind kind, String name, String key, String hash, long time) {
+public record Erasure(
+    String id, Kind kind, String name, String key, String hash, long time, String hints) {
 
   private static final String ALGORITHM = "HmacSHA256";
   private static final int HASH_BYTES = 16;
@@ -40,7 +42,12 @@ public record Erasure(String id, Kind kind, String name, String key, String hash
 
   /** Returns the entry for a value. The key must be random, and not empty. */
   public static Erasure of(String id, Kind kind, String name, String value, String key, long time) {
-    return new Erasure(id, kind, name, key, hash(key, value), time);
+    return new Erasure(id, kind, name, key, hash(key, value), time, "");
+  }
+
+  /** Returns a copy with other hints. */
+  public Erasure withHints(String others) {
+    return new Erasure(id, kind, name, key, hash, time, others);
   }
 
   /** Returns whether the entry was made for a value. */
@@ -82,6 +89,7 @@ public record Erasure(String id, Kind kind, String name, String key, String hash
     out.text(key);
     out.text(hash);
     out.signed(time);
+    out.text(hints);
   }
 
   /** Reads an entry that {@link #writeTo} has written. */
@@ -93,6 +101,6 @@ public record Erasure(String id, Kind kind, String name, String key, String hash
             .filter(it -> it.word().equals(word))
             .findFirst()
             .orElseThrow(() -> in.unknown("erasure by " + word));
-    return new Erasure(id, kind, in.text(), in.text(), in.text(), in.signed());
+    return new Erasure(id, kind, in.text(), in.text(), in.text(), in.signed(), in.text());
   }
 }

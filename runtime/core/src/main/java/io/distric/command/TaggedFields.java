@@ -128,6 +128,8 @@ public final class TaggedFields {
     AWAITED_SIGNALS(86),
     /** The partition key of the message that started an instance with a business key. */
     MESSAGE_KEY(52),
+    /** The subject of the message that started an instance, see {@code SubjectFields}. */
+    SUBJECT(255),
     /** The {@link Labels} of an instance. */
     LABELS(140),
 

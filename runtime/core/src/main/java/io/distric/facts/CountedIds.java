@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class CountedIds {
 
   /** The generated ids of all clients have this name, so that they displace no ids of clients. */
-  private static final String GENERATED = "";
+  static final String GENERATED = "";
 
   /** A node repeats a message for seconds, after a change of the leader or of the rules. */
   private static final long GENERATED_MILLIS = 120_000;

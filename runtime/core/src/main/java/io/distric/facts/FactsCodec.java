@@ -26,6 +26,7 @@ public final class FactsCodec {
   private static final int REVERSIBLE = 9;
 
   private static final int WINDOW = 11;
+  private static final int FORGET = 255;
   private static final int MAINTAIN_WITH_LEVEL = 106;
 
   /** Bytes of a message, and of an access, without their texts and inputs. */
@@ -47,6 +48,10 @@ public final class FactsCodec {
         case Uncount uncount -> {
           out.u8(UNCOUNT);
           uncount.write(out);
+        }
+        case Forget forget -> {
+          out.u8(FORGET);
+          forget.write(out);
         }
         case WindowCommand change -> {
           out.u8(WINDOW);
@@ -185,6 +190,7 @@ public final class FactsCodec {
       }
       case REVERSIBLE -> reversible(in);
       case UNCOUNT -> Uncount.read(in);
+      case FORGET -> Forget.read(in);
       case KEEP -> new Keep(in.i64(), in.signed(), in.bytes());
       case WINDOW -> WindowCommand.read(in);
       case TABLE -> TableCommand.read(in);

@@ -9,6 +9,7 @@ public sealed interface FactsCommand
         FactsCommand.Count,
         FactsCommand.Keep,
         Uncount,
+        Forget,
         WindowCommand,
         TableCommand {
 

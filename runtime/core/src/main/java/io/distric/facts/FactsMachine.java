@@ -1,6 +1,7 @@
 package io.distric.facts;
 
 import io.distric.codec.WireReader;
+import io.distric.dsl.window.WindowAccess;
 import io.distric.message.ForgottenIds;
 import io.distric.replica.LogMachine;
 import java.io.IOException;
@@ -143,6 +144,11 @@ public final class FactsMachine implements LogMachine {
   /** Returns the time for which a window has all messages; empty if the log has not recorded it. */
   public synchronized Optional<Coverage> coverage(long window) {
     return state.windows.history().coverage(window);
+  }
+
+  /** Returns whether a window has messages of a key. */
+  public synchronized boolean hasKey(WindowAccess key) {
+    return state.windows.state().hasKey(key);
   }
 
   /** Returns the messages that this replica keeps. */

@@ -66,6 +66,11 @@ final class FactsState {
         uncount.messages().forEach(windows::uncount);
         yield DONE;
       }
+      case Forget forget -> {
+        kept.rewrite(forget);
+        forget.messages().forEach(message -> windows.erase(message, forget.until()));
+        yield DONE;
+      }
       case WindowCommand change -> windows.apply(change, limits, moment());
       case TableCommand change -> {
         tableCommands += EngineFeature.UNCOUNT.isIn(level) ? 1 : 0;

@@ -5,6 +5,8 @@ import io.distric.codec.WireWriter;
 import io.distric.command.FieldChanges;
 import io.distric.dsl.value.Value;
 import io.distric.dsl.window.ValueBytes;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -89,5 +91,37 @@ public record KeptMessage(
         in.bytesOrNull(),
         (Value.Fields) ValueBytes.read(in.bytes()),
         in.remaining() == 0 ? List.of() : in.list(1, in::text));
+  }
+
+  /** Reads the messages of a {@link FactsCommand.Keep}. */
+  static List<KeptMessage> readAll(byte[] chunk) {
+    List<KeptMessage> all = new ArrayList<>();
+    for (int at = 0; at < chunk.length; ) {
+      int length = new WireReader(chunk, at, Integer.BYTES).i32();
+      all.add(read(new WireReader(chunk, at + Integer.BYTES, length)));
+      at += Integer.BYTES + length;
+    }
+    return all;
+  }
+
+  /** Returns a copy without some of its {@link #rows}. */
+  KeptMessage withoutRows(List<String> hashes) {
+    LinkedHashMap<String, Value> others = new LinkedHashMap<>(rows.fields());
+    hashes.forEach(others::remove);
+    return new KeptMessage(
+        sequence,
+        id,
+        client,
+        type,
+        receivedAt,
+        time,
+        catalogVersion,
+        matched,
+        payload,
+        changes,
+        windows,
+        reply,
+        new Value.Fields(others),
+        roles);
   }
 }

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongPredicate;
 import java.util.stream.Stream;
@@ -111,6 +112,11 @@ public final class KeptMessages {
       }
     }
     return firsts.stream().map(Place::read).filter(message -> message.receivedAt() >= millis);
+  }
+
+  /** Passes on the id and the messages of each {@link FactsCommand.Keep}, with all repetitions. */
+  public void forEachChunk(BiConsumer<Long, List<KeptMessage>> action) {
+    chunks.forEach(chunk -> action.accept(chunk.id(), KeptMessage.readAll(chunk.messages())));
   }
 
   private static boolean isRepetition(Place first, Place later) {

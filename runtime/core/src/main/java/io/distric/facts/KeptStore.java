@@ -9,6 +9,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Set;
 
 /**
  * The latest kept messages, in the chunks in which they arrived. Guarded by the lock of the {@link
@@ -95,6 +96,22 @@ final class KeptStore {
     droppedUntil = in.readLong();
     for (int left = in.readInt(); left > 0; left--) {
       add(new Chunk(in.readLong(), in.readLong(), in.readLong(), in.readNBytes(in.readInt())));
+    }
+  }
+
+  /** Replaces the chunks that a command names. They keep their places and ids. */
+  void rewrite(Forget forget) {
+    Set<Long> named = Set.copyOf(forget.chunks());
+    for (int left = named.isEmpty() ? 0 : chunks.size(); left > 0; left--) {
+      Chunk chunk = chunks.remove();
+      if (named.contains(chunk.id())) {
+        bytes -= OVERHEAD + chunk.messages().length;
+        add(
+            new Chunk(
+                chunk.id(), chunk.newest(), chunk.sequence(), forget.applyTo(chunk.messages())));
+      } else {
+        chunks.add(chunk);
+      }
     }
   }
 }

@@ -70,7 +70,8 @@ public final class UsedRows {
         : (table, key) -> Paths.field(rows, hash(table, key, secret));
   }
 
-  private static String hash(String table, String key, byte[] secret) {
+  /** Returns the name under which a message stores a row. */
+  public static String hash(String table, String key, byte[] secret) {
     return HexFormat.of().formatHex(Sha256.sign(secret, table + "\n" + key), 0, 12);
   }
 }

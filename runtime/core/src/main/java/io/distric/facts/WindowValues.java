@@ -12,19 +12,21 @@ import java.util.List;
  * @param firstReceivedAt for a repeated message the time of receipt of its first copy, in
  *     milliseconds since the epoch; otherwise 0
  * @param uncounted for a repeated message the ids of the windows out of which it was taken
+ * @param erased whether the message repeats one that was erased
  */
 public record WindowValues(
     long sequence,
     List<byte[]> results,
     boolean conflict,
     long firstReceivedAt,
-    List<Long> uncounted) {
+    List<Long> uncounted,
+    boolean erased) {
 
   static final WindowValues CONFLICT = new WindowValues(0, List.of(), true);
 
   /** Creates the values of a message that is not repeated. */
   public WindowValues(long sequence, List<byte[]> results, boolean conflict) {
-    this(sequence, results, conflict, 0, List.of());
+    this(sequence, results, conflict, 0, List.of(), false);
   }
 
   /** Returns the time that belongs to these values, for a message that was received at a time. */

@@ -6,6 +6,7 @@ import io.distric.command.EngineFeature;
 import io.distric.dsl.window.TimeBounds;
 import io.distric.dsl.window.WindowAccess;
 import io.distric.dsl.window.WindowState;
+import io.distric.message.PartialHash;
 import io.distric.message.Xxh64;
 import io.distric.replica.LogMachine;
 import java.io.DataInputStream;
@@ -25,6 +26,9 @@ final class Windows {
 
   /** One command frees at most this many keys, and as many ids, so that messages wait little. */
   private static final int EXPIRED_MAX = 10_000;
+
+  /** Stands in place of a window id in the values of an erased message. */
+  private static final long ERASED = Long.MAX_VALUE;
 
   private final CountedIds ids = new CountedIds();
   private final WindowHistory history = new WindowHistory();
@@ -87,7 +91,7 @@ final class Windows {
         noteBeginning(message);
       }
       values.add(
-          isNew ? count(message, bounds, count.reversible()) : repeat(message, first, bounds));
+          isNew ? count(message, bounds, count.reversible()) : repeat(message, first, moment));
     }
     shrink(
         limits, count.messages().isEmpty() ? evictedAt : count.messages().getLast().receivedAt());
@@ -123,8 +127,8 @@ final class Windows {
   }
 
   private WindowValues repeat(
-      WindowedMessage message, CountedIds.@Nullable Counted first, TimeBounds bounds) {
-    WindowValues values = read(message, first, bounds);
+      WindowedMessage message, CountedIds.@Nullable Counted first, Moment moment) {
+    WindowValues values = read(message, first, moment);
     if (first != null && !values.conflict()) {
       byte[] changed = Contributions.repeat(first.values(), message.basis());
       if (changed != null) {
@@ -154,18 +158,16 @@ final class Windows {
    * one, because an explanation knows only the id of a receipt.
    */
   WindowValues preview(WindowedMessage message, Moment moment) {
-    return read(message, ids.findAlsoGenerated(message), moment.bounds(message.receivedAt()));
+    return read(message, ids.findAlsoGenerated(message), moment);
   }
 
   /** Returns the first values of a repeated message. Windows that are newer do not count it. */
   private WindowValues read(
-      WindowedMessage message, CountedIds.@Nullable Counted first, TimeBounds bounds) {
-    if (first != null
-        && first.bodyHash() != 0
-        && message.bodyHash() != 0
-        && first.bodyHash() != message.bodyHash()) {
+      WindowedMessage message, CountedIds.@Nullable Counted first, Moment moment) {
+    if (first != null && differ(first.bodyHash(), message.bodyHash(), moment)) {
       return WindowValues.CONFLICT;
     }
+    TimeBounds bounds = moment.bounds(message.receivedAt());
     List<Result> earlier = new ArrayList<>();
     WireReader in = new WireReader(first == null ? new byte[0] : first.values());
     while (in.remaining() > 0) {
@@ -179,7 +181,41 @@ final class Windows {
     return first == null
         ? new WindowValues(0, results, false)
         : new WindowValues(
-            first.sequence(), results, false, first.at(), Contributions.uncounted(first.values()));
+            first.sequence(),
+            results,
+            false,
+            first.at(),
+            Contributions.uncounted(first.values()),
+            !earlier.isEmpty() && earlier.getFirst().window() == ERASED);
+  }
+
+  private static boolean differ(long first, long later, Moment moment) {
+    return first != 0
+        && later != 0
+        && first != later
+        && (!moment.has(EngineFeature.HASHES_OF_STORED_FIELDS)
+            || PartialHash.areComparable(first, later));
+  }
+
+  /** Forgets the values and the hash of a counted message. Its id stays, so it counts only once. */
+  void erase(Forget.Message message, long until) {
+    for (String owner : List.of(message.client(), CountedIds.GENERATED)) {
+      CountedIds.Counted counted = ids.find(owner, message.id());
+      if (counted != null && counted.at() <= until) {
+        buffer.clear();
+        for (WireReader in = new WireReader(counted.values()); in.remaining() > 0; ) {
+          Result result = new Result(in.i64(), in.flag(), in.bytes());
+          buffer.i64(ERASED);
+          buffer.flag(false);
+          buffer.bytes(new byte[result.values().length]);
+        }
+        ids.replace(
+            owner,
+            new CountedIds.Counted(
+                counted.id(), 0, counted.at(), counted.sequence(), counted.values()),
+            buffer.toByteArray());
+      }
+    }
   }
 
   /** Keys are not compared, because the key of a calendar window changes with the time. */

@@ -3,6 +3,8 @@ package io.distric.message;
 import io.distric.dsl.value.JsonScanner;
 import io.distric.dsl.value.MalformedJson;
 import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Hashes JSON values. Spaces, escapes and the order of keys do not change the hash. Hashes are part
@@ -14,6 +16,7 @@ public final class JsonHash {
   private static final long LIST = 0xAEF17502108EF2D9L;
   private static final long TEXT = 0xDB4F0B9175AE2165L;
   private static final long NUMBER = 0xA0761D6478BD642FL;
+  private static final long OMITTED = 0xE7037ED1A0B428DBL;
   private static final long MIX = 0xBF58476D1CE4E5B9L;
 
   private final JsonScanner scanner = new JsonScanner();
@@ -21,20 +24,49 @@ public final class JsonHash {
   /** Position after the last byte that was read. */
   private int position;
 
+  private long omissions;
+
   /** Returns the hash of valid JSON. */
   public long of(byte[] bytes, int offset, int length) {
+    return of(bytes, offset, length, null);
+  }
+
+  /** Does the same, but takes only the names of some fields, and not their values. */
+  public long of(byte[] bytes, int offset, int length, @Nullable OmittedFields omitted) {
     scanner.reset(bytes, offset, length, Integer.MAX_VALUE);
+    omissions = 0;
     try {
-      return value(offset);
+      return omitted == null ? value(offset) : without(omitted, offset, 0);
     } catch (MalformedJson e) {
       throw new IllegalStateException("internal error: the JSON to hash is invalid", e);
     }
   }
 
+  /** Returns a hash of the paths that the last call has left out; 0 if it found none. */
+  public long omissions() {
+    return omissions;
+  }
+
+  static long ofName(String name) {
+    byte[] bytes = name.getBytes(StandardCharsets.UTF_8);
+    return mix(TEXT, Xxh64.hash(bytes, 0, bytes.length));
+  }
+
+  /** A rule that sets {@code a.b} replaces an {@code a} that is no object. */
+  private long without(OmittedFields omitted, int from, long path) throws MalformedJson {
+    int at = scanner.blank(from);
+    if (!omitted.isWhole() && scanner.at(at) == '{') {
+      return object(at + 1, omitted, path);
+    }
+    var _ = value(at);
+    omissions += path | 1;
+    return OMITTED;
+  }
+
   private long value(int from) throws MalformedJson {
     int at = scanner.blank(from);
     return switch (scanner.at(at)) {
-      case '{' -> object(at + 1);
+      case '{' -> object(at + 1, null, 0);
       case '[' -> list(at + 1);
       case '"' -> text(at);
       case 't' -> word(at, "true");
@@ -45,13 +77,14 @@ public final class JsonHash {
   }
 
   /** Adds the hashes of the fields, so that their order does not matter. */
-  private long object(int from) throws MalformedJson {
+  private long object(int from, @Nullable OmittedFields omitted, long path) throws MalformedJson {
     long sum = 0;
     int at = scanner.blank(from);
     while (scanner.at(at) != '}') {
       long key = text(at);
       int colon = scanner.blank(position);
-      sum += mix(key, value(colon + 1));
+      OmittedFields inner = omitted == null ? null : omitted.field(key);
+      sum += mix(key, inner == null ? value(colon + 1) : without(inner, colon + 1, mix(path, key)));
       at = afterComma();
     }
     position = at + 1;

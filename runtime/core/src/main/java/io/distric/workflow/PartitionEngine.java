@@ -11,6 +11,7 @@ import io.distric.command.TaskLimit;
 import io.distric.command.WorkflowRetention;
 import io.distric.dsl.value.EarlierMeaning;
 import io.distric.dsl.value.Times;
+import io.distric.message.FirstCopy;
 import io.distric.message.ForgottenIds;
 import io.distric.protocol.Assignment;
 import io.distric.workflow.decide.Applied;
@@ -19,6 +20,7 @@ import io.distric.workflow.decide.EntryProcessor;
 import io.distric.workflow.plan.ParseCache;
 import io.distric.workflow.plan.StepBudget;
 import io.distric.workflow.plan.WorkflowLanguage;
+import io.distric.workflow.state.DedupRecord;
 import io.distric.workflow.state.EngineGauges;
 import io.distric.workflow.state.EngineState;
 import io.distric.workflow.state.Erasures;
@@ -372,6 +374,12 @@ public final class PartitionEngine {
    */
   public boolean hasAccepted(String client, String messageId) {
     return state.dedup.contains(client, messageId);
+  }
+
+  /** Returns the accepted message with an id, or null if none is remembered. Any thread. */
+  public @Nullable FirstCopy firstCopy(String client, String messageId) {
+    DedupRecord known = state.dedup.find(client, messageId);
+    return known == null ? null : new FirstCopy(known.bodyHash(), known.receipt().catalogVersion());
   }
 
   /** Returns the signal that was sent with a key, if it is still known. Any thread. */

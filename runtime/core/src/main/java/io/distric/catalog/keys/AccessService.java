@@ -1,6 +1,8 @@
 package io.distric.catalog.keys;
 
 import io.distric.access.AccessState;
+import io.distric.access.AuditDetails;
+import io.distric.access.AuditText;
 import io.distric.access.Client;
 import io.distric.access.Logins;
 import io.distric.access.ReviewStep;
@@ -21,8 +23,10 @@ import io.distric.catalog.log.CatalogProposer;
 import io.distric.catalog.log.LogFreshness;
 import io.distric.catalog.upgrade.UpgradeGate;
 import io.distric.replica.ReplicaGroup;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -47,6 +51,7 @@ public final class AccessService {
   private final UpgradeGate upgrade;
   private final InstantSource clock;
   private final LogFreshness freshness;
+  private final SecureRandom salts = new SecureRandom();
 
   /** Times of uses that were sent to the log, by the ids of keys. */
   private final Map<String, Long> usesSent = new ConcurrentHashMap<>();
@@ -88,6 +93,24 @@ public final class AccessService {
    */
   public Optional<Problem> record(Author author, String what) throws InterruptedException {
     return isAvailable() ? write(author, what, new TokenChange.None()) : Optional.empty();
+  }
+
+  /** Does the same for an action with values that can be erased. */
+  public Optional<Problem> recordText(Author author, AuditText text) throws InterruptedException {
+    if (text.details().isEmpty() || !upgrade.allowsAuditDetails()) {
+      return record(author, text.joined());
+    }
+    AuditDetails details = AuditDetails.of(text.details(), salts);
+    return write(author, text.what() + details.seal(), new TokenChange.Detailed(details));
+  }
+
+  /**
+   * Deletes the details of audit records. Returns when this node has done so.
+   *
+   * @return the error if the change was not stored or its outcome is unknown; empty after a success
+   */
+  public Optional<Problem> eraseDetails(List<Long> numbers) throws InterruptedException {
+    return write(new Administer(clock.millis(), "", "", "", new TokenChange.EraseDetails(numbers)));
   }
 
   /**

@@ -3,6 +3,7 @@ package io.distric.catalog.log;
 import io.distric.access.AccessState;
 import io.distric.access.Approvals;
 import io.distric.access.AuditArchive;
+import io.distric.access.AuditDetails;
 import io.distric.access.AuditRecord;
 import io.distric.access.Logins;
 import io.distric.access.NamespaceList;
@@ -36,6 +37,8 @@ final class AccessCodec {
   private static final int OF_NAMESPACE = 6;
   private static final int COPY_RECORDS = 7;
   private static final int OPEN_ARCHIVE = 119;
+  private static final int DETAILED = 120;
+  private static final int ERASE_DETAILS = 121;
 
   /** Marks a named role, so that it never becomes a built-in role that a later release adds. */
   private static final String NAMED = "+";
@@ -79,6 +82,14 @@ final class AccessCodec {
     switch (change) {
       case TokenChange.None _ -> out.writeByte(NONE);
       case TokenChange.OpenArchive _ -> out.writeByte(OPEN_ARCHIVE);
+      case TokenChange.Detailed detailed -> {
+        out.writeByte(DETAILED);
+        write(out, detailed.details());
+      }
+      case TokenChange.EraseDetails erase -> {
+        out.writeByte(ERASE_DETAILS);
+        FieldCodec.writeAll(out, erase.numbers(), DataOutputStream::writeLong);
+      }
       case TokenChange.OfNamespace ofNamespace -> {
         out.writeByte(OF_NAMESPACE);
         NamespaceCodec.write(out, ofNamespace);
@@ -121,6 +132,9 @@ final class AccessCodec {
     return switch (kind) {
       case NONE -> new TokenChange.None();
       case OPEN_ARCHIVE -> new TokenChange.OpenArchive();
+      case DETAILED -> new TokenChange.Detailed(readDetails(in));
+      case ERASE_DETAILS ->
+          new TokenChange.EraseDetails(FieldCodec.readAll(in, DataInputStream::readLong));
       case OF_NAMESPACE -> NamespaceCodec.readChange(in);
       case COPY_RECORDS ->
           new TokenChange.CopyRecords(
@@ -189,6 +203,33 @@ final class AccessCodec {
         namespaceId);
   }
 
+  /** Writes the details of records, with their numbers. */
+  static void writeDetails(DataOutputStream out, List<AuditRecord> records) throws IOException {
+    out.writeInt(records.size());
+    for (AuditRecord record : records) {
+      out.writeLong(record.number());
+      write(out, record.details());
+    }
+  }
+
+  static Map<Long, AuditDetails> readAllDetails(DataInputStream in) throws IOException {
+    Map<Long, AuditDetails> details = new LinkedHashMap<>();
+    for (int left = in.readInt(); left > 0; left--) {
+      details.put(in.readLong(), readDetails(in));
+    }
+    return details;
+  }
+
+  private static void write(DataOutputStream out, AuditDetails details) throws IOException {
+    FieldCodec.write(out, details.salt());
+    FieldCodec.write(out, details.text());
+  }
+
+  private static AuditDetails readDetails(DataInputStream in) throws IOException {
+    return new AuditDetails(FieldCodec.read(in), FieldCodec.read(in));
+  }
+
+  /** Leaves out the details, so that the cluster's copy of a namespace's record never has them. */
   private static void write(DataOutputStream out, AuditRecord record) throws IOException {
     out.writeLong(record.number());
     out.writeLong(record.version());

@@ -2,6 +2,7 @@ package io.distric.catalog.log;
 
 import io.distric.access.AccessState;
 import io.distric.access.Approvals;
+import io.distric.access.AuditRecord;
 import io.distric.access.Logins;
 import io.distric.access.Sha256;
 import java.io.DataInputStream;
@@ -51,6 +52,9 @@ public record CatalogView(
 
   private static final int AUDIT_ARCHIVE = 119;
 
+  /** Follows the archive, because its records can have details too. */
+  private static final int AUDIT_DETAILS = 120;
+
   private static final int END = 0;
 
   public CatalogView {
@@ -99,7 +103,10 @@ public record CatalogView(
     boolean approvals = !access.approvals().equals(Approvals.NONE);
     boolean logins = !access.logins().equals(Logins.NONE);
     boolean namespaces = access.namespaceList().isUsed();
-    boolean sections = approvals || namespaces || logins || access.archive().open();
+    List<AuditRecord> detailed =
+        access.auditWithArchive().filter(it -> !it.details().isEmpty()).toList();
+    boolean sections =
+        approvals || namespaces || logins || access.archive().open() || !detailed.isEmpty();
     int withAccess = sections ? FORMAT_WITH_SECTIONS : FORMAT_WITH_ACCESS;
     out.writeByte(access.isEmpty() ? FORMAT : withAccess);
     FieldCodec.writeAll(out, versions, CatalogView::write);
@@ -118,6 +125,10 @@ public record CatalogView(
     if (access.archive().open()) {
       out.writeInt(AUDIT_ARCHIVE);
       AccessCodec.write(out, access.archive());
+    }
+    if (!detailed.isEmpty()) {
+      out.writeInt(AUDIT_DETAILS);
+      AccessCodec.writeDetails(out, detailed);
     }
     if (namespaces) {
       out.writeInt(NAMESPACES);
@@ -159,6 +170,7 @@ public record CatalogView(
             case LOGINS -> all.with(LoginCodec.readLogins(in));
             case NAMESPACES -> all.with(NamespaceCodec.readList(in));
             case AUDIT_ARCHIVE -> all.with(AccessCodec.readArchive(in));
+            case AUDIT_DETAILS -> all.withDetails(AccessCodec.readAllDetails(in));
             default ->
                 throw new IOException(
                     ("the snapshot of the catalog has the unknown section %d; start the newer"

@@ -4,10 +4,12 @@ import io.distric.api.Event;
 import io.distric.config.Scope;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 
 /**
  * Keeps the latest messages that matched no rule in memory, so that rule authors can ask for the
@@ -74,5 +76,20 @@ public final class UnmatchedMessages {
 
   private static long size(Event.MessageAccepted message) {
     return OVERHEAD + Objects.requireNonNull(message.message()).payload().length;
+  }
+
+  /** Removes the messages that meet a condition. It is tested without the lock. */
+  public void removeIf(Predicate<Event.MessageAccepted> erased) {
+    List<Event.MessageAccepted> all;
+    synchronized (this) {
+      all = List.copyOf(byId.values());
+    }
+    all.stream().filter(erased).forEach(this::remove);
+  }
+
+  private synchronized void remove(Event.MessageAccepted message) {
+    if (byId.remove(message.messageId(), message)) {
+      bytes -= size(message);
+    }
   }
 }

@@ -16,6 +16,7 @@ import io.distric.dsl.ast.KeyMatch;
 import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.Rule;
 import io.distric.dsl.ast.Schedule;
+import io.distric.dsl.ast.Schema;
 import io.distric.dsl.ast.SettingWord;
 import io.distric.dsl.ast.StartOptions;
 import io.distric.dsl.ast.Step;
@@ -57,6 +58,7 @@ public record Construct(
               "'L' for the last day",
               Schedule.class,
               it -> CronTimes.hasLastDay(it.cron())),
+          item(EngineFeature.SUBJECTS, "'subject'", Schema.class, it -> it.subject().isPresent()),
           kind(EngineFeature.DECISION_TABLES, ItemKind.DECISION),
           item(EngineFeature.DMN_FILES, "a DMN file", Decision.class, it -> it.dmn().isPresent()),
           item(

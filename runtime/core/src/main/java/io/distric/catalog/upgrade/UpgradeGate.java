@@ -72,6 +72,11 @@ public final class UpgradeGate {
     return available.test(EngineFeature.AUDIT_ARCHIVE);
   }
 
+  /** Returns whether all coordinators know the details of audit records. */
+  public boolean allowsAuditDetails() {
+    return available.test(EngineFeature.AUDIT_DETAILS);
+  }
+
   /** Returns whether all coordinators know the settings that correct a doubtful model. */
   public boolean allowsModelSettings() {
     return available.test(EngineFeature.MODEL_SETTINGS);

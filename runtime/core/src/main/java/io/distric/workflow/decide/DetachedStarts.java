@@ -47,6 +47,7 @@ final class DetachedStarts {
           Field.BATCH_SENDERS,
           Field.AFFINITY,
           Field.MESSAGE_KEY,
+          Field.SUBJECT,
           Field.CHAIN_DEPTH,
           Field.TRACE,
           Field.CLIENT_TRACE);

@@ -1,5 +1,6 @@
 package io.distric.workflow.decide;
 
+import io.distric.access.AuditText;
 import io.distric.codec.WireReader;
 import io.distric.codec.WireWriter;
 import io.distric.command.Command;
@@ -27,6 +28,9 @@ import org.jspecify.annotations.Nullable;
  * @param what text of the record
  */
 public record UnrecordedAnswer(String key, String who, String what) {
+  /** The beginning of the record of an answer. */
+  public static final String ANSWER = "done: answer step ";
+
   private static final String PREFIX = "answer/";
 
   /** While a partition has this many, it refuses further answers. */
@@ -45,6 +49,15 @@ public record UnrecordedAnswer(String key, String who, String what) {
               return new UnrecordedAnswer(value.getKey(), in.text(), in.text());
             })
         .toList();
+  }
+
+  /** Returns the text of the record, with the payload of an answer as its details. */
+  public AuditText text() {
+    int signal = what.startsWith(ANSWER) ? what.indexOf(" with the signal '") : -1;
+    int end = signal < 0 ? -1 : what.indexOf("': ", signal);
+    return end < 0
+        ? AuditText.of(what)
+        : new AuditText(what.substring(0, end + 1), what.substring(end + 3));
   }
 
   /** Returns the command that removes the answer from its partition. */

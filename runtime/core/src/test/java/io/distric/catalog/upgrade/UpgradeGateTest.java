@@ -90,6 +90,21 @@ final class UpgradeGateTest {
     assertEquals(ProblemCode.UPGRADE_UNFINISHED.code(), problem.code());
   }
 
+  @Test
+  void shouldRefuseASubjectUntilTheUpgradeIsFinished() {
+    // given
+    harness.level = EngineFeature.SUBJECTS.level() - 1;
+    String items = "schemas: [{name: order, subject: customer}]";
+
+    // when
+    Problem problem = harness.refused(bundle(items));
+    harness.level = EngineFeature.SUBJECTS.level();
+    harness.done(bundle(items));
+
+    // then
+    assertTrue(problem.detail().startsWith("schema 'order' uses 'subject'"), problem.detail());
+  }
+
   @ParameterizedTest
   @ValueSource(
       strings = {

@@ -1,7 +1,7 @@
 package io.distric.verticle.access;
 
-import io.distric.access.AuditRecord;
-import io.distric.access.VisibleText;
+import io.distric.access.AuditDetails;
+import io.distric.access.AuditText;
 import io.distric.api.Problem;
 import io.distric.catalog.keys.AccessService;
 import io.distric.catalog.log.Author;
@@ -64,14 +64,16 @@ final class AnswerRecorder {
   private void record(int partition, List<UnrecordedAnswer> answers) throws InterruptedException {
     // An earlier leader may have written a record without removing its answer.
     Set<String> known =
-        access.state().audit().stream().map(AuditRecord::what).collect(Collectors.toSet());
+        access.state().audit().stream()
+            .map(it -> AuditDetails.withoutSeal(it.what()))
+            .collect(Collectors.toSet());
     List<UnrecordedAnswer> recorded = new ArrayList<>();
     for (UnrecordedAnswer answer : answers) {
-      String what = VisibleText.of(answer.what());
+      AuditText text = answer.text().visible();
       Optional<Problem> problem =
-          known.contains(what)
+          known.contains(text.what()) || known.contains(text.joined())
               ? Optional.empty()
-              : access.record(new Author(cluster.state().logins().who(answer.who()), ""), what);
+              : access.recordText(new Author(cluster.state().logins().who(answer.who()), ""), text);
       if (problem.isPresent()) {
         LOG.debug("an answer is not in the audit log yet: {}", problem.get().detail());
         break;

@@ -72,6 +72,10 @@ record AuditRoute(
     }
     out.name("who").text(record.who());
     out.name("what").text(record.what());
+    if (!record.details().isEmpty()) {
+      out.name("details").text(record.details().text());
+      out.name("details_salt").text(record.details().salt());
+    }
     out.name("from").text(record.from());
     out.name("catalog_version").number(record.version());
     out.name("root").text(record.root());

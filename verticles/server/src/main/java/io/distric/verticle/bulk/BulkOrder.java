@@ -81,6 +81,10 @@ record BulkOrder(
     return Optional.ofNullable(values.get(PREFIX + id)).map(BulkOrder::read);
   }
 
+  BulkOrder withBody(String other) {
+    return new BulkOrder(id, other, sender, createdAt, before, versions);
+  }
+
   String key() {
     return PREFIX + id;
   }

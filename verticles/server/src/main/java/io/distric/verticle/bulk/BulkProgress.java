@@ -2,6 +2,7 @@ package io.distric.verticle.bulk;
 
 import io.distric.codec.WireReader;
 import io.distric.codec.WireWriter;
+import io.distric.erasure.copies.Mentions;
 import io.distric.workflow.state.DeadLetter;
 import java.util.List;
 import java.util.Locale;
@@ -126,6 +127,13 @@ final class BulkProgress {
     state = last;
     message = BulkTally.shortened(why, MESSAGE_LENGTH_MAX);
     endedAt = now;
+  }
+
+  /** Removes the texts that an erasure concerns. Returns whether there were any. */
+  boolean erase(Mentions mentions) {
+    boolean inMessage = mentions.isIn(message);
+    message = inMessage ? BulkTally.ERASED : message;
+    return tally.erase(mentions) || inMessage;
   }
 
   byte[] toBytes() {

@@ -4,7 +4,6 @@ import io.distric.access.Client;
 import io.distric.access.KeyScope;
 import io.distric.codec.JsonText;
 import io.distric.dsl.value.Json;
-import io.distric.dsl.value.Value;
 import io.distric.verticle.gateway.Changed;
 import io.distric.verticle.instances.DeadLetterSelection;
 import io.distric.verticle.instances.Signals;
@@ -20,8 +19,6 @@ import io.distric.verticle.route.PositionJson;
 import io.distric.verticle.route.Routes;
 import io.vertx.core.http.HttpServerRequest;
 import java.nio.charset.StandardCharsets;
-import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 
@@ -69,7 +66,8 @@ record BulkRoutes(
           Changed<BulkActions.Action> started =
               actions.start(request, json, sender, key, call.workflows());
           AuditedActions.describe(
-              call, List.of(record(started.value().order().id(), request, body)));
+              call,
+              BulkValues.audit(started.value().order().id(), request.dryRun(), body.fields()));
           return json(started);
         });
   }
@@ -94,17 +92,6 @@ record BulkRoutes(
             call.warningsWithoutData(), signalNames.apply(workflow), workflow, signal.name(), true);
       }
     }
-  }
-
-  /** Leaves out the payload of a signal, which can have personal data. */
-  private static String record(String id, BulkRequest request, JsonBody body) {
-    LinkedHashMap<String, Value> shown = new LinkedHashMap<>(body.fields().fields());
-    shown.remove("payload");
-    return "done: start bulk action %s%s: %s"
-        .formatted(
-            id,
-            request.dryRun() ? " as a dry run" : "",
-            new String(Json.write(new Value.Fields(shown)), StandardCharsets.UTF_8));
   }
 
   private JsonText list(Client client) {

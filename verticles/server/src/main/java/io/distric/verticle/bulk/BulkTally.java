@@ -3,6 +3,7 @@ package io.distric.verticle.bulk;
 import io.distric.api.Problem;
 import io.distric.codec.WireReader;
 import io.distric.codec.WireWriter;
+import io.distric.erasure.copies.Mentions;
 import io.distric.workflow.state.MoveEffect;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -19,6 +20,8 @@ import java.util.stream.Stream;
  * steps. The limits keep it within the size of a value of the cluster. Not thread-safe.
  */
 final class BulkTally {
+  static final String ERASED = "erased";
+
   private static final int REFUSALS_MAX = 20;
   private static final int EFFECTS_MAX = 50;
   private static final int EXAMPLES_MAX = 3;
@@ -102,6 +105,25 @@ final class BulkTally {
 
   private static void add(Map<List<String>, Group> groups, Group more) {
     groups.merge(more.key(), more, Group::plus);
+  }
+
+  /** Removes the details that an erasure concerns. Returns whether there were any. */
+  boolean erase(Mentions mentions) {
+    boolean found = false;
+    for (Map<List<String>, Group> groups : List.of(refusals, effects)) {
+      for (Group group : List.copyOf(groups.values())) {
+        // A message of an erased instance can quote any of its values.
+        boolean isExample = group.count == 1 && mentions.hasInstance(group.examples.toString());
+        if (!group.detail.isEmpty()
+            && !group.detail.equals(ERASED)
+            && (isExample || mentions.isIn(group.detail))) {
+          groups.remove(group.key());
+          add(groups, new Group(group.kind, group.step, ERASED, group.count, group.examples));
+          found = true;
+        }
+      }
+    }
+    return found;
   }
 
   static String shortened(String text, int lengthMax) {

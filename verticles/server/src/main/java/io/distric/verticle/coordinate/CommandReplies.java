@@ -6,6 +6,7 @@ import io.distric.api.ProblemCode;
 import io.distric.api.Receipt;
 import io.distric.api.Reply;
 import io.distric.command.Command;
+import io.distric.message.FirstCopy;
 import io.distric.protocol.Addresses;
 import io.distric.protocol.CommandResult;
 import io.distric.protocol.EvaluatedBatch;
@@ -23,7 +24,9 @@ import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
+import org.jspecify.annotations.Nullable;
 
 /** Replies to the senders of commands. Confined to the partition's context. */
 final class CommandReplies {
@@ -33,18 +36,22 @@ final class CommandReplies {
   private final EntryBuilder builder;
   private final ClusterCursors cursors;
   private final BiPredicate<CommandQueue.Slice, Problem> holder;
+  private final BiFunction<String, String, @Nullable FirstCopy> firstCopies;
 
   /**
    * Creates the replies of a partition.
    *
    * @param holder is offered refused commands; returns true if it keeps them for another leader
+   * @param firstCopies finds an accepted message by its client and id
    */
   CommandReplies(
       EventBus bus,
       int partition,
       EntryBuilder builder,
       ClusterCursors cursors,
-      BiPredicate<CommandQueue.Slice, Problem> holder) {
+      BiPredicate<CommandQueue.Slice, Problem> holder,
+      BiFunction<String, String, @Nullable FirstCopy> firstCopies) {
+    this.firstCopies = firstCopies;
     this.holder = holder;
     this.bus = bus;
     this.partition = partition;
@@ -180,17 +187,26 @@ final class CommandReplies {
           retries.put(position, message);
         }
         case Outcome.Rejection(var reason, _) when reason == Outcome.Reason.KEY_REUSED -> {
-          // The first release stored a hash of the bytes, not of the JSON value. The message may
-          // repeat one from that time, so it is compared again by the hash of its bytes.
-          long bytesHash = work.batch().byteHash(position);
-          if (message.bodyHash() != bytesHash) {
-            retries.put(position, message.withBodyHash(bytesHash));
+          FirstCopy first = firstCopies.apply(message.client(), message.messageId());
+          if (first != null && repeats(message, work.batch().byteHash(position), first)) {
+            retries.put(position, message.withBodyHash(first.bodyHash()));
           }
         }
         case Outcome.Rejection _, Outcome.Accepted _, Outcome.Done _ -> {}
       }
     }
     return retries;
+  }
+
+  /**
+   * Returns whether the first copy only has another kind of hash. The first release stored a hash
+   * of the bytes, not of the JSON value. A start by name has no rules, which could have changed.
+   */
+  private static boolean repeats(Command.AcceptMessage message, long bytesHash, FirstCopy first) {
+    boolean byName = message.matched().isEmpty() && !message.runs().isEmpty();
+    return first.bodyHash() != message.bodyHash()
+        && (first.bodyHash() == bytesHash
+            || (!byName && first.isFromOtherRules(message.bodyHash(), message.catalogVersion())));
   }
 
   private void replyToMessages(

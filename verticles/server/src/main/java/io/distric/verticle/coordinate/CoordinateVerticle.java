@@ -154,7 +154,12 @@ public final class CoordinateVerticle extends VerticleBase {
             new SplittableRandom(new SecureRandom().nextLong()));
     CommandReplies replies =
         new CommandReplies(
-            bus, partition, builder, cursors, (slice, problem) -> route.takeBack(slice, problem));
+            bus,
+            partition,
+            builder,
+            cursors,
+            (slice, problem) -> route.takeBack(slice, problem),
+            (client, id) -> machine.engine().firstCopy(client, id));
     leader =
         new PartitionLeader(
             vertx,

@@ -25,7 +25,8 @@ import io.distric.dsl.window.WindowAccess;
 import io.distric.facts.KeptMessage;
 import io.distric.facts.LiveTables;
 import io.distric.facts.UsedRows;
-import io.distric.message.JsonHash;
+import io.distric.message.FirstCopy;
+import io.distric.message.SubjectFields;
 import io.distric.protocol.InboundMessage;
 import io.distric.protocol.MessageBatch;
 import io.distric.protocol.Refusals;
@@ -61,7 +62,8 @@ final class Evaluation {
   private final Matches matches;
   private final MatchResults results;
   private final BatchResults output;
-  private final JsonHash hash = new JsonHash();
+  private final BodyHashes hashes;
+  private final SubjectFields subjects;
   private final MessageReader reader;
   private final FactsSender sender;
   private final EndpointIds endpointIds;
@@ -109,6 +111,8 @@ final class Evaluation {
     this.results = new MatchResults(matches);
     this.reader =
         new MessageReader(catalog.decoder(settings.config()), settings.config().messageBytesMax());
+    this.hashes = new BodyHashes(reader, settings.accepted());
+    this.subjects = SubjectFields.of(catalog.model());
     this.output = new BatchResults(settings.partitions());
   }
 
@@ -250,7 +254,7 @@ final class Evaluation {
         new Command.AcceptMessage(
             message.client(),
             id,
-            bodyHash(),
+            hashes.notCompared(settings.partition(message, id)),
             message.key(),
             message.type(),
             now,
@@ -373,7 +377,7 @@ final class Evaluation {
             ? UsedRows.NONE
             : UsedRows.of(rows.reads(), liveKeys, sender.machine().secret());
     boolean counted = known != null && !known.request.accesses().isEmpty();
-    if (reply == null && !counted && found.fields().isEmpty()) {
+    if ((reply == null && !counted && found.fields().isEmpty()) || wasErased(message, id)) {
       return;
     }
     sender.keep(
@@ -394,9 +398,19 @@ final class Evaluation {
             reader.sender(message).roles()));
   }
 
+  /** A repetition must not bring an erased message back. */
+  private boolean wasErased(InboundMessage message, String id) {
+    if (known != null && known.wasErased()) {
+      return true;
+    }
+    FirstCopy first =
+        settings.accepted().find(settings.partition(message, id), message.client(), id);
+    return first != null && first.isErased();
+  }
+
   private void start(InboundMessage message, String workflow, long now) {
     String id = Objects.requireNonNullElseGet(message.idempotencyKey(), settings::newId);
-    long bodyHash = bodyHash();
+    long bodyHash = hashes.whole();
     Problem fault = NamedStart.fault(catalog, message, workflow);
     if (fault == null) {
       keep(
@@ -433,9 +447,12 @@ final class Evaluation {
       byte[] changed = matches.rewritten() ? payload : null;
       runs = KeyedRuns.of(runs, settings.namespace(), reader.body(), id, changed);
     }
+    FieldChanges changes = results.changes(message);
+    String subject = runs.isEmpty() ? null : subjects.in(view.schema(), payload);
     TaggedFields fields =
         Command.AcceptMessage.fields(message.sender(), results.storable(view.violations()))
             .with(TaggedFields.Field.REPLY, results.reply())
+            .with(TaggedFields.Field.SUBJECT, subject)
             .with(message.start())
             .with(TaggedFields.Field.ID_DAYS, endpointIds.days(message))
             .with(TaggedFields.Field.ROLES, SenderRoles.toText(reader.sender(message).roles()));
@@ -443,14 +460,14 @@ final class Evaluation {
         new Command.AcceptMessage(
             message.client(),
             id,
-            bodyHash(),
+            hashes.stored(partition, id, changes),
             message.key(),
             message.type(),
             now,
             catalog.version(),
             results.ruleIds(),
             payload,
-            results.changes(message),
+            changes,
             runs,
             results.emits(),
             MatchedSignals.of(matches, message.identity(), settings.keptSignalBytesMax())
@@ -460,15 +477,6 @@ final class Evaluation {
 
   private void keep(int partition, Command.AcceptMessage command) {
     output.keep(partition, known == null ? reader.sent() : known.identify(reader.sent()), command);
-  }
-
-  /**
-   * Returns the hash by which the cluster notices that another message has the same id. Source,
-   * time and headers are left out, because they can differ when a client repeats a message.
-   */
-  private long bodyHash() {
-    InboundMessage body = reader.body();
-    return hash.of(body.bytes(), body.offset(), body.length());
   }
 
   /**

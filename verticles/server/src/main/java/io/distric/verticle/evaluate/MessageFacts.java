@@ -95,6 +95,11 @@ final class MessageFacts {
     return sent.withId(id, windowed.origin() == WindowedMessage.Origin.GENERATED);
   }
 
+  /** Returns whether the message repeats one that was erased. */
+  boolean wasErased() {
+    return values != null && values.erased();
+  }
+
   long sequence() {
     return values == null ? 0 : values.sequence();
   }

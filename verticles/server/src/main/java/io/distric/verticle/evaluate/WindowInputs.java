@@ -17,7 +17,6 @@ import io.distric.facts.TableVersion;
 import io.distric.facts.WindowValues;
 import io.distric.facts.WindowedMessage;
 import io.distric.facts.WindowedMessage.Origin;
-import io.distric.message.JsonHash;
 import io.distric.message.Xxh64;
 import io.distric.protocol.InboundMessage;
 import io.distric.protocol.Refusals;
@@ -42,7 +41,7 @@ final class WindowInputs {
   private final WindowHasher hasher;
   private final MessageView view;
   private final MessageReader reader;
-  private final JsonHash hash = new JsonHash();
+  private final WindowedHashes hashes;
   private final WireWriter basis = new WireWriter(64);
   private final List<Long> reversible;
   private @Nullable Matches matches;
@@ -61,6 +60,7 @@ final class WindowInputs {
     this.catalog = catalog;
     this.parts = parts;
     this.settings = parts.settings();
+    this.hashes = new WindowedHashes(catalog.model(), parts.access().log().machine()::level);
     this.hasher = new WindowHasher(secret);
     Set<String> uncounted = Uncounts.windows(catalog.model());
     this.reversible =
@@ -164,10 +164,8 @@ final class WindowInputs {
   private long contentHash(WindowedMessage windowed, InboundMessage complete) {
     boolean isFixed =
         windowed.origin() == Origin.GENERATED
-            || (windowed.bodyHash() != 0 && complete.context() == null);
-    return isFixed
-        ? windowed.bodyHash()
-        : hash.of(complete.bytes(), complete.offset(), complete.length());
+            || (windowed.bodyHash() != 0 && complete.context() == null && !hashes.omits());
+    return isFixed ? windowed.bodyHash() : hashes.ofContent(complete);
   }
 
   private WindowedMessage withSentId(
@@ -180,9 +178,7 @@ final class WindowInputs {
     InboundMessage body = reader.body();
     // Windows compare no bodies if a hash is 0.
     long bodyHash =
-        request.accesses().isEmpty() || EndpointIds.hasId(message)
-            ? 0
-            : hash.of(body.bytes(), body.offset(), body.length());
+        request.accesses().isEmpty() || EndpointIds.hasId(message) ? 0 : hashes.ofBody(body);
     SourceOffset place = message.start().size() == 0 ? null : SourceOffset.of(message.start());
     boolean byPlace = place != null && place.messageId().equals(id);
     // The id of a record names its topic, but the part also tells a topic that was created again.

@@ -2,6 +2,7 @@ package io.distric.verticle.facts;
 
 import io.distric.catalog.CatalogReference;
 import io.distric.command.EngineFeature;
+import io.distric.facts.FactsCommand;
 import io.distric.facts.FactsLog;
 import io.distric.facts.FactsMachine;
 import io.distric.facts.FactsSettings;
@@ -54,6 +55,11 @@ public final class FactsSubject implements Subject {
   /** Returns the access to the log, which need not exist yet. */
   public FactsLog log() {
     return log;
+  }
+
+  /** Writes a command to the log, and waits until this node has applied it. */
+  public void submit(FactsCommand command) throws InterruptedException {
+    var _ = FactsWrites.submit(log, command);
   }
 
   public FactsReads reads() {

@@ -285,6 +285,7 @@ public final class Instances {
         Starter.ofRetry(ended.fields(), client.name())
             .with(Field.MESSAGE, ended.fields().text(Field.MESSAGE))
             .with(Field.BUSINESS_KEY, ended.fields().text(Field.BUSINESS_KEY))
+            .with(Field.SUBJECT, ended.fields().text(Field.SUBJECT))
             .with(Field.KEY_LIMIT, ended.fields().text(Field.KEY_LIMIT));
     InboundMessage message =
         new InboundMessage(

@@ -120,7 +120,7 @@ final class Subjects {
         new RequestGate(
             gate::identify,
             gate::unauthorized,
-            namespace.catalog.access()::record,
+            namespace.catalog.access()::recordText,
             namespace.gateway::reach,
             ApiDocuments.operations());
     List<Routes> routes = new ArrayList<>(List.of(new ApiDocuments(namespace.reads)));

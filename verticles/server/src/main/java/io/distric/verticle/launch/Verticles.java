@@ -13,6 +13,7 @@ import io.distric.verticle.catalog.CatalogSubject;
 import io.distric.verticle.cluster.GroupHealth;
 import io.distric.verticle.coordinate.CoordinateVerticle;
 import io.distric.verticle.data.Partitions;
+import io.distric.verticle.evaluate.AcceptedIds;
 import io.distric.verticle.evaluate.EvaluateVerticle;
 import io.distric.verticle.evaluate.FactsAccess;
 import io.distric.verticle.execute.CoordinatorTaskVerticle;
@@ -68,7 +69,7 @@ final class Verticles {
               i,
               namespace.catalog.reference(),
               unmatched,
-              partitions::hasAccepted,
+              AcceptedIds.of(partitions::machine),
               access,
               ruleCounts,
               registry,

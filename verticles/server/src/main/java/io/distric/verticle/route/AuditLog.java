@@ -1,5 +1,6 @@
 package io.distric.verticle.route;
 
+import io.distric.access.AuditText;
 import io.distric.api.Problem;
 import io.distric.catalog.log.Author;
 import java.util.Optional;
@@ -11,8 +12,7 @@ public interface AuditLog {
   /**
    * Records the request for an action, or its outcome. Blocks until the record is stored.
    *
-   * @param what description of the action in one line
    * @return why the record was not stored; empty if it was
    */
-  Optional<Problem> record(Author author, String what) throws InterruptedException;
+  Optional<Problem> record(Author author, AuditText text) throws InterruptedException;
 }

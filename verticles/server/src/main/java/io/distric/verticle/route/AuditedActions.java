@@ -1,6 +1,6 @@
 package io.distric.verticle.route;
 
-import io.distric.access.VisibleText;
+import io.distric.access.AuditText;
 import io.distric.api.Problem;
 import io.distric.api.ProblemCode;
 import io.distric.catalog.log.Author;
@@ -55,7 +55,7 @@ public final class AuditedActions {
     call.request().pause();
     threads.run(
         call,
-        () -> audit.record(author, VisibleText.of("requested: " + what)),
+        () -> audit.record(author, AuditText.of("requested: " + what).visible()),
         problem -> {
           if (problem.isPresent()) {
             call.fail(new RefusedException(problem.get()));
@@ -73,7 +73,12 @@ public final class AuditedActions {
    * @param records the text of each record
    */
   public static void describe(Call call, List<String> records) {
-    call.context().put(OUTCOMES, List.copyOf(records));
+    call.context().put(OUTCOMES, records.stream().map(AuditText::of).toList());
+  }
+
+  /** Sets the outcome of an action whose request has values that can be erased. Any thread. */
+  public static void describe(Call call, AuditText record) {
+    call.context().put(OUTCOMES, List.of(record));
   }
 
   /**
@@ -124,13 +129,18 @@ public final class AuditedActions {
                 context.failure() instanceof RefusedException refused
                     ? cause(refused.problem())
                     : "";
-            write(author, context.get(OUTCOMES, List.of(outcome(context) + ": " + what + cause)));
+            write(
+                author,
+                context.get(
+                    OUTCOMES, List.of(AuditText.of(outcome(context) + ": " + what + cause))));
           }
         });
     context.addEndHandler(
         closed -> {
           if (!ended.getAndSet(true)) {
-            write(author, List.of("outcome unknown, because the client disconnected: " + what));
+            write(
+                author,
+                List.of(AuditText.of("outcome unknown, because the client disconnected: " + what)));
           }
         });
   }
@@ -159,13 +169,13 @@ public final class AuditedActions {
         : "";
   }
 
-  private void write(Author author, List<String> records) {
+  private void write(Author author, List<AuditText> records) {
     Promise<Void> written = Promise.promise();
     writing.add(written.future());
     Thread.startVirtualThread(
         () -> {
           try {
-            records.forEach(record -> write(author, VisibleText.of(record)));
+            records.forEach(record -> write(author, record.visible()));
           } finally {
             writing.remove(written.future());
             written.complete();
@@ -173,7 +183,7 @@ public final class AuditedActions {
         });
   }
 
-  private void write(Author author, String record) {
+  private void write(Author author, AuditText record) {
     try {
       audit.record(author, record).ifPresent(problem -> warn(author, record, problem.detail()));
     } catch (InterruptedException e) {
@@ -184,8 +194,11 @@ public final class AuditedActions {
     }
   }
 
-  private static void warn(Author author, String record, String cause) {
+  private static void warn(Author author, AuditText record, String cause) {
     LOG.warn(
-        "The audit log may lack the record '{}' of client '{}': {}", record, author.who(), cause);
+        "The audit log may lack the record '{}' of client '{}': {}",
+        record.what(),
+        author.who(),
+        cause);
   }
 }

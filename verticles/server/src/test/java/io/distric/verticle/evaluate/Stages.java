@@ -121,7 +121,7 @@ final class Stages implements AfterEachCallback, CountStage.Log {
       long time = message.windowed.time();
       List<byte[]> results =
           message.windowed.accesses().stream().map(it -> windows.apply(it, time)).toList();
-      message.complete(new WindowValues(1, results, false, 0, uncounted));
+      message.complete(new WindowValues(1, results, false, 0, uncounted, false));
     }
     counting.clear();
   }

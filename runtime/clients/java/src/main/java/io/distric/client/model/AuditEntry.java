@@ -37,6 +37,19 @@ public record AuditEntry(JsonMap json) implements View {
     return json.text("what");
   }
 
+  /**
+   * The values that can be erased, such as a filter or the payload of an answer; empty if there are
+   * none, or if they were erased.
+   */
+  public Optional<String> details() {
+    return json.findText("details");
+  }
+
+  /** The salt of the seal by which {@link #what} covers the {@link #details}. */
+  public Optional<String> detailsSalt() {
+    return json.findText("details_salt");
+  }
+
   /** The address of the request. */
   public String from() {
     return json.text("from");

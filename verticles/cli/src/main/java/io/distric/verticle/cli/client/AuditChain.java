@@ -1,6 +1,7 @@
 package io.distric.verticle.cli.client;
 
 import io.distric.access.AccessState;
+import io.distric.access.AuditDetails;
 import io.distric.access.AuditRecord;
 import io.distric.api.ProblemCode;
 import io.distric.client.model.AuditEntry;
@@ -131,6 +132,7 @@ final class AuditChain {
         entry.what(),
         entry.from(),
         entry.previousHash(),
-        entry.hash());
+        entry.hash(),
+        new AuditDetails(entry.detailsSalt().orElse(""), entry.details().orElse("")));
   }
 }

@@ -83,7 +83,7 @@ public final class AuditCommand implements CliCommand {
     Terminal terminal = session.terminal();
     switch (verb) {
       case list ->
-          new ItemList("number", "created_at", "who", "from", "what")
+          new ItemList("number", "created_at", "who", "from", "what", "details")
               .print(terminal, output, records());
       case export -> export(terminal);
       case verify -> terminal.print(verify());

@@ -1,0 +1,205 @@
+package io.distric.erasure.copies;
+
+import io.distric.catalog.ActiveCatalog;
+import io.distric.command.Erasure;
+import io.distric.dsl.ast.KeyMatch;
+import io.distric.dsl.ast.Table;
+import io.distric.dsl.expand.WindowDefinition;
+import io.distric.dsl.value.Json;
+import io.distric.dsl.value.MalformedJson;
+import io.distric.dsl.value.Value;
+import io.distric.dsl.window.WindowAccess;
+import io.distric.dsl.window.WindowShape;
+import io.distric.facts.FactsCommand;
+import io.distric.facts.FactsMachine;
+import io.distric.facts.Forget;
+import io.distric.facts.KeptMessage;
+import io.distric.facts.LiveRow;
+import io.distric.facts.TableCommand;
+import io.distric.facts.WindowCommand;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
+import java.util.stream.IntStream;
+
+/** Finds the data of an erasure in the log {@code facts}. Confined to one thread; it blocks. */
+public final class FactsErasure {
+
+  /** One command rewrites at most this many chunks, so that messages wait little. */
+  private static final int CHUNKS_MAX = 8;
+
+  private static final int MESSAGES_MAX = 500;
+
+  private final Erasure erasure;
+  private final ErasureHints hints;
+  private final ActiveCatalog catalog;
+  private final FactsMachine facts;
+  private final CopyReport report;
+  private final SubjectKeys subjectKeys;
+  private final List<FactsCommand> commands = new ArrayList<>();
+
+  private FactsErasure(
+      Erasure erasure, ActiveCatalog catalog, FactsMachine facts, CopyReport report) {
+    this.erasure = erasure;
+    this.hints = ErasureHints.of(erasure);
+    this.catalog = catalog;
+    this.facts = facts;
+    this.report = report;
+    this.subjectKeys = new SubjectKeys(catalog.model(), hints.subjects());
+  }
+
+  /**
+   * Returns the commands that erase the data, each for an entry of its own.
+   *
+   * @param facts a state that has all earlier entries
+   */
+  public static List<FactsCommand> commands(
+      Erasure erasure,
+      Erased erased,
+      ActiveCatalog catalog,
+      FactsMachine facts,
+      CopyReport report) {
+    FactsErasure search = new FactsErasure(erasure, catalog, facts, report);
+    search.findMessages(erased);
+    if (erasure.kind() == Erasure.Kind.SUBJECT) {
+      if (search.hints.subjects().bySchema().isEmpty()) {
+        report.leave("No schema names its subject, so no message or instance was searched.");
+      }
+      search.findWindowKeys();
+      facts.tables().byName().keySet().stream().sorted().forEach(search::findRows);
+    }
+    return search.commands;
+  }
+
+  private void findMessages(Erased erased) {
+    SubjectSearch subject = new SubjectSearch(erasure, catalog);
+    Map<Long, List<Forget.Message>> byChunk = new LinkedHashMap<>();
+    facts
+        .kept()
+        .forEachChunk(
+            (chunk, messages) -> {
+              for (KeptMessage kept : messages) {
+                Forget.Message id = new Forget.Message(kept.client(), kept.id());
+                if (kept.receivedAt() > erasure.time()) {
+                  continue;
+                }
+                if (erased.messages().contains(id)
+                    || erasure.selectsMessage(kept.client(), kept.id())
+                    || subject.selects(kept)) {
+                  byChunk.computeIfAbsent(chunk, _ -> new ArrayList<>()).add(id);
+                } else if (hints.usedRows().stream().anyMatch(kept.rows().fields()::containsKey)) {
+                  byChunk.putIfAbsent(chunk, new ArrayList<>());
+                }
+              }
+            });
+    Set<Forget.Message> kept =
+        byChunk.values().stream().flatMap(List::stream).collect(Collectors.toSet());
+    report.count("kept_messages", kept.size());
+    byChunk.keySet().stream()
+        .gather(Gatherers.windowFixed(CHUNKS_MAX))
+        .forEach(chunks -> forget(chunks, byChunk));
+    // Windows remember the values of a message also after its copy was dropped.
+    erased.messages().stream()
+        .filter(id -> !kept.contains(id) && facts.secret().length > 0)
+        .gather(Gatherers.windowFixed(MESSAGES_MAX))
+        .forEach(ids -> commands.add(new Forget(erasure.time(), ids, List.of(), List.of())));
+  }
+
+  private void forget(List<Long> chunks, Map<Long, List<Forget.Message>> byChunk) {
+    List<Forget.Message> ids =
+        chunks.stream()
+            .flatMap(it -> byChunk.getOrDefault(it, List.of()).stream())
+            .distinct()
+            .toList();
+    commands.add(new Forget(erasure.time(), ids, chunks, hints.usedRows()));
+  }
+
+  private void findWindowKeys() {
+    List<WindowDefinition> own = subjectKeys.windows();
+    for (WindowShape window : catalog.matcher().windows().shapes()) {
+      String place = "window '" + window.name() + "'";
+      boolean isOwn = own.stream().anyMatch(it -> it.name().equals(window.name()));
+      List<WindowAccess> keys =
+          hints.windowKeys().stream()
+              .filter(key -> key.window() == window.id())
+              .map(key -> new WindowAccess(window, key.high(), key.low(), key.periodEnd(), null))
+              .filter(facts::hasKey)
+              .toList();
+      if (isOwn && catalog.matcher().windows().keySize(window.name()) > 1) {
+        report.leave(
+            "The %s has a key of several fields, so its values stay until they expire."
+                .formatted(place));
+      } else if (!keys.isEmpty() && hints.digits() && !isOwn) {
+        leaveNumber(place, "distric window reset");
+      } else if (!keys.isEmpty()) {
+        keys.forEach(key -> commands.add(new WindowCommand.Reset(key)));
+        report.count("window_keys", keys.size());
+        report.place(place);
+      }
+    }
+  }
+
+  private void findRows(String name) {
+    Table table =
+        catalog.model().tables().stream()
+            .filter(it -> it.name().equals(name))
+            .findFirst()
+            .orElse(null);
+    if (table != null && table.by() != KeyMatch.EXACT) {
+      return;
+    }
+    List<String> columns = table == null ? List.of("") : table.keys();
+    String place = "table '" + name + "'";
+    boolean hasSubjectKey = hints.digits() && subjectKeys.isKeyOfTable(name);
+    boolean left = false;
+    for (LiveRow row : (Iterable<LiveRow>) facts.tables().rows(name).after("")::iterator) {
+      List<String> found = columnsWithValue(row.key(), columns);
+      if (found.stream()
+          .anyMatch(it -> !hints.digits() || hasSubjectKey || subjectKeys.isSubject(it))) {
+        commands.add(new TableCommand.Delete(name, row.key()));
+        report.count("live_rows", 1);
+        report.place(place);
+      } else {
+        left |= !found.isEmpty();
+      }
+    }
+    if (left) {
+      leaveNumber(place, "distric table delete");
+    }
+  }
+
+  private List<String> columnsWithValue(String key, List<String> columns) {
+    List<Value> parts = columns.size() == 1 ? List.of(new Value.Text(key)) : parts(key);
+    return IntStream.range(0, Math.min(parts.size(), columns.size()))
+        .filter(
+            i ->
+                parts.get(i) instanceof Value.Text(String text)
+                    && text.length() == hints.length()
+                    && erasure.hasValue(text))
+        .mapToObj(columns::get)
+        .toList();
+  }
+
+  /** The row can be older than the key columns of its table. */
+  private static List<Value> parts(String key) {
+    try {
+      if (Json.parse(key.getBytes(StandardCharsets.UTF_8)) instanceof Value.Items(var parts)) {
+        return parts;
+      }
+      return List.of(new Value.Text(key));
+    } catch (MalformedJson _) {
+      return List.of(new Value.Text(key));
+    }
+  }
+
+  private void leaveNumber(String place, String command) {
+    report.leave(
+        "The %s has this number as a key, but its key is not a subject. If it means the same person, use '%s'."
+            .formatted(place, command));
+  }
+}

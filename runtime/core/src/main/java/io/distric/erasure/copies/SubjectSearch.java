@@ -1,0 +1,103 @@
+package io.distric.erasure.copies;
+
+import io.distric.api.Event;
+import io.distric.catalog.ActiveCatalog;
+import io.distric.command.Erasure;
+import io.distric.command.TaggedFields;
+import io.distric.dsl.ast.Sender;
+import io.distric.dsl.match.MalformedMessage;
+import io.distric.dsl.match.Matcher;
+import io.distric.dsl.match.Matches;
+import io.distric.dsl.match.MessageView;
+import io.distric.dsl.value.Json;
+import io.distric.dsl.value.Value;
+import io.distric.dsl.value.ValueTooLargeException;
+import io.distric.facts.KeptMessage;
+import io.distric.message.SubjectFields;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides whether a message or an instance is about the subject of an erasure. It reads the stored
+ * message, so it also finds those from before their schema named a subject. Confined to one thread.
+ */
+public final class SubjectSearch {
+
+  private final Erasure erasure;
+  private final ErasureHints hints;
+  private final Matcher matcher;
+  private final MessageView view;
+  private final Matches matches;
+
+  /** Creates a search. It finds nothing if the erasure has another kind of selector. */
+  public SubjectSearch(Erasure erasure, ActiveCatalog catalog) {
+    this.erasure = erasure;
+    this.hints = ErasureHints.of(erasure);
+    this.matcher = catalog.matcher();
+    this.view = matcher.newView();
+    this.matches = matcher.newMatches();
+  }
+
+  /** Returns whether the additional fields of an instance have the subject. */
+  public boolean selects(TaggedFields ofInstance) {
+    return erasure.kind() == Erasure.Kind.SUBJECT
+        && isValue(ofInstance.text(TaggedFields.Field.SUBJECT));
+  }
+
+  /** Returns whether a message of the journal has the subject. */
+  public boolean selects(Event.MessageAccepted accepted) {
+    Event.KeptMessage message = accepted.message();
+    return message != null && selects(accepted.client(), message);
+  }
+
+  boolean selects(KeptMessage kept) {
+    return selects(
+        kept.client(),
+        new Event.KeptMessage(
+            kept.type(), kept.receivedAt(), kept.payload(), kept.changes(), kept.roles()));
+  }
+
+  private boolean selects(String client, Event.KeptMessage message) {
+    Map<String, List<String>> paths = hints.subjects().bySchema();
+    String type = message.type();
+    if (paths.isEmpty()
+        || (type != null && !paths.containsKey(type))
+        || message.payload().length == 0) {
+      return false;
+    }
+    Value stored = Json.trusted(message.payload());
+    List<String> candidates =
+        paths.keySet().stream()
+            .filter(it -> isValue(SubjectFields.at(Objects.requireNonNull(paths.get(it)), stored)))
+            .toList();
+    if (candidates.isEmpty()) {
+      return false;
+    }
+    String schema = type == null ? schema(client, message) : type;
+    // A rule can have removed a field that the condition of the schema reads.
+    return schema == null
+        ? !message.changes().lost().isEmpty() && !hints.digits()
+        : candidates.contains(schema);
+  }
+
+  private boolean isValue(@Nullable String text) {
+    return text != null && text.length() == hints.length() && erasure.hasValue(text);
+  }
+
+  private @Nullable String schema(String client, Event.KeptMessage message) {
+    byte[] sent = message.changes().undo(message.payload());
+    try {
+      view.readData(sent, 0, sent.length, message.receivedAt(), null);
+      view.setSender(new Sender(client, message.roles()));
+      matcher.match(view, matches);
+      return view.schema();
+    } catch (MalformedMessage _) {
+      return null;
+    } catch (ValueTooLargeException _) {
+      // The rules run after the schema is selected.
+      return view.schema();
+    }
+  }
+}

@@ -1,0 +1,138 @@
+package io.distric.verticle.bulk;
+
+import io.distric.api.ProblemCode;
+import io.distric.catalog.keys.AccessService;
+import io.distric.catalog.runs.UnmatchedMessages;
+import io.distric.command.Command;
+import io.distric.command.Erasure;
+import io.distric.erasure.copies.AuditErasure;
+import io.distric.erasure.copies.CopyReport;
+import io.distric.erasure.copies.Erased;
+import io.distric.erasure.copies.ErasureHints;
+import io.distric.erasure.copies.FactsErasure;
+import io.distric.erasure.copies.Mentions;
+import io.distric.erasure.copies.SubjectSearch;
+import io.distric.facts.FactsCommand;
+import io.distric.facts.FactsLog;
+import io.distric.verticle.facts.FactsSubject;
+import io.distric.verticle.refusal.RefusedException;
+import io.distric.verticle.running.RunningNamespace;
+import io.distric.workflow.decide.UnrecordedAnswer;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.SortedMap;
+
+/**
+ * Erases the copies outside of the partitions: in the log {@code facts}, in audit records, in
+ * stored bulk actions, and among the messages without a match. Thread-safe; the methods block, and
+ * throw a {@link RefusedException} if a log has no leader.
+ */
+public final class OtherCopies {
+
+  /** A coordinator sends a message to the log {@code facts} shortly after its reply. */
+  private static final long KEPT_DELAY_MILLIS = 300;
+
+  private final RunningNamespace namespace;
+  private final FactsSubject facts;
+  private final UnmatchedMessages unmatched;
+
+  public OtherCopies(RunningNamespace namespace, FactsSubject facts, UnmatchedMessages unmatched) {
+    this.namespace = namespace;
+    this.facts = facts;
+    this.unmatched = unmatched;
+  }
+
+  /** Adds the hints for its value to a new erasure. */
+  Erasure withHints(Erasure erasure, String value) {
+    facts.reads().catchUp();
+    long now = InstantSource.system().millis();
+    return erasure.withHints(
+        ErasureHints.of(
+                erasure.kind(), value, namespace.activeCatalog(), facts.log().machine(), now)
+            .toText());
+  }
+
+  /** Finds the copies, and erases them unless this is a dry run. Can be repeated. */
+  CopyReport erase(Erasure erasure, Erased erased, boolean dryRun) throws InterruptedException {
+    CopyReport report = new CopyReport();
+    eraseFacts(erasure, erased, dryRun, report);
+    Mentions mentions = new Mentions(erasure, erased);
+    eraseAuditDetails(mentions, dryRun, report);
+    eraseBulkValues(mentions, dryRun, report);
+    return report;
+  }
+
+  private void eraseFacts(Erasure erasure, Erased erased, boolean dryRun, CopyReport report)
+      throws InterruptedException {
+    FactsLog log = facts.log();
+    if (log.isInUse()) {
+      long age = InstantSource.system().millis() - erasure.time();
+      Thread.sleep(Math.clamp(KEPT_DELAY_MILLIS - age, 0, KEPT_DELAY_MILLIS));
+      facts.reads().catchUp();
+    }
+    List<FactsCommand> commands =
+        FactsErasure.commands(erasure, erased, namespace.activeCatalog(), log.machine(), report);
+    for (FactsCommand command : dryRun ? List.<FactsCommand>of() : commands) {
+      facts.submit(command);
+    }
+  }
+
+  private void eraseAuditDetails(Mentions mentions, boolean dryRun, CopyReport report)
+      throws InterruptedException {
+    AccessService access = namespace.access().own();
+    for (int partition = 0; partition < namespace.gateway.partitions() && !dryRun; partition++) {
+      SortedMap<String, byte[]> values = namespace.partitions.machine(partition).engine().values();
+      if (UnrecordedAnswer.oldest(values, Integer.MAX_VALUE).stream()
+          .anyMatch(it -> mentions.hasInstance(it.what()))) {
+        throw unavailable("the audit log does not have all answers yet");
+      }
+    }
+    if (!access.catchUp()) {
+      throw unavailable("the audit log has no leader");
+    }
+    List<Long> numbers = AuditErasure.records(access.state(), mentions, report);
+    if (!dryRun && !numbers.isEmpty()) {
+      RefusedException.ifPresent(access.eraseDetails(numbers));
+    }
+  }
+
+  private void eraseBulkValues(Mentions mentions, boolean dryRun, CopyReport report)
+      throws InterruptedException {
+    SortedMap<String, byte[]> values = namespace.table.values();
+    for (BulkOrder order : BulkOrder.all(values)) {
+      BulkProgress progress = order.progress(values);
+      String body = BulkValues.erased(order.body(), mentions);
+      boolean inProgress = progress.erase(mentions);
+      if (body.equals(order.body()) && !inProgress) {
+        continue;
+      }
+      if (progress.state() == BulkProgress.State.RUNNING) {
+        report.leave(
+            "Bulk action %s still runs with such a value. Erase again after its end."
+                .formatted(order.id()));
+        continue;
+      }
+      report.count("bulk_actions", 1);
+      List<Command.SetValue> changes =
+          List.of(
+              new Command.SetValue(order.key(), order.withBody(body).toBytes(), null),
+              new Command.SetValue(order.progressKey(), progress.toBytes(), null));
+      if (!dryRun && !namespace.table.put(changes)) {
+        throw unavailable("the leader has changed");
+      }
+    }
+  }
+
+  private static RefusedException unavailable(String why) {
+    return new RefusedException(ProblemCode.CATALOG_UNAVAILABLE.retry(why, 1));
+  }
+
+  /** Hides the erased messages among those that this coordinator keeps in memory. */
+  void eraseUnmatched(Erasure erasure) {
+    SubjectSearch subject = new SubjectSearch(erasure, namespace.activeCatalog());
+    unmatched.removeIf(
+        it ->
+            it.time() <= erasure.time()
+                && (erasure.selectsMessage(it.client(), it.messageId()) || subject.selects(it)));
+  }
+}

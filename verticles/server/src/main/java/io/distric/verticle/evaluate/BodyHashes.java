@@ -1,0 +1,54 @@
+package io.distric.verticle.evaluate;
+
+import io.distric.command.FieldChanges;
+import io.distric.message.FirstCopy;
+import io.distric.message.JsonHash;
+import io.distric.message.OmittedFields;
+import io.distric.message.PartialHash;
+import io.distric.protocol.InboundMessage;
+
+/**
+ * Computes the hashes by which a partition notices that another message has the same id. Source,
+ * time and headers are left out, because they can differ when a client repeats a message. So are
+ * the values that rules remove or replace, because a short value could be guessed from the hash.
+ * Confined to the evaluator's context.
+ */
+final class BodyHashes {
+
+  private final JsonHash hash = new JsonHash();
+  private final MessageReader reader;
+  private final AcceptedIds accepted;
+
+  BodyHashes(MessageReader reader, AcceptedIds accepted) {
+    this.reader = reader;
+    this.accepted = accepted;
+  }
+
+  /** Returns the hash of the whole body of the reader's last message. */
+  long whole() {
+    InboundMessage body = reader.body();
+    return hash.of(body.bytes(), body.offset(), body.length());
+  }
+
+  /** Returns the hash for a known id of an endpoint, whose body a partition does not compare. */
+  long notCompared(int partition) {
+    return accepted.takesPartialHashes(partition) ? 0 : whole();
+  }
+
+  /** Returns the hash of the reader's last message, which rules have evaluated. */
+  long stored(int partition, String id, FieldChanges changes) {
+    if (changes.lost().isEmpty() || !accepted.takesPartialHashes(partition)) {
+      return whole();
+    }
+    InboundMessage body = reader.body();
+    long content =
+        hash.of(body.bytes(), body.offset(), body.length(), OmittedFields.of(changes.lostPaths()));
+    if (hash.omissions() == 0) {
+      return content;
+    }
+    long partial = PartialHash.of(hash.omissions(), content);
+    // An earlier release, or earlier rules, can have stored the whole hash of the first copy.
+    FirstCopy first = accepted.find(partition, body.client(), id);
+    return first != null && first.bodyHash() == whole() ? first.bodyHash() : partial;
+  }
+}
