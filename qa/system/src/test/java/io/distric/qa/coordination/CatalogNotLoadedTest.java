@@ -59,7 +59,7 @@ final class CatalogNotLoadedTest {
                 partition -> false,
                 partition -> false,
                 "default"),
-            new RuleCounts(new SimpleMeterRegistry(), true),
+            new RuleCounts(new SimpleMeterRegistry(), true, () -> 0),
             new SimpleMeterRegistry(),
             Tracing.OFF);
     vertx.deployVerticle(evaluator).await();

@@ -1,5 +1,6 @@
 package io.distric.catalog.runs;
 
+import java.util.function.LongSupplier;
 import io.distric.dsl.ast.Rule;
 import io.distric.dsl.match.Matches;
 import io.distric.protocol.RuleUse;
@@ -36,6 +37,7 @@ public final class RuleCounts {
 
   private final MeterRegistry registry;
   private final boolean keepsMessages;
+  private final LongSupplier erasedUntil;
   private final Map<String, Count> counts = new ConcurrentHashMap<>();
 
   /** Guarded by itself. */
@@ -60,8 +62,11 @@ public final class RuleCounts {
    * Creates the counts of a node.
    *
    * @param keepsMessages whether examples have their message, or only its id
+   * @param erasedUntil returns the time of the last erasure. It hides all earlier examples, because
+   *     an example does not tell whom it is about
    */
-  public RuleCounts(MeterRegistry registry, boolean keepsMessages) {
+  public RuleCounts(MeterRegistry registry, boolean keepsMessages, LongSupplier erasedUntil) {
+    this.erasedUntil = erasedUntil;
     this.registry = registry;
     this.keepsMessages = keepsMessages;
   }
@@ -134,11 +139,12 @@ public final class RuleCounts {
   /** Answers a {@link RuleUse.Query}. */
   public synchronized byte[] answer(byte[] question) {
     RuleUse.Query query = RuleUse.Query.of(question);
+    long erased = query.examples() ? erasedUntil.getAsLong() : 0;
     return RuleUse.toBytes(
-        query.rules().stream().map(rule -> use(rule, query.examples())).toList());
+        query.rules().stream().map(rule -> use(rule, query.examples(), erased)).toList());
   }
 
-  private RuleUse use(String rule, boolean withExamples) {
+  private RuleUse use(String rule, boolean withExamples, long erased) {
     Count count = counts.get(rule);
     if (count == null) {
       return RuleUse.NONE;
@@ -146,6 +152,6 @@ public final class RuleCounts {
     return new RuleUse(
         count.matches.sum(),
         count.lastMatch,
-        withExamples ? List.copyOf(count.examples) : List.of());
+        withExamples ? count.examples.stream().filter(it -> it.time() > erased).toList() : List.of());
   }
 }

@@ -52,6 +52,11 @@ public final class SubjectSearch {
     return message != null && selects(accepted.client(), message);
   }
 
+  /** Returns whether the erasure covers a message that has started and signalled nothing. */
+  public boolean covers(Event.MessageAccepted message) {
+    return message.time() <= erasure.time() && (erasure.selectsMessage(message.client(), message.messageId()) || selects(message));
+  }
+
   boolean selects(KeptMessage kept) {
     return selects(
         kept.client(),

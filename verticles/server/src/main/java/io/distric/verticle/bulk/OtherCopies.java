@@ -127,12 +127,8 @@ public final class OtherCopies {
     return new RefusedException(ProblemCode.CATALOG_UNAVAILABLE.retry(why, 1));
   }
 
-  /** Hides the erased messages among those that this coordinator keeps in memory. */
+  /** Removes the erased messages among those that this coordinator keeps in memory. */
   void eraseUnmatched(Erasure erasure) {
-    SubjectSearch subject = new SubjectSearch(erasure, namespace.activeCatalog());
-    unmatched.removeIf(
-        it ->
-            it.time() <= erasure.time()
-                && (erasure.selectsMessage(it.client(), it.messageId()) || subject.selects(it)));
+    unmatched.removeIf(new SubjectSearch(erasure, namespace.activeCatalog())::covers);
   }
 }

@@ -1,5 +1,6 @@
 package io.distric.verticle.launch;
 
+import io.distric.command.Erasure;
 import io.distric.access.Client;
 import io.distric.catalog.runs.RuleCounts;
 import io.distric.catalog.runs.UnmatchedMessages;
@@ -60,7 +61,7 @@ final class Verticles {
                 StorageLimits.refusesStarts(
                     config.coordinate(), partitions.machine(p).gauges().deadLetterBytes()),
             config.scope().name());
-    RuleCounts ruleCounts = new RuleCounts(registry, config.journal().messages());
+    RuleCounts ruleCounts = new RuleCounts(registry, config.journal().messages(), this::lastErasure);
     List<Evaluator> evaluators = new ArrayList<>();
     for (int i = 0; i < config.evaluate().instances(); i++) {
       EvaluateVerticle evaluator =
@@ -128,5 +129,9 @@ final class Verticles {
 
   private void deploy(String name, VerticleBase verticle) throws IOException, InterruptedException {
     namespace.resources.add(name, namespace.loops.deploy(verticle));
+  }
+
+  private long lastErasure() {
+    return partitions.machine(0).engine().erasures().list().stream().mapToLong(Erasure::time).max().orElse(0);
   }
 }

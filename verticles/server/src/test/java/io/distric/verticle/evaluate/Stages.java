@@ -59,7 +59,7 @@ final class Stages implements AfterEachCallback, CountStage.Log {
           new UnmatchedMessages(0, Scope.NODE),
           (_, _, _) -> false,
           Tracing.OFF,
-          new RuleCounts(registry, true));
+          new RuleCounts(registry, true, () -> 0));
   final Outbox outbox = new Outbox(vertx.eventBus());
 
   /** For each reply, the number of its message, and the status or the result of the rules. */
