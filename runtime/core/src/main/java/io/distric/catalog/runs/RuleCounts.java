@@ -1,6 +1,5 @@
 package io.distric.catalog.runs;
 
-import java.util.function.LongSupplier;
 import io.distric.dsl.ast.Rule;
 import io.distric.dsl.match.Matches;
 import io.distric.protocol.RuleUse;
@@ -14,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 
 /**
@@ -152,6 +152,8 @@ public final class RuleCounts {
     return new RuleUse(
         count.matches.sum(),
         count.lastMatch,
-        withExamples ? count.examples.stream().filter(it -> it.time() > erased).toList() : List.of());
+        withExamples
+            ? count.examples.stream().filter(it -> it.time() > erased).toList()
+            : List.of());
   }
 }

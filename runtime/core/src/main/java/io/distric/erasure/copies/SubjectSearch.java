@@ -54,7 +54,8 @@ public final class SubjectSearch {
 
   /** Returns whether the erasure covers a message that has started and signalled nothing. */
   public boolean covers(Event.MessageAccepted message) {
-    return message.time() <= erasure.time() && (erasure.selectsMessage(message.client(), message.messageId()) || selects(message));
+    return message.time() <= erasure.time()
+        && (erasure.selectsMessage(message.client(), message.messageId()) || selects(message));
   }
 
   boolean selects(KeptMessage kept) {

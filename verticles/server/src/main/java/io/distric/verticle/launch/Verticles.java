@@ -1,9 +1,9 @@
 package io.distric.verticle.launch;
 
-import io.distric.command.Erasure;
 import io.distric.access.Client;
 import io.distric.catalog.runs.RuleCounts;
 import io.distric.catalog.runs.UnmatchedMessages;
+import io.distric.command.Erasure;
 import io.distric.config.NodeConfig;
 import io.distric.facts.FactsLog;
 import io.distric.protocol.Evaluator;
@@ -61,7 +61,8 @@ final class Verticles {
                 StorageLimits.refusesStarts(
                     config.coordinate(), partitions.machine(p).gauges().deadLetterBytes()),
             config.scope().name());
-    RuleCounts ruleCounts = new RuleCounts(registry, config.journal().messages(), this::lastErasure);
+    RuleCounts ruleCounts =
+        new RuleCounts(registry, config.journal().messages(), this::lastErasure);
     List<Evaluator> evaluators = new ArrayList<>();
     for (int i = 0; i < config.evaluate().instances(); i++) {
       EvaluateVerticle evaluator =
@@ -132,6 +133,9 @@ final class Verticles {
   }
 
   private long lastErasure() {
-    return partitions.machine(0).engine().erasures().list().stream().mapToLong(Erasure::time).max().orElse(0);
+    return partitions.machine(0).engine().erasures().list().stream()
+        .mapToLong(Erasure::time)
+        .max()
+        .orElse(0);
   }
 }
