@@ -8,7 +8,7 @@ import { api, type Schema } from '../shell/api.ts';
 import { useReloadOnEvents } from '../shell/events.ts';
 import { useLoad, usePages } from '../shell/load.ts';
 import { href, navigate } from '../shell/router.ts';
-import { may } from '../shell/session.ts';
+import { dataHidden, may } from '../shell/session.ts';
 import { useSelection } from '../ui/bulk.tsx';
 import { Button } from '../ui/controls.tsx';
 import { Empty, Loaded } from '../ui/feedback.tsx';
@@ -64,9 +64,10 @@ export function DeadLettersPage() {
 }
 
 function Filters({ causes }: { causes?: boolean }) {
+  const texts = dataHidden.value ? { search: TEXTS.search } : TEXTS;
   return (
     <div class="row letter-filters">
-      <FilterFields texts={causes ? { workflow: 'Workflow', ...TEXTS } : TEXTS} times={TIMES} />
+      <FilterFields texts={causes ? { workflow: 'Workflow', ...texts } : texts} times={TIMES} />
       <ClearFilters names={causes ? [...CAUSE, ...NARROWING] : NARROWING} />
     </div>
   );

@@ -2,7 +2,7 @@
 import { signal } from '@preact/signals';
 import { api, type Schema } from '../shell/api.ts';
 import { stringify } from '../shell/json.ts';
-import { identity } from '../shell/session.ts';
+import { dataHidden, identity } from '../shell/session.ts';
 
 export interface Approval {
   readonly key: string;
@@ -45,7 +45,7 @@ function approvalsOf(instance: Schema<'Instance'>): Approval[] {
   const data = {
     input: inPart ? instance.parent_input : instance.input,
     state: inPart ? instance.parent_state : instance.state,
-    element: inPart && stringify(instance.input) !== '{}' ? instance.input : undefined,
+    element: inPart && !dataHidden.value && stringify(instance.input) !== '{}' ? instance.input : undefined,
   };
   return [...steps].flatMap(([key, all]) =>
     all.slice(0, 1).map((wait) => ({ key, instance, ...data, wait, signals: all.map((it) => it.name) })),

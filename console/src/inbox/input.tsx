@@ -1,4 +1,5 @@
 import { stringify } from '../shell/json.ts';
+import { dataHidden } from '../shell/session.ts';
 
 const TEXT_LENGTH_MAX = 200;
 
@@ -11,6 +12,7 @@ function fieldsOf(input: unknown): [string, string][] {
 
 /** Shows the first fields of an input in a few words, for people who do not read JSON. */
 export function InputSummary({ input, fieldsMax }: { input: unknown; fieldsMax: number }) {
+  if (dataHidden.value) return <span class="muted">The data is hidden.</span>;
   const fields = fieldsOf(input);
   return (
     <span class="input-summary">

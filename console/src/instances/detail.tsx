@@ -4,8 +4,9 @@ import { api } from '../shell/api.ts';
 import { useReloadOnEvents } from '../shell/events.ts';
 import { useLoad } from '../shell/load.ts';
 import { href, parameter, setParameters } from '../shell/router.ts';
+import { dataHidden } from '../shell/session.ts';
 import { Tabs } from '../ui/controls.tsx';
-import { Loaded, Problem } from '../ui/feedback.tsx';
+import { Hidden, Loaded, Problem } from '../ui/feedback.tsx';
 import { formatCount, formatDuration, formatTimesIn, Time } from '../ui/format.tsx';
 import { Json } from '../ui/json.tsx';
 import { Card, Facts, Page } from '../ui/page.tsx';
@@ -167,12 +168,18 @@ function InnerCause({ instance: { reason, workflow_instance_id: id } }: { instan
   );
 }
 
+function sentenceOf(message: string, step: string | undefined): string {
+  // The node hides only the reasons that quote an error.
+  if (message === '[hidden]') return `Step '${step ?? ''}' has failed; the text of its error is hidden`;
+  return message.startsWith('step ') ? `S${message.slice(1)}` : `The instance ${message}`;
+}
+
 function Reason({ instance, steps }: { instance: Instance; steps: readonly Step[] }) {
   const { reason } = instance;
   if (!reason) return null;
   const { message, workflow_instance_id: cause, task_definition_id: step } = reason;
   const nested = cause !== instance.workflow_instance_id;
-  const sentence = message.startsWith('step ') ? `S${message.slice(1)}` : `The instance ${message}`;
+  const sentence = sentenceOf(message, step);
   const others = step && !nested ? steps.filter((it) => reasonOfWait(it.task) && it.id !== step) : [];
   const calm = reason.kind === 'running' ? 'info' : 'warn';
   return (
@@ -196,7 +203,8 @@ function Views(props: { instance: Instance; steps: readonly Step[]; onChange: ()
     <Tabs label="View" options={VIEWS} value={view} onChange={(chosen) => setParameters({ view: chosen })}>
       <Problem error={error} />
       {view === 'effects' && <StandingEffects instance={instance} />}
-      {view === 'data' && (
+      {view === 'data' && dataHidden.value && <Hidden />}
+      {view === 'data' && !dataHidden.value && (
         <div class="columns instance-data">
           <Card title="Input">
             <Json label="Input" value={instance.input} />

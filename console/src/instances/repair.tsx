@@ -3,7 +3,7 @@ import { useState } from 'preact/hooks';
 import { api } from '../shell/api.ts';
 import { formatJson, readJson } from '../shell/json.ts';
 import { navigate } from '../shell/router.ts';
-import { may } from '../shell/session.ts';
+import { dataHidden, may } from '../shell/session.ts';
 import { Button, Field } from '../ui/controls.tsx';
 import { FormDialog } from '../ui/dialog.tsx';
 import { notify } from '../ui/feedback.tsx';
@@ -68,21 +68,23 @@ function RepairDialog({
 }
 
 export function StartAgainDialog({ instance, onClose }: { instance: Instance; onClose: () => void }) {
-  const [first] = useState(() => formatJson(instance.input));
+  const [first] = useState(() => (dataHidden.value ? '' : formatJson(instance.input)));
   // The status changes while the undo tasks run.
   const [failed] = useState(instance.status === 'failed');
   const [undo, setUndo] = useState(false);
   const effects = describeEffects(instance);
   async function start(value: (name: string) => string): Promise<void> {
     const path = { id: instance.workflow_instance_id };
-    const input = readJson(value('input'), 'The input');
+    const input = value('input') === '' ? undefined : readJson(value('input'), 'The input');
     const started =
-      failed || formatJson(input) !== first
+      failed || (input !== undefined && formatJson(input) !== first)
         ? await api('post', '/api/v1/instances/{id}/restart', { path, body: undo ? { input, undo } : { input } })
         : await api('post', '/api/v1/instances/{id}/retry', { path });
     started.warnings?.forEach(notify);
     navigate(['instances', started.workflow_instance_id]);
   }
+  const keepsHidden = dataHidden.value && !failed;
+  const hiddenNote = dataHidden.value ? ' The old input is hidden, because you may not read data.' : '';
   return (
     <FormDialog title="Start again" action="Start" onSubmit={start} onClose={onClose}>
       <p>A new instance starts with this input. All its tasks run again.</p>
@@ -98,8 +100,8 @@ export function StartAgainDialog({ instance, onClose }: { instance: Instance; on
           the undo tasks, and start only if they succeed
         </label>
       )}
-      <Field label="Input" hint="A JSON object.">
-        <textarea name="input" required rows={10} defaultValue={first} spellcheck={false} />
+      <Field label="Input" hint={`A JSON object.${hiddenNote}${keepsHidden ? ' Leave this empty to use it.' : ''}`}>
+        <textarea name="input" required={!keepsHidden} rows={10} defaultValue={first} spellcheck={false} />
       </Field>
     </FormDialog>
   );

@@ -3,7 +3,8 @@ import type { ComponentChildren } from 'preact';
 import { api, ApiError, type Schema } from '../shell/api.ts';
 import { useLoad } from '../shell/load.ts';
 import { href } from '../shell/router.ts';
-import { Loaded } from '../ui/feedback.tsx';
+import { dataHidden } from '../shell/session.ts';
+import { Hidden, Loaded } from '../ui/feedback.tsx';
 import { formatCount, formatDuration, formatTime, formatTimesIn, Time } from '../ui/format.tsx';
 import { Json } from '../ui/json.tsx';
 import { Facts } from '../ui/page.tsx';
@@ -65,8 +66,13 @@ export function StepPanel({ instance, step, onChange }: { instance: Instance; st
         />
         <Conditions of={step} />
         {step.nested.length > 0 && <NestedList step={step} />}
-        {task && isTask && <Input instance={instance} step={step} />}
-        {task?.result != null && (
+        {task && dataHidden.value && (
+          <Section title="Input and result">
+            <Hidden />
+          </Section>
+        )}
+        {task && isTask && !dataHidden.value && <Input instance={instance} step={step} />}
+        {task?.result != null && !dataHidden.value && (
           <Section title="Result">
             <Json label="Result" value={task.result} />
           </Section>

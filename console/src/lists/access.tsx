@@ -24,7 +24,7 @@ const SCOPE_PARTS = [
 
 function scopeText(scope: Schema<'KeyScope'> = {}): string {
   const lists = SCOPE_PARTS.map(({ name, label }) => scope[name] && `${label}: ${scope[name].join(', ')}`);
-  return [...lists, scope.rate && `Rate: ${scope.rate}`].filter(Boolean).join('; ');
+  return [...lists, scope.rate && `Rate: ${scope.rate}`, scope.hide_data && 'Data is hidden'].filter(Boolean).join('; ');
 }
 
 /** Keeps empty names, which the node refuses. Otherwise, "," would give a key for all names. */
@@ -34,6 +34,7 @@ function scopeOf(value: (name: string) => string): Schema<'KeyScope'> | undefine
     const text = value(name);
     if (text) scope[name] = text.split(',').map((it) => it.trim());
   }
+  if (value('hide_data')) scope.hide_data = true;
   return Object.keys(scope).length > 0 ? scope : undefined;
 }
 
@@ -48,6 +49,9 @@ function ScopeFields() {
       <Field label="Rate (optional)" hint="Limits messages, starts and signals, such as 100/1s.">
         <input name="rate" />
       </Field>
+      <label class="row">
+        <input type="checkbox" name="hide_data" /> Hide inputs, results, error texts and logs from viewer and operator
+      </label>
     </>
   );
 }

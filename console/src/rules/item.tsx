@@ -3,7 +3,7 @@ import type { Schema } from '../shell/api.ts';
 import { href, parameter, setParameters } from '../shell/router.ts';
 import { may } from '../shell/session.ts';
 import { Button, Choice, Tabs } from '../ui/controls.tsx';
-import { Empty, Problem } from '../ui/feedback.tsx';
+import { Empty, Hidden, Problem } from '../ui/feedback.tsx';
 import { Time } from '../ui/format.tsx';
 import { Page } from '../ui/page.tsx';
 import { Badge } from '../ui/status.tsx';
@@ -161,8 +161,10 @@ function Tools({ stored, draft, check }: PartProps) {
   return (
     <div class="card tools">
       <Tabs label="Tools" options={options} value={tab} onChange={(chosen) => setParameters({ tab: chosen })}>
-        {tab === 'values' && stored && <WindowLookup key={stored.version} window={stored} />}
-        {tab === 'try' && <Playground draft={draft} rules={rules} />}
+        {tab === 'values' &&
+          stored &&
+          (may('getWindow') ? <WindowLookup key={stored.version} window={stored} /> : <Hidden />)}
+        {tab === 'try' && (may('tryMessage') ? <Playground draft={draft} rules={rules} /> : <Hidden />)}
         {tab === 'replay' && <DraftReplay draft={draft} />}
         {tab === 'matches' && stored && <Matches rule={stored.id} />}
         {tab === 'changes' && (

@@ -3,8 +3,9 @@ import { api } from '../shell/api.ts';
 import { formatJson, stringify } from '../shell/json.ts';
 import { useLoad } from '../shell/load.ts';
 import { href, setParameters } from '../shell/router.ts';
+import { dataHidden } from '../shell/session.ts';
 import { Button } from '../ui/controls.tsx';
-import { Loaded } from '../ui/feedback.tsx';
+import { Hidden, Loaded } from '../ui/feedback.tsx';
 import { formatCount, Time } from '../ui/format.tsx';
 import { Facts } from '../ui/page.tsx';
 import { sample } from './playground.tsx';
@@ -47,9 +48,9 @@ export function Matches({ rule }: { rule: string }) {
                     <MessageLink id={message_id} at={at} />
                   </span>
                   <Time at={at} />
-                  {message && <Button onClick={() => tryMessage(message)}>Try</Button>}
+                  {message && !dataHidden.value && <Button onClick={() => tryMessage(message)}>Try</Button>}
                 </div>
-                {message && <code class="clip">{stringify(message)}</code>}
+                {message && (dataHidden.value ? <Hidden /> : <code class="clip">{stringify(message)}</code>)}
               </div>
             ))}
           </>

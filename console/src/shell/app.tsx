@@ -8,7 +8,7 @@ import { Login, LoginAgain } from './login.tsx';
 import { Navigation } from './navigation.tsx';
 import { SECTIONS, type PageEntry } from './pages.ts';
 import { route } from './router.ts';
-import { identity, loginNeeded, may } from './session.ts';
+import { dataHidden, identity, loginNeeded, may } from './session.ts';
 import { UNLISTED_PAGES, WORK_SECTIONS } from './work-pages.ts';
 
 export function App() {
@@ -45,7 +45,11 @@ function LoadedPage({ page }: { page: PageEntry }) {
 function NoPage({ exists }: { exists: boolean }) {
   return exists ? (
     <Page title="No access">
-      <Empty title="Your roles do not allow this page">Ask an administrator for a role that allows it.</Empty>
+      {dataHidden.value ? (
+        <Empty title="This page is hidden">It needs the right to read data, or another role.</Empty>
+      ) : (
+        <Empty title="Your roles do not allow this page">Ask an administrator for a role that allows it.</Empty>
+      )}
     </Page>
   ) : (
     <Page title="Not found">

@@ -11,7 +11,7 @@ import { SECTIONS, type PageEntry } from './pages.ts';
 import { theme, timeZone } from './preferences.ts';
 import { href, mayDiscard } from './router.ts';
 import { NamespaceSelector } from './selector.tsx';
-import { identity, login, logOut, may } from './session.ts';
+import { dataHidden, identity, login, logOut, may } from './session.ts';
 import { WORK_SECTIONS } from './work-pages.ts';
 
 export function Brand() {
@@ -95,6 +95,7 @@ function User() {
         </div>
         {login.value?.token && <Button kind="quiet" icon="leave" label="Log out" onClick={() => leave.run()} />}
       </div>
+      {dataHidden.value && <p class="muted small">Data is hidden from you.</p>}
       <Problem error={leave.error} />
     </>
   );

@@ -30,6 +30,8 @@ export const loginNeeded = computed(() => login.value?.logged_in === false || na
 export const showsNamespaces = computed(
   () => namespace !== DEFAULT_NAMESPACE || namespaces.value.some((it) => it.name !== DEFAULT_NAMESPACE),
 );
+/** Whether the user lacks the right to read data. The node then sends `[hidden]` in its place. */
+export const dataHidden = computed(() => identity.value?.scope?.hide_data === true);
 
 let restoring: Promise<void> | undefined;
 

@@ -26,6 +26,11 @@ export function Problem({ error }: { error: unknown }) {
 }
 
 /** Stands in for a list without rows, and says how to get some. */
+/** Stands in place of data, or of a tool that shows data, if the user may not read it. */
+export function Hidden() {
+  return <p class="muted">Hidden, because you may not read data.</p>;
+}
+
 export function Empty({ title, children }: { title: string; children?: ComponentChildren }) {
   return (
     <div class="empty">

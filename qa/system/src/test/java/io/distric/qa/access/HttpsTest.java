@@ -74,7 +74,7 @@ final class HttpsTest {
         List.of(
             "tls.clients",
             "client=*.apps.example.com, viewer=ops.example.com, finance=maria.apps.example.com,"
-                + " pay/client=pay.example.com"));
+                + " pay/client=pay.example.com, viewer:hide-data=help.apps.example.com"));
     return settings.toArray(String[]::new);
   }
 
@@ -96,6 +96,19 @@ final class HttpsTest {
     assertEquals(403, send("ops", "", HttpVersion.HTTP_1_1).status());
     assertEquals(401, send("other", "", HttpVersion.HTTP_1_1).status());
     assertEquals(401, send("app", "dk_wrong", HttpVersion.HTTP_1_1).status());
+  }
+
+  @Test
+  void shouldLeaveOnlyTheRolesWithoutDataToACertificateThatHidesIt() throws Exception {
+    // given
+    authority.sign("help", "dns:help.apps.example.com");
+
+    // when
+    Answer refused = send("help", "", HttpVersion.HTTP_1_1);
+
+    // then
+    assertEquals(List.of("viewer"), roles("help"));
+    assertTrue(refused.body().contains("may not read data"), refused.body());
   }
 
   @Test

@@ -57,7 +57,7 @@ final class NamespaceRolesTest {
             "oidc.audience",
             "api",
             "oidc.roles",
-            "admin=platform, pay/viewer=one, pay/finance=one, pay/viewer=two, pay2/author=two");
+            "admin=platform, pay/viewer=one, pay/finance=one, pay/viewer=two, pay2/author=two," + " pay2/viewer:hide-data=help");
     admin = node.node().key().orElseThrow();
     pay = new Team(node, "pay");
     pay2 = new Team(node, "pay2");
@@ -88,27 +88,8 @@ final class NamespaceRolesTest {
 
   @Test
   void shouldLogInAPersonWithoutARoleInDefault() throws Exception {
-    // given
-    Tab tab = new Tab();
-    String url = tab.settled(node, "/sso").headers().firstValue("Location").orElseThrow();
-    JsonObject claims =
-        JsonObject.of(
-            "aud",
-            "console",
-            "sub",
-            "ada",
-            "name",
-            "Ada",
-            "groups",
-            "two",
-            "nonce",
-            parameter(url, "nonce"));
-    provider.tokens =
-        Answer.of(
-            JsonObject.of("id_token", provider.sign("JWT", claims), "access_token", "opaque"));
-
     // when
-    tab.settled(node, "/sso-callback?code=c&state=" + parameter(url, "state"));
+    Tab tab = signOn("two");
 
     // then
     assertTrue(tab.load(node).getBoolean("logged_in"));
@@ -120,6 +101,17 @@ final class NamespaceRolesTest {
     tab.token = "";
     expect(426, "this path is a stream", tab.settled(node, stream + "pay2"));
     expect(403, WRONG, tab.settled(node, stream + "default"));
+  }
+
+  @Test
+  void shouldHideDataFromTheTokensAndLoginsOfAGroup() throws Exception {
+    // when
+    Tab tab = signOn("help");
+
+    // then
+    expect(403, "DC-5171", tab.settled(node, "/api/v1/decisions"));
+    expect(403, "DC-5171", Team.call(node, token("help"), "pay2", "GET /decisions"));
+    expect(200, "instances", tab.settled(node, "/api/v1/instances"));
   }
 
   @Test
@@ -300,6 +292,28 @@ final class NamespaceRolesTest {
     String request = "POST /tickets {\"path\": \"/api/v1/stream\"}";
     return "GET /stream?ticket="
         + Team.json(Team.call(node, key, namespace, request)).getString("ticket");
+  }
+
+  private static Tab signOn(String group) throws Exception {
+    Tab tab = new Tab();
+    String url = tab.settled(node, "/sso").headers().firstValue("Location").orElseThrow();
+    JsonObject claims =
+        JsonObject.of(
+            "aud",
+            "console",
+            "sub",
+            "ada",
+            "name",
+            "Ada",
+            "groups",
+            group,
+            "nonce",
+            parameter(url, "nonce"));
+    provider.tokens =
+        Answer.of(
+            JsonObject.of("id_token", provider.sign("JWT", claims), "access_token", "opaque"));
+    tab.settled(node, "/sso-callback?code=c&state=" + parameter(url, "state"));
+    return tab;
   }
 
   private static String identity(String key, String namespace) {

@@ -85,6 +85,30 @@ final class SecureForwardingTest {
   }
 
   @Test
+  void shouldHideDataInARequestThatWasPassedOn() throws Exception {
+    // given
+    String body = "{\"client\": \"help\", \"roles\": [\"viewer\"], \"scope\": {\"hide_data\": true}}";
+    String key = LocalNode.object(post("/api/v1/tokens", body)).getString("key");
+    post("/api/v1/messages", "{\"message_id\": \"m18\", \"amount\": 200}");
+    HttpRequest stream =
+        HttpRequest.newBuilder(URI.create(other + "/api/v1/stream?from=start&type=rule.emitted"))
+            .headers("X-API-Key", key, "Accept", "text/event-stream")
+            .build();
+    HttpRequest search =
+        HttpRequest.newBuilder(URI.create(other + "/api/v1/decisions")).header("X-API-Key", key).build();
+    LocalCluster.await(
+        "the refusal", () -> client.send(search, BodyHandlers.ofString()).body().contains("DC-5171"));
+
+    // when
+    try (Stream<String> lines = client.send(stream, BodyHandlers.ofLines()).body()) {
+      String event = lines.filter(line -> line.contains("m18")).findFirst().orElseThrow();
+
+      // then
+      assertTrue(event.contains("\"data\":\"[hidden]\""), event);
+    }
+  }
+
+  @Test
   void shouldTellAClientWithOnlyACertificateWhereToGo() throws Exception {
     // when
     HttpResponse<String> far = withCertificate(other);
