@@ -282,6 +282,6 @@ final class HiddenDataTest {
       assertTrue(printed.contains("hidden") && !printed.contains(MARK), command + ": " + printed);
     }
     assertTrue(api.run(0, support, "token whoami").contains("hide_data"));
-    assertTrue(api.run(1, support, "message list").contains("needs the right to read data"));
+    assertTrue(api.run(6, support, "message list").contains("needs the right to read data"));
   }
 }

@@ -57,7 +57,8 @@ final class NamespaceRolesTest {
             "oidc.audience",
             "api",
             "oidc.roles",
-            "admin=platform, pay/viewer=one, pay/finance=one, pay/viewer=two, pay2/author=two," + " pay2/viewer:hide-data=help");
+            "admin=platform, pay/viewer=one, pay/finance=one, pay/viewer=two, pay2/author=two,"
+                + " pay2/viewer:hide-data=help");
     admin = node.node().key().orElseThrow();
     pay = new Team(node, "pay");
     pay2 = new Team(node, "pay2");
@@ -107,6 +108,7 @@ final class NamespaceRolesTest {
   void shouldHideDataFromTheTokensAndLoginsOfAGroup() throws Exception {
     // when
     Tab tab = signOn("help");
+    tab.load(node);
 
     // then
     expect(403, "DC-5171", tab.settled(node, "/api/v1/decisions"));

@@ -87,7 +87,8 @@ final class SecureForwardingTest {
   @Test
   void shouldHideDataInARequestThatWasPassedOn() throws Exception {
     // given
-    String body = "{\"client\": \"help\", \"roles\": [\"viewer\"], \"scope\": {\"hide_data\": true}}";
+    String body =
+        "{\"client\": \"help\", \"roles\": [\"viewer\"], \"scope\": {\"hide_data\": true}}";
     String key = LocalNode.object(post("/api/v1/tokens", body)).getString("key");
     post("/api/v1/messages", "{\"message_id\": \"m18\", \"amount\": 200}");
     HttpRequest stream =
@@ -95,9 +96,12 @@ final class SecureForwardingTest {
             .headers("X-API-Key", key, "Accept", "text/event-stream")
             .build();
     HttpRequest search =
-        HttpRequest.newBuilder(URI.create(other + "/api/v1/decisions")).header("X-API-Key", key).build();
+        HttpRequest.newBuilder(URI.create(other + "/api/v1/decisions"))
+            .header("X-API-Key", key)
+            .build();
     LocalCluster.await(
-        "the refusal", () -> client.send(search, BodyHandlers.ofString()).body().contains("DC-5171"));
+        "the refusal",
+        () -> client.send(search, BodyHandlers.ofString()).body().contains("DC-5171"));
 
     // when
     try (Stream<String> lines = client.send(stream, BodyHandlers.ofLines()).body()) {

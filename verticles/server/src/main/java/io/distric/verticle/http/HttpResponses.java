@@ -13,8 +13,8 @@ import io.vertx.core.http.HttpServerResponse;
 import java.util.Objects;
 
 /**
- * Sends JSON and errors as HTTP responses. Does nothing if the client has disconnected. The answer
- * to a {@link FilteredRequest} has no data.
+ * Sends JSON and errors as HTTP responses. Does nothing if the client has disconnected. Applies the
+ * {@link AnswerFilter} of a request.
  */
 public final class HttpResponses {
 
@@ -40,8 +40,7 @@ public final class HttpResponses {
     if (problem.code().equals(ProblemCode.UNAUTHORIZED.code())) {
       response.putHeader(CHALLENGE, BearerChallenge.of(problem));
     }
-    Problem shown =
-        request instanceof FilteredRequest ? FilteredRequest.withoutData(problem) : problem;
+    Problem shown = AnswerFilter.of(request) == null ? problem : AnswerFilter.withoutData(problem);
     Buffer body = Buffer.buffer(ProblemJson.bytes(shown, path(request)));
     return write(request, problem.status(), PROBLEM, body);
   }
@@ -49,8 +48,9 @@ public final class HttpResponses {
   /** Sends a body of any media type. The future completes when it has been sent. */
   public static Future<Void> send(
       HttpServerRequest request, int status, CharSequence mediaType, Buffer body) {
-    if (request instanceof FilteredRequest filtered) {
-      return filtered
+    AnswerFilter filter = AnswerFilter.of(request);
+    if (filter != null) {
+      return filter
           .withoutData(body)
           .compose(
               shown -> write(request, status, JSON, shown),

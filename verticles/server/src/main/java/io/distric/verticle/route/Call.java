@@ -3,8 +3,8 @@ package io.distric.verticle.route;
 import io.distric.access.Client;
 import io.distric.access.NamePatterns;
 import io.distric.catalog.log.Author;
+import io.distric.verticle.http.AnswerFilter;
 import io.distric.verticle.http.ClientAddress;
-import io.distric.verticle.http.FilteredRequest;
 import io.distric.verticle.http.VisibleFields;
 import io.distric.verticle.http.Warnings;
 import io.vertx.core.Vertx;
@@ -22,7 +22,7 @@ public final class Call {
 
   private static final Client UNIDENTIFIED = new Client(Client.ANONYMOUS, Set.of());
 
-  private static final String FILTERED = FilteredRequest.class.getName();
+  private static final String FILTERED = AnswerFilter.class.getName();
 
   private final RoutingContext context;
   private final Client client;
@@ -87,7 +87,7 @@ public final class Call {
 
   /** From now on, the answer keeps only some fields, and errors and warnings have no data. */
   void filter(VisibleFields fields) {
-    context.put(FILTERED, new FilteredRequest(context.request(), fields));
+    context.put(FILTERED, new AnswerFilter(vertx(), fields).attachTo(context.request()));
   }
 
   public HttpServerResponse response() {
@@ -96,7 +96,7 @@ public final class Call {
 
   /** Returns the warnings for the response. A filtered answer does not have their texts. */
   public Warnings warnings() {
-    return request() instanceof FilteredRequest
+    return AnswerFilter.of(request()) != null
         ? Warnings.hidden(context.response())
         : warningsWithoutData();
   }

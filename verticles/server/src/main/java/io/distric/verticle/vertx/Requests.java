@@ -21,7 +21,26 @@ public final class Requests {
     void endHandler(@Nullable Handler<Void> handler);
   }
 
+  private static final class WithNote extends HttpServerRequestWrapper {
+    private final Object note;
+
+    WithNote(HttpServerRequest request, Object note) {
+      super((HttpServerRequestInternal) request);
+      this.note = note;
+    }
+  }
+
   private Requests() {}
+
+  /** Returns a request that carries an object to the code that answers it. */
+  public static HttpServerRequest withNote(HttpServerRequest request, Object note) {
+    return new WithNote(request, note);
+  }
+
+  /** Returns the object of {@link #withNote}, or null if the request has none. */
+  public static @Nullable Object noteOf(HttpServerRequest request) {
+    return request instanceof WithNote wrapped ? wrapped.note : null;
+  }
 
   /** Returns a request that comes from another address. */
   public static HttpServerRequest from(HttpServerRequest request, Supplier<SocketAddress> address) {

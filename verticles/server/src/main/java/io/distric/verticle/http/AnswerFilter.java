@@ -2,25 +2,27 @@ package io.distric.verticle.http;
 
 import io.distric.api.Problem;
 import io.distric.api.ProblemCode;
+import io.distric.verticle.vertx.Requests;
 import io.vertx.core.Future;
+import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerRequest;
-import io.vertx.core.internal.http.HttpServerRequestInternal;
-import io.vertx.core.internal.http.HttpServerRequestWrapper;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A request of a client that may not read data, for an operation whose answers can have data.
- * {@link HttpResponses} removes it.
+ * Removes the data from the answer to one request. {@link HttpResponses} applies it.
+ *
+ * @param fields the fields that the answer may have
  */
-public final class FilteredRequest extends HttpServerRequestWrapper {
+public record AnswerFilter(Vertx vertx, VisibleFields fields) {
 
-  private static final Logger LOG = LoggerFactory.getLogger(FilteredRequest.class);
+  private static final Logger LOG = LoggerFactory.getLogger(AnswerFilter.class);
 
   /** Errors whose texts describe only the request, the catalog or the node. */
   private static final Set<String> WITHOUT_DATA =
@@ -51,19 +53,21 @@ public final class FilteredRequest extends HttpServerRequestWrapper {
           .map(ProblemCode::code)
           .collect(Collectors.toUnmodifiableSet());
 
-  private final VisibleFields fields;
+  /** Returns a request whose answer passes this filter. */
+  public HttpServerRequest attachTo(HttpServerRequest request) {
+    return Requests.withNote(request, this);
+  }
 
-  /** Wraps a request whose answer may have these fields. */
-  public FilteredRequest(HttpServerRequest request, VisibleFields fields) {
-    super((HttpServerRequestInternal) request);
-    this.fields = fields;
+  /** Returns the filter of a request, or null if its answer can have data. */
+  public static @Nullable AnswerFilter of(HttpServerRequest request) {
+    return Requests.noteOf(request) instanceof AnswerFilter filter ? filter : null;
   }
 
   /** Filters a body on a worker thread, because a page can be large. Fails if it is no JSON. */
   Future<Buffer> withoutData(Buffer body) {
-    return context()
+    return vertx
         .executeBlocking(() -> Buffer.buffer(fields.filter(body.getBytes())), false)
-        .onFailure(bug -> LOG.error("The answer for {} is withheld because of a bug", path(), bug));
+        .onFailure(bug -> LOG.error("An answer is withheld because of a bug", bug));
   }
 
   /** Returns an error with only its code and title, unless its text cannot have data. */
