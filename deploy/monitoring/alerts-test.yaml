@@ -80,6 +80,28 @@ tests:
             exp_annotations: {summary: "the TLS certificate of a expires within 10d 0h 0m 0s"}
   - interval: 1m
     input_series:
+      - {series: 'distric_backup_age{instance="a"}', values: '0+60x50'}
+      - {series: 'distric_backup_interval{instance="a"}', values: '900x50'}
+      - {series: 'distric_backup_failing{instance="a"}', values: '0x15 1x35'}
+      - {series: 'distric_backup_age{instance="daily"}', values: '80000+60x50'}
+      - {series: 'distric_backup_interval{instance="daily"}', values: '86400x50'}
+      - {series: 'distric_backup_failing{instance="daily"}', values: '0x44 1x5'}
+    alert_rule_test:
+      - eval_time: 35m
+        alertname: DistricBackupTooOld
+        exp_alerts: []
+      - eval_time: 45m
+        alertname: DistricBackupTooOld
+        exp_alerts:
+          - exp_labels: {instance: a, severity: critical}
+            exp_annotations: {summary: "a knows no good backup from the last 45m 0s"}
+      - eval_time: 50m
+        alertname: DistricBackupFails
+        exp_alerts:
+          - exp_labels: {instance: a, severity: warning}
+            exp_annotations: {summary: "scheduled backups fail; distric doctor on a gives the reason"}
+  - interval: 1m
+    input_series:
       - {series: 'distric_webhooks_failing{instance="a"}', values: '2x20'}
       - {series: 'distric_webhooks_failing{instance="b"}', values: '2x20'}
     alert_rule_test:

@@ -87,6 +87,18 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "the TLS certificate of {{ $labels.instance }} expires within {{ $value | humanizeDuration }}"
+      - alert: DistricBackupTooOld
+        expr: distric_backup_age > 2 * distric_backup_interval + 600
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} knows no good backup from the last {{ $value | humanizeDuration }}"
+      - alert: DistricBackupFails
+        expr: distric_backup_failing > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "scheduled backups fail; distric doctor on {{ $labels.instance }} gives the reason"
       - alert: DistricHistoryBehind
         expr: distric_history_lag > 300
         for: 5m

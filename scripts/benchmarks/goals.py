@@ -114,6 +114,20 @@ GOALS = (
         lambda it: all(it[f"{cost}_ratio"].median <= 0.65 for cost in ("cpu", "heap", "disk")),
     ),
     Goal(
+        "backups",
+        "rate of workflows with a backup every 5 s, compared with that without",
+        "{rate_share}",
+        "at least 90 %",
+        lambda it: it["rate_share"].median >= 90,
+    ),
+    Goal(
+        "backups",
+        "heap for a small and a large backup",
+        "{small_heap} for {small_size}, {large_heap} for {large_size}",
+        "the same, within 4 MB",
+        lambda it: it["large_heap"].median <= it["small_heap"].median + 4,
+    ),
+    Goal(
         "availability",
         "requests with a receipt within one second, under faults",
         "{prompt:floor}; {lost:exact} acknowledged messages lost",

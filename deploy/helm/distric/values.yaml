@@ -24,6 +24,21 @@ tls:
   coordinatorSecret: distric-coordinator-tls
   workerSecret: distric-worker-tls
 
+backup:
+  # s3://BUCKET/PREFIX, or a folder in the volume of `claim`, such as /backups/prod. Empty: no scheduled backups.
+  target: ""
+  every: 15m
+  keep: 30d
+  # Secret with the file `backup.key`, from `distric backup key backup.key`. Keep a copy outside of this cluster.
+  keySecret: distric-backup-key
+  # For S3: the URL of a store other than Amazon's, and the region of the bucket.
+  endpoint: ""
+  region: ""
+  # For S3: secret with `access-key` and `secret-key`. Empty: the AWS variables in coordinators.env, or the role of the machine.
+  accessSecret: ""
+  # For a folder: a claim with the mode ReadWriteMany, which all coordinators mount at /backups.
+  claim: ""
+
 # Configuration keys of all nodes, as in docs/reference/configuration.md. Those of `coordinators.config` and
 # `workers.config` take precedence.
 config: {}

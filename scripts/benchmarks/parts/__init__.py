@@ -2,6 +2,7 @@
 
 from benchmarks.parts import (
     availability,
+    backups,
     cluster_decisions,
     decisions,
     engines,
@@ -37,5 +38,6 @@ USUAL = (
     workers.PART,
     five.PART,
     namespaces.PART,
+    backups.PART,
 )
 PARTS = {part.name: part for part in (*USUAL, availability.PART)}

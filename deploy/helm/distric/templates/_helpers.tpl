@@ -62,6 +62,13 @@ cluster:
 replica:
   host: 0.0.0.0
   port: 7600
+{{- with .Values.backup }}
+{{- if .target }}
+backup:
+  {{- pick . "target" "every" "keep" "endpoint" "region" | toYaml | nindent 2 }}
+  keyFile: /etc/distric/backup-key/backup.key
+{{- end }}
+{{- end }}
 {{- end }}
 
 {{/* The pod settings that coordinators and workers have in common. */}}

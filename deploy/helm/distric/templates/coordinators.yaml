@@ -1,5 +1,7 @@
 {{- $values := .Values.coordinators }}
 {{- $https := dig "http" "tls" (dig "http" "tls" false .Values.config) $values.config }}
+{{- /* An upgrade with --reuse-values has no defaults for values that the installed chart lacks. */}}
+{{- $backup := .Values.backup | default dict }}
 {{- $part := dict "root" . "component" "coordinator" "values" $values "tlsSecret" .Values.tls.coordinatorSecret }}
 apiVersion: apps/v1
 kind: StatefulSet
@@ -47,6 +49,12 @@ spec:
             - name: DISTRIC_AUTHORITIES
               value: /etc/distric/tls/ca.crt
             {{- end }}
+            {{- if and $backup.target $backup.accessSecret }}
+            - name: DISTRIC_BACKUP_ACCESS_KEY_FILE
+              value: /etc/distric/backup-access/access-key
+            - name: DISTRIC_BACKUP_SECRET_KEY_FILE
+              value: /etc/distric/backup-access/secret-key
+            {{- end }}
             - name: DISTRIC_JAVA_OPTS
               value: {{ $values.javaOptions | quote }}
             {{- with $values.env }}
@@ -84,9 +92,35 @@ spec:
           volumeMounts:
             - name: data
               mountPath: /var/lib/distric
+            {{- if $backup.target }}
+            - {name: backup-key, mountPath: /etc/distric/backup-key}
+            {{- if $backup.accessSecret }}
+            - {name: backup-access, mountPath: /etc/distric/backup-access}
+            {{- end }}
+            {{- if $backup.claim }}
+            - {name: backup-folder, mountPath: /backups}
+            {{- end }}
+            {{- end }}
             {{- include "distric.mounts" $part | nindent 12 }}
       volumes:
         {{- include "distric.volumes" $part | nindent 8 }}
+        {{- if $backup.target }}
+        - name: backup-key
+          secret:
+            secretName: {{ required "backup.keySecret must name the secret with backup.key" $backup.keySecret }}
+            defaultMode: 0440
+        {{- with $backup.accessSecret }}
+        - name: backup-access
+          secret:
+            secretName: {{ . }}
+            defaultMode: 0440
+        {{- end }}
+        {{- with $backup.claim }}
+        - name: backup-folder
+          persistentVolumeClaim:
+            claimName: {{ . }}
+        {{- end }}
+        {{- end }}
   volumeClaimTemplates:
     - metadata:
         name: data

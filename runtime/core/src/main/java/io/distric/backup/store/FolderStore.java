@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -79,7 +80,7 @@ record FolderStore(Path root) implements ObjectStore {
     } catch (NoSuchFileException none) {
       // The first object creates the folder.
     } catch (DirectoryIteratorException failed) {
-      throw explained(failed.getCause());
+      throw explained(Objects.requireNonNull(failed.getCause(), "it always has a cause"));
     } catch (FileSystemException failed) {
       throw explained(failed);
     }

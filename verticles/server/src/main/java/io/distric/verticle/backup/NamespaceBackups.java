@@ -15,6 +15,7 @@ import java.net.Proxy;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -41,11 +42,13 @@ public final class NamespaceBackups {
 
   private final Fronts fronts;
   private final Tickets tickets;
+  private final InstantSource clock;
 
   /** By the ids of the namespaces. */
   private final Map<String, NodeBackup> local = new ConcurrentHashMap<>();
 
-  public NamespaceBackups(Fronts fronts, Tickets tickets) {
+  public NamespaceBackups(Fronts fronts, Tickets tickets, InstantSource clock) {
+    this.clock = clock;
     this.tickets = tickets;
     this.fronts = fronts;
   }
@@ -121,7 +124,7 @@ public final class NamespaceBackups {
       return;
     }
     // The port for clients may have no TLS, so the key of the cluster is not sent there.
-    long end = System.currentTimeMillis() + Tickets.LIFETIME.toMillis();
+    long end = clock.millis() + Tickets.LIFETIME.toMillis();
     String ticket =
         tickets
             .create(fronts.clusterKey(), namespace.name(), Tickets.Stream.BACKUP, Map.of(), end)

@@ -44,6 +44,7 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -196,7 +197,8 @@ public final class Node implements RunningNode {
     identity = home.identity;
 
     NodePorts opened = new NodePorts(home);
-    NamespaceBackups backups = new NamespaceBackups(opened.fronts(), home.clients.tickets());
+    NamespaceBackups backups =
+        new NamespaceBackups(opened.fronts(), home.clients.tickets(), InstantSource.system());
     NamespaceMetrics metrics =
         new NamespaceMetrics(identity.nodeId(), budgets::namespaces, System::nanoTime);
     NamespaceSubject namespaces = new NamespaceSubject(home, budgets, metrics);
