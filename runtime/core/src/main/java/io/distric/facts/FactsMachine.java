@@ -156,6 +156,11 @@ public final class FactsMachine implements LogMachine {
     return state.kept.view();
   }
 
+  /** Returns whether a kept message was received before a time, in milliseconds since the epoch. */
+  public synchronized boolean keepsMessageBefore(long time) {
+    return state.kept.oldest() < time;
+  }
+
   /** Returns the notes about ids of counted messages that were forgotten early. Any thread. */
   public ForgottenIds forgottenIds() {
     return forgottenIds;

@@ -38,6 +38,11 @@ public final class FactsSettings {
     return config.journal().messages() && config.facts().keptBytesMax().bytes() > 0;
   }
 
+  /** Returns how often the leader has to free expired data, if not less often than an interval. */
+  public long intervalNanos(Duration interval) {
+    return Duration.ofMillis(config.coordinate().idleMillis(interval)).toNanos();
+  }
+
   /** Adds the gauges of the data and its limits. */
   public void measure(StoredMeters meters, Supplier<FactsGauges> state) {
     meters.add("facts.windowBytesMax", () -> state.get().windowBytes(), windows::configured);

@@ -31,6 +31,11 @@ final class KeptStore {
     return bytes;
   }
 
+  /** Returns the time of receipt by which the first chunk expires; the maximum without one. */
+  long oldest() {
+    return chunks.isEmpty() ? Long.MAX_VALUE : chunks.getFirst().newest();
+  }
+
   KeptMessages view() {
     return new KeptMessages(List.copyOf(chunks), droppedUntil);
   }

@@ -276,6 +276,15 @@ public final class Metrics {
   /** Gauge: size of the event journal in bytes, by tag {@link #PARTITION}. */
   public static final String JOURNAL_BYTES = "distric.journal.bytes";
 
+  /** Gauge: 1 if {@code journal.retention} is an upper limit; 0 if only full files are deleted. */
+  public static final String RETENTION_UPPER_LIMIT = "distric.retention.upper.limit";
+
+  /**
+   * Gauge: seconds by which the removal of old data from the disk exceeds {@code
+   * coordinate.purgeWithin}; 0 if it is on time.
+   */
+  public static final String PURGE_OVERDUE = "distric.purge.overdue.seconds";
+
   /** Gauge: 1 if a namespace that this node should hold accepts messages on it, else 0. */
   public static final String NAMESPACE_READY = "distric.namespace.ready";
 

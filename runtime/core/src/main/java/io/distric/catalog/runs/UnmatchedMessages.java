@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
@@ -24,7 +25,7 @@ public final class UnmatchedMessages {
 
   private final long bytesMax;
   private final Scope scope;
-  private final Map<String, Event.MessageAccepted> byId = new LinkedHashMap<>();
+  private final SequencedMap<String, Event.MessageAccepted> byId = new LinkedHashMap<>();
   private long bytes;
   private long second;
   private int acceptedInSecond;
@@ -66,6 +67,13 @@ public final class UnmatchedMessages {
     while (bytes > scope.memory(bytesMax)) {
       bytes -= size(oldest.next());
       oldest.remove();
+    }
+  }
+
+  /** Removes the messages that arrived before a time, in milliseconds since the epoch. */
+  public synchronized void expire(long before) {
+    while (!byId.isEmpty() && byId.firstEntry().getValue().time() < before) {
+      bytes -= size(byId.pollFirstEntry().getValue());
     }
   }
 

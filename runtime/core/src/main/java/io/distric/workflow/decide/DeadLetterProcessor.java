@@ -5,6 +5,7 @@ import io.distric.api.Status;
 import io.distric.command.EngineFeature;
 import io.distric.workflow.state.DeadLetters;
 import io.distric.workflow.state.EngineState;
+import io.distric.workflow.state.Expiry;
 import io.distric.workflow.state.FailureKind;
 import io.distric.workflow.state.InstanceHeader;
 import io.distric.workflow.state.InstanceState;
@@ -13,7 +14,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 
-/** Removes dead letters on request, or because they exceed their limit. */
+/** Removes dead letters on request, or because they exceed their limit or their age. */
 final class DeadLetterProcessor {
 
   /** Maximum number of dead letters that one command removes for the limit. */
@@ -38,6 +39,13 @@ final class DeadLetterProcessor {
             ? report(decision, state, state.deadLetters.excess(bytesMax, REMOVALS_MAX))
             : state.deadLetters.excess(bytesMax, Integer.MAX_VALUE);
     decision.change(state.deadLetters, new DeadLetters.Discarded(removed));
+  }
+
+  /** Decides to remove expired data. If more remains, the next timer is due at once. */
+  static void expire(Decision decision, EngineState state, Expiry expiry) {
+    List<UUID> expired = expiry.deadLetters(REMOVALS_MAX, EntryBudget.BYTES_MAX);
+    decision.change(state.deadLetters, new DeadLetters.Discarded(expired));
+    decision.change(state.refused, expiry.refusedRecords());
   }
 
   /** Adds the events of as many dead letters as one entry may read, and returns these. */

@@ -11,6 +11,7 @@ import io.distric.workflow.plan.WorkflowLanguage;
 import io.distric.workflow.state.Cooldowns;
 import io.distric.workflow.state.DeepStack;
 import io.distric.workflow.state.EngineState;
+import io.distric.workflow.state.Expiry;
 import io.distric.workflow.state.InstanceIds;
 import io.distric.workflow.state.InstanceState;
 import io.distric.workflow.state.MoveEffect;
@@ -278,6 +279,10 @@ public final class EntryProcessor {
     new BroadcastProcessor(state, budget, this::decide).resume();
     if (state.keptSignals.nextExpiry() <= state.now) {
       var _ = decide(d -> RuleSignals.expireDue(d, state));
+    }
+    Expiry expiry = new Expiry(state);
+    if (expiry.next() <= state.now) {
+      var _ = decide(d -> DeadLetterProcessor.expire(d, state, expiry));
     }
     if (state.cooldowns.nextExpiry() <= state.now) {
       Cooldowns.Swept swept = new Cooldowns.Swept(state.now, state.limits.timersPerAdvance());

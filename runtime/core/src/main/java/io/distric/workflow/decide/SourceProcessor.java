@@ -4,6 +4,7 @@ import io.distric.command.Command;
 import io.distric.command.RefusedRecord;
 import io.distric.command.SourceOffset;
 import io.distric.workflow.state.EngineState;
+import io.distric.workflow.state.RefusedRecords;
 import io.distric.workflow.state.SourcePositions;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -33,7 +34,7 @@ final class SourceProcessor {
             .map(record -> record.stored(now))
             .toList();
     if (!added.isEmpty()) {
-      decision.change(state.refused, added);
+      decision.change(state.refused, new RefusedRecords.Added(added));
     }
     decision.change(
         state.sources, new SourcePositions.Progress(advance.part(), advance.next(), null, now));

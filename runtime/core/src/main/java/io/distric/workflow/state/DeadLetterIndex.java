@@ -103,6 +103,12 @@ final class DeadLetterIndex {
     return StreamSupport.stream(byRemoval.spliterator(), false);
   }
 
+  /** Returns the entries of a kind, the first failure first. */
+  Stream<Entry> ofKind(FailureKind kind) {
+    Iterable<Entry> rest = () -> byRemoval.after(new Entry(0, 0, 0, Long.MIN_VALUE, kind, 0));
+    return StreamSupport.stream(rest.spliterator(), false).takeWhile(it -> it.kind == kind);
+  }
+
   /** Returns all entries, the first failure first. */
   Stream<Entry> byAge() {
     return inOrderOfRemoval().sorted(BY_AGE);

@@ -80,6 +80,30 @@ public final class DeadLetters implements StatePart<DeadLetters.Change> {
     return excess;
   }
 
+  /** Returns the time of the first failure; {@link Long#MAX_VALUE} if there is no dead letter. */
+  long oldest() {
+    long oldest = Long.MAX_VALUE;
+    for (FailureKind kind : FailureKind.values()) {
+      oldest = Math.min(oldest, index.ofKind(kind).findFirst().map(Entry::failedAt).orElse(oldest));
+    }
+    return oldest;
+  }
+
+  /** Returns dead letters that have failed up to a time, until a number or a memory is reached. */
+  List<UUID> failedUntil(long time, int countMax, long bytesMax) {
+    List<UUID> found = new ArrayList<>();
+    long bytes = 0;
+    for (FailureKind kind : FailureKind.values()) {
+      Iterator<Entry> old = index.ofKind(kind).takeWhile(it -> it.failedAt() <= time).iterator();
+      while (found.size() < countMax && bytes < bytesMax && old.hasNext()) {
+        Entry next = old.next();
+        found.add(next.id());
+        bytes += next.bytes();
+      }
+    }
+    return found;
+  }
+
   private Stream<Entry> candidates(long bytesMax) {
     if (!state.has(EngineFeature.DEAD_LETTERS_ON_DISK)) {
       return index.byAge();

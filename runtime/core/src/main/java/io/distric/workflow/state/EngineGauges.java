@@ -96,7 +96,7 @@ public record EngineGauges(
         state.ready.clients.tasks(),
         state.sessions.names(),
         Math.min(
-            Math.min(state.timers.next(), nextLimit),
+            Math.min(Math.min(state.timers.next(), nextLimit), new Expiry(state).next()),
             Math.min(
                 Math.min(state.keptSignals.nextExpiry(), state.cooldowns.nextExpiry()),
                 state.broadcasts.dueAt())),

@@ -11,12 +11,26 @@ import java.util.List;
  * The last records of sources that were not valid messages. Only the apply thread changes them; any
  * thread may read them.
  */
-public final class RefusedRecords implements StatePart<List<RefusedRecord>> {
+public final class RefusedRecords implements StatePart<RefusedRecords.Change> {
 
   /** If there are more refused records, the oldest are forgotten. */
   private static final int REFUSED_MAX = 1000;
 
   private volatile List<RefusedRecord> refused = List.of();
+
+  /** A change of the records. */
+  sealed interface Change {}
+
+  /** Records were refused. */
+  public record Added(List<RefusedRecord> records) implements Change {}
+
+  /** The records that were refused up to an engine time are forgotten. */
+  public record Expired(long until) implements Change {}
+
+  /** Returns the time of the oldest record; {@link Long#MAX_VALUE} if there is none. */
+  long oldest() {
+    return refused.isEmpty() ? Long.MAX_VALUE : refused.getFirst().at();
+  }
 
   /** Returns the records, the oldest first. */
   public List<RefusedRecord> all() {
@@ -29,7 +43,14 @@ public final class RefusedRecords implements StatePart<List<RefusedRecord>> {
   }
 
   @Override
-  public void apply(List<RefusedRecord> added) {
+  public void apply(Change change) {
+    switch (change) {
+      case Added(List<RefusedRecord> added) -> add(added);
+      case Expired(long until) -> refused = refused.stream().filter(it -> it.at() > until).toList();
+    }
+  }
+
+  private void add(List<RefusedRecord> added) {
     List<RefusedRecord> all = new ArrayList<>(refused);
     all.addAll(added);
     refused = List.copyOf(all.subList(Math.max(0, all.size() - REFUSED_MAX), all.size()));
@@ -51,6 +72,6 @@ public final class RefusedRecords implements StatePart<List<RefusedRecord>> {
 
   @Override
   public void restore(SnapshotReader snapshot) throws IOException {
-    apply(List.of(RefusedRecord.readFrom(new WireReader(snapshot.record()))));
+    add(List.of(RefusedRecord.readFrom(new WireReader(snapshot.record()))));
   }
 }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.api.Event;
+import io.distric.command.AgeLimits;
 import io.distric.command.Command;
 import io.distric.command.EngineFeature;
 import io.distric.workflow.EngineRig;
@@ -139,6 +140,28 @@ final class DeadLetterLimitTest {
     assertEquals(16, outcomes.indexOf(EntryBudget.TOO_MANY_DEAD_LETTERS));
     assertEquals(16, limit(rig, 0).size());
     assertEquals(4, limit(rig, 0).size());
+  }
+
+  @Test
+  void shouldRemoveEachKindAtItsAgeButNotAtLevel7() {
+    for (int level : List.of(7, EngineFeature.LEVEL_MAX)) {
+      // given
+      TestWorld world = world(level);
+      EngineRig rig = world.rig;
+      List<UUID> ids = start(world, NOT_UNDONE, DECLINED, BROKEN, DECLINED);
+      long first = rig.now - 3;
+      rig.apply(new AgeLimits(1000, 0).toCommand());
+      rig.engine = rig.restored();
+      assertEquals(level == 7 ? Long.MAX_VALUE : first + 1000, rig.engine.gauges().nextTimer());
+
+      // when
+      rig.now = first + 1002;
+      rig.apply(new Command.Advance());
+
+      // then
+      List<UUID> left = ids.stream().filter(id -> rig.engine.find(id).isPresent()).toList();
+      assertEquals(level == 7 ? ids : List.of(ids.getLast()), left);
+    }
   }
 
   private static TestWorld world(int level) {

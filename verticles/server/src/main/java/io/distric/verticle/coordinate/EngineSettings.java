@@ -1,5 +1,6 @@
 package io.distric.verticle.coordinate;
 
+import io.distric.command.AgeLimits;
 import io.distric.command.Command;
 import io.distric.command.EngineFeature;
 import io.distric.command.EngineLimits;
@@ -78,18 +79,28 @@ final class EngineSettings {
   }
 
   /**
-   * Returns the command that stores the limits of the journal and the history database, if the
-   * state has others.
+   * Returns the commands that store the limits of the journal and the history database, and the
+   * {@link AgeLimits}, if the state has others.
    *
    * @param level engine level that the partition has, or is about to get
    */
-  Optional<Command> retention(PartitionMachine machine, int level) {
+  List<Command> retention(PartitionMachine machine, int level) {
     foundNew |= machine.isNew();
     if (!EngineFeature.STORED_RETENTION.isIn(level)) {
-      return Optional.empty();
+      return List.of();
     }
-    StoredRetention limits = machine.retention(config);
-    return (foundNew ? limits.ofNewPartition() : limits).change(machine.engine().values());
+    Map<String, byte[]> values = machine.engine().values();
+    StoredRetention chosen = machine.retention(config);
+    StoredRetention limits = foundNew ? chosen.ofNewPartition() : chosen;
+    List<Command> changes = new ArrayList<>(limits.change(values).stream().toList());
+    AgeLimits ages =
+        new AgeLimits(
+            config.coordinate().deadLetterRetention().toMillis(),
+            limits.upperLimit() ? limits.journal().age().toMillis() : 0);
+    if (!ages.equals(AgeLimits.of(values))) {
+      changes.add(ages.toCommand());
+    }
+    return changes;
   }
 
   /** Logs the stored retention settings that apply in place of their defaults. */

@@ -341,7 +341,7 @@ final class PartitionLeader {
     settings.changes(state, engineLevel.getAsInt()).forEach(this::addOwn);
     int level = Math.max(state.level(), engineLevel.getAsInt());
     room.changes(config, machine.engine(), state, level).forEach(this::addOwn);
-    settings.retention(machine, level).ifPresent(this::addOwn);
+    settings.retention(machine, level).forEach(this::addOwn);
     connectionLimits.changes(state.level()).forEach(this::addOwn);
     ownTypes.changes(state.level()).forEach(this::addOwn);
   }

@@ -9,12 +9,14 @@ import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.util.HexFormat;
@@ -23,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -97,6 +100,7 @@ public final class DataFolder implements AutoCloseable {
   public static DataFolder open(String path) throws IOException {
     Path dir = Path.of(path).toAbsolutePath().normalize();
     Files.createDirectories(dir);
+    closeIfNew(dir);
     foreignOwner(dir, System.getProperty("user.name"))
         .ifPresent(
             owner ->
@@ -124,6 +128,30 @@ public final class DataFolder implements AutoCloseable {
     folder.watch(dir);
     folder.watch(dir.resolve("lock"));
     return folder;
+  }
+
+  /**
+   * Closes a new folder to other users. A folder with other files keeps its mode, because it may
+   * have further purposes.
+   */
+  private static void closeIfNew(Path dir) throws IOException {
+    if (Files.exists(dir.resolve("lock")) || Files.exists(dir.resolve(IdentityFile.NAME))) {
+      return;
+    }
+    try (Stream<Path> files = Files.list(dir)) {
+      if (files.allMatch(file -> file.endsWith("lost+found"))) {
+        Files.setPosixFilePermissions(dir, PosixFilePermissions.fromString("rwx------"));
+      }
+    } catch (FileSystemException notTheOwner) {
+      LOG.debug("The mode of the data folder was not changed", notTheOwner);
+    }
+    if (Files.getPosixFilePermissions(dir).contains(PosixFilePermission.OTHERS_EXECUTE)) {
+      LOG.warn(
+          "Other users of this machine can read the messages in the data folder {}. To prevent"
+              + " this, run chmod 700 {}",
+          dir,
+          dir);
+    }
   }
 
   /**

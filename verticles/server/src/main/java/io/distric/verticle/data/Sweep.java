@@ -1,11 +1,14 @@
 package io.distric.verticle.data;
 
+import io.distric.config.NodeConfig;
 import io.distric.job.Jobs;
 import io.distric.job.NextRound;
 import io.distric.job.RunsOn;
 import io.distric.replica.ReplicaGroup;
 import io.distric.replica.Replicas;
 import io.distric.replica.SupervisedGroup;
+import io.distric.telemetry.Metrics;
+import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -17,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.IntStream;
 
 /**
  * Removes old data of a namespace from the disk of this coordinator. After a sweep, no log,
@@ -37,6 +41,7 @@ public final class Sweep {
   private final DataFolder folder;
   private final Replicas replicas;
   private final Partitions partitions;
+  private final NodeConfig config;
   private final long withinMillis;
   private final SweptFile swept;
   private final Map<String, Long> requested = new ConcurrentHashMap<>();
@@ -47,17 +52,20 @@ public final class Sweep {
   private final Map<String, Long> restsUntil = new HashMap<>();
 
   /** Reads how far earlier sweeps have got. */
-  public Sweep(DataFolder folder, Replicas replicas, Partitions partitions, Duration within)
+  public Sweep(DataFolder folder, Replicas replicas, Partitions partitions, NodeConfig config)
       throws IOException {
     this.folder = folder;
     this.replicas = replicas;
     this.partitions = partitions;
-    this.withinMillis = within.toMillis();
+    this.config = config;
+    this.withinMillis = config.coordinate().purgeWithin().toMillis();
     this.swept = new SweptFile(folder.raft());
   }
 
-  /** Starts the job. */
-  public void start(Jobs jobs) {
+  /** Starts the job, and adds its metrics. */
+  public void start(Jobs jobs, MeterRegistry registry) {
+    registry.gauge(Metrics.PURGE_OVERDUE, this, Sweep::overdueSeconds);
+    registry.gauge(Metrics.RETENTION_UPPER_LIMIT, this, it -> it.hasUpperLimit() ? 1 : 0);
     var _ = jobs.start("sweep", RunsOn.PLATFORM_THREAD, this::round);
   }
 
@@ -82,8 +90,14 @@ public final class Sweep {
     return swept.of(log).map(SweptFile.Swept::index).orElse(-1L);
   }
 
-  /** Returns by how many seconds a log has exceeded {@code coordinate.purgeWithin}; else 0. */
-  public double overdueSeconds() {
+  /** A partition whose leader has not stored the limits yet is about to get an upper limit. */
+  private boolean hasUpperLimit() {
+    return IntStream.range(0, partitions.size())
+        .mapToObj(partitions::machine)
+        .allMatch(machine -> machine.isNew() || machine.retention(config).upperLimit());
+  }
+
+  private double overdueSeconds() {
     long now = System.currentTimeMillis();
     long oldest =
         replicas.groups().stream()

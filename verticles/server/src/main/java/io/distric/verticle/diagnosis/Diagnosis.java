@@ -122,6 +122,7 @@ public final class Diagnosis {
     diagnosis.checkForgottenIds(reports);
     diagnosis.findings.addAll(NamespaceFindings.of(reports));
     diagnosis.findings.addAll(StoredExcess.findings(reports));
+    reports.forEach(report -> diagnosis.findings.addAll(RetentionFindings.of(report)));
     reports.forEach(diagnosis::checkCertificate);
     reports.forEach(diagnosis::checkNode);
     return diagnosis.findings.stream()

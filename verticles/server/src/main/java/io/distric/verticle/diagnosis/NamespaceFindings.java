@@ -133,6 +133,7 @@ final class NamespaceFindings {
   private static void checkFull(String name, List<Report> reports, List<Finding> findings) {
     List<Report> inside = reports.stream().map(report -> report.metricsOf(name)).toList();
     findings.addAll(DeadLetterFindings.forCluster(inside));
+    inside.forEach(report -> findings.addAll(RetentionFindings.of(report)));
     if (highest(reports, "distric_namespace_full", name) > 0
         && !DeadLetterFindings.refusesStarts(inside)) {
       findings.add(

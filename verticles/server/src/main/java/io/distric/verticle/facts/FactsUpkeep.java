@@ -13,10 +13,10 @@ import io.distric.facts.FactsSettings;
 import io.distric.facts.SteadyClock;
 import io.distric.replica.ReplicaGroup;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
@@ -34,9 +34,12 @@ final class FactsUpkeep {
   private static final long NO_TERM = -1;
 
   /** Time between two commands while the state changes, and while it does not. */
-  private static final long BUSY_NANOS = TimeUnit.SECONDS.toNanos(5);
+  private static final Duration BUSY = Duration.ofSeconds(5);
 
-  private static final long IDLE_NANOS = TimeUnit.MINUTES.toNanos(1);
+  private static final Duration IDLE = Duration.ofMinutes(1);
+
+  /** The same time while kept messages are expired. */
+  private static final Duration EXPIRED = Duration.ofSeconds(1);
 
   private final FactsLog log;
   private final CatalogReference catalogs;
@@ -91,7 +94,9 @@ final class FactsUpkeep {
       return;
     }
     ActiveCatalog catalog = catalogs.get();
-    long interval = state.hash() == hash ? IDLE_NANOS : BUSY_NANOS;
+    Duration usual = state.hash() == hash ? IDLE : BUSY;
+    boolean expired = log.machine().keepsMessageBefore(now - limits.keptMillis());
+    long interval = settings.intervalNanos(expired ? EXPIRED : usual);
     boolean isCurrent =
         limits.equals(sentLimits)
             && catalog.version() == catalogVersion

@@ -5,10 +5,12 @@ import io.distric.catalog.CatalogService;
 import io.distric.catalog.runs.UnmatchedMessages;
 import io.distric.config.NodeConfig;
 import io.distric.dsl.ast.Dialects;
+import io.distric.storage.StoredRetention;
 import io.distric.verticle.facts.FactsReads;
 import io.distric.verticle.route.Routes;
 import io.distric.verticle.running.RunningNamespace;
 import io.distric.verticle.running.Subject;
+import java.time.Duration;
 import java.util.List;
 
 /**
@@ -18,6 +20,19 @@ import java.util.List;
  */
 public record MessageSubject(
     RunningNamespace namespace, FactsReads facts, UnmatchedMessages unmatched) implements Subject {
+
+  /** Starts the job that removes expired messages. */
+  public MessageSubject {
+    namespace.jobs.every(
+        "unmatched-expiry",
+        Duration.ofSeconds(1),
+        () -> {
+          StoredRetention limits = namespace.partitions.machine(0).retention(namespace.config);
+          if (limits.upperLimit()) {
+            unmatched.expire(System.currentTimeMillis() - limits.journal().age().toMillis());
+          }
+        });
+  }
 
   @Override
   public List<Routes> routes() {

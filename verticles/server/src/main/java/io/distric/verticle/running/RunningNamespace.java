@@ -128,7 +128,7 @@ public final class RunningNamespace {
     upgrade = cluster.upgrade(replicas, partitions);
     catalog = new NodeCatalog(place, jobs, loops, table).open(machine, replicas, upgrade);
     status = new NodeStatus(config, identity, catalog, replicas, upgrade);
-    sweep = new Sweep(folder, replicas, partitions, config.coordinate().purgeWithin());
+    sweep = new Sweep(folder, replicas, partitions, config);
     watchLogs();
     this.clients = clients == null ? openAccess() : clients;
   }
@@ -143,7 +143,7 @@ public final class RunningNamespace {
     cluster.watch(replicas, catalog, health, registry, jobs);
     resources.add(
         "deletion of old data", shared.disk().add(missing -> partitions.retain(folder, missing)));
-    sweep.start(jobs);
+    sweep.start(jobs, registry);
     for (ReplicaGroup group : replicas.groups()) {
       GroupHealth.register(group, health);
       NodeWatch.measure(group, registry);

@@ -1,0 +1,36 @@
+package io.distric.command;
+
+import java.nio.ByteBuffer;
+import java.util.Map;
+
+/**
+ * The ages at which the engine removes data from its state, see {@link EngineFeature#AGE_LIMITS}.
+ * The leader stores them among the values of the partition. 0 means no limit.
+ *
+ * @param deadLetterMillis counts from the failure of an instance
+ * @param refusedMillis for the notes about refused records, which can quote their values
+ */
+public record AgeLimits(long deadLetterMillis, long refusedMillis) {
+
+  /** The limits until a leader stores others. */
+  public static final AgeLimits NONE = new AgeLimits(0, 0);
+
+  private static final String KEY = "ages";
+
+  /** Returns the limits that the values of a partition contain. */
+  public static AgeLimits of(Map<String, byte[]> values) {
+    byte[] stored = values.get(KEY);
+    if (stored == null || stored.length < 2 * Long.BYTES) {
+      return NONE;
+    }
+    ByteBuffer numbers = ByteBuffer.wrap(stored);
+    return new AgeLimits(numbers.getLong(), numbers.getLong());
+  }
+
+  /** Returns the command that stores these limits. */
+  public Command.SetValue toCommand() {
+    ByteBuffer value = ByteBuffer.allocate(2 * Long.BYTES);
+    return new Command.SetValue(
+        KEY, value.putLong(deadLetterMillis).putLong(refusedMillis).array(), null);
+  }
+}

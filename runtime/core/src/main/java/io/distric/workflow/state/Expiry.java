@@ -1,0 +1,44 @@
+package io.distric.workflow.state;
+
+import io.distric.command.AgeLimits;
+import io.distric.command.EngineFeature;
+import java.util.List;
+import java.util.UUID;
+
+/** Finds the data of a state that has reached its {@link AgeLimits}. Apply thread. */
+public final class Expiry {
+
+  private final EngineState state;
+  private final AgeLimits limits;
+
+  public Expiry(EngineState state) {
+    this.state = state;
+    this.limits =
+        state.has(EngineFeature.AGE_LIMITS) ? AgeLimits.of(state.values.all()) : AgeLimits.NONE;
+  }
+
+  /** Returns the engine time at which the next data expires; {@link Long#MAX_VALUE}: never. */
+  public long next() {
+    long letter = limits.deadLetterMillis() == 0 ? Long.MAX_VALUE : state.deadLetters.oldest();
+    return Math.min(
+        end(letter, limits.deadLetterMillis()),
+        end(state.refused.oldest(), limits.refusedMillis()));
+  }
+
+  private static long end(long since, long millis) {
+    return millis <= 0 || since > Long.MAX_VALUE - millis ? Long.MAX_VALUE : since + millis;
+  }
+
+  /** Returns expired dead letters, up to a number and an estimated memory. */
+  public List<UUID> deadLetters(int countMax, long bytesMax) {
+    return limits.deadLetterMillis() <= 0
+        ? List.of()
+        : state.deadLetters.failedUntil(state.now - limits.deadLetterMillis(), countMax, bytesMax);
+  }
+
+  /** Returns the change that removes the expired notes about refused records. */
+  public RefusedRecords.Expired refusedRecords() {
+    return new RefusedRecords.Expired(
+        limits.refusedMillis() <= 0 ? Long.MIN_VALUE : state.now - limits.refusedMillis());
+  }
+}

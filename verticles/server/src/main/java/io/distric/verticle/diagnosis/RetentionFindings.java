@@ -1,0 +1,38 @@
+package io.distric.verticle.diagnosis;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/** Finds data that stays on a coordinator for longer than its retention. */
+final class RetentionFindings {
+
+  private RetentionFindings() {}
+
+  static List<Finding> of(Diagnosis.Report report) {
+    List<Finding> found = new ArrayList<>();
+    String where = report.isOfDefault() ? "" : "namespace '%s': ".formatted(report.namespace());
+    if (report.metrics().min("distric_retention_upper_limit").orElse(1) == 0) {
+      found.add(
+          new Finding(
+              false,
+              where
+                  + "journal.retention is no upper limit for data that an earlier release has"
+                  + " created: only full files are deleted, so events and finished instances can"
+                  + " stay for months",
+              "to delete them on time, set journal.retention on all coordinators, also if you want"
+                  + " the default of 7d; see docs/reference/retention.md"));
+    }
+    if (report.metrics().sum("distric_purge_overdue_seconds") > 0) {
+      found.add(
+          new Finding(
+              false,
+              where
+                  + report.name()
+                  + " has not removed expired and erased data from its disk within"
+                  + " coordinate.purgeWithin",
+              "check that each log has a leader and the disk has free space, and read the log of"
+                  + " the node. If snapshots take long, raise coordinate.purgeWithin"));
+    }
+    return found;
+  }
+}
