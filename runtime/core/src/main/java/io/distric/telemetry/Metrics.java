@@ -279,10 +279,7 @@ public final class Metrics {
   /** Gauge: 1 if {@code journal.retention} is an upper limit; 0 if only full files are deleted. */
   public static final String RETENTION_UPPER_LIMIT = "distric.retention.upper.limit";
 
-  /**
-   * Gauge: seconds by which the removal of old data from the disk exceeds {@code
-   * coordinate.purgeWithin}; 0 if it is on time.
-   */
+  /** Gauge: seconds by which a sweep exceeds {@code coordinate.purgeWithin}; 0 if none does. */
   public static final String PURGE_OVERDUE = "distric.purge.overdue.seconds";
 
   /** Gauge: 1 if a namespace that this node should hold accepts messages on it, else 0. */

@@ -4,6 +4,7 @@ import static io.distric.workflow.FlowSketch.flow;
 import static io.distric.workflow.TaskSketch.task;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.distric.command.AgeLimits;
 import io.distric.command.Command;
 import io.distric.command.RefusedRecord;
 import io.distric.command.SourceOffset;
@@ -55,6 +56,23 @@ final class SourcePositionsTest {
     assertEquals(List.of(broken.stored(rig.now)), rig.engine.refusedRecords());
     assertEquals(7, rig.engine.sourcePosition(PART));
     assertEquals(0, rig.apply(record(0, 6)).assignments().size());
+  }
+
+  @Test
+  void shouldForgetARefusedRecordAtItsAge() {
+    // given
+    rig.apply(new AgeLimits(0, 1000).toCommand());
+    RefusedRecord broken = new RefusedRecord(PART, 5, 0, "DC-1001", "not JSON");
+    rig.apply(new Command.AdvanceSource(PART, 7, List.of(broken)));
+    assertEquals(rig.now + 1000, rig.engine.gauges().nextTimer());
+
+    // when
+    rig.now += 1000;
+    rig.apply(new Command.Advance());
+
+    // then
+    assertEquals(List.of(), rig.engine.refusedRecords());
+    assertEquals(Long.MAX_VALUE, rig.engine.gauges().nextTimer());
   }
 
   @Test

@@ -11,6 +11,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,6 +22,27 @@ final class DataFolderTest {
   private static final NodeConfig.Identity ANY = NodeConfig.defaults().node();
 
   @TempDir private Path dir;
+
+  @Test
+  void shouldCloseOnlyANewOrEmptyFolderToOtherUsers() throws IOException {
+    // given
+    Files.writeString(Files.createDirectory(dir.resolve("used")).resolve("notes"), "");
+    Files.createDirectory(dir.resolve("empty"));
+    for (String name : List.of("used", "empty")) {
+      Files.setPosixFilePermissions(
+          dir.resolve(name), PosixFilePermissions.fromString("rwxr-xr-x"));
+    }
+
+    // when
+    List<String> modes = new ArrayList<>();
+    for (String name : List.of("new/data", "empty", "used")) {
+      DataFolder.open(dir.resolve(name).toString()).close();
+      modes.add(PosixFilePermissions.toString(Files.getPosixFilePermissions(dir.resolve(name))));
+    }
+
+    // then
+    assertEquals(List.of("rwx------", "rwx------", "rwxr-xr-x"), modes);
+  }
 
   @Test
   void shouldKeepIdentityAndKeyOverRestarts() throws IOException {
