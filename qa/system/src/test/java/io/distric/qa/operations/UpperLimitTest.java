@@ -118,7 +118,8 @@ final class UpperLimitTest {
     // when
     try (LocalNode node = LocalNode.start(dir, "rules: []", "coordinate.purgeWithin", "1s")) {
       // then
-      await("the log is swept", () -> filesWithMarker(dir.resolve("data/raft")).isEmpty());
+      Path swept = dir.resolve("data/raft/swept");
+      await("the log is swept", () -> Files.readString(swept).matches("(?s).*tasks-0 \\d.*"));
       assertTrue(node.instance(instance).encode().contains(MARKER));
       assertTrue(findings(node).contains(NO_UPPER_LIMIT));
     }
