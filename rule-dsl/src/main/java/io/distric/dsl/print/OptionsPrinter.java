@@ -33,6 +33,8 @@ record OptionsPrinter(boolean written) {
         .putIfPresent("affinity", options.affinity().map(Parameters::value))
         .putIfPresent("idempotency_key", options.idempotencyKey().map(Parameters::value))
         .putAll(Parameters.entries(ComputedTimes.without(options).more()))
+        // This replaces the expression among the other options.
+        .putIfPresent(Options.RETENTION, options.retention().map(OptionsPrinter::duration))
         .done();
   }
 

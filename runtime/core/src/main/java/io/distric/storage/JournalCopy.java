@@ -28,14 +28,6 @@ public final class JournalCopy {
   public interface Content {
     /** Writes everything. */
     void writeTo(OutputStream out) throws IOException;
-
-    /**
-     * Whether the content lacks records that the journal's file still has. Otherwise the name and
-     * the length of a file identify its content.
-     */
-    default boolean isFiltered() {
-      return false;
-    }
   }
 
   /**
@@ -78,7 +70,8 @@ public final class JournalCopy {
       target.file(segment.name().segmentFile(), changed, out -> copy(file, length, out));
       return;
     }
-    SegmentName name = segment.nameAfter(filter);
+    long first = filter.instancesFrom();
+    SegmentName name = first > segment.base() ? SegmentName.of(first) : segment.name();
     if (name.base() <= Math.min(index, segment.extent().lastIndex())) {
       target.file(name.segmentFile(), changed, new Filtered(segment, file, length, filter));
     }
@@ -100,11 +93,6 @@ public final class JournalCopy {
         SegmentReads.requireWhole(segment, frames);
       }
       buffered.flush();
-    }
-
-    @Override
-    public boolean isFiltered() {
-      return true;
     }
   }
 

@@ -28,6 +28,11 @@ record JournalFilter(ErasedIds erased, long now, long eventsFrom, long instances
   /** The id of the placeholder for an instance. */
   static final UUID REMOVED = new UUID(0, 0);
 
+  /** Returns a filter that hides only the log entries of which nothing exists. */
+  JournalFilter ofWholeEntries() {
+    return new JournalFilter(ErasedIds.NONE, 0, instancesFrom, instancesFrom);
+  }
+
   /** Returns the events of a frame, with placeholders. */
   List<Event> events(long index, RecordReader payload) {
     if (index < eventsFrom) {

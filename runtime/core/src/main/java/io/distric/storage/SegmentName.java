@@ -4,8 +4,8 @@ import java.util.Comparator;
 import java.util.Locale;
 
 /**
- * The name of a segment's files. A rewrite gives the segment another name, so that no reader or
- * backup takes the new file for the old one.
+ * The name of a segment's files. A rewrite gives the segment another name, so that no reader takes
+ * the new file for the old one.
  *
  * @param base first log entry
  * @param rewrites number of rewrites that have kept the base

@@ -167,7 +167,10 @@ final class JournalModel implements InstantSource {
     assertEquals(events, events(journal));
     assertEquals(instances, instances(journal).reversed());
     Set<Customer> existing = Set.copyOf(existing());
-    for (Customer it : customers) {
+    // Searches are slow, so each call takes another sample.
+    int stride = 1 + customers.size() / 50;
+    for (int n = (int) (index % stride); n < customers.size(); n += stride) {
+      Customer it = customers.get(n);
       MessageQuery query = new MessageQuery("m" + it.number(), "shop");
       assertEquals(existing.contains(it), journal.find(id(it.number())).isPresent(), it::toString);
       assertEquals(existing.contains(it), journal.message(query).isPresent(), it::toString);

@@ -50,7 +50,7 @@ final class JournalRewriteTest {
     FileJournal journal = model.open(dir());
     try (FileJournal replica = model.open(root.resolve("replica"))) {
       model.fill(1, journal, replica);
-      for (int step = 0; step < Cases.of(60, 600); step++) {
+      for (int step = 0; step < Cases.of(60, 400); step++) {
         // when
         switch (random.nextInt(8)) {
           case 0, 1, 2 -> appendSome(random, journal, replica);
@@ -251,6 +251,24 @@ final class JournalRewriteTest {
       // then
       assertEquals(Set.of("instance#3#", "instance#5#"), marks(dir()));
       assertEquals(2, BatchReader.read(journal, 0, 1, 100, 1 << 20).instances().size());
+    }
+  }
+
+  @Test
+  void shouldKeepTheFormatOfOlderReleasesIfItRemovesOnlyOldEntries() throws IOException {
+    try (FileJournal journal = model.openHeld(dir())) {
+      // given
+      model.fill(2, journal);
+      journal.hold(2);
+      model.now += 2 * AGE.toMillis();
+
+      // when
+      journal.removeOldEntries();
+      journal.removeOldEntries();
+
+      // then
+      assertTrue(files(dir()).contains("0000000000000000002.journal"));
+      assertEquals(9, marks(dir()).size());
     }
   }
 

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.api.ClusterCursors;
 import io.distric.api.Cursor;
+import io.distric.api.ErasedIds;
 import io.distric.api.Event;
 import io.distric.api.EventTypes;
 import io.distric.command.Command.SetValue;
@@ -32,6 +33,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -267,6 +269,36 @@ final class WebhooksTest {
       assertEquals(2, sent.size());
       assertEquals(sent.getFirst().body(), sent.getLast().body());
     }
+  }
+
+  @Test
+  void shouldNotSendEventsThatWereErasedWhileTheReceiverFailed() throws Exception {
+    try (Receiver receiver = new Receiver(all -> all.size() == 1 ? eraseAndFail() : 200)) {
+      // given
+      List<Event> events =
+          Stream.of("m1", "m2", "m3")
+              .<Event>map(id -> new Event.RuleEmitted(1, id, "r", "t", new byte[] {'{', '}'}))
+              .toList();
+      Webhook webhook =
+          new Webhook(
+              "a", receiver.url(), EventTypes.parse("rule.*"), secret(), cursor(1), 1, "ann");
+      journal.append(new EventBatch(0, 1, events), List.of());
+
+      // when
+      table.put(List.of(new SetValue(Webhook.key("a"), webhook.toBytes(), null)));
+      await(() -> status("a").deliveredAt() > 0);
+
+      // then
+      assertEquals(2, receiver.requests().size());
+      assertTrue(receiver.requests().getLast().body().contains("\"m3\""));
+    }
+  }
+
+  private int eraseAndFail() {
+    journal.hide(
+        ErasedIds.NONE.with(List.of(ErasedIds.ofMessage("m1", 1), ErasedIds.ofMessage("m2", 1))),
+        2);
+    return 503;
   }
 
   @Test

@@ -266,12 +266,17 @@ final class UpgradeGateTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"strict_input, STRICT_INPUT", "strict_values, CONDITION_FAULTS"})
-  void shouldRefuseStrictOptionsUntilTheUpgradeIsFinished(String option, EngineFeature feature) {
+  @CsvSource({
+    "strict_input, true, STRICT_INPUT",
+    "strict_values, true, CONDITION_FAULTS",
+    "retention, 1d, WORKFLOW_RETENTION"
+  })
+  void shouldRefuseOptionsOfWorkflowsUntilTheUpgradeIsFinished(
+      String option, String value, EngineFeature feature) {
     // given
     String strict =
-        "workflows: [{id: w, input: {a: int}, defaults: {%s: true}, tasks: [{id: t, task: core.noop}]}]"
-            .formatted(option);
+        "workflows: [{id: w, input: {a: int}, defaults: {%s: %s}, tasks: [{id: t, task: core.noop}]}]"
+            .formatted(option, value);
     harness.level = feature.level() - 1;
 
     // when

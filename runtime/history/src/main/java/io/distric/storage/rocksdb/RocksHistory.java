@@ -15,13 +15,16 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.Properties;
 import java.util.UUID;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.BlockBasedTableConfig;
+import org.rocksdb.ColumnFamilyOptions;
 import org.rocksdb.CompactRangeOptions;
 import org.rocksdb.CompactRangeOptions.BottommostLevelCompaction;
 import org.rocksdb.CompressionType;
+import org.rocksdb.DBOptions;
 import org.rocksdb.FlushOptions;
 import org.rocksdb.InfoLogLevel;
 import org.rocksdb.LRUCache;
@@ -77,14 +80,11 @@ final class RocksHistory implements HistoryBackend {
     RocksDB.loadLibrary();
     LRUCache cache = new LRUCache(CACHE_BYTES);
     Options options =
-        new Options()
+        withoutOldKeys()
             .setCreateIfMissing(true)
             .setWriteBufferSize(WRITE_BUFFER_BYTES)
             .setMaxOpenFiles(OPEN_FILES_MAX)
             .setKeepLogFileNum(2)
-            // The manifest and the log name the first and last keys of files, which can be labels.
-            .setMaxManifestFileSize(1)
-            .setInfoLogLevel(InfoLogLevel.WARN_LEVEL)
             .setCompressionType(CompressionType.LZ4_COMPRESSION)
             .setTableFormatConfig(new BlockBasedTableConfig().setBlockCache(cache));
     try {
@@ -98,6 +98,20 @@ final class RocksHistory implements HistoryBackend {
                   + " the node then creates a new database from the event journal")
               .formatted(folder, failed.getMessage()),
           failed);
+    }
+  }
+
+  /**
+   * The manifest and the log name the first and last keys of files, which can be labels. With these
+   * options, each change begins a new manifest, and the log has only warnings.
+   */
+  private static Options withoutOldKeys() {
+    Properties settings = new Properties();
+    settings.setProperty("max_manifest_file_size", "1");
+    settings.setProperty("max_manifest_space_amp_pct", "0");
+    try (DBOptions general = DBOptions.getDBOptionsFromProps(settings);
+        ColumnFamilyOptions family = new ColumnFamilyOptions()) {
+      return new Options(general, family).setInfoLogLevel(InfoLogLevel.WARN_LEVEL);
     }
   }
 

@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -152,6 +153,63 @@ public interface DatabaseContract extends HistoryContract {
       // then
       assertEquals(List.of(ended.get(3).id()), ids(found.instances()));
       assertNull(found.reached());
+    }
+  }
+
+  @Test
+  default void shouldHideErasedInstancesAtOnceAndDeleteThem() throws Exception {
+    // given: the erased instances fill whole pages
+    List<InstanceRecord> ended =
+        IntStream.range(0, 100)
+            .mapToObj(it -> TestInstances.labelled(TestInstances.completed(it, it), "c:" + it))
+            .toList();
+    List<InstanceRecord> kept = new ArrayList<>(ended);
+    kept.subList(10, 90).clear();
+    try (TestHistory history = open()) {
+      history.end(ended);
+      history.awaitStored();
+
+      // when
+      BooleanSupplier deleted = history.erase(ended.subList(10, 90));
+
+      // then
+      assertEquals(newestFirst(kept), ids(history.list(InstanceFilter.ALL, 7)));
+      assertTrue(history.store().find(ended.get(10).id()).isEmpty());
+      TestHistory.await(deleted);
+    }
+    try (HistoryBackend backend = backend()) {
+      assertEquals(
+          newestFirst(kept), ids(backend.newest(InstanceFilter.ALL, LAST, 500).instances()));
+      assertEquals(List.of("c:9"), matching(backend, "c:9", "c:10"));
+    }
+  }
+
+  @Test
+  default void shouldDeleteAnInstanceByTheRetentionOfItsLastRecord() throws Exception {
+    try (HistoryBackend backend = backend()) {
+      // given: all end after 5 ms, but two are retried
+      List<InstanceRecord> first =
+          IntStream.range(0, 4)
+              .mapToObj(
+                  it -> TestInstances.expiring(TestInstances.completed(it, 0), it == 0 ? 96 : 95))
+              .toList();
+      InstanceRecord later = TestInstances.expiring(TestInstances.of(1, 0, 50, "review", null), 95);
+      InstanceRecord moved = TestInstances.of(2, 0, 50, "review", null);
+      backend.store(new Batch(0, backend.position(0), 1, false, first));
+      backend.store(new Batch(0, 1, 2, false, List.of(later, moved)));
+
+      // when
+      assertFalse(backend.expire(TestInstances.START + 100));
+      List<Boolean> left = new ArrayList<>();
+      for (InstanceRecord instance : first) {
+        left.add(backend.find(instance.id()).isPresent());
+      }
+      assertFalse(backend.expire(TestInstances.START + 1000));
+
+      // then
+      assertEquals(List.of(true, true, true, false), left);
+      assertEquals(
+          List.of(moved.id()), ids(backend.newest(InstanceFilter.ALL, LAST, 9).instances()));
     }
   }
 

@@ -1,5 +1,6 @@
 package io.distric.storage.contract;
 
+import io.distric.api.ErasedIds;
 import io.distric.api.InstanceFilter;
 import io.distric.api.InstanceRecord;
 import io.distric.config.ConfigLoader;
@@ -27,6 +28,7 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
 
 /** Event journals of two partitions, and the history that a node would have with them. */
 public final class TestHistory implements AutoCloseable {
@@ -108,6 +110,15 @@ public final class TestHistory implements AutoCloseable {
           new EventBatch(partition, journal.lastIndex() + 1, List.of()), List.of(instance));
     }
     jobs.changed();
+  }
+
+  /** Erases instances in all partitions. Returns whether they have left the database. */
+  public BooleanSupplier erase(List<InstanceRecord> instances) {
+    ErasedIds erased = ErasedIds.NONE.with(instances.stream().map(InstanceRecord::id).toList());
+    long index = 1 + journals.stream().mapToLong(FileJournal::lastIndex).max().orElseThrow();
+    journals.forEach(journal -> journal.hide(erased, index));
+    jobs.changed();
+    return () -> IntStream.range(0, PARTITIONS).allMatch(p -> database().erasedUpTo(p) >= index);
   }
 
   /** Deletes all files of the journals except for the last ones. */

@@ -6,6 +6,7 @@ import io.distric.api.InstanceRecord.TaskRecord;
 import io.distric.api.Status;
 import io.distric.command.Labels;
 import io.distric.command.TaggedFields;
+import io.distric.command.WorkflowRetention;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.UUID;
@@ -79,6 +80,11 @@ public final class TestInstances {
   /** An instance with labels, each of the form {@code NAME:VALUE}. */
   public static InstanceRecord labelled(InstanceRecord plain, String... labels) {
     return with(plain, Labels.parse(List.of(labels)).addTo(plain.fields()));
+  }
+
+  /** An instance whose workflow has a retention in milliseconds. */
+  public static InstanceRecord expiring(InstanceRecord plain, long retention) {
+    return with(plain, WorkflowRetention.shorten(plain.fields(), retention));
   }
 
   /** Returns an instance one of whose labels is declared as a time. */

@@ -3,6 +3,7 @@ package io.distric.storage.postgresql;
 import static io.distric.storage.contract.HistoryContract.ids;
 import static io.distric.storage.contract.HistoryContract.newestFirst;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.api.InstanceFilter;
@@ -27,6 +28,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -144,6 +146,47 @@ final class PostgresHistoryTest implements DatabaseContract {
       assertEquals(newestFirst(ended), ids(meanwhile));
       assertEquals(newestFirst(ended), ids(history.list(InstanceFilter.ALL, 1000)));
       assertEquals("", history.store().missing());
+    }
+  }
+
+  @Test
+  void shouldEraseAfterAnOutageAndKeepALateCoordinatorFromCopyingAgain() throws Exception {
+    // given: one erased instance is in the database, and one only in the journals
+    List<InstanceRecord> ended =
+        IntStream.range(0, 20)
+            .mapToObj(it -> TestInstances.labelled(TestInstances.completed(it, it), "c:" + it))
+            .map(it -> TestInstances.expiring(it, 1L << 40))
+            .toList();
+    try (TestHistory history = open(dir.resolve("1"))) {
+      history.end(ended.subList(0, 10));
+      history.awaitStored();
+      server.crash();
+      history.end(ended.subList(10, 20));
+
+      // when
+      BooleanSupplier deleted = history.erase(List.of(ended.get(3), ended.get(13)));
+      TestHistory.await(() -> !history.store().missing().isEmpty());
+      boolean deletedDuringOutage = deleted.getAsBoolean();
+      server.resume();
+      TestHistory.await(deleted);
+      try (TestHistory late = open(dir.resolve("2"))) {
+        late.end(ended);
+        late.awaitStored();
+      }
+
+      // then
+      assertFalse(deletedDuringOutage);
+    }
+    try (Database database = server.connect()) {
+      for (String count :
+          List.of(
+              "count(*) from distric_instances",
+              "count(*) from distric_labels",
+              "count(*) from distric_expiries",
+              "sum(instances)::bigint from distric_history")) {
+        assertEquals(
+            18, database.run("select " + count, Tuple.tuple()).iterator().next().getLong(0), count);
+      }
     }
   }
 

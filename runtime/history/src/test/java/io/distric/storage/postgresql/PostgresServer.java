@@ -147,7 +147,8 @@ public final class PostgresServer implements AutoCloseable {
   /** Deletes all tables of the history. */
   void clear() throws IOException {
     execute(
-        "drop table if exists distric_instances, distric_labels, distric_history,"
+        "drop table if exists distric_instances, distric_labels, distric_expiries,"
+            + " distric_history,"
             + " distric_history_gaps");
   }
 

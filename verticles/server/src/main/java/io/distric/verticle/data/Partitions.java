@@ -3,6 +3,7 @@ package io.distric.verticle.data;
 import io.distric.access.NamespaceList;
 import io.distric.api.ClusterCursors;
 import io.distric.catalog.log.CatalogMachine;
+import io.distric.command.EngineFeature;
 import io.distric.command.Hold;
 import io.distric.config.CoordinateConfig;
 import io.distric.config.JournalConfig;
@@ -194,7 +195,11 @@ public final class Partitions implements AutoCloseable {
     Optional<StoredRetention> known = machine(partition).knownRetention(config);
     if (known.isPresent()) {
       journal(partition).limit(known.get().journal(), known.get().upperLimit());
-      journal(partition).rewrite();
+      if (EngineFeature.ERASURE.isIn(machine(partition).gauges().level())) {
+        journal(partition).rewrite();
+      } else {
+        journal(partition).removeOldEntries();
+      }
       if (database != null) {
         database.purge();
       }
