@@ -12,7 +12,7 @@ import { Facts } from '../ui/page.tsx';
 import { Status } from '../ui/status.tsx';
 import { Table, type Column } from '../ui/table.tsx';
 import { Who } from '../ui/who.tsx';
-import { ACTIONS, describeFilter, EFFECTS, isMove } from './words.ts';
+import { ACTIONS, describeTarget, EFFECTS, isMove } from './words.ts';
 
 export type BulkAction = Schema<'BulkAction'>;
 
@@ -82,6 +82,11 @@ export function Outcome({ of }: { of: BulkAction }) {
           <strong>{formatCount(count)} refused:</strong> {message} ({code}) <Examples ids={examples} />
         </p>
       ))}
+      {of.erasure?.not_erased.map(({ message, examples }) => (
+        <p key={message} class="callout warn">
+          <strong>Not erased:</strong> {message} <Examples ids={examples} />
+        </p>
+      ))}
       {unknown.length > 0 && (
         <p class="callout warn">
           The outcome for these instances is not known: <Examples ids={unknown} />
@@ -98,15 +103,19 @@ export function ProgressDialog({ of, onClose }: { of: BulkAction; onClose: () =>
   const { data: action = of, error, reload } = useProgress(of);
   const stopping = useAction(() => stop(action).then(reload));
   const running = action.status === 'running';
+  const { erasure } = action;
+  const stoppable = !erasure || (may('startErasure') && ['searching', 'cancelling'].includes(erasure.stage));
   return (
     <Dialog wide title={`${ACTIONS[action.action].verb} all that match`} onClose={onClose}>
       <div class="stack bulk">
         <Facts
           of={{
-            Filter: describeFilter(action.filter),
+            Filter: describeTarget(action),
             Status: <Status of={action.status} />,
+            Stage: running && erasure?.stage,
+            'Still on the disks of': erasure?.waiting_for.join(', '),
             Matched: action.total !== undefined && formatCount(action.total, 'instance'),
-            Rate: `${formatCount(action.rate)} per second`,
+            Rate: !erasure && `${formatCount(action.rate)} per second`,
             Started: <Time at={action.created_at} />,
             'Started by': <Who of={action.created_by} />,
             'Stopped by': action.stopped_by && <Who of={action.stopped_by} />,
@@ -122,7 +131,7 @@ export function ProgressDialog({ of, onClose }: { of: BulkAction; onClose: () =>
         <Problem error={stopping.error ?? error} />
         <div class="row dialog-buttons">
           <Button onClick={onClose}>Close</Button>
-          {running && may('stopBulkAction') && (
+          {running && stoppable && may('stopBulkAction') && (
             <Button kind="danger" icon="stop" disabled={stopping.busy || !!action.stopped_by} onClick={stopping.run}>
               Stop
             </Button>

@@ -9,7 +9,7 @@ import { Time } from '../ui/format.tsx';
 import { Status } from '../ui/status.tsx';
 import { Table, type Column } from '../ui/table.tsx';
 import { countsOf, ProgressDialog, type BulkAction } from './progress.tsx';
-import { ACTIONS, describeFilter } from './words.ts';
+import { ACTIONS, describeTarget } from './words.ts';
 
 const POLL_MILLIS = 5000;
 
@@ -33,7 +33,7 @@ export function RecentActions({ revision }: { revision: unknown }) {
   );
   const columns: Column<BulkAction>[] = [
     { title: 'Action', width: 124, cell: (it) => open(it, ACTIONS[it.action].verb) },
-    { title: 'Filter', cell: (it) => describeFilter(it.filter) },
+    { title: 'Filter', cell: (it) => describeTarget(it) },
     { title: 'Status', width: 126, cell: (it) => <Status of={it.status} /> },
     { title: 'Result', width: 180, cell: countsOf },
     { title: 'Started', width: 156, cell: (it) => <Time at={it.created_at} /> },
@@ -44,7 +44,7 @@ export function RecentActions({ revision }: { revision: unknown }) {
         .filter((it) => it.status === 'running')
         .map((it) => (
           <p key={it.bulk_action_id} class="callout info">
-            An action on {describeFilter(it.filter)} is running: {countsOf(it)}. {open(it, 'Show its progress')}
+            An action on {describeTarget(it)} is running: {countsOf(it)}. {open(it, 'Show its progress')}
           </p>
         ))}
       {actions.length > 0 && <p class="small">{open('all', 'Recent actions on filters')}</p>}

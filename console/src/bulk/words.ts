@@ -11,7 +11,7 @@ interface Words {
   danger?: boolean;
 }
 
-export const ACTIONS: Record<Kind, Words> = {
+export const ACTIONS: Record<Schema<'BulkAction'>['action'], Words> = {
   cancel: {
     verb: 'Cancel',
     done: 'cancelled',
@@ -38,9 +38,10 @@ export const ACTIONS: Record<Kind, Words> = {
   },
   pause: { verb: 'Pause', done: 'paused', text: 'Open instances start nothing new. Running attempts can finish.' },
   resume: { verb: 'Resume', done: 'resumed', text: 'Instances that were paused one by one or by a filter continue.' },
+  erase: { verb: 'Erase', done: 'erased', text: 'Instances and messages are removed for good.', danger: true },
 };
 
-export const isMove = (kind: Kind) => kind === 'move' || kind === 'move_and_retry';
+export const isMove = (kind: string) => kind === 'move' || kind === 'move_and_retry';
 
 export const EFFECTS: Record<string, string> = {
   input: 'an input changes',
@@ -66,4 +67,10 @@ export function describeFilter(filter: object): string {
     [values].flat().map((value) => `${name} = ${String(value)}`),
   );
   return conditions.join(', ') || 'all instances';
+}
+
+/** Says what an action selects. An erasure does not store the value that it looks for. */
+export function describeTarget({ filter, erasure }: Schema<'BulkAction'>): string {
+  if (!erasure) return describeFilter(filter);
+  return `one ${erasure.selector.replace('_', ' ')}${erasure.name ? ` (${erasure.name})` : ''}`;
 }

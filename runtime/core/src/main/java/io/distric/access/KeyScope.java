@@ -63,6 +63,11 @@ public record KeyScope(
       return Optional.of(
           "a key with the role admin cannot have a scope, because it can create keys without one");
     }
+    if (workflows.isLimited() && roles.contains(Role.ERASER)) {
+      return Optional.of(
+          "a key with the role data:erase cannot be limited to workflows, because an erasure"
+              + " concerns all of them; create a separate key for this role");
+    }
     boolean names = workflows.isLimited() || taskTypes.isLimited() || tables.isLimited();
     if (names && !Collections.disjoint(roles, WITH_CATALOG)) {
       return Optional.of(

@@ -27,7 +27,15 @@ public enum Role {
   /** Runs tasks. May only connect to the service for workers. */
   WORKER,
   /** May do everything. */
-  ADMIN;
+  ADMIN,
+  /**
+   * Erases personal data. Only access keys can have it. Its word has a colon, which the name of a
+   * role cannot have, so no named role gives this right.
+   */
+  ERASER;
+
+  /** Roles that may erase. */
+  public static final Set<Role> ERASERS = Set.of(ERASER, ADMIN);
 
   /** Roles that may send messages. */
   public static final Set<Role> SENDERS = Set.of(CLIENT, ADMIN);
@@ -47,7 +55,7 @@ public enum Role {
 
   /** Returns the role as users write it. */
   public String word() {
-    return name().toLowerCase(Locale.ROOT);
+    return this == ERASER ? "data:erase" : name().toLowerCase(Locale.ROOT);
   }
 
   public static Optional<Role> find(String word) {
@@ -66,8 +74,9 @@ public enum Role {
                         .formatted(word, near));
   }
 
+  /** Returns the roles that settings and rules can name. {@code admin} includes the others. */
   public static Set<Role> all() {
-    return EnumSet.allOf(Role.class);
+    return EnumSet.complementOf(EnumSet.of(ERASER));
   }
 
   /** Returns built-in roles in their order, and then named ones alphabetically. */

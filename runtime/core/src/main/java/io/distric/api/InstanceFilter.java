@@ -94,6 +94,12 @@ public record InstanceFilter(
         open, workflow, null, null, null, 0, Long.MAX_VALUE, Set.of(), null, null);
   }
 
+  /** Returns the filter that selects the children, elements and rounds of an instance. */
+  public static InstanceFilter childrenOf(UUID parent) {
+    return new InstanceFilter(
+        Set.of(), null, null, null, null, 0, Long.MAX_VALUE, Set.of(), parent, null);
+  }
+
   /** Returns the filter with another business key and other labels. */
   public InstanceFilter with(@Nullable String key, Labels others) {
     return new InstanceFilter(

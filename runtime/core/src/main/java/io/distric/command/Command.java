@@ -345,6 +345,20 @@ public sealed interface Command {
   record LimitDeadLetters(long bytesMax) implements Command {}
 
   /**
+   * Removes data from the state, hides its events, and adds an entry to the list of erasures. It
+   * can be repeated without further effect. Needs engine level 8.
+   */
+  record Erase(Erasure erasure, List<ErasureTarget> targets) implements Command {
+
+    public Erase {
+      targets = List.copyOf(targets);
+    }
+  }
+
+  /** Drops the ids that an erasure hides, when no coordinator has their data. Needs level 8. */
+  record ForgetErased(String erasure) implements Command {}
+
+  /**
    * Limits the tasks of a type. Needs engine level 5.
    *
    * @param limit limit for the whole cluster; {@link TaskLimit#NONE} removes it

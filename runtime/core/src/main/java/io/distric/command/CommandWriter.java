@@ -49,6 +49,8 @@ final class CommandWriter {
   static final int SET_VALUE = 30;
 
   static final int ADVANCE_SOURCE = 20;
+  static final int ERASE = 240;
+  static final int FORGET_ERASED = 241;
 
   private final WireWriter out;
   private final Repeated<String> words = new Repeated<>();
@@ -164,6 +166,8 @@ final class CommandWriter {
       case Command.LimitTasks it -> writeLimit(LIMIT_TASKS, it.type(), it.limit(), it.partitions());
       case Command.LimitConnection it ->
           writeLimit(LIMIT_CONNECTION, it.connection(), it.limit(), it.partitions());
+      case Command.Erase erase -> writeErase(erase);
+      case Command.ForgetErased forget -> writeForget(forget);
       case Command.PauseWork pause -> writePause(pause);
       case Command.ResumeWork resume -> writeResume(resume);
       case Command.SetValue set -> writeSet(set);
@@ -212,6 +216,18 @@ final class CommandWriter {
     word(signal.name());
     out.bytes(signal.payload());
     word(signal.sender());
+  }
+
+  private void writeErase(Command.Erase erase) {
+    out.u8(ERASE);
+    erase.erasure().writeTo(out);
+    out.varint(erase.targets().size());
+    erase.targets().forEach(target -> target.writeTo(out));
+  }
+
+  private void writeForget(Command.ForgetErased forget) {
+    out.u8(FORGET_ERASED);
+    out.text(forget.erasure());
   }
 
   private void writePause(Command.PauseWork pause) {

@@ -43,7 +43,7 @@ public final class DedupLog {
   private long size;
 
   private static final class Chunk {
-    final byte[] bytes;
+    byte[] bytes;
     int used;
 
     Chunk(int capacity) {
@@ -71,6 +71,19 @@ public final class DedupLog {
     size += needed;
     int number = (firstChunk + chunks.size() - 1) % CHUNKS;
     return (long) number << CHUNK_BITS | offset;
+  }
+
+  /**
+   * Replaces a record by one that is not longer, and fills the rest with zeros. Copies the chunk,
+   * because views share it.
+   */
+  public void replace(long position, byte[] packed) {
+    Chunk chunk = chunk(position);
+    int length = length(position);
+    byte[] copy = chunk.bytes.clone();
+    System.arraycopy(
+        Arrays.copyOf(packed, length), 0, copy, offset(position) + LENGTH_BYTES, length);
+    chunk.bytes = copy;
   }
 
   /** Returns the position of the oldest record. */
@@ -106,14 +119,14 @@ public final class DedupLog {
     return new WireReader(chunk(position).bytes, offset(position) + LENGTH_BYTES, length(position));
   }
 
-  /** Returns whether a record has this hash and key. */
+  /** Returns whether a record has this hash, and this key or an erased one: two zeros. */
   boolean matches(long position, long hash, byte[] key, int keyLength) {
     byte[] bytes = chunk(position).bytes;
     int from = offset(position) + LENGTH_BYTES + KEY_OFFSET;
     int to = from + keyLength;
     return hash(position) == hash
-        && to <= bytes.length
-        && Arrays.equals(bytes, from, to, key, 0, keyLength);
+        && ((to <= bytes.length && Arrays.equals(bytes, from, to, key, 0, keyLength))
+            || (from + 1 < bytes.length && bytes[from] == 0 && bytes[from + 1] == 0));
   }
 
   public Records records() {

@@ -18,6 +18,7 @@ import io.distric.workflow.decide.Applied;
 import io.distric.workflow.state.EngineGauges;
 import io.distric.workflow.state.InstanceFiles;
 import io.distric.workflow.state.MovePreview;
+import io.distric.workflow.state.SearchedState;
 import io.distric.workflow.state.StateView;
 import io.distric.workflow.state.UnknownLevelException;
 import java.io.IOException;
@@ -274,6 +275,11 @@ public final class PartitionMachine implements LogMachine {
   /** See {@link PartitionEngine#sessionOf}. Can read the disk, so event loops must not call it. */
   public synchronized Optional<String> sessionOf(UUID task) {
     return engine.sessionOf(task);
+  }
+
+  /** See {@link PartitionEngine#searched}. Blocks, so that event loops must not call it. */
+  public synchronized SearchedState searched() {
+    return engine.searched();
   }
 
   /** Returns the engine. Call only its methods that any thread may call. */

@@ -14,6 +14,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +26,8 @@ import org.jspecify.annotations.Nullable;
  * journals, and {@link #missing} gives the reason.
  */
 public final class DatabaseHistory implements HistoryStore, AutoCloseable {
+
+  private static final int SCAN_PAGE = 500;
 
   private final FileHistory files;
   private final List<FileJournal> journals;
@@ -218,6 +221,29 @@ public final class DatabaseHistory implements HistoryStore, AutoCloseable {
     }
     newest.putAll(recent);
     return true;
+  }
+
+  @Override
+  public void scan(Predicate<InstanceRecord> visitor) throws IOException {
+    // The journals come first: an instance leaves them only after it has reached the database.
+    files.scan(visitor);
+    if (!isDatabaseUsable()) {
+      throw new IOException("cannot search the history database: " + state());
+    }
+    scan(InstanceFilter.ALL, visitor);
+  }
+
+  private void scan(InstanceFilter filter, Predicate<InstanceRecord> visitor) throws IOException {
+    for (UUID before = new UUID(Long.MAX_VALUE, Long.MAX_VALUE); before != null; ) {
+      Found page = backend.newest(filter, before, SCAN_PAGE);
+      for (InstanceRecord instance : page.instances()) {
+        if (visitor.test(instance)) {
+          scan(InstanceFilter.childrenOf(instance.id()), visitor);
+        }
+      }
+      before =
+          page.instances().size() == SCAN_PAGE ? page.instances().getLast().id() : page.reached();
+    }
   }
 
   /** Whether queries can use the database. */

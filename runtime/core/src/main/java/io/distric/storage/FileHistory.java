@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -90,6 +91,16 @@ public final class FileHistory implements HistoryStore {
       }
     }
     return new Page(page, cursors, open.isEmpty() ? "" : cursor(reached));
+  }
+
+  @Override
+  public void scan(Predicate<InstanceRecord> visitor) throws IOException {
+    for (FileJournal journal : journals) {
+      FinishedInstances at = new FinishedInstances(journal, Position.END);
+      while (at.next()) {
+        var _ = visitor.test(at.current());
+      }
+    }
   }
 
   @Override

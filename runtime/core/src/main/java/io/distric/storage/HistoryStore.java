@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +30,14 @@ public interface HistoryStore {
    * @throws IllegalArgumentException if the cursor does not belong to this list
    */
   Page list(InstanceFilter filter, String cursor, int limit) throws IOException;
+
+  /**
+   * Passes on each record of each finished instance, in any order and possibly twice. A database
+   * passes on the elements and rounds of an instance only if the visitor returns true for it.
+   *
+   * @throws IOException also if the database does not answer
+   */
+  void scan(Predicate<InstanceRecord> visitor) throws IOException;
 
   /**
    * Describes the finished instances that this node lacks, as a sentence for users; empty if it has

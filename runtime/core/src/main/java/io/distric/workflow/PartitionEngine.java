@@ -34,6 +34,7 @@ import io.distric.workflow.state.MovePreview;
 import io.distric.workflow.state.Outcome;
 import io.distric.workflow.state.Pauses;
 import io.distric.workflow.state.PlannedTimes;
+import io.distric.workflow.state.SearchedState;
 import io.distric.workflow.state.SentSignal;
 import io.distric.workflow.state.SnapshotFormat;
 import io.distric.workflow.state.StateView;
@@ -334,6 +335,11 @@ public final class PartitionEngine {
     return new InstanceLists(state);
   }
 
+  /** Returns a copy of the state for the search of an erasure. The caller closes it. */
+  public SearchedState searched() {
+    return new SearchedState(state, holdFiles());
+  }
+
   /** Returns a read-only copy of the state. Takes less than a millisecond. */
   public StateView view() {
     StateView view = lastView;
@@ -380,6 +386,12 @@ public final class PartitionEngine {
   public @Nullable FirstCopy firstCopy(String client, String messageId) {
     DedupRecord known = state.dedup.find(client, messageId);
     return known == null ? null : new FirstCopy(known.bodyHash(), known.receipt().catalogVersion());
+  }
+
+  /** Returns the engine time at which a message was accepted; 0 if it is unknown. Any thread. */
+  public long acceptedAt(String client, String messageId) {
+    DedupRecord known = state.dedup.find(client, messageId);
+    return known == null ? 0 : known.time();
   }
 
   /** Returns the signal that was sent with a key, if it is still known. Any thread. */

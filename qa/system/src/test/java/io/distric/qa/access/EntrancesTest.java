@@ -140,7 +140,7 @@ final class EntrancesTest {
           createRule putRule deleteRule createWorkflow putWorkflow deleteWorkflow createSchedule
           putSchedule deleteSchedule putDescriptor deleteDescriptor applyCatalog approveProposal
           rejectProposal withdrawProposal requireApproval changeInEmergency rollbackCatalog rollbackItems
-          stopBulkAction replayProposal
+          stopBulkAction startErasure replayProposal
           tryMessage addCoordinator removeCoordinator transferLeader drainCoordinator scaleWorker
           pauseTaskType resumeTaskType pauseConnection resumeConnection pauseSchedule resumeSchedule
           pauseWorkflow resumeWorkflow pauseInstance

@@ -14,7 +14,6 @@ import io.vertx.core.json.JsonObject;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -133,7 +132,7 @@ final class SenderRolesTest {
 
   @Test
   void shouldKnowAllBuiltInRolesInTheLanguage() {
-    assertEquals(Stream.of(Role.values()).map(Role::word).toList(), RoleNames.BUILT_IN);
+    assertEquals(Role.all().stream().map(Role::word).toList(), RoleNames.BUILT_IN);
   }
 
   private static JsonObject instance(String id) throws Exception {

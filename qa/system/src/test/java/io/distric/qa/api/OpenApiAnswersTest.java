@@ -102,6 +102,7 @@ final class OpenApiAnswersTest {
       200 GET /api/v1/bulk-actions
       200 GET /api/v1/bulk-actions/BULK
       200 POST /api/v1/bulk-actions/BULK/stop
+      200 POST /api/v1/erasures {"label": "customer:nobody", "dry_run": true}
       200 GET /api/v1/rule-statistics
       200 GET /api/v1/rules
       200 GET /api/v1/rules/greet

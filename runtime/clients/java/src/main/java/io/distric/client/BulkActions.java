@@ -1,9 +1,11 @@
 package io.distric.client;
 
 import io.distric.client.model.BulkAction;
+import io.distric.client.model.Erasure;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /** Starts, follows and stops actions on all instances that match a filter. */
 public final class BulkActions {
@@ -20,6 +22,11 @@ public final class BulkActions {
     return transport.call(request.addTo(Request.post("/bulk-actions"), transport), BulkAction::new);
   }
 
+  /** Starts an erasure, which needs the role {@code admin} or {@code data:erase}. */
+  public BulkAction erase(ErasureRequest request) {
+    return transport.call(request.addTo(Request.post("/erasures"), transport), BulkAction::new);
+  }
+
   /** Reads the progress of an action. */
   public BulkAction get(String id) {
     return transport.call(Request.state("/bulk-actions/{}", id), BulkAction::new);
@@ -31,8 +38,17 @@ public final class BulkActions {
    * @param progress gets each state that is read while the action runs
    */
   public BulkAction await(String id, Consumer<BulkAction> progress) {
+    return await(id, progress, action -> false);
+  }
+
+  /** Like {@link #await}, but returns as soon as an erasure has hidden its data. */
+  public BulkAction awaitHidden(String id, Consumer<BulkAction> progress) {
+    return await(id, progress, action -> action.erasure().filter(Erasure::isHidden).isPresent());
+  }
+
+  private BulkAction await(String id, Consumer<BulkAction> progress, Predicate<BulkAction> enough) {
     BulkAction action = get(id);
-    while (action.endedAt().isEmpty()) {
+    while (action.endedAt().isEmpty() && !enough.test(action)) {
       progress.accept(action);
       try {
         TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);

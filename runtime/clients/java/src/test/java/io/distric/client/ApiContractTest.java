@@ -112,6 +112,7 @@ final class ApiContractTest {
             .page(),
         client.bulkActions().start(BulkRequest.cancelNow("r").where(filter).rate(1).dryRun()),
         client.bulkActions().get("b"),
+        client.bulkActions().erase(ErasureRequest.businessKey("w", "k").cancel().dryRun()),
         client.bulkActions().list(),
         client.bulkActions().stop("b"),
         client.deadLetters().causes(letters),

@@ -139,6 +139,11 @@ public final class AccessService {
         && !upgrade.allowsKeyScopes()) {
       return Optional.of(upgradeUnfinished("keys with a scope"));
     }
+    if (change instanceof TokenChange.Create(Token token)
+        && token.roles().contains(Role.ERASER)
+        && !upgrade.allowsErasure()) {
+      return Optional.of(upgradeUnfinished("keys with the role " + Role.ERASER.word()));
+    }
     // All other changes of namespaces, and their keys, need a namespace that exists.
     if (change instanceof TokenChange.CreateNamespace && !allowsNamespaces()) {
       return Optional.of(upgradeUnfinished("namespaces"));

@@ -57,6 +57,11 @@ public final class UpgradeGate {
     return available.test(EngineFeature.HIDDEN_DATA);
   }
 
+  /** Returns whether all coordinators know the right to erase. */
+  public boolean allowsErasure() {
+    return available.test(EngineFeature.ERASURE);
+  }
+
   /** Returns whether all coordinators know namespaces. */
   public boolean allowsNamespaces() {
     return available.test(EngineFeature.NAMESPACES);

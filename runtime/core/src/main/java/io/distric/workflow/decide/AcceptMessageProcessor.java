@@ -251,7 +251,7 @@ final class AcceptMessageProcessor {
   /** Returns the outcome for a message whose id was already used. */
   private static Outcome repeated(EntryContext context, AcceptMessage message, DedupRecord known) {
     // A provider can change the body when it repeats an event, and cannot choose another id.
-    if (known.bodyHash() == message.bodyHash()
+    if (known.hadBody(message.bodyHash())
         || (context.has(EngineFeature.ENDPOINT_IDS)
             && message.client().startsWith(Sender.ENDPOINT_PREFIX))) {
       return known.receipt();

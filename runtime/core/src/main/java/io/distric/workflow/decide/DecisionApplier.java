@@ -53,7 +53,11 @@ final class DecisionApplier {
   }
 
   Applied result(long index, int[] slotsUsed) {
-    events.addAll(state.unusedSignals.takeEvents(events));
+    for (Event unused : state.unusedSignals.takeEvents(events)) {
+      if (!state.erasures.hidden().hides(unused)) {
+        events.add(unused);
+      }
+    }
     return new Applied(
         index, outcomes, events, assignments, cancellations, finished, faults, slotsUsed);
   }

@@ -120,6 +120,8 @@ public final class EntryProcessor {
           decide(d -> DeadLetterProcessor.discard(d, state, id));
       case Command.LimitDeadLetters(long max) ->
           decide(d -> DeadLetterProcessor.limit(d, state, max));
+      case Command.Erase erase -> new ErasureProcessor(state, this::decide).erase(erase);
+      case Command.ForgetErased forget -> new ErasureProcessor(state, this::decide).forget(forget);
       case Command.LimitTasks limit -> decide(d -> SettingsProcessor.limitTasks(d, state, limit));
       case Command.LimitConnection it -> decide(d -> SettingsProcessor.limit(d, state, it));
       case Command.PauseWork pause -> decide(d -> pauses.pause(d, pause));

@@ -29,7 +29,7 @@ final class LogProcessor {
       entry(failed, report)
           .map(log -> failed.with(failed.attempts.withLog(log)))
           .ifPresent(after -> decision.change(state.deadLetters, new DeadLetters.Replaced(after)));
-    } else {
+    } else if (!state.erasures.hidden().contains(id)) {
       LateLogs.Key key = new LateLogs.Key(report.task(), report.attempt());
       decision.change(state.lateLogs, new LateLogs.Late(key, report.log()));
     }

@@ -78,7 +78,7 @@ final class SignalProcessor {
   }
 
   private static void rejectIfDifferent(Decision decision, SendSignal command, DedupRecord known) {
-    if (known.bodyHash() != SentSignal.hash(command.name(), command.payload())) {
+    if (!known.hadBody(SentSignal.hash(command.name(), command.payload()))) {
       decision.rejected(Outcome.Reason.KEY_REUSED, SentSignal.reuseOf(command.key()));
     }
   }

@@ -2,13 +2,16 @@ package io.distric.workflow.state;
 
 import io.distric.codec.WireReader;
 import io.distric.codec.WireWriter;
+import io.distric.command.ErasureTarget;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,6 +63,11 @@ public final class Cooldowns implements StatePart<Cooldowns.Change> {
    */
   public record Cooldown(Key key, long until, UUID instance) implements Change {
 
+    /** Returns its id for {@link Erased}. */
+    public UUID id() {
+      return ErasureTarget.idOf(until, instance.toString());
+    }
+
     long bytes() {
       return OVERHEAD + key.workflow.length() + 2L * key.businessKey.length();
     }
@@ -67,6 +75,9 @@ public final class Cooldowns implements StatePart<Cooldowns.Change> {
 
   /** Removes at most {@code max} cooldowns that have ended. */
   public record Swept(long now, int max) implements Change {}
+
+  /** Removes the cooldowns with some ids. */
+  public record Erased(List<UUID> ids) implements Change {}
 
   /** Returns the cooldown of a key; null if there is none, or if it has ended. */
   public @Nullable Cooldown find(Key key, long now) {
@@ -96,6 +107,7 @@ public final class Cooldowns implements StatePart<Cooldowns.Change> {
     switch (change) {
       case Cooldown cooldown -> add(cooldown);
       case Swept(long now, int max) -> sweep(now, max);
+      case Erased(List<UUID> ids) -> erase(ids);
     }
   }
 
@@ -122,6 +134,40 @@ public final class Cooldowns implements StatePart<Cooldowns.Change> {
     }
   }
 
+  private void erase(List<UUID> ids) {
+    Set<Cooldown> erased = new TreeSet<>(BY_END);
+    for (UUID id : ids) {
+      long until = id.getMostSignificantBits();
+      byEnd.tailSet(new Cooldown(new Key("", ""), until, id)).stream()
+          .takeWhile(it -> it.until == until)
+          .filter(it -> it.id().equals(id))
+          .forEach(erased::add);
+    }
+    if (erased.isEmpty()) {
+      return;
+    }
+    for (Cooldown cooldown : erased) {
+      byEnd.remove(cooldown);
+      byKey.remove(cooldown.key, cooldown);
+      bytes -= cooldown.bytes();
+    }
+    Cooldown[] left = new Cooldown[log.length];
+    int end = length;
+    length = 0;
+    Arrays.stream(log, 0, end)
+        .filter(it -> !erased.contains(it))
+        .forEach(it -> left[length++] = it);
+    log = left;
+  }
+
+  /** Returns a function that lists the current cooldowns. Any thread can call it. */
+  Supplier<List<Cooldown>> current() {
+    Cooldown[] shared = log;
+    int end = length;
+    Cooldown removed = lastRemoved;
+    return () -> kept(shared, end, removed);
+  }
+
   private void compact() {
     List<Cooldown> kept = kept(log, length, lastRemoved);
     length = kept.size();
@@ -136,13 +182,10 @@ public final class Cooldowns implements StatePart<Cooldowns.Change> {
 
   @Override
   public Copy copy() {
-    Cooldown[] shared = log;
-    int end = length;
-    Cooldown removed = lastRemoved;
+    Supplier<List<Cooldown>> all = current();
     return new Copy(
         byEnd.size(),
-        snapshot ->
-            snapshot.records(kept(shared, end, removed).stream().map(Cooldowns::encode).toList()));
+        snapshot -> snapshot.records(all.get().stream().map(Cooldowns::encode).toList()));
   }
 
   private static byte[] encode(Cooldown cooldown) {

@@ -1,6 +1,7 @@
 package io.distric.workflow.state;
 
 import io.distric.codec.WireReader;
+import io.distric.codec.WireWriter;
 import io.distric.message.DedupIndex;
 import io.distric.message.DedupLog;
 import org.jspecify.annotations.Nullable;
@@ -10,6 +11,9 @@ import org.jspecify.annotations.Nullable;
  * the lock of the window.
  */
 final class DedupQueue {
+
+  /** Each key begins with no bytes, so a search for them finds a record by its hash alone. */
+  private static final byte[] NO_KEY = {};
 
   private final DedupLog log = new DedupLog();
   private final DedupIndex index = new DedupIndex(log);
@@ -40,6 +44,16 @@ final class DedupQueue {
     index.put(hash, log.append(packed, length));
     keys++;
     bytes += length + DedupWindow.OVERHEAD;
+  }
+
+  /** Removes the values of the record with a time and a hash, if there is one. */
+  void erase(long time, long hash) {
+    long at = index.find(hash, NO_KEY, 0);
+    if (at >= 0 && log.time(at) == time) {
+      WireWriter out = new WireWriter(64);
+      DedupRecord.readFrom(log.reader(at)).erased().writeTo(out, hash);
+      log.replace(at, out.toByteArray());
+    }
   }
 
   void removeOldest() {

@@ -18,7 +18,37 @@ import java.util.UUID;
  * @param receipt the reply to the client
  */
 public record DedupRecord(
-    String client, String messageId, long bodyHash, long time, Outcome.Accepted receipt) {
+    String client, String messageId, long bodyHash, long time, Outcome.Accepted receipt)
+    implements DedupWindow.Change {
+
+  /** The hash of the body in an erased record. Each body counts as a repetition. */
+  static final long ERASED_BODY = 0;
+
+  /** Returns whether only the hash of the id is left, and the ids of the instances. */
+  public boolean isErased() {
+    return client.isEmpty() && messageId.isEmpty();
+  }
+
+  /** Returns whether a body counts as a repetition. */
+  public boolean hadBody(long hash) {
+    return isErased() || bodyHash == hash;
+  }
+
+  /** Returns the record without its values. It is never longer than this one. */
+  DedupRecord erased() {
+    return new DedupRecord(
+        "",
+        "",
+        ERASED_BODY,
+        time,
+        new Outcome.Accepted(
+            receipt.catalogVersion(),
+            List.of(),
+            receipt.instances(),
+            receipt.index(),
+            receipt.ordinal(),
+            true));
+  }
 
   /** Writes the record. The hash of its key and the time come first, with a fixed length. */
   void writeTo(WireWriter out, long hash) {

@@ -8,9 +8,11 @@ import io.distric.message.ForgottenIds;
 import io.distric.workflow.plan.Mix;
 import java.io.IOException;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * it. {@link #contains} can be called on event loops, because it waits for a single operation at
  * most.
  */
-public final class DedupWindow implements StatePart<DedupRecord> {
+public final class DedupWindow implements StatePart<DedupWindow.Change> {
 
   /** Estimated bytes for each record's length and index entry. */
   static final int OVERHEAD = 24;
@@ -42,6 +44,16 @@ public final class DedupWindow implements StatePart<DedupRecord> {
   private boolean salted;
   private int keys;
   private long bytes;
+
+  /** A change of the window. A {@link DedupRecord} with a new key is added. */
+  sealed interface Change permits DedupRecord, Erased {}
+
+  /**
+   * Records lose their values, but still recognize repetitions.
+   *
+   * @param ids the time of each record, and the hash of its key
+   */
+  public record Erased(List<UUID> ids) implements Change {}
 
   int keys() {
     return keys;
@@ -103,10 +115,18 @@ public final class DedupWindow implements StatePart<DedupRecord> {
     return SnapshotSection.DEDUP;
   }
 
-  /** Adds a record with a new key. */
   @Override
-  public void apply(DedupRecord added) {
-    add(0, added);
+  public void apply(Change change) {
+    switch (change) {
+      case DedupRecord added -> add(0, added);
+      case Erased(List<UUID> ids) -> ids.forEach(this::erase);
+    }
+  }
+
+  private synchronized void erase(UUID id) {
+    for (DedupQueue queue : queues.values()) {
+      queue.erase(id.getMostSignificantBits(), id.getLeastSignificantBits());
+    }
   }
 
   /** Adds a record with a new key, which lasts for at least a number of days. */
@@ -175,8 +195,10 @@ public final class DedupWindow implements StatePart<DedupRecord> {
     }
     // Throws an exception if the record is damaged.
     WireReader in = new WireReader(packed);
-    DedupRecord.readFrom(in);
-    in.expectEnd();
+    // An erased record is filled up with zeros.
+    if (!DedupRecord.readFrom(in).isErased()) {
+      in.expectEnd();
+    }
     append(days, new WireReader(packed).i64(), packed, packed.length);
   }
 

@@ -55,6 +55,11 @@ public final class Erasures implements StatePart<Erasures.Change> {
     return hidden;
   }
 
+  /** Returns the ids that one erasure hides. */
+  public ErasedIds hiddenBy(String erasure) {
+    return byErasure.getOrDefault(erasure, ErasedIds.NONE);
+  }
+
   /** Returns the ids of the erasures that hide something. */
   public List<String> hiding() {
     return List.copyOf(byErasure.keySet());
@@ -78,7 +83,7 @@ public final class Erasures implements StatePart<Erasures.Change> {
         // Each id belongs to one erasure, so that no other one ends its hiding.
         List<UUID> added = ids.stream().filter(id -> !hidden.contains(id)).toList();
         if (!added.isEmpty()) {
-          byErasure.put(erasure, byErasure.getOrDefault(erasure, ErasedIds.NONE).with(added));
+          byErasure.put(erasure, hiddenBy(erasure).with(added));
           hidden = hidden.with(added);
         }
       }

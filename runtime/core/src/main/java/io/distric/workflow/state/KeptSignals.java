@@ -2,6 +2,7 @@ package io.distric.workflow.state;
 
 import io.distric.codec.WireReader;
 import io.distric.codec.WireWriter;
+import io.distric.command.ErasureTarget;
 import io.distric.command.Spellings;
 import io.distric.workflow.plan.DeclaredKey;
 import java.io.IOException;
@@ -12,6 +13,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,7 +38,18 @@ public final class KeptSignals implements StatePart<KeptSignals.Change> {
   sealed interface Change {}
 
   /** A kept signal. As a change, it is added. */
-  public record Kept(Position position, RoutedSignal routed) implements Change {}
+  public record Kept(Position position, RoutedSignal routed) implements Change {
+
+    /** Returns its id for {@link Erased}. Snapshots do not keep the position. */
+    public UUID id() {
+      return ErasureTarget.idOf(
+          routed.expiresAt(),
+          routed.signal().sender() + '\n' + routed.messageId() + '\n' + routed.key());
+    }
+  }
+
+  /** Removes the signals with some ids, without an event. */
+  public record Erased(List<UUID> ids) implements Change {}
 
   /** A signal was delivered or has expired. */
   public record Removed(Kept kept) implements Change {}
@@ -190,6 +203,7 @@ public final class KeptSignals implements StatePart<KeptSignals.Change> {
         byExpiry.add(kept);
         count(kept, kept.routed.bytes());
       }
+      case Erased(List<UUID> ids) -> ids.forEach(this::erase);
       case Removed(Kept kept) -> {
         byKey.remove(kept.position);
         respelt(kept.position).ifPresent(byStandardKey::remove);
@@ -197,6 +211,21 @@ public final class KeptSignals implements StatePart<KeptSignals.Change> {
         count(kept, -kept.routed.bytes());
       }
     }
+  }
+
+  private void erase(UUID id) {
+    long expiresAt = id.getMostSignificantBits();
+    RoutedSignal place =
+        new RoutedSignal(new Signal("", new byte[0], "", List.of()), "", "", "", "", expiresAt);
+    byExpiry.tailSet(new Kept(new Position("", "", 0), place)).stream()
+        .takeWhile(kept -> kept.routed.expiresAt() == expiresAt)
+        .filter(kept -> kept.id().equals(id))
+        .toList()
+        .forEach(kept -> apply(new Removed(kept)));
+  }
+
+  List<Kept> all() {
+    return List.copyOf(byKey.values());
   }
 
   private void count(Kept kept, long added) {
@@ -208,7 +237,7 @@ public final class KeptSignals implements StatePart<KeptSignals.Change> {
   /** The numbers of the positions are not stored, because only their order matters. */
   @Override
   public Copy copy() {
-    List<Kept> all = List.copyOf(byKey.values());
+    List<Kept> all = all();
     return new Copy(
         all.size(), snapshot -> snapshot.records(all.stream().map(KeptSignals::encode).toList()));
   }

@@ -11,6 +11,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentSkipListMap;
 
@@ -19,7 +21,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
  * or timed out. The journal already has the record of the instance, so queries add these logs to
  * it. The apply thread makes all changes.
  */
-public final class LateLogs implements StatePart<LateLogs.Late> {
+public final class LateLogs implements StatePart<LateLogs.Change> {
 
   /** Maximum memory for each partition. The oldest logs are removed. */
   static final int BYTES_MAX = 4 << 20;
@@ -31,11 +33,17 @@ public final class LateLogs implements StatePart<LateLogs.Late> {
   private final ArrayDeque<Key> byAge = new ArrayDeque<>();
   private long bytes;
 
+  /** A change of the logs. */
+  sealed interface Change {}
+
   /** An attempt of a task. */
   public record Key(UUID task, int attempt) {}
 
   /** A log to keep. It replaces a shorter one of the same attempt. */
-  public record Late(Key key, LogLines log) {}
+  public record Late(Key key, LogLines log) implements Change {}
+
+  /** The logs of instances are erased. */
+  public record Erased(List<UUID> instances) implements Change {}
 
   /** Returns a record with the logs of its tasks that have arrived late. Any thread. */
   public InstanceRecord addTo(InstanceRecord instance) {
@@ -60,7 +68,21 @@ public final class LateLogs implements StatePart<LateLogs.Late> {
   }
 
   @Override
-  public void apply(Late late) {
+  public void apply(Change change) {
+    switch (change) {
+      case Late late -> add(late);
+      case Erased(List<UUID> instances) -> erase(new TreeSet<>(instances));
+    }
+  }
+
+  private void erase(Set<UUID> instances) {
+    List<Key> erased =
+        byAge.stream().filter(key -> instances.contains(InstanceIds.instanceOf(key.task))).toList();
+    erased.forEach(key -> bytes -= bytes(Objects.requireNonNull(logs.remove(key))));
+    byAge.removeIf(key -> instances.contains(InstanceIds.instanceOf(key.task)));
+  }
+
+  private void add(Late late) {
     LogLines known = logs.get(late.key);
     if (known == null) {
       byAge.add(late.key);

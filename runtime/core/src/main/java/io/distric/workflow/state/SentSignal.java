@@ -33,7 +33,7 @@ public record SentSignal(UUID instance, long hash) {
 
   /** Returns whether this signal had a name and a payload. */
   public boolean had(String name, byte[] payload) {
-    return hash == hash(name, payload);
+    return hash == DedupRecord.ERASED_BODY || hash == hash(name, payload);
   }
 
   /** Returns the error message for a key that was used for another signal. */

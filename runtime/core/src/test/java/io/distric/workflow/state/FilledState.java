@@ -9,6 +9,8 @@ import io.distric.catalog.runs.MatchedSignals;
 import io.distric.command.Command;
 import io.distric.command.EngineFeature;
 import io.distric.command.Entry;
+import io.distric.command.Erasure;
+import io.distric.command.ErasureTarget;
 import io.distric.command.FieldChanges;
 import io.distric.command.LogLines;
 import io.distric.command.MessageSignals;
@@ -86,6 +88,11 @@ public final class FilledState {
     }
     if (EngineFeature.COMBINED_STARTS.isIn(rig.engine.gauges().level())) {
       start("c" + round, 1, Field.COOLDOWN, "60000");
+    }
+    if (EngineFeature.ERASURE.isIn(rig.engine.gauges().level())) {
+      Erasure erasure = Erasure.of("e" + round, Erasure.Kind.LABEL, "customer", "c", "k", rig.now);
+      var target = new ErasureTarget(ErasureTarget.Kind.MESSAGE, new UUID(rig.now, round));
+      rig.apply(new Command.Erase(erasure, List.of(target)));
     }
     if (EngineFeature.LABELS.isIn(rig.engine.gauges().level())) {
       // One entry cannot cancel so many instances, so the rest is stored.

@@ -19,6 +19,7 @@ import io.distric.verticle.cli.client.AuditCommand;
 import io.distric.verticle.cli.client.BulkCommand;
 import io.distric.verticle.cli.client.ClusterCommand;
 import io.distric.verticle.cli.client.DeadLetterCommand;
+import io.distric.verticle.cli.client.EraseCommand;
 import io.distric.verticle.cli.client.EventCommand;
 import io.distric.verticle.cli.client.LimitCommand;
 import io.distric.verticle.cli.client.MessageCommand;
@@ -96,6 +97,7 @@ enum CommandName {
   WORKFLOW("Work", "start, show and watch workflows", WorkflowCommand::new),
   INSTANCE("Work", "list, cancel, retry and signal workflow instances", WorkCommand::instances),
   BULK("Work", "act on all instances that match a filter", BulkCommand::new),
+  ERASE("Work", "erase the instances and messages of a person", EraseCommand::new),
   TASK("Work", "list and show tasks", WorkCommand::tasks),
   LIMIT("Work", "limit how often tasks start, and how many run at once", LimitCommand::new),
   PAUSE("Work", "pause tasks, connections, schedules or workflows", PauseCommand::new),

@@ -184,7 +184,7 @@ final class AccessRoutes implements Routes {
           "a key can have at most " + ROLES_MAX + " roles", "roles");
     }
     for (String role : roles) {
-      if (!RoleNames.isValid(role)) {
+      if (!RoleNames.isValid(role) && Role.find(role).isEmpty()) {
         throw RefusedException.badParameter(
             "invalid role '%s'; %s".formatted(role, RoleNames.FORM), "roles");
       }

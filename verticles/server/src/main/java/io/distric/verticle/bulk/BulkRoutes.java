@@ -2,6 +2,7 @@ package io.distric.verticle.bulk;
 
 import io.distric.access.Client;
 import io.distric.access.KeyScope;
+import io.distric.access.Role;
 import io.distric.codec.JsonText;
 import io.distric.dsl.value.Json;
 import io.distric.verticle.gateway.Changed;
@@ -19,7 +20,13 @@ import io.distric.verticle.route.PositionJson;
 import io.distric.verticle.route.Routes;
 import io.vertx.core.http.HttpServerRequest;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
@@ -30,6 +37,7 @@ import java.util.function.Function;
  */
 record BulkRoutes(
     BulkActions actions,
+    ErasureActions erasures,
     Function<HttpServerRequest, String> keyIds,
     Function<String, Set<String>> signalNames,
     BlockingReads threads)
@@ -94,20 +102,51 @@ record BulkRoutes(
     }
   }
 
+  /** The role that erases sees only erasures. */
   private JsonText list(Client client) {
+    List<Map.Entry<Long, Consumer<JsonText>>> all = new ArrayList<>();
+    for (ErasureActions.Action it : erasures.list(client)) {
+      all.add(Map.entry(it.order().createdAt(), out -> ErasureJson.write(out, it)));
+    }
+    if (client.has(Role.READERS)) {
+      for (BulkActions.Action it : actions.list(client)) {
+        all.add(Map.entry(it.order().createdAt(), out -> BulkJson.write(out, it)));
+      }
+    }
+    all.sort(Map.Entry.comparingByKey(Comparator.reverseOrder()));
     JsonText out = new JsonText(4096).object().name("bulk_actions").list();
-    actions.list(client).forEach(action -> BulkJson.write(out, action));
+    all.forEach(action -> action.getValue().accept(out));
     return out.endList().endObject();
   }
 
   private void show(Call call) {
     String id = call.pathParam("id");
-    threads.json(call, () -> BulkJson.write(new JsonText(1024), actions.find(id, call.client())));
+    Client client = call.client();
+    threads.json(
+        call,
+        () -> {
+          Optional<ErasureActions.Action> erasure = erasures.find(id, client);
+          if (erasure.isPresent()) {
+            return ErasureJson.write(new JsonText(1024), erasure.get());
+          }
+          RefusedException.ifPresent(client.refusal(Role.READERS));
+          return BulkJson.write(new JsonText(1024), actions.find(id, client));
+        });
   }
 
   private void stop(Call call) {
     String id = call.pathParam("id");
-    threads.json(call, () -> json(actions.stop(id, call.client())));
+    Client client = call.client();
+    threads.json(
+        call,
+        () -> {
+          Optional<ErasureActions.Action> erasure = erasures.find(id, client);
+          if (erasure.isPresent()) {
+            return ErasureRoutes.json(erasures.stop(erasure.get(), client));
+          }
+          RefusedException.ifPresent(client.refusal(Set.of(Role.OPERATOR, Role.ADMIN)));
+          return json(actions.stop(id, client));
+        });
   }
 
   private static JsonText json(Changed<BulkActions.Action> changed) {

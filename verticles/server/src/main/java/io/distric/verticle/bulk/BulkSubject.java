@@ -8,6 +8,7 @@ import io.distric.verticle.route.Routes;
 import io.distric.verticle.running.RunningNamespace;
 import io.distric.verticle.running.Subject;
 import io.vertx.core.http.HttpServerRequest;
+import java.time.InstantSource;
 import java.util.List;
 
 /** Starts, lists and runs the bulk actions of a namespace. */
@@ -15,6 +16,7 @@ public final class BulkSubject implements Subject {
 
   private final RunningNamespace namespace;
   private final BulkActions actions;
+  private final ErasureActions erasures;
 
   public BulkSubject(RunningNamespace namespace, InstanceSubject instances) {
     this.namespace = namespace;
@@ -33,13 +35,23 @@ public final class BulkSubject implements Subject {
             commands,
             new BulkFilterCheck(instances.filterNames(), namespace.queries, instances::reasons),
             namespace.partitions::engineTime);
+    ErasureStores stores = new ErasureStores(namespace);
+    erasures = new ErasureActions(namespace, stores, instances.filterNames());
+    new ErasureRunner(namespace, stores, instances.instances()).start();
+    new ErasureConfirmer(namespace, stores).start();
+    new ErasureUpkeep(namespace, stores, InstantSource.system()).start();
   }
 
   @Override
   public List<Routes> routes() {
     return List.of(
         new BulkRoutes(
-            actions, this::keyId, id -> namespace.activeCatalog().signals(id), namespace.reads));
+            actions,
+            erasures,
+            this::keyId,
+            id -> namespace.activeCatalog().signals(id),
+            namespace.reads),
+        new ErasureRoutes(erasures, this::keyId, namespace.reads));
   }
 
   /** Returns the id of the access key of a request; empty if it has none. */

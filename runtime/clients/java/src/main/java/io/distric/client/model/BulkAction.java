@@ -79,6 +79,11 @@ public record BulkAction(JsonMap json) implements View {
     return json.objects("refusals", Refusal::new);
   }
 
+  /** The details of the action {@code erase}; empty for other actions. */
+  public Optional<Erasure> erasure() {
+    return json.findObject("erasure").map(Erasure::new);
+  }
+
   /** The effects that the dry run of a move has found. */
   public List<Effect> effects() {
     return json.objects("effects", Effect::new);

@@ -56,7 +56,7 @@ final class BulkReport {
         : ExitCode.FAILED;
   }
 
-  private void progress(BulkAction action) {
+  void progress(BulkAction action) {
     if (System.nanoTime() - printedAt >= PROGRESS_NANOS) {
       printedAt = System.nanoTime();
       terminal.err().println(VisibleText.of(summary(action)));
@@ -85,6 +85,9 @@ final class BulkReport {
       return ExitCode.OK;
     }
     terminal.print(VisibleText.of(summary(action)));
+    action.erasure().stream()
+        .flatMap(erasure -> ErasureText.details(erasure).stream())
+        .forEach(line -> terminal.print(VisibleText.of(line)));
     table(action.effects(), "count", "kind", "step", "detail", "examples");
     MoveEffectText.explain(terminal, action.effects().stream().map(it -> it.kind()));
     table(action.refusals(), "count", "code", "message", "examples");
@@ -100,6 +103,9 @@ final class BulkReport {
   }
 
   private static String summary(BulkAction action) {
+    if (action.erasure().isPresent()) {
+      return ErasureText.summary(action, action.erasure().get());
+    }
     return "%s%s, %s: %d%s %s, %d unchanged, %d refused%s"
         .formatted(
             action.isDryRun() ? "dry run of " : "",

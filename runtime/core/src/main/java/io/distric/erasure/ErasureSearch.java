@@ -1,0 +1,240 @@
+package io.distric.erasure;
+
+import io.distric.api.ErasedIds;
+import io.distric.api.Event;
+import io.distric.api.InstanceRecord;
+import io.distric.command.Erasure;
+import io.distric.command.ErasureTarget;
+import io.distric.command.ErasureTarget.Kind;
+import io.distric.command.TaggedFields;
+import io.distric.partition.PartitionMachine;
+import io.distric.partition.PartitionQueries;
+import io.distric.storage.EventJournal;
+import io.distric.workflow.state.Cooldowns;
+import io.distric.workflow.state.DedupRecord;
+import io.distric.workflow.state.InstanceIds;
+import io.distric.workflow.state.KeptSignals;
+import io.distric.workflow.state.RoutedSignal;
+import io.distric.workflow.state.SearchedState;
+import io.distric.workflow.state.SentSignal;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * Finds the data of an erasure on this coordinator. Instances lead to messages, and messages to
+ * instances, so it repeats its rounds until one finds nothing new. Used once, on a thread that may
+ * block.
+ */
+public final class ErasureSearch {
+
+  private final SearchedData data;
+  private final Erasure erasure;
+  private final Subject subject;
+  private final Selection selection;
+  private final List<SearchedState> states = new ArrayList<>();
+  private final Set<ErasureTarget> targets = new LinkedHashSet<>();
+  private final Set<List<String>> messageNames = new HashSet<>();
+  private final Set<List<String>> ownKeys = new HashSet<>();
+
+  /** Says which messages, and which instances by their fields, have the subject of an erasure. */
+  public record Subject(Predicate<Event.MessageAccepted> message, Predicate<TaggedFields> fields) {
+
+    /** For the other kinds of selectors. */
+    public static final Subject NONE = new Subject(_ -> false, _ -> false);
+  }
+
+  public ErasureSearch(SearchedData data, Erasure erasure, Subject subject) {
+    this.data = data;
+    this.erasure = erasure;
+    this.subject = subject;
+    this.selection = new Selection(erasure, data.hiddenBy(erasure.id(), 0));
+  }
+
+  /**
+   * Searches.
+   *
+   * @param leavesOpen whether open instances and their data are only named
+   * @throws IOException if a store cannot be read at the moment
+   * @throws TooMuchDataException if the selector finds too much
+   */
+  public Findings run(boolean leavesOpen) throws IOException, InterruptedException {
+    try {
+      // The state comes first: the history has each instance that ends afterwards.
+      for (PartitionMachine machine : data.machines()) {
+        states.add(machine.searched());
+      }
+      while (true) {
+        int known = selection.size();
+        selection.remainders.clear();
+        InstanceRound instances = readInstances(leavesOpen);
+        List<MessageRound.Message> messages = readMessages(instances);
+        if (selection.isFull() || messages.size() > Selection.TARGETS_MAX) {
+          throw new TooMuchDataException(Selection.TARGETS_MAX);
+        }
+        if (selection.size() == known) {
+          return findings(instances, messages);
+        }
+      }
+    } catch (UncheckedIOException unreadable) {
+      throw new IOException(unreadable.getMessage(), unreadable);
+    } finally {
+      states.forEach(SearchedState::close);
+    }
+  }
+
+  private InstanceRound readInstances(boolean leavesOpen) throws IOException {
+    InstanceRound round = new InstanceRound(selection, subject.fields, leavesOpen);
+    for (SearchedState state : states) {
+      state.open().forEach(round::visitOpen);
+      state.deadLetters().forEach(round::visitDeadLetter);
+    }
+    data.history().scan(round::visitFinished);
+    return round;
+  }
+
+  private List<MessageRound.Message> readMessages(InstanceRound instances)
+      throws IOException, InterruptedException {
+    ownKeys.clear();
+    ownKeys.addAll(selection.keys);
+    ownKeys.removeAll(instances.sharedKeys);
+    MessageRound round = new MessageRound(selection, subject.message, ownKeys);
+    for (EventJournal journal : data.journals()) {
+      round.read(journal);
+    }
+    return round.finish();
+  }
+
+  private Findings findings(InstanceRound instances, List<MessageRound.Message> messages)
+      throws IOException {
+    Set<UUID> messageIds = new LinkedHashSet<>();
+    for (MessageRound.Message message : messages) {
+      messageIds.addAll(message.ids);
+      messageNames.add(message.name);
+    }
+    for (SearchedState state : states) {
+      addTargets(state, messageIds);
+    }
+    messageIds.stream()
+        .map(id -> new ErasureTarget(Kind.MESSAGE, id))
+        .filter(target -> !selection.chain.contains(target))
+        .forEach(targets::add);
+    targets.addAll(selection.chain.reversed());
+    nameOwners();
+    // A batch has one line in the result, although it has also received messages.
+    Set<UUID> batches = selection.remainders.getOrDefault(Remainder.BATCH, new TreeSet<>());
+    selection.remainders.getOrDefault(Remainder.RECEIVER, new TreeSet<>()).removeAll(batches);
+    selection.remainders.values().removeIf(Set::isEmpty);
+    return new Findings(
+        List.copyOf(targets),
+        List.copyOf(instances.open),
+        Set.copyOf(messageNames),
+        ownKeys.stream().map(List::getLast).collect(Collectors.toUnmodifiableSet()),
+        counts(instances, messages.size()),
+        Collections.unmodifiableMap(selection.remainders),
+        states.stream()
+            .flatMap(state -> state.broadcasts().stream())
+            .anyMatch(broadcast -> messageNames.contains(name(broadcast.routed()))));
+  }
+
+  /**
+   * The result of a child also reaches the instances around its parent, which can be an element.
+   */
+  private void nameOwners() throws IOException {
+    PartitionQueries queries = new PartitionQueries(data.machines(), data.history());
+    Set<UUID> parents = selection.remainders.getOrDefault(Remainder.PARENT, new TreeSet<>());
+    for (UUID first : List.copyOf(parents)) {
+      for (UUID id = first; id != null; ) {
+        InstanceRecord.Parent outer = queries.find(id).map(InstanceRecord::parent).orElse(null);
+        if (outer != null && outer.part()) {
+          parents.remove(id);
+        } else {
+          parents.add(id);
+        }
+        id = outer == null ? null : outer.instance();
+      }
+    }
+  }
+
+  private void addTargets(SearchedState state, Set<UUID> messageIds) throws IOException {
+    for (KeptSignals.Kept kept : state.keptSignals()) {
+      if (belongs(kept.routed())) {
+        targets.add(new ErasureTarget(Kind.KEPT_SIGNAL, kept.id()));
+      }
+    }
+    for (Cooldowns.Cooldown cooldown : state.cooldowns()) {
+      if (belongs(cooldown)) {
+        targets.add(new ErasureTarget(Kind.COOLDOWN, cooldown.id()));
+      }
+    }
+    state.forEachReceipt(
+        (id, record) -> {
+          if (belongs(record, messageIds)) {
+            targets.add(new ErasureTarget(Kind.RECEIPT, id));
+            messageNames.add(List.of(record.client(), record.messageId()));
+          }
+        });
+  }
+
+  /** The journal can have lost the events of a signal that is kept for long. */
+  private boolean belongs(RoutedSignal kept) {
+    String key = String.valueOf(kept.key());
+    return messageNames.contains(name(kept))
+        || (!isNewer(kept)
+            && (erasure.selectsKey(kept.workflow(), key)
+                || erasure.selectsMessage(kept.signal().sender(), kept.messageId())
+                || ownKeys.contains(List.of(kept.workflow(), key))));
+  }
+
+  /** A kept signal has no time of arrival, but its receipt has one. */
+  private boolean isNewer(RoutedSignal kept) {
+    return data.machines().stream()
+        .map(machine -> machine.engine().acceptedAt(kept.signal().sender(), kept.messageId()))
+        .anyMatch(time -> time > erasure.time());
+  }
+
+  private boolean belongs(Cooldowns.Cooldown cooldown) {
+    return selection.has(cooldown.instance())
+        || (InstanceIds.createdAt(cooldown.instance()) <= erasure.time()
+            && erasure.selectsKey(cooldown.key().workflow(), cooldown.key().businessKey()));
+  }
+
+  private boolean belongs(DedupRecord record, Set<UUID> messageIds) {
+    return record.receipt().instances().stream().anyMatch(selection::has)
+        || messageIds.contains(ErasedIds.ofMessage(record.messageId(), record.time()))
+        || (record.time() <= erasure.time()
+            && !record.client().startsWith(SentSignal.client(""))
+            && erasure.selectsMessage(record.client(), record.messageId()));
+  }
+
+  private static List<String> name(RoutedSignal routed) {
+    return List.of(routed.signal().sender(), routed.messageId());
+  }
+
+  private Map<String, Long> counts(InstanceRound instances, long messages) {
+    Map<String, Long> counts = new LinkedHashMap<>();
+    counts.put("instances", count(Kind.INSTANCE));
+    counts.put("open_instances", (long) instances.open.size());
+    counts.put("dead_letters", (long) instances.deadLetters);
+    counts.put("messages", messages);
+    counts.put("receipts", count(Kind.RECEIPT));
+    counts.put("kept_signals", count(Kind.KEPT_SIGNAL));
+    counts.put("cooldowns", count(Kind.COOLDOWN));
+    return Collections.unmodifiableMap(counts);
+  }
+
+  private long count(Kind kind) {
+    return targets.stream().filter(target -> target.kind() == kind).count();
+  }
+}

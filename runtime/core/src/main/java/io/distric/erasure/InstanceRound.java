@@ -1,0 +1,254 @@
+package io.distric.erasure;
+
+import io.distric.api.Event;
+import io.distric.api.InstanceRecord;
+import io.distric.command.Batch;
+import io.distric.command.Erasure;
+import io.distric.command.ErasureTarget;
+import io.distric.command.Labels;
+import io.distric.command.TaggedFields;
+import io.distric.command.TaggedFields.Field;
+import io.distric.dsl.value.Json;
+import io.distric.dsl.value.Value;
+import io.distric.workflow.state.InstanceHeader;
+import io.distric.workflow.state.InstanceIds;
+import io.distric.workflow.state.InstanceRecords;
+import io.distric.workflow.state.InstanceState;
+import io.distric.workflow.state.Lineage;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Visits all instances once, and selects those of an erasure: the ones that its selector names,
+ * their children, and the ones that they have started. Confined to one thread.
+ */
+final class InstanceRound {
+
+  private static final String DETACHED = "detached";
+  private static final String MESSAGE_SEND = "message.send";
+  private static final String FAILED_UNDO = "compensation_failed";
+
+  /** The selected open instances that no other selected one contains. */
+  final List<UUID> open = new ArrayList<>();
+
+  /** The workflows and business keys that selected instances share with others. */
+  final Set<List<String>> sharedKeys = new HashSet<>();
+
+  int deadLetters;
+
+  private final Selection selection;
+  private final Erasure erasure;
+  private final Predicate<TaggedFields> hasSubject;
+  private final boolean leavesOpen;
+
+  private final Set<UUID> allOpen = new HashSet<>();
+
+  /** Open instances that stay, although the history can have a record of them. */
+  private final Set<UUID> staying = new HashSet<>();
+
+  /**
+   * An open or finished instance.
+   *
+   * @param part whether it is an element, a round or a block, which has the fields of its parent
+   */
+  private record Candidate(
+      UUID id,
+      String workflow,
+      String messageId,
+      TaggedFields fields,
+      @Nullable UUID parent,
+      boolean part) {
+
+    static Candidate of(InstanceHeader header) {
+      return new Candidate(
+          header.id(),
+          header.plan.workflow,
+          header.messageId,
+          header.fields,
+          header.nesting == null ? null : header.nesting.outer(),
+          header.plan.body != null);
+    }
+
+    static Candidate of(InstanceRecord record) {
+      InstanceRecord.Parent parent = record.parent();
+      return new Candidate(
+          record.id(),
+          record.workflow(),
+          record.messageId(),
+          record.fields(),
+          parent == null ? null : parent.instance(),
+          parent != null && parent.part());
+    }
+
+    @Nullable String key() {
+      return fields.text(Field.BUSINESS_KEY);
+    }
+  }
+
+  InstanceRound(Selection selection, Predicate<TaggedFields> hasSubject, boolean leavesOpen) {
+    this.selection = selection;
+    this.erasure = selection.erasure;
+    this.hasSubject = hasSubject;
+    this.leavesOpen = leavesOpen;
+  }
+
+  /** Visits an open instance, after those that contain it. */
+  void visitOpen(InstanceState instance) {
+    Candidate candidate = Candidate.of(instance.header);
+    if (!belongs(candidate)) {
+      return;
+    }
+    UUID parent = candidate.parent;
+    // To cancel a child would make its parent fail, which can work for other people.
+    boolean ofOther = parent != null && !selection.has(parent);
+    if (leavesOpen || ofOther) {
+      staying.add(candidate.id);
+      selection.leave(ofOther ? Remainder.OPEN_CHILD : Remainder.OPEN, candidate.id);
+      return;
+    }
+    if (parent == null || !allOpen.contains(parent)) {
+      open.add(candidate.id);
+    }
+    allOpen.add(candidate.id);
+    select(candidate, record(instance));
+  }
+
+  void visitDeadLetter(InstanceState failed) {
+    Candidate candidate = Candidate.of(failed.header);
+    if (belongs(candidate)) {
+      deadLetters++;
+      select(candidate, record(failed));
+    }
+  }
+
+  /** Visits a record of the history, after all open instances. Returns whether it is selected. */
+  boolean visitFinished(InstanceRecord record) {
+    Candidate candidate = Candidate.of(record);
+    if (staying.contains(candidate.id) || !belongs(candidate)) {
+      return false;
+    }
+    if (candidate.parent != null && !selection.has(candidate.parent)) {
+      selection.leave(Remainder.PARENT, candidate.parent);
+    }
+    Event.Failure error = record.error();
+    if (error != null && error.code().equals(FAILED_UNDO)) {
+      selection.leave(Remainder.EFFECT, candidate.id);
+    }
+    select(candidate, record);
+    return true;
+  }
+
+  private static InstanceRecord record(InstanceState instance) {
+    return InstanceRecords.of(new Lineage(List.of(instance)), instance.status(), null, 0, null);
+  }
+
+  private boolean belongs(Candidate candidate) {
+    boolean belongs =
+        selection.has(candidate.id)
+            || (candidate.parent != null && selection.has(candidate.parent))
+            || (!candidate.part && isSelectedItself(candidate));
+    String key = belongs || candidate.part || selection.keys.isEmpty() ? null : candidate.key();
+    if (key != null && selection.keys.contains(List.of(candidate.workflow, key))) {
+      sharedKeys.add(List.of(candidate.workflow, key));
+    }
+    return belongs;
+  }
+
+  private boolean isSelectedItself(Candidate candidate) {
+    boolean named = InstanceIds.createdAt(candidate.id) <= erasure.time() && isNamed(candidate);
+    Set<String> messages = selection.runs.getOrDefault(candidate.id, Set.of());
+    if (!named && messages.isEmpty() && !selection.detached.contains(candidate.id)) {
+      return false;
+    }
+    Batch batch = candidate.parent == null ? Batch.of(candidate.fields) : null;
+    if (batch != null && batch.size() > 1) {
+      // All items of a batch have its business key.
+      String key = candidate.key();
+      boolean own =
+          messages.size() >= batch.size() || (named && key != null && erasure.hasValue(key));
+      if (!own) {
+        selection.leave(Remainder.BATCH, candidate.id);
+      }
+      return own;
+    }
+    // The run of a message can also name the instance that has prevented its start.
+    boolean started = messages.contains(candidate.messageId) || messages.isEmpty();
+    if (!named && (!started || isOfAnother(candidate))) {
+      selection.leave(Remainder.RECEIVER, candidate.id);
+      return false;
+    }
+    return true;
+  }
+
+  private boolean isNamed(Candidate candidate) {
+    return switch (erasure.kind()) {
+      case LABEL -> erasure.selects(Labels.of(candidate.fields));
+      case BUSINESS_KEY -> {
+        String key = candidate.key();
+        yield key != null && erasure.selectsKey(candidate.workflow, key);
+      }
+      case MESSAGE ->
+          candidate.parent == null
+              && erasure.selectsMessage(
+                  candidate.fields.textOrEmpty(Field.CLIENT), candidate.messageId);
+      case SUBJECT -> candidate.parent == null && hasSubject.test(candidate.fields);
+    };
+  }
+
+  /** Returns whether an instance has another value where the selector looks. */
+  private boolean isOfAnother(Candidate candidate) {
+    return !isNamed(candidate)
+        && switch (erasure.kind()) {
+          case LABEL -> Labels.of(candidate.fields).values().containsKey(erasure.name());
+          case BUSINESS_KEY -> candidate.workflow.equals(erasure.name()) && candidate.key() != null;
+          case MESSAGE, SUBJECT -> false;
+        };
+  }
+
+  private void select(Candidate candidate, InstanceRecord record) {
+    if (selection.isFull()) {
+      return;
+    }
+    selection.chain.add(new ErasureTarget(ErasureTarget.Kind.INSTANCE, candidate.id));
+    String key = candidate.part ? null : candidate.key();
+    if (key != null) {
+      selection.keys.add(List.of(candidate.workflow, key));
+    }
+    record.tasks().forEach(this::follow);
+  }
+
+  private void follow(InstanceRecord.TaskRecord task) {
+    byte[] json = task.result();
+    if (json == null || !(task.type().equals(DETACHED) || task.type().equals(MESSAGE_SEND))) {
+      return;
+    }
+    Value result = Json.trusted(json);
+    if (result instanceof Value.Fields(var fields)
+        && fields.get("message_id") instanceof Value.Text(String id)) {
+      selection.sent.add(id);
+      // The history keeps the instances of a message for longer than the journal keeps the message.
+      if (fields.get("instances") instanceof Value.Items(var all)) {
+        all.forEach(each -> instanceId(each).ifPresent(started -> selection.addRun(started, id)));
+      }
+    } else {
+      instanceId(result).ifPresent(selection.detached::add);
+    }
+  }
+
+  /** A plugin can have a task type with the same name, and a repair can supply any result. */
+  private static Optional<UUID> instanceId(Value value) {
+    try {
+      return value instanceof Value.Text(String id)
+          ? Optional.of(UUID.fromString(id))
+          : Optional.empty();
+    } catch (IllegalArgumentException _) {
+      return Optional.empty();
+    }
+  }
+}

@@ -1,0 +1,100 @@
+package io.distric.workflow.decide;
+
+import io.distric.command.Command;
+import io.distric.command.EngineFeature;
+import io.distric.command.ErasureTarget;
+import io.distric.command.ErasureTarget.Kind;
+import io.distric.workflow.state.Cooldowns;
+import io.distric.workflow.state.DeadLetters;
+import io.distric.workflow.state.DedupWindow;
+import io.distric.workflow.state.EngineState;
+import io.distric.workflow.state.Erasures;
+import io.distric.workflow.state.InstanceState;
+import io.distric.workflow.state.KeptSignals;
+import io.distric.workflow.state.LateLogs;
+import io.distric.workflow.state.Outcome;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/**
+ * Removes the targets of an erasure from the state, and hides their events. It searches nothing, so
+ * its time depends only on the number of targets. Targets of other partitions have no effect here.
+ */
+final class ErasureProcessor {
+
+  private final EngineState state;
+  private final Function<Consumer<Decision>, Outcome> decide;
+
+  /**
+   * Creates the processor.
+   *
+   * @param decide applies the decision of a processor
+   */
+  ErasureProcessor(EngineState state, Function<Consumer<Decision>, Outcome> decide) {
+    this.state = state;
+    this.decide = decide;
+  }
+
+  Outcome erase(Command.Erase erase) {
+    if (!state.has(EngineFeature.ERASURE)) {
+      return new Outcome.Rejection(
+          Outcome.Reason.NOT_POSSIBLE,
+          "an erasure needs a finished upgrade; run 'distric cluster finish-upgrade'");
+    }
+    // The end of one instance can end others, so each has a decision of its own.
+    for (UUID id : ids(erase, Kind.OPEN_INSTANCE)) {
+      var _ = decide.apply(decision -> end(decision, id));
+    }
+    return decide.apply(decision -> remove(decision, erase));
+  }
+
+  Outcome forget(Command.ForgetErased forget) {
+    return decide.apply(it -> it.change(state.erasures, new Erasures.Forgotten(forget.erasure())));
+  }
+
+  private void end(Decision decision, UUID id) {
+    InstanceState open = state.instances.get(id);
+    if (open != null && open.phase != InstanceState.Phase.HELD) {
+      Flow.cancel(decision.draft(open), "it was erased", true);
+    }
+  }
+
+  private void remove(Decision decision, Command.Erase erase) {
+    List<UUID> instances = ids(erase, Kind.INSTANCE);
+    for (UUID id : instances) {
+      if (state.instances.get(id) != null) {
+        decision.rejected(
+            Outcome.Reason.NOT_POSSIBLE, "cannot erase instance '" + id + "': it is open");
+        return;
+      }
+    }
+    List<UUID> hidden = new ArrayList<>(instances);
+    hidden.addAll(ids(erase, Kind.MESSAGE));
+    hidden.removeIf(state.erasures.hidden()::contains);
+    if (state.erasures.hidden().size() + hidden.size() > Erasures.IDS_MAX) {
+      decision.rejected(
+          Outcome.Reason.OVERLOADED,
+          "erasures can hide at most "
+              + Erasures.IDS_MAX
+              + " instances and messages at once; this one continues when all coordinators have"
+              + " confirmed earlier ones");
+      return;
+    }
+    if (decision.context.partition() == 0) {
+      decision.change(state.erasures, new Erasures.Listed(erase.erasure()));
+    }
+    decision.change(state.erasures, new Erasures.Hidden(erase.erasure().id(), hidden));
+    decision.change(state.deadLetters, new DeadLetters.Discarded(instances));
+    decision.change(state.lateLogs, new LateLogs.Erased(instances));
+    decision.change(state.dedup, new DedupWindow.Erased(ids(erase, Kind.RECEIPT)));
+    decision.change(state.cooldowns, new Cooldowns.Erased(ids(erase, Kind.COOLDOWN)));
+    decision.change(state.keptSignals, new KeptSignals.Erased(ids(erase, Kind.KEPT_SIGNAL)));
+  }
+
+  private static List<UUID> ids(Command.Erase erase, Kind kind) {
+    return erase.targets().stream().filter(it -> it.kind() == kind).map(ErasureTarget::id).toList();
+  }
+}

@@ -1,0 +1,84 @@
+package io.distric.workflow.state;
+
+import io.distric.codec.WireReader;
+import io.distric.message.DedupLog;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The parts of a partition's state that an erasure searches, after one log entry. Like a {@link
+ * StateView}, it shares data with the engine, and any thread can read it.
+ */
+public final class SearchedState implements AutoCloseable {
+
+  private final InstanceTable.Copy open;
+  private final InstanceTable.Copy failed;
+  private final List<KeptSignals.Kept> keptSignals;
+  private final List<Broadcast> broadcasts;
+  private final Supplier<List<Cooldowns.Cooldown>> cooldowns;
+  private final List<DedupLog.Records> receipts = new ArrayList<>();
+  private final InstanceFiles.@Nullable Hold files;
+
+  /**
+   * Copies a state, while no entry is applied.
+   *
+   * @param files keeps the waiting instances on disk until this object is closed
+   */
+  public SearchedState(EngineState state, InstanceFiles.@Nullable Hold files) {
+    this.files = files;
+    open = state.instances.copy();
+    failed = state.deadLetters.table();
+    keptSignals = state.keptSignals.all();
+    broadcasts = state.broadcasts.stream().toList();
+    cooldowns = state.cooldowns.current();
+    receipts.add(state.dedup.records());
+    state.dedup.lasting().values().forEach(queue -> receipts.add(queue.records()));
+  }
+
+  /** Returns the open instances, each after those that contain it. */
+  public Stream<InstanceState> open() {
+    return open.inOrder();
+  }
+
+  public Stream<InstanceState> deadLetters() {
+    return failed.inOrder();
+  }
+
+  public List<KeptSignals.Kept> keptSignals() {
+    return keptSignals;
+  }
+
+  public List<Broadcast> broadcasts() {
+    return broadcasts;
+  }
+
+  public List<Cooldowns.Cooldown> cooldowns() {
+    return cooldowns.get();
+  }
+
+  /** Passes on each receipt that is not erased, with its id for {@link DedupWindow.Erased}. */
+  public void forEachReceipt(BiConsumer<UUID, DedupRecord> visitor) throws IOException {
+    for (DedupLog.Records records : receipts) {
+      records.forEach(
+          packed -> {
+            DedupRecord record = DedupRecord.readFrom(new WireReader(packed));
+            if (!record.isErased()) {
+              visitor.accept(new UUID(record.time(), new WireReader(packed).i64()), record);
+            }
+          });
+    }
+  }
+
+  @Override
+  public void close() {
+    if (files != null) {
+      files.close();
+    }
+  }
+}

@@ -1,0 +1,113 @@
+package io.distric.verticle.bulk;
+
+import io.distric.command.Erasure;
+import io.distric.erasure.Eraser;
+import io.distric.erasure.ErasureSearch;
+import io.distric.erasure.Findings;
+import io.distric.erasure.SearchedData;
+import io.distric.verticle.bulk.ErasureProgress.Note;
+import io.distric.verticle.data.Partitions;
+import io.distric.verticle.running.RunningNamespace;
+import io.distric.workflow.state.Erasures;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+
+/** The stores of a namespace on this node, as erasures use them. Thread-safe. */
+record ErasureStores(RunningNamespace namespace) {
+
+  private static final int EXAMPLES_MAX = 20;
+
+  private static final Note OUTSIDE =
+      Note.of(
+          "outside",
+          "earlier backups, and copies outside of the cluster: at receivers of webhooks and"
+              + " streams, workers, brokers and collectors of traces");
+
+  /** The numbers and the notes of a result. */
+  record Report(Map<String, Long> found, List<Note> notes) {}
+
+  Eraser eraser(Erasure erasure) {
+    Partitions partitions = namespace.partitions;
+    SearchedData data =
+        new SearchedData(
+            IntStream.range(0, partitions.size()).mapToObj(partitions::machine).toList(),
+            partitions.journals(),
+            partitions.history());
+    return new Eraser(
+        data,
+        erasure,
+        ErasureSearch.Subject.NONE,
+        (partition, command) -> {
+          var _ = namespace.gateway.submit(partition, command);
+        });
+  }
+
+  /** Says what an erasure finds and leaves. Changes nothing. */
+  Report report(Erasure erasure, Findings found) throws IOException, InterruptedException {
+    List<Note> notes = new ArrayList<>();
+    found
+        .remainders()
+        .forEach(
+            (kind, ids) ->
+                notes.add(
+                    new Note(
+                        kind.word(),
+                        kind.description(),
+                        ids.size(),
+                        ids.stream().limit(EXAMPLES_MAX).toList())));
+    for (String folder : namespace.sweep.unreached()) {
+      notes.add(
+          Note.of(
+              "folder",
+              "old data in %s of coordinator %s".formatted(folder, namespace.identity.nodeId())));
+    }
+    notes.add(OUTSIDE);
+    return new Report(new LinkedHashMap<>(found.counts()), notes);
+  }
+
+  /** Erases the findings. It can be repeated after an interruption. */
+  void erase(Erasure erasure, Findings found) throws IOException, InterruptedException {
+    eraser(erasure).erase(found);
+  }
+
+  /** Returns the index of the last entry with commands that each partition has applied. */
+  List<Long> entries() {
+    return IntStream.range(0, namespace.partitions.size())
+        .mapToObj(p -> namespace.partitions.machine(p).gauges().index())
+        .toList();
+  }
+
+  /** Returns whether the history has no data that was hidden at some {@link #entries}. */
+  boolean isHistoryPurged(List<Long> entries) {
+    return IntStream.range(0, entries.size())
+        .allMatch(p -> namespace.partitions.historyErasedUpTo(p) >= entries.get(p));
+  }
+
+  /** Returns the state of the first partition, which gets each id first. */
+  Erasures erasures() {
+    return namespace.partitions.machine(0).engine().erasures();
+  }
+
+  /** Returns the value of a confirmation. A confirmation is void when further ids are hidden. */
+  byte[] confirmation(ErasureOrder order) {
+    int ids = erasures().hiddenBy(order.id()).size();
+    return Integer.toString(ids).getBytes(StandardCharsets.UTF_8);
+  }
+
+  /** Returns the current coordinators that have not confirmed an erasure. */
+  List<String> unconfirmed(ErasureOrder order) {
+    byte[] expected = confirmation(order);
+    return namespace.coordinators().members().get().stream()
+        .filter(
+            node ->
+                !Arrays.equals(expected, namespace.table.values().get(order.confirmationKey(node))))
+        .sorted()
+        .toList();
+  }
+}
