@@ -80,15 +80,6 @@
       <artifactId>http-client-spi</artifactId>
     </dependency>
     <dependency>
-      <groupId>software.amazon.awssdk</groupId>
-      <artifactId>identity-spi</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.slf4j</groupId>
-      <artifactId>slf4j-api</artifactId>
-      <scope>provided</scope>
-    </dependency>
-    <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
       <scope>provided</scope>
@@ -100,13 +91,12 @@
     </dependency>
     <dependency>
       <groupId>io.distric</groupId>
-      <artifactId>distric-cli</artifactId>
+      <artifactId>distric-verticles</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>io.distric</groupId>
-      <artifactId>distric-cli</artifactId>
-      <type>test-jar</type>
+      <groupId>io.vertx</groupId>
+      <artifactId>vertx-core</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

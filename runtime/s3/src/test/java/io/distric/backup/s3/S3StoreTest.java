@@ -17,7 +17,7 @@ import io.distric.config.ConfigLoader;
 import io.distric.qa.fixtures.FreePorts;
 import io.distric.qa.fixtures.LocalNode;
 import io.distric.storage.JournalCopy;
-import io.distric.verticle.cli.Console;
+import io.distric.verticle.launch.Main;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -147,7 +147,6 @@ final class S3StoreTest {
         server.settings().entrySet().stream()
             .map(it -> " --set " + it.getKey() + "=" + it.getValue())
             .collect(Collectors.joining("", " s3://backups/node --key-file " + key, ""));
-    Console console = new Console();
     try (LocalNode node = LocalNode.start(dir.resolve("old"), CATALOG, pairs);
         BackupTarget bucket = open(server, "s3://backups/node", Map.of())) {
       node.result("{\"n\": 1}");
@@ -158,17 +157,18 @@ final class S3StoreTest {
     }
 
     // when
-    assertEquals(0, console.run("backup list" + target), console::err);
-    assertEquals(0, console.run("backup verify" + target), console::err);
-    assertEquals(
-        0,
-        console.run("backup restore" + target + " --data " + dir.resolve("new/data")),
-        console::err);
+    run("backup list" + target);
+    run("backup verify" + target);
+    run("backup restore" + target + " --data " + dir.resolve("new/data"));
 
     // then
     try (LocalNode node = LocalNode.start(dir.resolve("new"), CATALOG)) {
       assertEquals(1, node.count("completed"));
     }
+  }
+
+  private static void run(String command) {
+    assertEquals(0, Main.run(command.split(" ", -1)), command);
   }
 
   private static void write(ClusterBackups backups, int megabytes) throws Exception {
