@@ -97,10 +97,9 @@ final class MarkedNode implements AutoCloseable {
     String bulk =
         "{\"action\": \"retry\", \"filter\": {\"error_text\": \"MARK\"}, \"dry_run\": true}";
     ids.put("BULK", json("POST /bulk-actions " + bulk).getString("bulk_action_id"));
-    String webhook = "{\"url\": \"%s/none\", \"types\": [\"node.conflict\"]}";
-    ids.put(
-        "WEBHOOK",
-        json("POST /webhooks " + webhook.formatted(node.node().url())).getString("webhook_id"));
+    String webhook =
+        "{\"url\": \"%s/none\", \"types\": [\"node.conflict\"]}".formatted(node.node().url());
+    ids.put("WEBHOOK", json("POST /webhooks " + webhook).getString("webhook_id"));
   }
 
   /** Starts an instance, and waits until it shows a text. */

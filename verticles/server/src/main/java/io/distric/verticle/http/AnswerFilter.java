@@ -8,6 +8,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerRequest;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -66,7 +67,8 @@ public record AnswerFilter(Vertx vertx, VisibleFields fields) {
   /** Filters a body on a worker thread, because a page can be large. Fails if it is no JSON. */
   Future<Buffer> withoutData(Buffer body) {
     return vertx
-        .executeBlocking(() -> Buffer.buffer(fields.filter(body.getBytes())), false)
+        .executeBlocking(() -> fields.filter(body.getBytes()), false)
+        .map(shown -> Buffer.buffer(Objects.requireNonNull(shown)))
         .onFailure(bug -> LOG.error("An answer is withheld because of a bug", bug));
   }
 
