@@ -8,6 +8,7 @@ import io.vertx.core.json.JsonObject;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -64,6 +65,7 @@ final class RemovedFieldsTest {
   }
 
   @Test
+  @Tag("all")
   void shouldRecognizeARepetitionAfterTheRulesHaveChanged() throws Exception {
     try (LocalNode node = LocalNode.start(dir, KEEPS)) {
       // given

@@ -39,7 +39,7 @@ public final class AuditErasure {
           older.stream().limit(NAMED_MAX).map(String::valueOf).collect(Collectors.joining(", "));
       String more = older.size() > NAMED_MAX ? " and " + (older.size() - NAMED_MAX) + " more" : "";
       report.leave(
-          "Audit records from before the upgrade keep their values, because their hashes cover them: %s%s."
+          "audit records from before the upgrade, whose hashes cover their values: %s%s"
               .formatted(named, more));
     }
     return numbers;

@@ -68,7 +68,7 @@ public final class FactsErasure {
     search.findMessages(erased);
     if (erasure.kind() == Erasure.Kind.SUBJECT) {
       if (search.hints.subjects().bySchema().isEmpty()) {
-        report.leave("No schema names its subject, so no message or instance was searched.");
+        report.leave("messages and instances, because no schema names its subject");
       }
       search.findWindowKeys();
       facts.tables().byName().keySet().stream().sorted().forEach(search::findRows);
@@ -131,15 +131,12 @@ public final class FactsErasure {
               .filter(facts::hasKey)
               .toList();
       if (isOwn && catalog.matcher().windows().keySize(window.name()) > 1) {
-        report.leave(
-            "The %s has a key of several fields, so its values stay until they expire."
-                .formatted(place));
+        report.leave("values in %s, whose key has several fields; they expire".formatted(place));
       } else if (!keys.isEmpty() && hints.digits() && !isOwn) {
         leaveNumber(place, "distric window reset");
       } else if (!keys.isEmpty()) {
         keys.forEach(key -> commands.add(new WindowCommand.Reset(key)));
-        report.count("window_keys", keys.size());
-        report.place(place);
+        report.count("window_keys/" + window.name(), keys.size());
       }
     }
   }
@@ -154,7 +151,6 @@ public final class FactsErasure {
       return;
     }
     List<String> columns = table == null ? List.of("") : table.keys();
-    String place = "table '" + name + "'";
     boolean hasSubjectKey = hints.digits() && subjectKeys.isKeyOfTable(name);
     boolean left = false;
     for (LiveRow row : (Iterable<LiveRow>) facts.tables().rows(name).after("")::iterator) {
@@ -162,14 +158,13 @@ public final class FactsErasure {
       if (found.stream()
           .anyMatch(it -> !hints.digits() || hasSubjectKey || subjectKeys.isSubject(it))) {
         commands.add(new TableCommand.Delete(name, row.key()));
-        report.count("live_rows", 1);
-        report.place(place);
+        report.count("live_rows/" + name, 1);
       } else {
         left |= !found.isEmpty();
       }
     }
     if (left) {
-      leaveNumber(place, "distric table delete");
+      leaveNumber("table '" + name + "'", "distric table delete");
     }
   }
 
@@ -199,7 +194,7 @@ public final class FactsErasure {
 
   private void leaveNumber(String place, String command) {
     report.leave(
-        "The %s has this number as a key, but its key is not a subject. If it means the same person, use '%s'."
+        "this number in %s, whose key is no subject; if it is the same person, use '%s'"
             .formatted(place, command));
   }
 }

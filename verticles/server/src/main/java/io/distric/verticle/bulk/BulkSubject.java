@@ -18,7 +18,7 @@ public final class BulkSubject implements Subject {
   private final BulkActions actions;
   private final ErasureActions erasures;
 
-  public BulkSubject(RunningNamespace namespace, InstanceSubject instances) {
+  public BulkSubject(RunningNamespace namespace, InstanceSubject instances, OtherCopies copies) {
     this.namespace = namespace;
     BulkCommands commands =
         new BulkCommands(
@@ -35,7 +35,7 @@ public final class BulkSubject implements Subject {
             commands,
             new BulkFilterCheck(instances.filterNames(), namespace.queries, instances::reasons),
             namespace.partitions::engineTime);
-    ErasureStores stores = new ErasureStores(namespace);
+    ErasureStores stores = new ErasureStores(namespace, copies);
     erasures = new ErasureActions(namespace, stores, instances.filterNames());
     new ErasureRunner(namespace, stores, instances.instances()).start();
     new ErasureConfirmer(namespace, stores).start();

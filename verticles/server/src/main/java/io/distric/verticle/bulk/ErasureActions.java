@@ -154,7 +154,11 @@ final class ErasureActions {
     // The engine time stands still while messages reach only windows.
     long time = Math.max(namespace.partitions.engineTime(), clock.millis());
     String key = HexFormat.of().formatHex(secret);
-    return Erasure.of(id, request.kind(), request.name(), request.value(), key, time);
+    return stores
+        .copies()
+        .withHints(
+            Erasure.of(id, request.kind(), request.name(), request.value(), key, time),
+            request.value());
   }
 
   private Changed<Action> repeated(ErasureOrder earlier, ErasureRequest request) {

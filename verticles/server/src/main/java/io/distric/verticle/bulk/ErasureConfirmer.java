@@ -95,6 +95,7 @@ final class ErasureConfirmer {
   }
 
   private void eraseRest(ErasureOrder order) throws IOException, InterruptedException {
+    stores.copies().eraseUnmatched(order.erasure());
     Findings rest = stores.eraser(order.erasure()).search(true);
     if (!rest.targets().isEmpty()) {
       stores.erase(order.erasure(), rest);

@@ -1,10 +1,15 @@
 package io.distric.verticle.bulk;
 
 import io.distric.command.Erasure;
+import io.distric.command.ErasureTarget;
 import io.distric.erasure.Eraser;
 import io.distric.erasure.ErasureSearch;
 import io.distric.erasure.Findings;
 import io.distric.erasure.SearchedData;
+import io.distric.erasure.copies.CopyReport;
+import io.distric.erasure.copies.Erased;
+import io.distric.erasure.copies.SubjectSearch;
+import io.distric.facts.Forget;
 import io.distric.verticle.bulk.ErasureProgress.Note;
 import io.distric.verticle.data.Partitions;
 import io.distric.verticle.running.RunningNamespace;
@@ -16,10 +21,12 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** The stores of a namespace on this node, as erasures use them. Thread-safe. */
-record ErasureStores(RunningNamespace namespace) {
+record ErasureStores(RunningNamespace namespace, OtherCopies copies) {
 
   private static final int EXAMPLES_MAX = 20;
 
@@ -39,10 +46,11 @@ record ErasureStores(RunningNamespace namespace) {
             IntStream.range(0, partitions.size()).mapToObj(partitions::machine).toList(),
             partitions.journals(),
             partitions.history());
+    SubjectSearch subject = new SubjectSearch(erasure, namespace.activeCatalog());
     return new Eraser(
         data,
         erasure,
-        ErasureSearch.Subject.NONE,
+        new ErasureSearch.Subject(subject::selects, subject::selects),
         (partition, command) -> {
           var _ = namespace.gateway.submit(partition, command);
         });
@@ -61,6 +69,8 @@ record ErasureStores(RunningNamespace namespace) {
                         kind.description(),
                         ids.size(),
                         ids.stream().limit(EXAMPLES_MAX).toList())));
+    CopyReport elsewhere = copies.erase(erasure, erased(found), true);
+    elsewhere.notErased().forEach(it -> notes.add(Note.of("copy", it)));
     for (String folder : namespace.sweep.unreached()) {
       notes.add(
           Note.of(
@@ -68,11 +78,24 @@ record ErasureStores(RunningNamespace namespace) {
               "old data in %s of coordinator %s".formatted(folder, namespace.identity.nodeId())));
     }
     notes.add(OUTSIDE);
-    return new Report(new LinkedHashMap<>(found.counts()), notes);
+    Map<String, Long> counts = new LinkedHashMap<>(found.counts());
+    counts.putAll(elsewhere.counts());
+    return new Report(counts, notes);
+  }
+
+  private static Erased erased(Findings found) {
+    return new Erased(
+        Set.copyOf(found.ids(ErasureTarget.Kind.INSTANCE)),
+        found.messages().stream()
+            .map(it -> new Forget.Message(it.getFirst(), it.getLast()))
+            .collect(Collectors.toSet()),
+        found.businessKeys());
   }
 
   /** Erases the findings. It can be repeated after an interruption. */
   void erase(Erasure erasure, Findings found) throws IOException, InterruptedException {
+    // The copies come first, because a search does not find hidden data again.
+    var _ = copies.erase(erasure, erased(found), false);
     eraser(erasure).erase(found);
   }
 

@@ -15,6 +15,7 @@ import io.distric.erasure.copies.SubjectSearch;
 import io.distric.facts.FactsCommand;
 import io.distric.facts.FactsLog;
 import io.distric.verticle.facts.FactsSubject;
+import io.distric.verticle.gateway.ClusterTable;
 import io.distric.verticle.refusal.RefusedException;
 import io.distric.verticle.running.RunningNamespace;
 import io.distric.workflow.decide.UnrecordedAnswer;
@@ -96,8 +97,7 @@ public final class OtherCopies {
     }
   }
 
-  private void eraseBulkValues(Mentions mentions, boolean dryRun, CopyReport report)
-      throws InterruptedException {
+  private void eraseBulkValues(Mentions mentions, boolean dryRun, CopyReport report) {
     SortedMap<String, byte[]> values = namespace.table.values();
     for (BulkOrder order : BulkOrder.all(values)) {
       BulkProgress progress = order.progress(values);
@@ -108,19 +108,21 @@ public final class OtherCopies {
       }
       if (progress.state() == BulkProgress.State.RUNNING) {
         report.leave(
-            "Bulk action %s still runs with such a value. Erase again after its end."
+            "a value in bulk action %s, which still runs; erase again after its end"
                 .formatted(order.id()));
         continue;
       }
       report.count("bulk_actions", 1);
-      List<Command.SetValue> changes =
-          List.of(
-              new Command.SetValue(order.key(), order.withBody(body).toBytes(), null),
-              new Command.SetValue(order.progressKey(), progress.toBytes(), null));
-      if (!dryRun && !namespace.table.put(changes)) {
-        throw unavailable("the leader has changed");
+      if (!dryRun) {
+        store(order.key(), order.withBody(body).toBytes());
+        store(order.progressKey(), progress.toBytes());
       }
     }
+  }
+
+  private void store(String key, byte[] value) {
+    var _ =
+        namespace.gateway.submit(ClusterTable.PARTITION, new Command.SetValue(key, value, null));
   }
 
   private static RefusedException unavailable(String why) {

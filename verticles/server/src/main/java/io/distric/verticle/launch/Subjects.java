@@ -7,6 +7,7 @@ import io.distric.verticle.access.AccessSubject;
 import io.distric.verticle.backup.BackupSubject;
 import io.distric.verticle.backup.NamespaceBackups;
 import io.distric.verticle.bulk.BulkSubject;
+import io.distric.verticle.bulk.OtherCopies;
 import io.distric.verticle.catalog.CatalogSubject;
 import io.distric.verticle.doctor.DoctorSubject;
 import io.distric.verticle.entrance.Entrance;
@@ -107,7 +108,7 @@ final class Subjects {
             webhooks,
             streams,
             new AccessSubject(namespace),
-            new BulkSubject(namespace, instances),
+            new BulkSubject(namespace, instances, new OtherCopies(namespace, facts, unmatched)),
             new MessageSubject(namespace, facts.reads(), unmatched),
             new DoctorSubject(namespace, monitoring, members, secrets, workers, pauses),
             ofCluster);

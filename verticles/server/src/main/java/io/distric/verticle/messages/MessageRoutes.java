@@ -5,7 +5,6 @@ import io.distric.api.Problem;
 import io.distric.api.ProblemCode;
 import io.distric.catalog.MessageExplainer;
 import io.distric.catalog.MessageExplainer.Explained;
-import io.distric.catalog.runs.UnmatchedMessages;
 import io.distric.codec.JsonText;
 import io.distric.config.NodeConfig;
 import io.distric.dsl.explain.ExplanationJson;
@@ -31,6 +30,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -46,7 +46,7 @@ final class MessageRoutes implements Routes {
 
   private final PartitionGateway gateway;
   private final HistoryStore history;
-  private final UnmatchedMessages unmatched;
+  private final Function<String, Optional<Event.MessageAccepted>> unmatched;
   private final FactsReads facts;
   private final MessageExplainer explainer;
   private final NodeConfig config;
@@ -57,7 +57,7 @@ final class MessageRoutes implements Routes {
    *
    * @param gateway confirms that a message is missing
    * @param history stored messages
-   * @param unmatched last messages without an effect
+   * @param unmatched finds one of the last messages without an effect
    * @param facts has the messages that used a window or got a reply
    * @param explainer explains messages with the rules of the catalog
    * @param config configuration of the node
@@ -65,7 +65,7 @@ final class MessageRoutes implements Routes {
   MessageRoutes(
       PartitionGateway gateway,
       HistoryStore history,
-      UnmatchedMessages unmatched,
+      Function<String, Optional<Event.MessageAccepted>> unmatched,
       FactsReads facts,
       MessageExplainer explainer,
       NodeConfig config) {
@@ -125,7 +125,7 @@ final class MessageRoutes implements Routes {
 
   private Optional<Event.MessageAccepted> newest(MessageQuery query) throws IOException {
     Optional<Event.MessageAccepted> accepted =
-        Stream.concat(history.message(query).stream(), unmatched.find(query.id()).stream())
+        Stream.concat(history.message(query).stream(), unmatched.apply(query.id()).stream())
             .filter(query::selects)
             .max(Comparator.comparingLong(Event.MessageAccepted::time));
     // A later copy in the log facts can be a duplicate, so only a time selects it.

@@ -1,10 +1,12 @@
 package io.distric.verticle.messages;
 
+import io.distric.api.Event;
 import io.distric.catalog.CatalogDrafts;
 import io.distric.catalog.CatalogService;
 import io.distric.catalog.runs.UnmatchedMessages;
 import io.distric.config.NodeConfig;
 import io.distric.dsl.ast.Dialects;
+import io.distric.erasure.copies.SubjectSearch;
 import io.distric.storage.StoredRetention;
 import io.distric.verticle.facts.FactsReads;
 import io.distric.verticle.route.Routes;
@@ -49,9 +51,16 @@ public record MessageSubject(
         new MessageRoutes(
             namespace.gateway,
             namespace.partitions.history(),
-            unmatched,
+            id -> unmatched.find(id).filter(it -> !isErased(it)),
             facts,
             catalog.explainer(dialects),
             config));
+  }
+
+  /** A node removes such a message only when it confirms the erasure. */
+  private boolean isErased(Event.MessageAccepted message) {
+    return namespace.partitions.machine(0).engine().erasures().list().stream()
+        .filter(erasure -> erasure.time() >= message.time())
+        .anyMatch(erasure -> new SubjectSearch(erasure, namespace.activeCatalog()).covers(message));
   }
 }

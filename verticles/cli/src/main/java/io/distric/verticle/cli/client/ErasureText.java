@@ -30,7 +30,7 @@ final class ErasureText {
     for (String name : erasure.found().keySet()) {
       long count = erasure.found().number(name);
       if (count > 0 || name.equals("instances") || name.equals("messages")) {
-        lines.add("  " + name.replace('_', ' ') + ": " + count);
+        lines.add("  " + label(name) + ": " + count);
       }
     }
     for (Erasure.Remainder left : erasure.notErased()) {
@@ -41,5 +41,11 @@ final class ErasureText {
       }
     }
     return lines;
+  }
+
+  /** A name can end with a window or a table, as in {@code live_rows/blocked}. */
+  private static String label(String name) {
+    String[] parts = name.split("/", 2);
+    return parts[0].replace('_', ' ') + (parts.length > 1 ? " in " + parts[1] : "");
   }
 }
