@@ -131,6 +131,9 @@ public final class ErasureSearch {
         .filter(target -> !selection.chain.contains(target))
         .forEach(targets::add);
     targets.addAll(selection.chain.reversed());
+    if (count(Kind.INSTANCE) + count(Kind.MESSAGE) > Selection.TARGETS_MAX) {
+      throw new TooMuchDataException(Selection.TARGETS_MAX);
+    }
     nameOwners();
     // A batch has one line in the result, although it has also received messages.
     Set<UUID> batches = selection.remainders.getOrDefault(Remainder.BATCH, new TreeSet<>());

@@ -37,6 +37,11 @@ final class ErasureFaultsTest {
 
   private static final String CATALOG =
       """
+      schema Payment match kind == "payment" subject who { who: string }
+      window spent { on Payment  key who  over 1h }
+      table profiles key who live
+      rule decide { on Payment  reply { count: spent.count, name: profiles[who].name } }
+
       rule placed {
         when kind == "placed"
         run order { who: who } with { key: "order-${who}", cooldown: 1h }
@@ -83,10 +88,13 @@ final class ErasureFaultsTest {
           "/dead-letters/instances",
           "/decisions?limit=1000",
           "/stored-messages",
+          "/tables/profiles/rows",
           "/bulk-actions",
           "/audit");
 
-  @TempDir(cleanup = CleanupMode.ON_SUCCESS) private Path dir;
+  @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+  private Path dir;
+
   private final MarkSearch mark = new MarkSearch(MARK);
   private CoordinatorProcesses cluster;
   private String erasure = "";
@@ -144,6 +152,8 @@ final class ErasureFaultsTest {
   private String sendInEveryWay(String who, String prefix) {
     message("placed", who, prefix + "1");
     message("placed", who, prefix + "2");
+    cluster.json("PUT", "/tables/profiles/rows/" + who, JsonObject.of("name", who).encode());
+    message("payment", who, prefix + "5");
     String trip = run("trip", who, prefix);
     message("told", who, prefix + "3");
     String broken = run("broken", who, prefix);
@@ -189,9 +199,9 @@ final class ErasureFaultsTest {
     int down = (cluster.leader() + 1) % 3;
     cluster.kill(down);
     assertFalse(mark.files(dir.resolve("n" + down)).isEmpty());
-    String body = JsonObject.of("label", "customer:" + MARK, "cancel", true).encode();
-    erasure =
-        cluster.json("POST", "/erasures", body, "Idempotency-Key", "e").getString("bulk_action_id");
+    String subject = erase("subject", JsonObject.of("subject", MARK));
+    await("\"stage\":\"purging\"");
+    erase("label", JsonObject.of("label", "customer:" + MARK, "cancel", true));
     restartLeader();
     await("waits for the end of open instances");
     restartLeader();
@@ -205,10 +215,18 @@ final class ErasureFaultsTest {
     await("\"waiting_for\":[\"n" + down + "\"]");
     cluster.start(down);
     await("\"status\":\"completed\"");
+    erasure = subject;
+    await("\"status\":\"completed\"");
     cluster.running().forEach(cluster::kill);
     assertEquals(List.of(), mark.files(dir));
     assertFalse(new MarkSearch(NEIGHBOUR).files(dir).isEmpty());
     cluster.start(0, 1, 2);
+  }
+
+  private String erase(String key, JsonObject body) {
+    JsonObject action = cluster.json("POST", "/erasures", body.encode(), "Idempotency-Key", key);
+    erasure = action.getString("bulk_action_id");
+    return erasure;
   }
 
   private void restartLeader() throws Exception {
@@ -226,7 +244,8 @@ final class ErasureFaultsTest {
     // A coordinator shows that the data is hidden only when it has caught up.
     cluster.text(n, "GET", "/bulk-actions/" + erasure, "");
     for (String path : READS) {
-      assertFalse(cluster.text(n, "GET", path, "").contains(MARK), path);
+      String answer = cluster.text(n, "GET", path, "");
+      assertFalse(answer.contains(MARK), path + answer);
     }
     assertFalse(events(n).toString().contains(MARK), "the events");
     assertFalse(mark.isIn(backup(n)), "the backup");
