@@ -46,7 +46,7 @@ final class JournalModel implements InstantSource {
   private final List<Customer> customers = new ArrayList<>();
   private final Set<Integer> erased = new TreeSet<>();
 
-  volatile long now = START;
+  private volatile long now = START;
   ErasedIds hidden = ErasedIds.NONE;
   long index;
 
@@ -70,6 +70,10 @@ final class JournalModel implements InstantSource {
     return journal;
   }
 
+  synchronized void advance(long millis) {
+    now += millis;
+  }
+
   int size() {
     return customers.size();
   }
@@ -77,7 +81,7 @@ final class JournalModel implements InstantSource {
   /** Appends entries with three customers each, a second apart. */
   void fill(int entries, FileJournal... journals) {
     for (int i = 0; i < entries; i++) {
-      now += 1000;
+      advance(1000);
       append(List.of(Expiries.NEVER, Expiries.NEVER, Expiries.NEVER), journals);
     }
   }

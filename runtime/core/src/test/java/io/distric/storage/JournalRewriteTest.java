@@ -54,7 +54,7 @@ final class JournalRewriteTest {
         // when
         switch (random.nextInt(8)) {
           case 0, 1, 2 -> appendSome(random, journal, replica);
-          case 3 -> model.now += 1000L * random.nextInt(random.nextInt(8) == 0 ? 1500 : 200);
+          case 3 -> model.advance(1000L * random.nextInt(random.nextInt(8) == 0 ? 1500 : 200));
           case 4 -> model.erase(random.nextInt(model.size()), journal, replica);
           case 5 -> {
             journal.rewrite();
@@ -80,7 +80,7 @@ final class JournalRewriteTest {
 
   private void appendSome(SplittableRandom random, FileJournal... journals) {
     for (int i = random.nextInt(12); i >= 0; i--) {
-      model.now += 1000L * random.nextInt(5);
+      model.advance(1000L * random.nextInt(5));
       model.append(
           Stream.generate(
                   () -> random.nextInt(3) == 0 ? 1000L * random.nextInt(1, 300) : Expiries.NEVER)
@@ -143,7 +143,7 @@ final class JournalRewriteTest {
       model.fill(50, journal);
       model.erase(70, journal);
       model.erase(100, journal);
-      model.now += AGE.toMillis() - 45_000;
+      model.advance(AGE.toMillis() - 45_000);
       journal.sync();
       copy(dir(), killed, files(dir()));
       journal.rewrite();
@@ -204,7 +204,7 @@ final class JournalRewriteTest {
     // given
     try (FileJournal journal = model.open(dir())) {
       model.fill(3, journal);
-      model.now += AGE.toMillis() + 1000;
+      model.advance(AGE.toMillis() + 1000);
 
       // when
       GapException gap = assertThrows(GapException.class, () -> journal.read(2, 10));
@@ -226,7 +226,7 @@ final class JournalRewriteTest {
       // given
       journal.limit(new RetentionLimit(AGE, 1L << 40), false);
       model.fill(3, journal);
-      model.now += 2 * AGE.toMillis();
+      model.advance(2 * AGE.toMillis());
 
       // when
       journal.rewrite();
@@ -243,7 +243,7 @@ final class JournalRewriteTest {
       model.fill(2, journal);
       model.erase(4, journal);
       journal.hold(2);
-      model.now += 2 * AGE.toMillis();
+      model.advance(2 * AGE.toMillis());
 
       // when
       journal.rewrite();
@@ -260,7 +260,7 @@ final class JournalRewriteTest {
       // given
       model.fill(2, journal);
       journal.hold(2);
-      model.now += 2 * AGE.toMillis();
+      model.advance(2 * AGE.toMillis());
 
       // when
       journal.removeOldEntries();
@@ -279,7 +279,7 @@ final class JournalRewriteTest {
         FileJournal journal = model.open(dir())) {
       // given: the journal's own records have expired
       model.fill(2, sender, journal);
-      model.now += 2 * AGE.toMillis();
+      model.advance(2 * AGE.toMillis());
       model.fill(5, sender);
       journal.restored(model.index);
       model.erase(10, senderKnows ? sender : journal);
