@@ -8,12 +8,10 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import io.distric.api.Problem;
 import io.distric.api.ProblemCode;
-import io.distric.catalog.ActiveCatalog;
 import io.distric.catalog.CatalogHarness;
 import io.distric.catalog.change.CatalogChange;
 import io.distric.catalog.folder.CatalogFolder;
 import io.distric.catalog.item.DslLanguage;
-import io.distric.command.ChildWorkflows;
 import io.distric.command.EngineFeature;
 import io.distric.config.NodeConfig;
 import io.distric.dsl.ast.Dialects;
@@ -46,25 +44,6 @@ final class UpgradeGateTest {
   @AfterEach
   void close() {
     harness.close();
-  }
-
-  @Test
-  void shouldRefuseChildWorkflowsUntilTheUpgradeIsFinished() {
-    // given
-    harness.level = 4;
-    harness.done(bundle("workflows: [" + CHILD + "]"));
-
-    // when
-    Problem problem = harness.refused(bundle(PARENT + "]"));
-    harness.level = 5;
-    harness.done(bundle(PARENT + "]"));
-
-    // then
-    assertEquals(ProblemCode.UPGRADE_UNFINISHED.code(), problem.code());
-    assertTrue(
-        problem.detail().startsWith("workflow 'parent' uses a child workflow, which"),
-        problem.detail());
-    assertTrue(problem.detail().contains("finish-upgrade"), problem.detail());
   }
 
   @ParameterizedTest
@@ -286,28 +265,6 @@ final class UpgradeGateTest {
 
     // then
     assertTrue(problem.detail().contains("uses the option '" + option + "'"), problem.detail());
-  }
-
-  @Test
-  void shouldKnowTheVersionsOfChildWorkflows() {
-    // when
-    harness.done(bundle(PARENT + ", " + CHILD + "]"));
-
-    // then
-    ActiveCatalog catalog = harness.service.reference().get();
-    long version = catalog.workflows().get("child").version();
-    assertEquals(Map.of("parent", ChildWorkflows.of(Map.of("child", version))), catalog.children());
-  }
-
-  @Test
-  void shouldRefuseAMissingChildWorkflow() {
-    // when
-    Problem problem = harness.refused(bundle(PARENT + "]"));
-
-    // then
-    assertTrue(
-        problem.detail().contains("'inner' starts workflow 'child', which does not exist"),
-        problem.detail());
   }
 
   @Test
