@@ -393,8 +393,11 @@ final class RocksHistory implements HistoryBackend {
   public void compact() throws IOException {
     try (FlushOptions waiting = new FlushOptions().setWaitForFlush(true)) {
       sizeLock.lock();
-      deletedMeanwhile = false;
-      sizeLock.unlock();
+      try {
+        deletedMeanwhile = false;
+      } finally {
+        sizeLock.unlock();
+      }
       if (database.get(Keys.DELETED) == null) {
         return;
       }
