@@ -19,15 +19,30 @@ import org.junit.jupiter.api.Test;
 
 final class DemoIT {
 
+  private static final int SCREEN_LINES = 24;
+
   @Test
   void shouldAccountForEveryMessageAndLeaveNothingBehind() throws IOException {
-    assertAllAccountedFor("demo");
+    String shown = assertAllAccountedFor("demo");
+    // Warnings depend on the machine.
+    Stream<String> own =
+        shown
+            .lines()
+            .dropWhile(line -> !line.contains(" is ready: "))
+            .filter(line -> !line.contains(" WARN "));
+    assertTrue(own.count() <= SCREEN_LINES, shown);
+    for (String status : List.of("completed", "compensated", "failed")) {
+      assertEquals(1, shown.lines().filter(line -> line.contains(status + ": ")).count(), shown);
+    }
+    assertTrue(shown.contains("-- sent 1200/1200"), shown);
   }
 
   @Test
   @Tag("all")
   void shouldAccountForEveryMessageWhenTheLeaderAndAWorkerAreKilled() throws IOException {
-    String shown = assertAllAccountedFor("demo", "--cluster");
+    String shown = assertAllAccountedFor("demo", "--cluster", "--all");
+    assertTrue(shown.lines().filter(line -> line.contains(" -> ")).count() > 800, shown);
+    assertTrue(shown.contains("MATCHED BY RULE") && shown.contains("rule-001 "), shown);
     assertTrue(shown.contains("killed the leading coordinator"), shown);
   }
 
@@ -51,7 +66,8 @@ final class DemoIT {
     String text = shown.toString(StandardCharsets.UTF_8);
     assertEquals(0, exit, text);
     assertTrue(text.contains("the results of all accepted messages are complete"), text);
-    for (String word : List.of("rule-001 ", "compensated", "failed", "receipt to result: p50")) {
+    for (String word :
+        List.of("fraud_detection ", "compensated", "failed", "receipt to result: p50")) {
       assertTrue(text.contains(word), () -> word + " is missing in\n" + text);
     }
     List<Path> left = new ArrayList<>(folders());

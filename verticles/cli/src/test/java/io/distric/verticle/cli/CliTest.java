@@ -98,6 +98,7 @@ final class CliTest {
         "get rules --url ftp://127.0.0.1, is not a URL such as",
         "get rules --url 127.0.0.1:8080, is not a URL such as",
         "get rules --key k\u00e9y --url http://127.0.0.1:1, the key contains invalid characters",
+        "demo --stay --all, leave out --all",
         "demo --http-port 99999, must be a port",
         "demo --http-port -3, must be a port"
       })

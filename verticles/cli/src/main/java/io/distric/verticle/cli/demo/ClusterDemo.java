@@ -25,9 +25,11 @@ final class ClusterDemo {
   private static final String LOG = "tasks-0";
 
   private final Terminal terminal;
+  private final boolean all;
 
-  ClusterDemo(Terminal terminal) {
+  ClusterDemo(Terminal terminal, boolean all) {
     this.terminal = terminal;
+    this.all = all;
   }
 
   /**
@@ -47,7 +49,7 @@ final class ClusterDemo {
       cluster.start(
           new LocalCluster.Plan(COORDINATORS, WORKERS, catalog.toString(), false), Map.of());
       Client client = cluster.client().orElseThrow().retryFor(RETRY_TIME).build();
-      boolean complete = new DemoRun(terminal, client, () -> kill(cluster)).run();
+      boolean complete = new DemoRun(terminal, client, all, () -> kill(cluster)).run();
       terminal.print("the bank answered " + bank.requests() + " requests");
       if (keep) {
         terminal.print("the cluster keeps running in " + folder + "; Ctrl-C stops it");

@@ -25,6 +25,13 @@ import picocli.CommandLine.Option;
             + " checks their results. Deletes the folder at the end.")
 public final class DemoCommand implements CliCommand {
 
+  @Option(
+      names = "--all",
+      description =
+          "Print the result of each workflow and the matches of each rule, instead of a few"
+              + " examples.")
+  private boolean all;
+
   @Option(names = "--keep", description = "Keep the node running until Ctrl-C.")
   private boolean keep;
 
@@ -55,8 +62,11 @@ public final class DemoCommand implements CliCommand {
     if (cluster && stay) {
       throw CliException.usage("--stay runs a single node; use --cluster with --keep");
     }
+    if (all && stay) {
+      throw CliException.usage("--stay prints no results; leave out --all, and use the console");
+    }
     if (cluster) {
-      return new ClusterDemo(session.terminal()).run(keep);
+      return new ClusterDemo(session.terminal(), all).run(keep);
     }
     Path folder = Files.createTempDirectory("distric-demo-");
     removeHook = Nodes.addShutdownHook(() -> PaymentsExample.delete(folder));
@@ -127,7 +137,7 @@ public final class DemoCommand implements CliCommand {
     try {
       Client client = Client.builder().url(node.url()).key(node.key().orElse(null)).build();
       // Only the demo of a cluster does something after half of the messages.
-      boolean complete = new DemoRun(terminal, client, () -> {}).run();
+      boolean complete = new DemoRun(terminal, client, all, () -> {}).run();
       terminal.print("the bank answered " + bank.requests() + " requests");
       if (keep) {
         terminal.print("");

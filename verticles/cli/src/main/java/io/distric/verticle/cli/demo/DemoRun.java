@@ -31,6 +31,7 @@ final class DemoRun {
   private final Terminal terminal;
   private final Client client;
   private final List<String> messages = PaymentsExample.messages();
+  private final boolean all;
   private final Action halfway;
   private final DemoRecords records = new DemoRecords();
   private final DemoScreen screen;
@@ -40,18 +41,21 @@ final class DemoRun {
    * Prepares a run.
    *
    * @param client client for all coordinators
+   * @param all whether to print each result and the matches of each rule
    * @param halfway is called once when half of the messages were sent
    */
-  DemoRun(Terminal terminal, Client client, Action halfway) {
+  DemoRun(Terminal terminal, Client client, boolean all, Action halfway) {
     this.terminal = terminal;
     this.client = client;
+    this.all = all;
     this.halfway = halfway;
-    screen = new DemoScreen(terminal, records, messages.size());
+    screen = new DemoScreen(terminal, records, messages.size(), all);
   }
 
   /** Returns true if no message was refused, and no result is missing or contradictory. */
   boolean run() throws Exception {
     long began = System.nanoTime();
+    screen.begin();
     try (DemoStream stream = new DemoStream(client, records, screen)) {
       List<Action> sending = new ArrayList<>();
       for (int i = 0; i < messages.size(); i++) {
@@ -149,10 +153,12 @@ final class DemoRun {
                 records.acceptedCount(),
                 records.sentCount() - records.acceptedCount() - records.refusedCount(),
                 records.refusedCount()));
-    Table rules = new Table("MATCHED BY RULE", "MESSAGES");
-    records.matches().forEach((rule, count) -> rules.row(rule, count.toString()));
-    rules.print(terminal);
-    terminal.print("");
+    if (all) {
+      Table rules = new Table("MATCHED BY RULE", "MESSAGES");
+      records.matches().forEach((rule, count) -> rules.row(rule, count.toString()));
+      rules.print(terminal);
+      terminal.print("");
+    }
     workflows();
     terminal.print("");
     terminal.print(

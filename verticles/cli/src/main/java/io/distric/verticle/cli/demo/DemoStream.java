@@ -76,13 +76,12 @@ final class DemoStream implements AutoCloseable {
     Object outcome = error == null ? data.getValue("output") : error.getString("message");
     String timeOfDay = time.substring(11, 23);
     screen.result(
-        "%s  %s  %-16s -> %-18s %-12s %s"
-            .formatted(
-                timeOfDay,
-                data.getString("message_id"),
-                data.getString("rule_id"),
-                workflow,
-                status,
-                outcome));
+        new DemoScreen.Result(
+            timeOfDay,
+            data.getString("message_id"),
+            data.getString("rule_id"),
+            workflow,
+            status,
+            String.valueOf(outcome)));
   }
 }
