@@ -29,6 +29,7 @@
     <module>runtime/clients/java-worker</module>
     <module>runtime/clients/conformance</module>
     <module>console</module>
+    <module>site</module>
     <module>examples</module>
     <module>qa</module>
     <module>qa/random</module>
