@@ -172,12 +172,8 @@ final class SubjectErasureTest {
         "{\"name\": \"approved\", \"payload\": {\"note\": \"%s-answer\"}}".formatted(mark));
     String body =
         "{\"action\": \"cancel\", \"reason\": \"%s for %s\", \"filter\": {\"label\":"
-            + " \"customer:%2$s\"}}";
-    run(
-        node,
-        "bulk watch "
-            + post(node, "bulk-actions", body.formatted(mark, customer))
-                .getString("bulk_action_id"));
+            + " \"customer:%2$s\"}}".formatted(mark, customer);
+    run(node, "bulk watch " + post(node, "bulk-actions", body).getString("bulk_action_id"));
     assertTrue(run(node, "audit export").contains(mark + "-answer"));
   }
 

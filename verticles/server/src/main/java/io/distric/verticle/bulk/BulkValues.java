@@ -7,6 +7,7 @@ import io.distric.erasure.copies.AuditErasure;
 import io.distric.erasure.copies.Mentions;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.BiFunction;
 
@@ -60,14 +61,14 @@ final class BulkValues {
   }
 
   private static Value.Fields replaced(Value.Fields body, BiFunction<String, Value, Value> change) {
-    LinkedHashMap<String, Value> all = replaced(body, OF_BODY, change);
+    SequencedMap<String, Value> all = replaced(body, OF_BODY, change);
     if (all.get(FILTER) instanceof Value.Fields filter) {
       all.put(FILTER, new Value.Fields(replaced(filter, OF_FILTER, change)));
     }
     return new Value.Fields(all);
   }
 
-  private static LinkedHashMap<String, Value> replaced(
+  private static SequencedMap<String, Value> replaced(
       Value.Fields object, Set<String> names, BiFunction<String, Value, Value> change) {
     LinkedHashMap<String, Value> all = new LinkedHashMap<>(object.fields());
     all.replaceAll((name, value) -> names.contains(name) ? change.apply(name, value) : value);

@@ -392,11 +392,6 @@ public final class Partitions implements AutoCloseable {
         != null;
   }
 
-  /** Returns whether this node has the receipt of a message. */
-  public boolean hasAccepted(int partition, String client, String messageId) {
-    return machines.get(partition).engine().hasAccepted(client, messageId);
-  }
-
   public FileJournal journal(int partition) {
     return journals.get(partition);
   }

@@ -403,6 +403,9 @@ final class Evaluation {
     if (known != null && known.wasErased()) {
       return true;
     }
+    if (sentId(message, view) == null) {
+      return false;
+    }
     FirstCopy first =
         settings.accepted().find(settings.partition(message, id), message.client(), id);
     return first != null && first.isErased();
