@@ -152,14 +152,7 @@ public final class CoordinateVerticle extends VerticleBase {
             workers,
             clock,
             new SplittableRandom(new SecureRandom().nextLong()));
-    CommandReplies replies =
-        new CommandReplies(
-            bus,
-            partition,
-            builder,
-            cursors,
-            (slice, problem) -> route.takeBack(slice, problem),
-            (client, id) -> machine.engine().firstCopy(client, id));
+    CommandReplies replies = replies(builder);
     leader =
         new PartitionLeader(
             vertx,
@@ -397,5 +390,15 @@ public final class CoordinateVerticle extends VerticleBase {
             leader.onLeadershipChange(leads, term, gauges);
           });
     }
+  }
+
+  private CommandReplies replies(EntryBuilder builder) {
+    return new CommandReplies(
+        vertx.eventBus(),
+        partition,
+        builder,
+        cursors,
+        (slice, problem) -> route.takeBack(slice, problem),
+        (client, id) -> machine.engine().firstCopy(client, id));
   }
 }

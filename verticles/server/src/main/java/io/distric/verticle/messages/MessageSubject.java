@@ -13,6 +13,7 @@ import io.distric.verticle.route.Routes;
 import io.distric.verticle.running.RunningNamespace;
 import io.distric.verticle.running.Subject;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 
 /**
@@ -31,7 +32,7 @@ public record MessageSubject(
         () -> {
           StoredRetention limits = namespace.partitions.machine(0).retention(namespace.config);
           if (limits.upperLimit()) {
-            unmatched.expire(System.currentTimeMillis() - limits.journal().age().toMillis());
+            unmatched.expire(InstantSource.system().millis() - limits.journal().age().toMillis());
           }
         });
   }
