@@ -179,6 +179,32 @@ final class TidyRulesTest {
     assertEquals(expected, Set.copyOf(findings.stream().map(Finding::toString).toList()));
   }
 
+  @Test
+  void shouldFindPagesThatTheIndexOmitsOrRepeats() {
+    // given
+    Map<String, String> documents =
+        Map.of(
+            "README.md", "",
+            "docs/README.md", "[a](a.md) [b](b.md) [b](b.md) [c](c.md#part) [d](d/README.md)",
+            "docs/a.md", "",
+            "docs/b.md", "",
+            "docs/c.md", "",
+            "docs/d/README.md", "[e](e.md) [a](../a.md)",
+            "docs/d/e.md", "",
+            "docs/d/f.md", "");
+
+    // when
+    List<Finding> findings = ManualIndex.check(documents);
+
+    // then
+    assertEquals(
+        List.of(
+            "docs/README.md:1: link to b.md once, not 2 times",
+            "docs/README.md:1: link to c.md once, not 0 times",
+            "docs/d/README.md:1: link to f.md once, not 0 times"),
+        findings.stream().map(Finding::toString).toList());
+  }
+
   private static void assertProblem(String expected, String text) {
     List<Finding> findings = LengthLimits.check(parse(MAIN, text));
     assertEquals(1, findings.size(), findings::toString);

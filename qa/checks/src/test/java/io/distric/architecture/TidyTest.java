@@ -65,6 +65,11 @@ final class TidyTest {
     assertNone(new DocLinks(REPOSITORY.texts(".md"), REPOSITORY::exists).check());
   }
 
+  @Test
+  void shouldListEachPageOfTheManualOnce() throws IOException {
+    assertNone(ManualIndex.check(REPOSITORY.texts(".md")));
+  }
+
   @BeforeAll
   static void parse() throws IOException {
     files = JavaText.parse(REPOSITORY.texts(".java"));
