@@ -144,7 +144,9 @@ final class LostSiteIT {
     }
     for (int n = 0; n < 3; n++) {
       HttpRequest ready = HttpRequest.newBuilder(URI.create(url(n) + "/health/ready")).build();
-      await("coordinator " + n, () -> status(ready) == 200);
+      Process process = coordinators.get(coordinators.size() - 3 + n);
+      await("coordinator " + n, () -> !process.isAlive() || status(ready) == 200);
+      assertTrue(process.isAlive(), Files.readString(dir.resolve("n" + n + ".log")));
     }
   }
 

@@ -1,0 +1,46 @@
+package io.distric.verticle.backup;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.time.Duration;
+import java.time.Instant;
+import org.junit.jupiter.api.Test;
+
+final class BackupStateTest {
+
+  private static final Duration EVERY = Duration.ofSeconds(900);
+  private static final BackupState FIRST = new BackupState("o", "f", at(0), false, at(0), 0, "");
+
+  @Test
+  void shouldBeginAtOnceAndThenAtEachInterval() {
+    BackupState saved = FIRST.succeeded(at(1), at(60));
+
+    assertTrue(FIRST.isDue(at(0), EVERY));
+    assertDueAt(901, saved);
+    assertDueAt(901, saved.with("old backups were not deleted"));
+    assertTrue(saved.isDue(at(-5000), EVERY), "the clock was set back");
+  }
+
+  @Test
+  void shouldRetryLaterAfterEachFailureUpToTheInterval() {
+    BackupState state = FIRST.succeeded(at(1), at(2));
+
+    for (int seconds : new int[] {10, 20, 40, 80, 160, 320, 640, 900, 900}) {
+      state = state.failed("full", at(1000));
+      assertDueAt(1000 + seconds, state);
+    }
+
+    assertEquals(at(1), state.since());
+  }
+
+  private static void assertDueAt(int second, BackupState state) {
+    assertFalse(state.isDue(at(second - 1), EVERY));
+    assertTrue(state.isDue(at(second), EVERY));
+  }
+
+  private static Instant at(int second) {
+    return Instant.ofEpochSecond(second);
+  }
+}
