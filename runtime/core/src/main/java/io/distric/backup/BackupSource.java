@@ -19,6 +19,11 @@ public interface BackupSource {
     return read((_, _, _, content) -> content.transferTo(OutputStream.nullOutputStream()));
   }
 
+  /** Returns what a restore does with the data of each namespace. */
+  default RestoreStep afterRestore() {
+    return RestoreStep.NONE;
+  }
+
   /** Returns the size in which it is stored. */
   long bytes() throws IOException;
 }

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 final class RestoredData {
 
   /** Names of the logs with an event journal begin with this text. */
-  private static final String PARTITION = "tasks-";
+  static final String PARTITION = "tasks-";
 
   private final Path folder;
   private final LocalMember member;
@@ -85,7 +85,7 @@ final class RestoredData {
   }
 
   /** Completes the folder, after the whole backup was read. Returns the description of its data. */
-  BackupInfo finish() throws IOException {
+  BackupInfo finish(RestoreStep step) throws IOException {
     BackupInfo info = source;
     if (info == null) {
       throw new IOException("the backup has no replicated logs; use another backup");
@@ -97,6 +97,7 @@ final class RestoredData {
         JournalCopy.complete(journal, partition(log.getKey()), log.getValue().index());
       }
     }
+    step.run(info.namespace(), folder);
     IdentityFile identity = IdentityFile.founder(member.nodeId(), member.clusterId());
     Files.writeString(folder.resolve(IdentityFile.NAME), identity.text());
     DurableFile.forceAll(folder);

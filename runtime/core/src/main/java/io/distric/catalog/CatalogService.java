@@ -145,7 +145,7 @@ public final class CatalogService implements AutoCloseable {
     notify.run();
   }
 
-  private static ActiveCatalog empty(CatalogLanguage language) {
+  static ActiveCatalog empty(CatalogLanguage language) {
     return new ActiveCatalog(
         0, language.compile(Model.EMPTY, 0), Model.EMPTY, Map.of(), 0, List.of());
   }

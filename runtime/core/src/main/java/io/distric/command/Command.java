@@ -358,6 +358,14 @@ public sealed interface Command {
   /** Drops the ids that an erasure hides, when no coordinator has their data. Needs level 8. */
   record ForgetErased(String erasure) implements Command {}
 
+  /** Removes the log lines that arrived after the end of instances. Needs engine level 8. */
+  record ForgetLogs(List<UUID> instances) implements Command {
+
+    public ForgetLogs {
+      instances = List.copyOf(instances);
+    }
+  }
+
   /**
    * Limits the tasks of a type. Needs engine level 5.
    *

@@ -81,6 +81,7 @@ final class CommandReader {
               word(), TaskLimit.readFrom(in), in.varintIn(1, Integer.MAX_VALUE));
       case CommandWriter.ERASE ->
           new Command.Erase(Erasure.readFrom(in), in.list(17, () -> ErasureTarget.readFrom(in)));
+      case CommandWriter.FORGET_LOGS -> new Command.ForgetLogs(in.list(16, in::uuid));
       case CommandWriter.FORGET_ERASED -> new Command.ForgetErased(in.text());
       case CommandWriter.PAUSE -> new Command.PauseWork(Pause.Target.readFrom(in), word(), word());
       case CommandWriter.RESUME -> new Command.ResumeWork(Pause.Target.readFrom(in));

@@ -49,6 +49,7 @@ final class CommandWriter {
   static final int SET_VALUE = 30;
 
   static final int ADVANCE_SOURCE = 20;
+  static final int FORGET_LOGS = 220;
   static final int ERASE = 240;
   static final int FORGET_ERASED = 241;
 
@@ -168,6 +169,7 @@ final class CommandWriter {
           writeLimit(LIMIT_CONNECTION, it.connection(), it.limit(), it.partitions());
       case Command.Erase erase -> writeErase(erase);
       case Command.ForgetErased forget -> writeForget(forget);
+      case Command.ForgetLogs forget -> writeForget(forget);
       case Command.PauseWork pause -> writePause(pause);
       case Command.ResumeWork resume -> writeResume(resume);
       case Command.SetValue set -> writeSet(set);
@@ -223,6 +225,12 @@ final class CommandWriter {
     erase.erasure().writeTo(out);
     out.varint(erase.targets().size());
     erase.targets().forEach(target -> target.writeTo(out));
+  }
+
+  private void writeForget(Command.ForgetLogs forget) {
+    out.u8(FORGET_LOGS);
+    out.varint(forget.instances().size());
+    forget.instances().forEach(out::uuid);
   }
 
   private void writeForget(Command.ForgetErased forget) {

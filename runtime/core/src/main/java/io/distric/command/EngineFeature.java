@@ -516,7 +516,10 @@ public enum EngineFeature {
   /** Workflows can have the option {@code retention}, see {@link WorkflowRetention}. */
   WORKFLOW_RETENTION(8),
 
-  /** Dead letters and the notes about refused records expire, see {@link AgeLimits}. */
+  /**
+   * Dead letters and notes about refused records expire by {@link AgeLimits}, and late logs with
+   * their instance.
+   */
   AGE_LIMITS(8),
 
   /** New instances keep a record of their effects, which undos, retries, moves and keys read. */

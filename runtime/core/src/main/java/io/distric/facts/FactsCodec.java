@@ -36,6 +36,11 @@ public final class FactsCodec {
 
   private FactsCodec() {}
 
+  /** Returns an entry with commands. */
+  public static byte[] encode(List<FactsCommand> commands) {
+    return encode(commands, new WireWriter(1024));
+  }
+
   /** Returns an entry with commands. The writer is working memory that is used again. */
   static byte[] encode(List<FactsCommand> commands, WireWriter out) {
     out.clear();

@@ -130,10 +130,14 @@ final class SnapshotFiles implements StateMachineStorage {
     }
     // Outside the lock, because it can take long to delete a large file.
     for (SingleFileSnapshotInfo snapshot : old) {
-      Path file = snapshot.getFile().getPath();
-      Files.deleteIfExists(file);
-      Files.deleteIfExists(file.resolveSibling(file.getFileName() + MD5));
+      delete(snapshot);
     }
+  }
+
+  static void delete(SingleFileSnapshotInfo snapshot) throws IOException {
+    Path file = snapshot.getFile().getPath();
+    Files.deleteIfExists(file);
+    Files.deleteIfExists(file.resolveSibling(file.getFileName() + MD5));
   }
 
   /** Renames a damaged file, so that it is not used, but can be examined. */

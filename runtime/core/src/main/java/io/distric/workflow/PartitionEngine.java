@@ -370,6 +370,19 @@ public final class PartitionEngine {
     }
   }
 
+  /**
+   * Returns a random name that the state gets with its first entry. Backups and restored copies
+   * have the same. Any thread.
+   */
+  public String origin() {
+    return state.dedup.origin();
+  }
+
+  /** Returns the instances for which {@link #withLateLogs} has logs. Any thread. */
+  public List<UUID> instancesWithLateLogs() {
+    return state.lateLogs.instances();
+  }
+
   /** Returns key figures of the state after the last entry. Any thread. */
   public EngineGauges gauges() {
     return gauges;

@@ -3,6 +3,7 @@ package io.distric.backup.store;
 import io.distric.backup.BackupFile;
 import io.distric.backup.BackupInfo;
 import io.distric.backup.BackupSource;
+import io.distric.backup.RestoreStep;
 import io.distric.backup.store.Manifest.Piece;
 import io.distric.backup.store.UnusableObjectException.Reason;
 import java.io.ByteArrayInputStream;
@@ -19,11 +20,28 @@ public final class StoredBackup implements BackupSource {
   private final BackupTarget target;
   private final BackupName name;
   private final Manifest manifest;
+  private final RestoreStep afterRestore;
 
   StoredBackup(BackupTarget target, BackupName name) throws IOException {
+    this(target, name, Manifest.read(target, name.manifest()), RestoreStep.NONE);
+  }
+
+  private StoredBackup(
+      BackupTarget target, BackupName name, Manifest manifest, RestoreStep afterRestore) {
     this.target = target;
     this.name = name;
-    this.manifest = Manifest.read(target, name.manifest());
+    this.manifest = manifest;
+    this.afterRestore = afterRestore;
+  }
+
+  /** Returns this backup with a step for its restore. */
+  public StoredBackup with(RestoreStep step) {
+    return new StoredBackup(target, name, manifest, step);
+  }
+
+  @Override
+  public RestoreStep afterRestore() {
+    return afterRestore;
   }
 
   public BackupName name() {

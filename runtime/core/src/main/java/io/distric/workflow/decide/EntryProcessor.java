@@ -121,6 +121,7 @@ public final class EntryProcessor {
       case Command.LimitDeadLetters(long max) ->
           decide(d -> DeadLetterProcessor.limit(d, state, max));
       case Command.Erase erase -> new ErasureProcessor(state, this::decide).erase(erase);
+      case Command.ForgetLogs forget -> decide(d -> LogProcessor.forget(d, state, forget));
       case Command.ForgetErased forget -> new ErasureProcessor(state, this::decide).forget(forget);
       case Command.LimitTasks limit -> decide(d -> SettingsProcessor.limitTasks(d, state, limit));
       case Command.LimitConnection it -> decide(d -> SettingsProcessor.limit(d, state, it));

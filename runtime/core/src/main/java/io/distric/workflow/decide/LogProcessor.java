@@ -35,6 +35,10 @@ final class LogProcessor {
     }
   }
 
+  static void forget(Decision decision, EngineState state, Command.ForgetLogs forget) {
+    decision.change(state.lateLogs, new LateLogs.Erased(forget.instances()));
+  }
+
   /** Returns an empty value if the instance has never started the attempt. */
   private static Optional<AttemptLogs.Entry> entry(
       InstanceState instance, Command.EndAttempt report) {

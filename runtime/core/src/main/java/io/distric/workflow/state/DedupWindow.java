@@ -1,5 +1,6 @@
 package io.distric.workflow.state;
 
+import io.distric.access.Sha256;
 import io.distric.codec.WireReader;
 import io.distric.codec.WireWriter;
 import io.distric.message.DedupIndex;
@@ -76,6 +77,11 @@ public final class DedupWindow implements StatePart<DedupWindow.Change> {
 
   long salt() {
     return salt;
+  }
+
+  /** See {@code PartitionEngine.origin}. It does not reveal the salt. */
+  public String origin() {
+    return Sha256.hex("origin " + salt).substring(0, 24);
   }
 
   public boolean salted() {

@@ -11,9 +11,10 @@ import java.util.List;
 import java.util.NavigableSet;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.concurrent.ConcurrentSkipListSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The list of erasures, and the ids that they hide until no coordinator has their data. Only the
@@ -28,11 +29,12 @@ public final class Erasures implements StatePart<Erasures.Change> {
   static final int LISTED_MAX = 100_000;
 
   private final NavigableSet<Erasure> listed =
-      new ConcurrentSkipListSet<>(
-          Comparator.comparingLong(Erasure::time).thenComparing(Erasure::id));
+      new TreeSet<>(Comparator.comparingLong(Erasure::time).thenComparing(Erasure::id));
   private final SortedMap<String, ErasedIds> byErasure = new ConcurrentSkipListMap<>();
   private volatile ErasedIds hidden = ErasedIds.NONE;
-  private int length;
+
+  /** A copy of {@link #listed}; null after a change. */
+  private @Nullable List<Erasure> list;
 
   /** A change of the erasures. */
   sealed interface Change {}
@@ -46,9 +48,24 @@ public final class Erasures implements StatePart<Erasures.Change> {
   /** No coordinator has data of an erasure any more. */
   public record Forgotten(String erasure) implements Change {}
 
-  /** Returns the list, the oldest entry first. Only the first partition has it. */
-  public List<Erasure> list() {
-    return List.copyOf(listed);
+  /**
+   * Returns the list, the oldest entry first, and the same object until it changes. Only the first
+   * partition has it.
+   */
+  public synchronized List<Erasure> list() {
+    if (list == null) {
+      list = List.copyOf(listed);
+    }
+    return list;
+  }
+
+  private synchronized void add(Erasure erasure) {
+    if (listed.add(erasure)) {
+      list = null;
+      if (listed.size() > LISTED_MAX) {
+        listed.removeFirst();
+      }
+    }
   }
 
   public ErasedIds hidden() {
@@ -73,12 +90,7 @@ public final class Erasures implements StatePart<Erasures.Change> {
   @Override
   public void apply(Change change) {
     switch (change) {
-      case Listed(Erasure erasure) -> {
-        if (listed.add(erasure) && ++length > LISTED_MAX) {
-          listed.removeFirst();
-          length--;
-        }
-      }
+      case Listed(Erasure erasure) -> add(erasure);
       case Hidden(String erasure, List<UUID> ids) -> {
         // Each id belongs to one erasure, so that no other one ends its hiding.
         List<UUID> added = ids.stream().filter(id -> !hidden.contains(id)).toList();

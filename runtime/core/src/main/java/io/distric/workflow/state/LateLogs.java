@@ -62,6 +62,11 @@ public final class LateLogs implements StatePart<LateLogs.Change> {
     return instance.with(all.addTo(instance.fields()));
   }
 
+  /** Returns the instances that have such logs. Any thread. */
+  public List<UUID> instances() {
+    return logs.keySet().stream().map(key -> InstanceIds.instanceOf(key.task)).distinct().toList();
+  }
+
   @Override
   public SnapshotSection section() {
     return SnapshotSection.LATE_LOGS;

@@ -118,6 +118,21 @@ final class AttemptLogsTest {
   }
 
   @Test
+  void shouldForgetTheLateLinesOfAnExpiredInstance() {
+    // given
+    Assignment first = start(RETRIES);
+    rig.apply(new Command.CancelInstance(instance, "", true, Requester.UNKNOWN));
+    rig.apply(failure(first, log("stopped")));
+    assertEquals(List.of(instance), rig.engine.instancesWithLateLogs());
+
+    // when
+    rig.apply(new Command.ForgetLogs(List.of(instance)));
+
+    // then
+    assertEquals(List.of(), rig.replayed().instancesWithLateLogs());
+  }
+
+  @Test
   void shouldCountAndLimitTheMemoryOfManyAttempts() {
     // given
     Assignment attempt = start(RETRIES);

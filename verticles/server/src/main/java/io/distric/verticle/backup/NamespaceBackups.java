@@ -3,6 +3,7 @@ package io.distric.verticle.backup;
 import io.distric.access.NamespaceInfo;
 import io.distric.access.Tickets;
 import io.distric.api.ProblemCode;
+import io.distric.backup.store.BackupTarget;
 import io.distric.backup.store.Upload;
 import io.distric.verticle.cluster.NamespaceDirectory.Holder;
 import io.distric.verticle.entrance.Fronts;
@@ -19,10 +20,12 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Gets the backups of the namespaces for a backup of the cluster: from this node if it serves them,
@@ -47,10 +50,21 @@ public final class NamespaceBackups {
   /** By the ids of the namespaces. */
   private final Map<String, NodeBackup> local = new ConcurrentHashMap<>();
 
+  private volatile @Nullable BackupTarget target;
+
   public NamespaceBackups(Fronts fronts, Tickets tickets, InstantSource clock) {
     this.clock = clock;
     this.tickets = tickets;
     this.fronts = fronts;
+  }
+
+  /** Returns the target of the cluster, when this node has opened it. */
+  Optional<BackupTarget> target() {
+    return Optional.ofNullable(target);
+  }
+
+  void share(BackupTarget opened) {
+    target = opened;
   }
 
   /** Uses a namespace of this node until the result is closed. */

@@ -60,6 +60,7 @@ final class ScheduledBackups {
     requireOutsideOfData(home.config);
     this.target = BackupTarget.open(config);
     home.resources.add("backup target", target);
+    others.share(target);
     gauge(Metrics.BACKUP_AGE, () -> Math.max(0, age().toSeconds()));
     gauge(Metrics.BACKUP_INTERVAL, config.every()::toSeconds);
     gauge(Metrics.BACKUP_SAVED, () -> state().filter(BackupState::saved).isPresent() ? 1 : 0);

@@ -18,7 +18,11 @@ public final class BulkSubject implements Subject {
   private final BulkActions actions;
   private final ErasureActions erasures;
 
-  public BulkSubject(RunningNamespace namespace, InstanceSubject instances, OtherCopies copies) {
+  public BulkSubject(
+      RunningNamespace namespace,
+      InstanceSubject instances,
+      OtherCopies copies,
+      ErasureBackup backup) {
     this.namespace = namespace;
     BulkCommands commands =
         new BulkCommands(
@@ -37,7 +41,7 @@ public final class BulkSubject implements Subject {
             namespace.partitions::engineTime);
     ErasureStores stores = new ErasureStores(namespace, copies);
     erasures = new ErasureActions(namespace, stores, instances.filterNames());
-    new ErasureRunner(namespace, stores, instances.instances()).start();
+    new ErasureRunner(namespace, stores, instances.instances(), backup).start();
     new ErasureConfirmer(namespace, stores).start();
     new ErasureUpkeep(namespace, stores, InstantSource.system()).start();
   }

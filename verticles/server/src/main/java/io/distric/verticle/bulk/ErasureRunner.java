@@ -11,6 +11,7 @@ import io.distric.erasure.TooMuchDataException;
 import io.distric.job.NextRound;
 import io.distric.job.RunsOn;
 import io.distric.verticle.bulk.BulkProgress.State;
+import io.distric.verticle.bulk.ErasureProgress.Note;
 import io.distric.verticle.bulk.ErasureProgress.Stage;
 import io.distric.verticle.gateway.ClusterTable;
 import io.distric.verticle.instances.Instances;
@@ -25,6 +26,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,10 +41,17 @@ final class ErasureRunner {
   /** Pause after a step that could not be done, because each attempt searches again. */
   private static final long RETRY_NANOS = Duration.ofSeconds(2).toNanos();
 
+  private static final Note NOT_COPIED =
+      Note.of(
+          "backup_target",
+          "the data in a restored backup, until the backup target has this erasure; see 'distric"
+              + " doctor'");
+
   private final RunningNamespace namespace;
   private final ClusterTable table;
   private final ErasureStores stores;
   private final Instances instances;
+  private final ErasureBackup backup;
   private final InstantSource clock = InstantSource.system();
 
   /** The open instances for whose end each erasure waits. */
@@ -51,7 +60,9 @@ final class ErasureRunner {
   /** The earliest time of each erasure's next attempt, by {@link System#nanoTime}. */
   private final Map<String, Long> due = new HashMap<>();
 
-  ErasureRunner(RunningNamespace namespace, ErasureStores stores, Instances instances) {
+  ErasureRunner(
+      RunningNamespace namespace, ErasureStores stores, Instances instances, ErasureBackup backup) {
+    this.backup = backup;
     this.namespace = namespace;
     this.table = namespace.table;
     this.stores = stores;
@@ -174,6 +185,11 @@ final class ErasureRunner {
         postpone("waits for a signal that is on its way to many instances");
       } else if (!endsEarly() && store(progress.at(Stage.HIDING, ""))) {
         stores.erase(order.erasure(), found);
+        if (!backup.await(order.erasure())) {
+          List<Note> notes =
+              Stream.concat(progress.notes().stream(), Stream.of(NOT_COPIED)).toList();
+          progress = progress.with(progress.found(), notes);
+        }
         var _ = store(progress.hiddenAt(namespace.sweep.positions()));
       }
     }

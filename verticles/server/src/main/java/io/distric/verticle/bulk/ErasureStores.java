@@ -83,7 +83,7 @@ record ErasureStores(RunningNamespace namespace, OtherCopies copies) {
     return new Report(counts, notes);
   }
 
-  private static Erased erased(Findings found) {
+  static Erased erased(Findings found) {
     return new Erased(
         Set.copyOf(found.ids(ErasureTarget.Kind.INSTANCE)),
         found.messages().stream()

@@ -20,6 +20,7 @@ import io.distric.verticle.refusal.RefusedException;
 import io.distric.verticle.running.RunningNamespace;
 import io.distric.workflow.decide.UnrecordedAnswer;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 
@@ -98,7 +99,16 @@ public final class OtherCopies {
   }
 
   private void eraseBulkValues(Mentions mentions, boolean dryRun, CopyReport report) {
-    SortedMap<String, byte[]> values = namespace.table.values();
+    List<Command> changes = bulkChanges(namespace.table.values(), mentions, report);
+    for (Command change : dryRun ? List.<Command>of() : changes) {
+      var _ = namespace.gateway.submit(ClusterTable.PARTITION, change);
+    }
+  }
+
+  /** Returns the commands that erase values in stored bulk actions. */
+  static List<Command> bulkChanges(
+      SortedMap<String, byte[]> values, Mentions mentions, CopyReport report) {
+    List<Command> all = new ArrayList<>();
     for (BulkOrder order : BulkOrder.all(values)) {
       BulkProgress progress = order.progress(values);
       String body = BulkValues.erased(order.body(), mentions);
@@ -113,16 +123,10 @@ public final class OtherCopies {
         continue;
       }
       report.count("bulk_actions", 1);
-      if (!dryRun) {
-        store(order.key(), order.withBody(body).toBytes());
-        store(order.progressKey(), progress.toBytes());
-      }
+      all.add(new Command.SetValue(order.key(), order.withBody(body).toBytes(), null));
+      all.add(new Command.SetValue(order.progressKey(), progress.toBytes(), null));
     }
-  }
-
-  private void store(String key, byte[] value) {
-    var _ =
-        namespace.gateway.submit(ClusterTable.PARTITION, new Command.SetValue(key, value, null));
+    return all;
   }
 
   private static RefusedException unavailable(String why) {

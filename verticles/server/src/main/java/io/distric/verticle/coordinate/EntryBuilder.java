@@ -305,7 +305,7 @@ final class EntryBuilder {
       case Command.CancelInstance _, Command.SendSignal _ -> READY_PER_COMMAND;
       case Command.RetryInstance _, Command.MoveInstance _ -> READY_PER_COMMAND;
       case Command.ResumeWork _ -> READY_PER_COMMAND;
-      case Command.Erase _, Command.ForgetErased _ -> 0;
+      case Command.Erase _, Command.ForgetErased _, Command.ForgetLogs _ -> 0;
       case Command.PauseWork _, Command.LimitConnection _ -> 0;
       case Command.ReleaseTask _ -> 1;
       case Command.Advance _, Command.LoseWorkers _, Command.LimitTasks _ -> 0;

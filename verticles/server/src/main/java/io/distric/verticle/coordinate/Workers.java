@@ -296,7 +296,7 @@ final class Workers {
       case Command.SendSignal _, Command.DiscardDeadLetter _, Command.LimitDeadLetters _ -> {}
       case Command.SetValue _, Command.AdvanceSource _, Command.LimitTasks _ -> {}
       case Command.PauseWork _, Command.ResumeWork _, Command.LimitConnection _ -> {}
-      case Command.Erase _, Command.ForgetErased _ -> {}
+      case Command.Erase _, Command.ForgetErased _, Command.ForgetLogs _ -> {}
       case Command.Configure _, Command.RaiseLevel _ -> {}
     }
   }

@@ -4,6 +4,7 @@ import io.distric.replica.ReplicaGroup;
 import io.distric.replica.SupervisedGroup;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -78,7 +79,7 @@ final class LogSweep {
   }
 
   private Stage renewLog() throws IOException, ExecutionException, InterruptedException {
-    long beganAt = System.currentTimeMillis();
+    long beganAt = InstantSource.system().millis();
     result = new SweptFile.Swept(log.renewFiles(), beganAt);
     renewedAt = System.nanoTime();
     return Stage.AWAIT_LOG;

@@ -114,7 +114,7 @@ public final class Partitions implements AutoCloseable {
       PartitionEngine engine = new PartitionEngine(p, DefinitionReader::read, engineLevelMax, disk);
       InstantSource clock =
           new RetentionClock(
-              () -> engine.gauges().now(), System.currentTimeMillis(), System::nanoTime);
+              () -> engine.gauges().now(), InstantSource.system().millis(), System::nanoTime);
       // If there is a database, expired events are kept until they have been copied to it.
       FileJournal journal =
           config.history().enabled()
@@ -425,7 +425,7 @@ public final class Partitions implements AutoCloseable {
             folder.dir().resolve("history"), folder.identity().clusterId(), listScanMax);
     HistoryBackend backend = HistoryPackage.open(config.history(), context.in(config.scope()));
     InstantSource clock =
-        new RetentionClock(this::engineTime, System.currentTimeMillis(), System::nanoTime);
+        new RetentionClock(this::engineTime, InstantSource.system().millis(), System::nanoTime);
     DatabaseHistory opened =
         new DatabaseHistory(
             config.history().store(),

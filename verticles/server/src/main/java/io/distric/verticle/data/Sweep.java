@@ -14,6 +14,7 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -98,7 +99,7 @@ public final class Sweep {
   }
 
   private double overdueSeconds() {
-    long now = System.currentTimeMillis();
+    long now = InstantSource.system().millis();
     long oldest =
         replicas.groups().stream()
             .flatMap(log -> swept.of(log.name()).stream())
@@ -134,7 +135,7 @@ public final class Sweep {
   }
 
   private boolean isDue(ReplicaGroup group) throws IOException {
-    long now = System.currentTimeMillis();
+    long now = InstantSource.system().millis();
     SweptFile.Swept last = swept.of(group.name()).orElse(null);
     if (last == null) {
       // The stored time keeps frequent restarts from delaying the first sweep.

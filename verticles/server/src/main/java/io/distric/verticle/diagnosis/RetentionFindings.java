@@ -3,7 +3,7 @@ package io.distric.verticle.diagnosis;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Finds data that stays on a coordinator for longer than its retention. */
+/** Finds data that stays for longer than its retention or its erasure allows. */
 final class RetentionFindings {
 
   private RetentionFindings() {}
@@ -32,6 +32,13 @@ final class RetentionFindings {
                   + " coordinate.purgeWithin",
               "check that each log has a leader and the disk has free space, and read the log of"
                   + " the node. If snapshots take long, raise coordinate.purgeWithin"));
+    }
+    if (report.metrics().sum("distric_backup_erasures_failing") > 0) {
+      found.add(
+          new Finding(
+              true,
+              where + "the backup target lacks an erasure, so a restore would bring its data back",
+              "the log of %s has the reason; it tries again by itself".formatted(report.name())));
     }
     return found;
   }

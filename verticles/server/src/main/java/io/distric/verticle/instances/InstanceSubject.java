@@ -33,6 +33,7 @@ public final class InstanceSubject implements Subject {
             new InstanceNotes(
                 namespace.queries, id -> WorkflowHeading.find(namespace.activeCatalog(), id)),
             filterNames());
+    new LateLogExpiry(namespace).start();
   }
 
   @Override

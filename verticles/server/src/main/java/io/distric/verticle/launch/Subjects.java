@@ -108,7 +108,11 @@ final class Subjects {
             webhooks,
             streams,
             new AccessSubject(namespace),
-            new BulkSubject(namespace, instances, new OtherCopies(namespace, facts, unmatched)),
+            new BulkSubject(
+                namespace,
+                instances,
+                new OtherCopies(namespace, facts, unmatched),
+                backup::awaitCopy),
             new MessageSubject(namespace, facts.reads(), unmatched),
             new DoctorSubject(namespace, monitoring, members, secrets, workers, pauses),
             ofCluster);

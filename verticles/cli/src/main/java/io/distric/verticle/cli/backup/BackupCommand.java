@@ -10,9 +10,11 @@ import io.distric.backup.RestoredFolder;
 import io.distric.backup.RestoredNamespace;
 import io.distric.backup.store.BackupKey;
 import io.distric.backup.store.BackupTarget;
+import io.distric.backup.store.ErasureList;
 import io.distric.backup.store.StoredBackup;
 import io.distric.client.Client;
 import io.distric.config.ConfigException;
+import io.distric.verticle.bulk.RestoredErasures;
 import io.distric.verticle.cli.client.NodeOption;
 import io.distric.verticle.cli.session.CliCommand;
 import io.distric.verticle.cli.session.CliException;
@@ -170,7 +172,10 @@ public final class BackupCommand implements CliCommand {
     }
     try (BackupTarget target = targets.open(place)) {
       StoredBackup backup = targets.choose(target);
-      read(terminal, backup);
+      if (verb == Verb.verify) {
+        ErasureList.verify(target);
+      }
+      read(terminal, backup.with(new RestoredErasures(target, terminal::print)));
       terminal.print(
           "The backup is %s old."
               .formatted(BackupFindings.spell(Duration.between(backup.time(), Instant.now()))));

@@ -1,0 +1,159 @@
+package io.distric.backup;
+
+import io.distric.catalog.log.CatalogMachine;
+import io.distric.command.Command;
+import io.distric.command.EngineFeature;
+import io.distric.command.Entry;
+import io.distric.command.EntryCodec;
+import io.distric.config.JournalConfig;
+import io.distric.config.NodeConfig;
+import io.distric.facts.FactsMachine;
+import io.distric.partition.DefinitionReader;
+import io.distric.partition.PartitionMachine;
+import io.distric.replica.RestoredLog;
+import io.distric.replica.StoredLogs;
+import io.distric.storage.FileJournal;
+import io.distric.storage.StoredRetention;
+import io.distric.workflow.PartitionEngine;
+import io.distric.workflow.decide.Applied;
+import io.distric.workflow.state.InstanceDisk;
+import io.distric.workflow.state.InstanceFiles;
+import io.distric.workflow.state.Outcome;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * The states and journals of a restored namespace, which a restore changes before any node opens
+ * them. No timer fires and no task starts, because no leader adds commands. Confined to one thread.
+ */
+public final class RestoredState implements Closeable {
+
+  /** The name of the log with the catalog and the audit records. */
+  public static final String CATALOG = "catalog";
+
+  private final Path folder;
+  private final Path raft;
+  private final Map<String, RestoredLog> logs = new TreeMap<>();
+  private final List<PartitionMachine> machines = new ArrayList<>();
+  private final List<FileJournal> journals = new ArrayList<>();
+  private final List<InstanceFiles> files = new ArrayList<>();
+  private final CatalogMachine catalog = new CatalogMachine();
+  private final FactsMachine facts = new FactsMachine();
+  private final SecureRandom seeds = new SecureRandom();
+
+  /** Creates the access to the folder of a namespace, and reads nothing yet. */
+  public RestoredState(Path folder) {
+    this.folder = folder;
+    this.raft = folder.resolve("raft");
+  }
+
+  /** Reads the first partition, which has the values of the namespace. */
+  public PartitionEngine openFirst() throws IOException {
+    openPartition();
+    return machines.getFirst().engine();
+  }
+
+  /** Reads the other logs, and raises the partitions to the engine level of a feature. */
+  public void openRest(EngineFeature feature) throws IOException {
+    var names = StoredLogs.names(raft);
+    while (machines.size() < RestoredData.partitions(names)) {
+      openPartition();
+    }
+    logs.put(CATALOG, RestoredLog.open(raft, CATALOG, catalog));
+    if (names.contains(FactsMachine.LOG)) {
+      logs.put(FactsMachine.LOG, RestoredLog.open(raft, FactsMachine.LOG, facts));
+    }
+    for (int p = 0; p < machines.size(); p++) {
+      if (!feature.isIn(machines.get(p).gauges().level())) {
+        submit(p, new Command.RaiseLevel(feature.level()), 0);
+      }
+    }
+  }
+
+  private void openPartition() throws IOException {
+    int partition = machines.size();
+    String log = RestoredData.PARTITION + partition;
+    files.add(InstanceFiles.open(folder.resolve("instances").resolve(log)));
+    long partitions = RestoredData.partitions(StoredLogs.names(raft));
+    InstanceDisk disk =
+        new InstanceDisk(files.getLast(), Runtime.getRuntime().maxMemory() / 4 / partitions);
+    PartitionEngine engine =
+        new PartitionEngine(partition, DefinitionReader::read, PartitionEngine.LEVEL_MAX, disk);
+    JournalConfig unlimited = StoredRetention.whileUnknown(NodeConfig.defaults());
+    InstantSource clock = () -> Instant.ofEpochMilli(engine.gauges().now());
+    journals.add(
+        FileJournal.open(folder.resolve("journal").resolve(log), partition, unlimited, clock));
+    machines.add(new PartitionMachine(partition, engine, journals.getLast()));
+    logs.put(log, RestoredLog.open(raft, log, machines.getLast()));
+  }
+
+  public List<PartitionMachine> machines() {
+    return List.copyOf(machines);
+  }
+
+  public List<FileJournal> journals() {
+    return List.copyOf(journals);
+  }
+
+  public CatalogMachine catalog() {
+    return catalog;
+  }
+
+  /** Returns the state of the log {@code facts}, if the backup has this log. */
+  public Optional<FactsMachine> facts() {
+    return logs.containsKey(FactsMachine.LOG) ? Optional.of(facts) : Optional.empty();
+  }
+
+  /**
+   * Applies a command to a partition.
+   *
+   * @param time engine time, which never runs backwards
+   * @throws IOException if the command is rejected
+   */
+  public void submit(int partition, Command command, long time) throws IOException {
+    Entry entry = new Entry(time, seeds.nextLong(), List.of(), List.of(), List.of(command));
+    int format = EntryCodec.formatFor(machines.get(partition).gauges().level());
+    Applied applied =
+        (Applied) submit(RestoredData.PARTITION + partition, EntryCodec.encode(entry, format));
+    if (applied.outcomes().getFirst() instanceof Outcome.Rejection rejection) {
+      throw new IOException(rejection.message());
+    }
+  }
+
+  /** Applies an entry to a log that is open, and returns the result. */
+  public Object submit(String log, byte[] entry) {
+    return Objects.requireNonNull(logs.get(log), log).apply(entry);
+  }
+
+  /** Removes the hidden records from the files of the journals. */
+  public void rewriteJournals() throws IOException {
+    for (FileJournal journal : journals) {
+      journal.rewrite();
+    }
+  }
+
+  /** Replaces the snapshots of the logs that have changed. */
+  public void save() throws IOException {
+    for (RestoredLog log : logs.values()) {
+      log.save();
+    }
+  }
+
+  @Override
+  public void close() throws IOException {
+    files.forEach(InstanceFiles::close);
+    for (FileJournal journal : journals) {
+      journal.close();
+    }
+  }
+}

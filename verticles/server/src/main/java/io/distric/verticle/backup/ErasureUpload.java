@@ -1,0 +1,139 @@
+package io.distric.verticle.backup;
+
+import io.distric.backup.store.BackupTarget;
+import io.distric.backup.store.ErasureList;
+import io.distric.command.Erasure;
+import io.distric.job.NextRound;
+import io.distric.job.RunsOn;
+import io.distric.telemetry.Metrics;
+import io.distric.verticle.running.RunningNamespace;
+import io.distric.workflow.PartitionEngine;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Copies the erasures of a namespace to the backup target, while this node leads its first
+ * partition. Confined to its job, except for {@link #awaitCopy}.
+ */
+final class ErasureUpload {
+
+  private static final Logger LOG = LoggerFactory.getLogger(ErasureUpload.class);
+  private static final NextRound IDLE = NextRound.onChange(Duration.ofMillis(100));
+  private static final NextRound AFTER_FAILURE = NextRound.after(Duration.ofSeconds(2));
+  private static final long WAIT_NANOS_MAX = TimeUnit.SECONDS.toNanos(5);
+  private static final long POLL_MILLIS = 20;
+
+  private final RunningNamespace namespace;
+  private final Supplier<Optional<BackupTarget>> target;
+
+  /** The ids of the erasures that the target has. */
+  private final Set<String> copied = ConcurrentHashMap.newKeySet();
+
+  /** The last list that the target has completely. */
+  private List<Erasure> complete = List.of();
+
+  private long compareAt = System.nanoTime();
+  private volatile boolean failing;
+
+  /**
+   * Creates the work of a namespace.
+   *
+   * @param target returns the target, when the node has opened it
+   */
+  ErasureUpload(RunningNamespace namespace, Supplier<Optional<BackupTarget>> target) {
+    this.namespace = namespace;
+    this.target = target;
+  }
+
+  /** Starts the job if the cluster has a target. */
+  void start() {
+    if (namespace.config.backup().enabled()) {
+      namespace.registry.gauge(Metrics.BACKUP_ERASURES_FAILING, this, it -> it.failing ? 1 : 0);
+      var _ = namespace.jobs.start("erasure-upload", RunsOn.PLATFORM_THREAD, this::round);
+    }
+  }
+
+  /**
+   * Waits briefly for the copy of an erasure. Returns false if a target should have it, and lacks
+   * it.
+   */
+  boolean awaitCopy(Erasure erasure) throws InterruptedException {
+    if (!namespace.config.backup().enabled()) {
+      return true;
+    }
+    long start = System.nanoTime();
+    while (!copied.contains(erasure.id())
+        && works()
+        && System.nanoTime() - start < WAIT_NANOS_MAX) {
+      TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
+    }
+    return copied.contains(erasure.id());
+  }
+
+  /** A held cluster may be the test of a restore, whose erasures must not reach the original. */
+  private boolean works() {
+    return namespace.table.leads() && !namespace.partitions.isHeld();
+  }
+
+  private NextRound round() throws InterruptedException {
+    BackupTarget store = target.get().orElse(null);
+    if (store == null || !works()) {
+      failing = false;
+      return IDLE;
+    }
+    try {
+      copy(store, namespace.partitions.machine(0).engine());
+      failing = false;
+      return IDLE;
+    } catch (IOException failed) {
+      if (Thread.interrupted()) {
+        throw new InterruptedException("the node stops");
+      }
+      if (!failing) {
+        LOG.warn(
+            "An erasure was not copied to the backup target, so that a restore would bring its data"
+                + " back. The node tries again: {}",
+            failed.getMessage());
+      }
+      failing = true;
+      return AFTER_FAILURE;
+    }
+  }
+
+  @SuppressWarnings("ReferenceEquality") // the state returns the same list until it changes
+  private void copy(BackupTarget store, PartitionEngine engine) throws IOException {
+    List<Erasure> erasures = engine.erasures().list();
+    boolean compares = System.nanoTime() - compareAt >= 0;
+    if (erasures.isEmpty() || (erasures == complete && !compares)) {
+      return;
+    }
+    ErasureList list = new ErasureList(store, engine.origin());
+    if (engine.erasures().list() != erasures) {
+      // The state may have been reset, and then has another origin. The next round follows soon.
+      return;
+    }
+    if (compares) {
+      // Somebody can have emptied the target, or deleted a damaged object.
+      Set<String> present = list.ids();
+      copied.retainAll(present);
+      copied.addAll(present);
+      compareAt = System.nanoTime() + namespace.config.backup().every().toNanos();
+    }
+    complete = List.of();
+    for (Erasure erasure : erasures.reversed()) {
+      if (!copied.contains(erasure.id())) {
+        list.add(erasure);
+        copied.add(erasure.id());
+      }
+    }
+    complete = erasures;
+  }
+}

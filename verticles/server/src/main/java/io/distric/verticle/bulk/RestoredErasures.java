@@ -1,0 +1,185 @@
+package io.distric.verticle.bulk;
+
+import io.distric.access.TokenChange;
+import io.distric.backup.RestoreStep;
+import io.distric.backup.RestoredState;
+import io.distric.backup.store.BackupTarget;
+import io.distric.backup.store.ErasureList;
+import io.distric.catalog.ActiveCatalog;
+import io.distric.catalog.StoredCatalog;
+import io.distric.catalog.log.CatalogEntry;
+import io.distric.catalog.log.CatalogEntryCodec;
+import io.distric.command.Command;
+import io.distric.command.EngineFeature;
+import io.distric.command.Erasure;
+import io.distric.erasure.Eraser;
+import io.distric.erasure.ErasureSearch;
+import io.distric.erasure.Findings;
+import io.distric.erasure.SearchedData;
+import io.distric.erasure.copies.AuditErasure;
+import io.distric.erasure.copies.CopyReport;
+import io.distric.erasure.copies.Erased;
+import io.distric.erasure.copies.FactsErasure;
+import io.distric.erasure.copies.Mentions;
+import io.distric.erasure.copies.SubjectSearch;
+import io.distric.facts.FactsCodec;
+import io.distric.facts.FactsCommand;
+import io.distric.facts.FactsMachine;
+import io.distric.storage.FileHistory;
+import io.distric.workflow.PartitionEngine;
+import io.distric.workflow.state.Erasures;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/**
+ * Applies the erasures of a target to restored data that lacks them. It ends their open instances
+ * without undos. Confined to one thread.
+ *
+ * @param output gets a line for the operator
+ */
+public record RestoredErasures(BackupTarget target, Consumer<String> output)
+    implements RestoreStep {
+
+  /** At most this many erasures keep their ids, so that the new cluster confirms them. */
+  private static final int HIDING_MAX = 20;
+
+  private static final int EXAMPLES_MAX = 20;
+
+  @Override
+  public void run(String namespace, Path folder) throws IOException {
+    if (!ErasureList.isInUse(target)) {
+      return;
+    }
+    try (RestoredState state = new RestoredState(folder)) {
+      PartitionEngine first = state.openFirst();
+      Set<String> done = done(first);
+      List<Erasure> missing =
+          new ErasureList(target, first.origin()).read(id -> !done.contains(id));
+      if (missing.isEmpty()) {
+        return;
+      }
+      output.accept(
+          "Applying %d later %s to the namespace '%s'."
+              .formatted(
+                  missing.size(),
+                  missing.size() == 1 ? "erasure" : "erasures",
+                  namespace.isEmpty() ? "default" : namespace));
+      applyAll(state, missing);
+    } catch (UncheckedIOException failed) {
+      throw new IOException(failed.getMessage(), failed);
+    } catch (InterruptedException stopped) {
+      Thread.currentThread().interrupt();
+      throw new InterruptedIOException("the restore was interrupted");
+    }
+  }
+
+  /** Returns the erasures whose data a backup lacks. */
+  private static Set<String> done(PartitionEngine first) {
+    Set<String> unfinished =
+        ErasureOrder.all(first.values()).stream()
+            .filter(
+                it ->
+                    it.progress(first.values()).stage().compareTo(ErasureProgress.Stage.PURGING)
+                        < 0)
+            .map(ErasureOrder::id)
+            .collect(Collectors.toSet());
+    return first.erasures().list().stream()
+        .map(Erasure::id)
+        .filter(id -> !unfinished.contains(id))
+        .collect(Collectors.toSet());
+  }
+
+  private void applyAll(RestoredState state, List<Erasure> erasures)
+      throws IOException, InterruptedException {
+    state.openRest(EngineFeature.ERASURE);
+    ActiveCatalog catalog = StoredCatalog.compile(state.catalog());
+    for (Erasure erasure : erasures) {
+      makeRoom(state);
+      try {
+        apply(state, catalog, erasure);
+      } catch (IOException failed) {
+        throw new IOException(
+            "the erasure %s cannot be applied to this backup: %s. Choose a later backup"
+                .formatted(erasure.id(), failed.getMessage()),
+            failed);
+      }
+    }
+    state.rewriteJournals();
+    state.save();
+  }
+
+  /** The state holds a limited number of ids. They are not needed when no file has their data. */
+  private static void makeRoom(RestoredState state) throws IOException {
+    Erasures erasures = state.machines().getFirst().engine().erasures();
+    if (erasures.hiding().size() < HIDING_MAX && erasures.hidden().size() < Erasures.IDS_MAX / 2) {
+      return;
+    }
+    state.rewriteJournals();
+    for (String id : erasures.hiding()) {
+      for (int p = 0; p < state.machines().size(); p++) {
+        state.submit(p, new Command.ForgetErased(id), 0);
+      }
+    }
+  }
+
+  private void apply(RestoredState state, ActiveCatalog catalog, Erasure erasure)
+      throws IOException, InterruptedException {
+    // Engine time passes the erasure, so that it does not cover the data of the new cluster.
+    long time = erasure.time() + 1;
+    SubjectSearch subject = new SubjectSearch(erasure, catalog);
+    Eraser eraser =
+        new Eraser(
+            new SearchedData(
+                state.machines(),
+                List.copyOf(state.journals()),
+                new FileHistory(state.journals(), Integer.MAX_VALUE)),
+            erasure,
+            new ErasureSearch.Subject(subject::selects, subject::selects),
+            (partition, command) -> state.submit(partition, command, time));
+    Findings found = eraser.endOpen();
+    CopyReport copies = eraseCopies(state, catalog, erasure, ErasureStores.erased(found));
+    eraser.erase(found);
+    found
+        .remainders()
+        .forEach(
+            (kind, ids) ->
+                warn(
+                    erasure, kind.description() + " " + ids.stream().limit(EXAMPLES_MAX).toList()));
+    copies.notErased().forEach(note -> warn(erasure, note));
+  }
+
+  private void warn(Erasure erasure, String left) {
+    output.accept("not erased by %s: %s".formatted(erasure.id(), left));
+  }
+
+  /** Does the same as {@link OtherCopies} in a node. */
+  private static CopyReport eraseCopies(
+      RestoredState state, ActiveCatalog catalog, Erasure erasure, Erased erased)
+      throws IOException {
+    CopyReport report = new CopyReport();
+    FactsMachine facts = state.facts().orElse(null);
+    if (facts != null) {
+      for (FactsCommand command : FactsErasure.commands(erasure, erased, catalog, facts, report)) {
+        var _ = state.submit(FactsMachine.LOG, FactsCodec.encode(List.of(command)));
+      }
+    }
+    Mentions mentions = new Mentions(erasure, erased);
+    List<Long> records = AuditErasure.records(state.catalog().access(), mentions, report);
+    if (!records.isEmpty()) {
+      TokenChange change = new TokenChange.EraseDetails(records);
+      CatalogEntry entry = new CatalogEntry.Administer(erasure.time(), "", "", "", change);
+      var _ = state.submit(RestoredState.CATALOG, CatalogEntryCodec.encode(entry));
+    }
+    var values = state.machines().getFirst().engine().values();
+    for (Command change : OtherCopies.bulkChanges(values, mentions, report)) {
+      state.submit(0, change, 0);
+    }
+    return report;
+  }
+}
