@@ -1,6 +1,7 @@
 package io.distric.verticle.launch;
 
 import io.distric.task.http.HttpConnections;
+import io.distric.verticle.bulk.RestoredErasures;
 import io.distric.verticle.cli.Cli;
 import io.distric.verticle.process.Logging;
 import io.distric.verticle.process.ProcessSettings;
@@ -28,6 +29,11 @@ public final class Main {
 
   /** Runs the given command in this process, and returns its exit code. */
   public static int run(String[] arguments) {
-    return Cli.run(arguments, new ProcessLauncher(), ProcessLauncher::join, ProcessLauncher::work);
+    return Cli.run(
+        arguments,
+        new ProcessLauncher(),
+        ProcessLauncher::join,
+        ProcessLauncher::work,
+        RestoredErasures::new);
   }
 }

@@ -10,6 +10,7 @@ import io.distric.client.InstanceFilter;
 import io.distric.client.model.DeadLetter;
 import io.distric.client.model.Status;
 import io.distric.qa.fixtures.LocalCluster;
+import io.distric.verticle.bulk.RestoredErasures;
 import io.distric.verticle.cli.Cli;
 import io.distric.verticle.launch.ProcessLauncher;
 import io.distric.verticle.node.NodeLauncher;
@@ -50,7 +51,8 @@ final class DemoShopTest {
                     new String[] {"demo", "--stay"},
                     launcher,
                     ProcessLauncher::join,
-                    ProcessLauncher::work),
+                    ProcessLauncher::work,
+                    RestoredErasures::new),
             Thread.ofPlatform()::start);
     RunningNode node = started.get(2, TimeUnit.MINUTES);
 

@@ -15,6 +15,7 @@ import io.distric.verticle.cli.session.Session;
 import io.distric.verticle.cli.session.Terminal;
 import io.distric.verticle.cli.session.WorkerLauncher;
 import io.distric.verticle.node.NodeLauncher;
+import io.distric.verticle.node.RestoreErasure;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.AccessDeniedException;
@@ -42,11 +43,16 @@ public final class Cli {
    * @param launcher starts nodes
    * @param members starts gossip-only members
    * @param workers starts workers
+   * @param erasures applies erasures to restored data
    * @return exit code
    */
   public static int run(
-      String[] arguments, NodeLauncher launcher, MemberLauncher members, WorkerLauncher workers) {
-    Session session = new Session(Terminal.system(), launcher, members, workers);
+      String[] arguments,
+      NodeLauncher launcher,
+      MemberLauncher members,
+      WorkerLauncher workers,
+      RestoreErasure erasures) {
+    Session session = new Session(Terminal.system(), launcher, members, workers, erasures);
     return new Cli(session).run(List.of(arguments));
   }
 

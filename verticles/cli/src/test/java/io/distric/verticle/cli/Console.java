@@ -2,6 +2,7 @@ package io.distric.verticle.cli;
 
 import io.distric.config.LoadedConfig;
 import io.distric.config.NodeConfig;
+import io.distric.verticle.bulk.RestoredErasures;
 import io.distric.verticle.cli.session.Session;
 import io.distric.verticle.cli.session.Terminal;
 import io.distric.verticle.node.MemberPlan;
@@ -70,7 +71,10 @@ public final class Console {
             new PrintStream(out, true, StandardCharsets.UTF_8),
             new PrintStream(err, true, StandardCharsets.UTF_8),
             false);
-    return new Cli(new Session(terminal, launcher, Console::refuse, Console::refuse)).run(words);
+    return new Cli(
+            new Session(
+                terminal, launcher, Console::refuse, Console::refuse, RestoredErasures::new))
+        .run(words);
   }
 
   public String out() {

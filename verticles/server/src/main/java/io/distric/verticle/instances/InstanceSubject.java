@@ -4,6 +4,7 @@ import io.distric.api.InstanceJson;
 import io.distric.command.Entry;
 import io.distric.verticle.route.BlockingReads;
 import io.distric.verticle.route.Routes;
+import io.distric.verticle.running.LateLogExpiry;
 import io.distric.verticle.running.RunningNamespace;
 import io.distric.verticle.running.Subject;
 import io.distric.verticle.workers.ConnectedWorkers;

@@ -14,7 +14,6 @@ import io.distric.backup.store.ErasureList;
 import io.distric.backup.store.StoredBackup;
 import io.distric.client.Client;
 import io.distric.config.ConfigException;
-import io.distric.verticle.bulk.RestoredErasures;
 import io.distric.verticle.cli.client.NodeOption;
 import io.distric.verticle.cli.session.CliCommand;
 import io.distric.verticle.cli.session.CliException;
@@ -137,7 +136,7 @@ public final class BackupCommand implements CliCommand {
       case create -> create(terminal, file(), node.client());
       case key -> createKey(terminal, file());
       case list -> list(terminal);
-      case verify, restore -> read(terminal);
+      case verify, restore -> read(session);
     }
     return ExitCode.OK;
   }
@@ -165,7 +164,8 @@ public final class BackupCommand implements CliCommand {
     }
   }
 
-  private void read(Terminal terminal) throws CliException, IOException, ConfigException {
+  private void read(Session session) throws CliException, IOException, ConfigException {
+    Terminal terminal = session.terminal();
     if (!targets.areGiven() && !TargetOptions.isTarget(place)) {
       read(terminal, BackupFile.at(Path.of(place)));
       return;
@@ -175,7 +175,7 @@ public final class BackupCommand implements CliCommand {
       if (verb == Verb.verify) {
         ErasureList.verify(target);
       }
-      read(terminal, backup.with(new RestoredErasures(target, terminal::print)));
+      read(terminal, backup.with(session.erasures().of(target, terminal::print)));
       terminal.print(
           "The backup is %s old."
               .formatted(BackupFindings.spell(Duration.between(backup.time(), Instant.now()))));

@@ -38,7 +38,8 @@ public final class DevCommand implements CliCommand {
     Terminal terminal = session.terminal();
     NodeConfig config = flags.load(defaults(terminal)).config();
     NodeLauncher launcher = session.launcher().reporting(node -> waiting(terminal, node));
-    Session reporting = new Session(terminal, launcher, session.members(), session.workers());
+    Session reporting =
+        new Session(terminal, launcher, session.members(), session.workers(), session.erasures());
     return Nodes.run(reporting, config, node -> welcome(terminal, config, node));
   }
 

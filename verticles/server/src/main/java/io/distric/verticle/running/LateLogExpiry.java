@@ -1,10 +1,9 @@
-package io.distric.verticle.instances;
+package io.distric.verticle.running;
 
 import io.distric.command.Command;
 import io.distric.command.EngineFeature;
 import io.distric.job.RunsOn;
 import io.distric.verticle.data.Partitions;
-import io.distric.verticle.running.RunningNamespace;
 import io.distric.workflow.PartitionEngine;
 import java.io.IOException;
 import java.time.Duration;
@@ -17,12 +16,12 @@ import java.util.stream.Gatherers;
  * Removes the log lines that arrived after the end of an instance from the state, when the instance
  * has expired. Only the leader of each partition works.
  */
-record LateLogExpiry(RunningNamespace namespace) {
+public record LateLogExpiry(RunningNamespace namespace) {
 
   private static final Duration INTERVAL = Duration.ofHours(1);
   private static final int COMMAND_IDS_MAX = 1000;
 
-  void start() {
+  public void start() {
     Duration pause = Duration.ofMillis(namespace.config.coordinate().idleMillis(INTERVAL));
     namespace.jobs.every("late-log-expiry", RunsOn.PLATFORM_THREAD, pause, this::round);
   }
