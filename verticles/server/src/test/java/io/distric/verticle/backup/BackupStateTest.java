@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 final class BackupStateTest {
 
-  private static final Duration EVERY = Duration.ofSeconds(900);
+  private static final Duration EVERY = Duration.ofMinutes(15);
   private static final BackupState FIRST = new BackupState("o", "f", at(0), false, at(0), 0, "");
 
   @Test
