@@ -504,6 +504,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/erasures": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Starts a bulk action that erases instances and messages */
+        post: operations["startErasure"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/dead-letters": {
         parameters: {
             query?: never;
@@ -3001,13 +3018,17 @@ export interface components {
             position?: string;
             bulk_action_id: string;
             /** @enum {string} */
-            action: "cancel" | "signal" | "retry" | "discard" | "move" | "move_and_retry" | "pause" | "resume";
-            /** @description as in the request */
+            action: "cancel" | "signal" | "retry" | "discard" | "move" | "move_and_retry" | "pause" | "resume" | "erase";
+            /** @description as in the request; empty for an erasure */
             filter: {
                 [key: string]: unknown;
             };
+            erasure?: components["schemas"]["Erasure"];
             dry_run: boolean;
-            /** Format: int32 */
+            /**
+             * Format: int32
+             * @description 0 for an erasure
+             */
             rate: number;
             /** @enum {string} */
             status: "running" | "completed" | "stopped" | "failed";
@@ -3044,6 +3065,55 @@ export interface components {
             /** @description only for the dry run of a move */
             effects: components["schemas"]["BulkEffect"][];
             warnings?: components["schemas"]["Warnings"];
+        };
+        /** @description has exactly one of label, business_key, message and subject */
+        ErasureRequest: {
+            /** @description NAME:VALUE */
+            label?: string;
+            /** @description needs workflow */
+            business_key?: string;
+            /** @description only with business_key */
+            workflow?: string;
+            /** @description id of a message */
+            message?: string;
+            /** @description only with message: its sender; default: all clients */
+            client?: string;
+            /** @description value of the field that a schema names as its subject */
+            subject?: string;
+            /** @description cancel open instances first; without it, they make the action fail */
+            cancel?: boolean;
+            /** @description only count the data, and name what would be left */
+            dry_run?: boolean;
+        };
+        /** @description only for the action erase; the value of the selector is not stored */
+        Erasure: {
+            /** @enum {string} */
+            selector: "label" | "business_key" | "message" | "subject";
+            /** @description name of the label, workflow of the business key, or client of the message */
+            name?: string;
+            cancel: boolean;
+            /**
+             * @description from purging on, the data is hidden
+             * @enum {string}
+             */
+            stage: "searching" | "cancelling" | "hiding" | "purging" | "purged";
+            /** @description numbers by kind, such as instances and messages */
+            found: {
+                [key: string]: number;
+            };
+            not_erased: components["schemas"]["ErasureRemainder"][];
+            /** @description coordinators that can still have the data on their disks */
+            waiting_for: string[];
+        };
+        ErasureRemainder: {
+            kind: string;
+            message: string;
+            /**
+             * Format: int64
+             * @description number of instances; 0 for other data
+             */
+            count: number;
+            examples: string[];
         };
         BulkRefusal: {
             code: string;
@@ -4215,6 +4285,8 @@ export interface components {
             tables?: string[];
             /** @description limit for messages, starts and signals at each coordinator, such as 100/1s */
             rate?: string;
+            /** @description true: the client may not read data, such as inputs, results and error texts. Only for the roles viewer and operator */
+            hide_data?: boolean;
         };
         Token: {
             token_id: string;
@@ -4267,6 +4339,10 @@ export interface components {
             namespace?: string;
             who: string;
             what: string;
+            /** @description values that can be erased, such as a filter or the payload of an answer; absent after their erasure */
+            details?: string;
+            /** @description salt of the seal of the details, which ends the text what */
+            details_salt?: string;
             from: string;
             /**
              * Format: int64
@@ -5393,6 +5469,34 @@ export interface operations {
         requestBody?: never;
         responses: {
             /** @description The action, which can still be running */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["BulkAction"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    startErasure: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description a repeated request with the same key gets the first action */
+                "Idempotency-Key"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ErasureRequest"];
+            };
+        };
+        responses: {
+            /** @description The action, which runs in the background */
             200: {
                 headers: {
                     [name: string]: unknown;

@@ -40,8 +40,9 @@ class BatchItem(TypedDict):
 class BulkAction(TypedDict):
     position: NotRequired[str]
     bulk_action_id: str
-    action: Literal['cancel', 'signal', 'retry', 'discard', 'move', 'move_and_retry', 'pause', 'resume']
+    action: Literal['cancel', 'signal', 'retry', 'discard', 'move', 'move_and_retry', 'pause', 'resume', 'erase']
     filter: dict[str, Any]
+    erasure: NotRequired[Erasure]
     dry_run: bool
     rate: int
     status: Literal['running', 'completed', 'stopped', 'failed']
@@ -138,6 +139,23 @@ class Diagnostic(TypedDict):
     column: int
     pointer: str
     hint: str
+
+
+class Erasure(TypedDict):
+    selector: Literal['label', 'business_key', 'message', 'subject']
+    name: NotRequired[str]
+    cancel: bool
+    stage: Literal['searching', 'cancelling', 'hiding', 'purging', 'purged']
+    found: dict[str, int]
+    not_erased: list[ErasureRemainder]
+    waiting_for: list[str]
+
+
+class ErasureRemainder(TypedDict):
+    kind: str
+    message: str
+    count: int
+    examples: list[str]
 
 
 class Explanations(TypedDict):
