@@ -11,7 +11,7 @@ cluster:
   # gRPC addresses of all coordinators, the same list on every node
   coordinators: n1.coordinators.example.com:9090,n2.coordinators.example.com:9090,n3.coordinators.example.com:9090
   host: 0.0.0.0
-# Protects the connections between nodes; see docs/operate/operations.md.
+# Protects the connections between nodes; see docs/operate/tls.md.
 tls:
   certificateFile: /etc/distric/node.pem
   keyFile: /etc/distric/node.key

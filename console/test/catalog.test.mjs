@@ -61,7 +61,7 @@ async function write(page, text) {
   await page.keyboard.insertText(text);
 }
 
-test('leads from a new rule to the decisions that it would have changed, and saves it', async (t) => {
+test('leads from a new rule to the results that it would have changed, and saves it', async (t) => {
   const page = await open(t, 'rules');
   await see(page, '<b>bold</b>');
   await see(page.getByRole('row', { name: /^answer/ }), /5\s000/);
@@ -81,7 +81,7 @@ test('leads from a new rule to the decisions that it would have changed, and sav
   await page.getByRole('tab', { name: 'Replay' }).click();
   await button(page, 'Replay').click();
 
-  await see(page, /This would have changed 12 of 5\s000 decisions/);
+  await see(page, /This would have changed 12 of 5\s000 results/);
   await assertAccessible(page);
   await picture(page, 'replay', { docs: 'light' });
   await button(page, 'Save').click();

@@ -1,4 +1,4 @@
-// Tests the pages that explain past decisions.
+// Tests the pages that explain stored messages.
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import {
@@ -42,7 +42,7 @@ before(async () => {
 after(() => Promise.all([browser?.close(), node?.stop()]));
 
 const open = (t, path, key = node.key) => openConsole(t, browser, `${node.url}#/${path}`, key);
-const table = (page) => page.getByRole('table', { name: 'Decisions' });
+const table = (page) => page.getByRole('table', { name: 'Messages' });
 const listed = (page, count) =>
   until(`${count} rows`, async () => (await table(page).getAttribute('aria-rowcount')) === String(count + 1));
 
@@ -56,12 +56,12 @@ test('finds a denied payment, and shows its reply and payload before the reasons
   await listed(page, 100);
   await assertAccessible(page);
   await picture(page, 'decisions');
-  await page.getByRole('group', { name: 'Decisions' }).evaluate((it) => it.scrollTo(0, it.scrollHeight));
+  await page.getByRole('group', { name: 'Messages' }).evaluate((it) => it.scrollTo(0, it.scrollHeight));
   await listed(page, 200);
   await filter(page, 'Id begins with', 'p24');
   await listed(page, 11);
   await filter(page, 'Before', '2020-01-01T00:00');
-  await see(page, 'No decision matches');
+  await see(page, 'No message matches');
   await button(page, 'Clear').click();
   await filter(page, 'Reply contains', 'deny');
   await listed(page, 1);
@@ -79,7 +79,7 @@ test('finds a denied payment, and shows its reply and payload before the reasons
   await link(page, 'often').waitFor();
   await link(page, 'deny').click();
   await page.getByRole('tab', { name: 'Matches' }).click();
-  await link(page, 'Decisions in which this rule has matched').click();
+  await link(page, 'Messages that this rule has matched').click();
   await listed(page, 1);
 });
 
@@ -104,7 +104,7 @@ test('lists the priorities of rules', async (t) => {
 });
 
 // After this test, the catalog needs approvals.
-test('replays a proposal that deletes a rule, and links to the changed decision', async (t) => {
+test('replays a proposal that deletes a rule, and links to the changed message', async (t) => {
   await node.call('POST', 'catalog/approval?required=true');
   const { proposal } = await node.call('DELETE', 'rules/deny');
   const page = await open(t, 'rules/deny', await node.newKey('bob', 'approver'));
@@ -113,7 +113,7 @@ test('replays a proposal that deletes a rule, and links to the changed decision'
 
   await button(page, 'Replay').click();
 
-  await see(page, 'This would have changed 1 of 251 decisions');
+  await see(page, 'This would have changed 1 of 251 results');
   await assertAccessible(page);
   await picture(page, 'proposal-replay');
   await link(page, '<b>a/1').click();

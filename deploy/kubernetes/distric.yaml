@@ -1,5 +1,5 @@
 # A cluster of three coordinators and two workers. Written by scripts/chart-test --write from deploy/helm/distric.
-# It needs the secrets that docs/operate/deployment.md describes.
+# It needs the secrets that docs/operate/kubernetes.md describes.
 apiVersion: v1
 kind: Namespace
 metadata:

@@ -1,4 +1,4 @@
-# Alerts for Prometheus. docs/operate/operations.md says what to do about each. scripts/check-monitoring runs the tests.
+# Alerts for Prometheus. docs/operate/alerts.md says what to do about each. scripts/check-monitoring runs the tests.
 # All coordinators report the same figures of a partition, so the expressions count each partition once.
 groups:
   - name: distric

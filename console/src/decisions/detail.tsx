@@ -25,7 +25,7 @@ export function MessagePage() {
     [id, client, at, all],
   );
   return (
-    <Page title={`Message ${id}`} parent={{ title: 'Decisions', href: href(['decisions']) }}>
+    <Page title={`Message ${id}`} parent={{ title: 'Messages', href: href(['decisions']) }}>
       <Loaded from={load}>
         {(message) => (
           <>

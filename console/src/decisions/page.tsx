@@ -29,7 +29,7 @@ const COLUMNS: Column<Decision>[] = [
 
 function NoDecisions({ filter }: { filter: Record<string, string> }) {
   return (
-    <Empty title={Object.keys(filter).length > 0 ? 'No decision matches' : 'No decisions are stored'}>
+    <Empty title={Object.keys(filter).length > 0 ? 'No message matches' : 'No messages are stored'}>
       {filter.rule && <p>Matched rule needs the whole name of a rule.</p>}
       {filter.reply?.includes(': ') && <p>Replies are stored without a space after the colon of a field.</p>}
     </Empty>
@@ -52,7 +52,7 @@ export function DecisionsPage() {
     </Button>
   );
   return (
-    <Page title="Decisions" description="What the rules have decided, the newest first." actions={refresh} fill>
+    <Page title="Messages" description="Stored messages and their replies, the newest first." actions={refresh} fill>
       <div class="row letter-filters decision-filters">
         <FilterFields texts={TEXTS} times={TIMES} />
         <ClearFilters names={FILTERS} />
@@ -60,7 +60,7 @@ export function DecisionsPage() {
       <Loaded from={list}>
         {(rows) => (
           <Table
-            label="Decisions"
+            label="Messages"
             columns={COLUMNS}
             rows={rows}
             rowKey={(it) => `${it.time} ${it.client} ${it.message_id}`}

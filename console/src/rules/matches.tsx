@@ -37,7 +37,7 @@ export function Matches({ rule }: { rule: string }) {
               <p class="callout violet">This is a shadow rule: it is evaluated, but its actions do not run.</p>
             ) : (
               <>
-                <a href={href(['decisions'], { rule })}>Decisions in which this rule has matched</a>
+                <a href={href(['decisions'], { rule })}>Messages that this rule has matched</a>
                 <a href={href(['instances'], { rule })}>Instances that this rule has started</a>
               </>
             )}

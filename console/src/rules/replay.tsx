@@ -16,7 +16,7 @@ type Period = keyof typeof MINUTES;
 /** Evaluates the stored messages of a period with and without a draft. */
 export function DraftReplay({ draft }: { draft: Draft | undefined }) {
   if (!draft) {
-    return <Empty title="Nothing is changed">Change the text to see which past decisions it would have changed.</Empty>;
+    return <Empty title="Nothing is changed">Change the text to see which past results it would change.</Empty>;
   }
   const request = (since: string) => api('post', '/api/v1/catalog/replay', { body: { ...draft, since } });
   return <Replay change={draft} request={request} />;
@@ -68,7 +68,7 @@ function Report({ report }: { report: Schema<'ReplayReport'> }) {
   return (
     <>
       <p class={`callout strong ${report.changed > 0 ? 'info' : 'neutral'}`} role="status">
-        This would have changed {formatCount(report.changed)} of {formatCount(report.messages, 'decision')}.
+        This would have changed {formatCount(report.changed)} of {formatCount(report.messages, 'result')}.
       </p>
       <Facts of={Object.fromEntries([...rules, ...parts])} />
       {report.notes.map((note) => (

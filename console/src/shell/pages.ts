@@ -25,7 +25,7 @@ export const SECTIONS: readonly { title: string; pages: readonly PageEntry[] }[]
     title: '',
     pages: [
       { id: 'overview', title: 'Overview', icon: 'pulse', needs: 'getClusterStatus', load: overview },
-      { id: 'decisions', title: 'Decisions', icon: 'search', needs: 'listDecisions', load: decisions },
+      { id: 'decisions', title: 'Messages', icon: 'search', needs: 'listDecisions', load: decisions },
     ],
   },
   {

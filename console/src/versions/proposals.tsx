@@ -143,7 +143,7 @@ function ProposedChange({ proposal }: { proposal: Proposal }) {
         </Card>
       )}
       {isOpen && proposal.kind !== 'end_of_approval' && may('replayProposal') && (
-        <Card title="Effect on past decisions">
+        <Card title="Effect on past messages">
           <Replay change={proposal.proposal_id} request={replay} />
         </Card>
       )}

@@ -1,4 +1,4 @@
-# Values of the chart, with their defaults. docs/operate/deployment.md leads from the secrets to a running cluster.
+# Values of the chart, with their defaults. docs/operate/kubernetes.md leads from the secrets to a running cluster.
 image:
   # Image from scripts/release, in a registry that the cluster can reach.
   repository: distric

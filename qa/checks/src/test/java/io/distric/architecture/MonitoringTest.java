@@ -37,8 +37,7 @@ final class MonitoringTest {
   void shouldSayWhatToDoAboutEachAlert() throws IOException {
     // when
     Set<String> alerts = find("(?<=alert: )\\w+", text("deploy/monitoring/alerts.yaml"));
-    Set<String> described =
-        find("(?<=\\| `)Distric\\w+(?=` \\|)", text("docs/operate/operations.md"));
+    Set<String> described = find("(?<=\\| `)Distric\\w+(?=` \\|)", text("docs/operate/alerts.md"));
 
     // then
     assertFalse(alerts.isEmpty());

@@ -123,7 +123,7 @@ record DecisionRows(Decision decision, DecisionCall call, List<Value> inputs) {
             .collect(Collectors.joining(", "));
     String more =
         hits.length > ROWS_SHOWN_MAX ? " and " + (hits.length - ROWS_SHOWN_MAX) + " more" : "";
-    return "decision '%s' %s (%s%s)"
+    return "decision table '%s' %s (%s%s)"
         .formatted(
             decision.name(),
             hits.length == 0 ? "has no matching row" : "uses " + rows + more,

@@ -260,7 +260,7 @@ final class DecisionLint {
 
   private void add(DiagnosticCode code, Severity severity, Span span, String text, String hint) {
     if (counts.merge(code, 1, Integer::sum) <= SHOWN_MAX) {
-      String message = "decision '" + decision.name() + "' " + text;
+      String message = "decision table '" + decision.name() + "' " + text;
       findings.add(Sources.Part.DECISION, decision.name(), code, severity, span, message, hint);
     }
   }

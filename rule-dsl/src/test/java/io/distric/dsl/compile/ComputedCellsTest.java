@@ -166,8 +166,8 @@ final class ComputedCellsTest {
 
     assertEquals(
         List.of(
-            "decision 'd' has no row for messages in which n is missing",
-            "decision 'd' never uses row 4, because earlier rows take all its messages"),
+            "decision table 'd' has no row for messages in which n is missing",
+            "decision table 'd' never uses row 4, because earlier rows take all its messages"),
         Linter.lint(model, SOURCES, LintBudget.standard()).stream()
             .map(Diagnostic::message)
             .toList());

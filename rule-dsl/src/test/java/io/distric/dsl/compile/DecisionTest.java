@@ -151,8 +151,8 @@ final class DecisionTest {
     Explainer explainer = new Explainer(model, COMPILER.compile(model, 1), Dialects.NONE);
 
     assertEquals(
-        "d.p is 2 (n is \"3\"), needs == 1; decision 'd' uses row 2 (n counts as missing, because"
-            + " \"3\" does not have the type of the column)",
+        "d.p is 2 (n is \"3\"), needs == 1; decision table 'd' uses row 2 (n counts as missing,"
+            + " because \"3\" does not have the type of the column)",
         explainer.one("r", "{\"n\":\"3\"}".getBytes(UTF_8), 0, null).reason());
   }
 
@@ -197,9 +197,10 @@ final class DecisionTest {
 
     assertEquals(
         List.of(
-            "decision 'd' has no row for messages in which vip is false, age is missing",
-            "decision 'd' has row 1 and row 2, which both match if vip is true, age is missing",
-            "decision 'd' never uses row 4, because earlier rows take all its messages"),
+            "decision table 'd' has no row for messages in which vip is false, age is missing",
+            "decision table 'd' has row 1 and row 2, which both match if vip is true, age is"
+                + " missing",
+            "decision table 'd' never uses row 4, because earlier rows take all its messages"),
         Linter.lint(model, SOURCES, LintBudget.standard()).stream()
             .map(Diagnostic::message)
             .toList());

@@ -286,8 +286,8 @@ final class ReplicatedMachine extends BaseStateMachine {
     String advice =
         failed instanceof Error
             ? "applying entry %s failed: %s"
-            : "entry %s cannot be applied: %s; see 'Recovery from faults' in"
-                  + " docs/operate/operations.md";
+            : "entry %s cannot be applied: %s; see 'An entry that cannot be applied' in"
+                + " docs/reference/nodes.md";
     return new Fault(advice.formatted(entry, failed), entry, false);
   }
 

@@ -30,7 +30,7 @@ final class HeapBudgetTest {
   @Test
   void shouldHaveTheSharesOfTheSettingsAndOfTheManual() throws IOException, IllegalAccessException {
     // given
-    String manual = Files.readString(Path.of("../../docs/operate/operations.md"));
+    String manual = Files.readString(Path.of("../../docs/reference/memory.md"));
 
     // when
     List<MatchResult> rows = ROW.matcher(manual).results().toList();

@@ -40,7 +40,7 @@ final class ModelsNodeTest {
       assertEquals(5, risk(node, "m1"));
 
       save(rules, 7);
-      assertContains("1 of 1 decisions", run(node, 1, "replay --since 1h -f " + rules));
+      assertContains("1 of 1 results", run(node, 1, "replay --since 1h -f " + rules));
       run(node, 0, "apply -f " + rules);
       assertEquals(7, risk(node, "m2"));
       assertContains("sha256", run(node, 1, "catalog diff " + first + " " + version(node)));

@@ -100,7 +100,7 @@ final class ReplayNodeTest {
   void shouldFindNoDifferenceForTheActiveCatalog() throws Exception {
     String report = run(0, "replay --since 1h -f " + write(RULES));
     for (String part :
-        List.of("0 of 7 decisions", "/pin in 1 messages", "'w' starts empty", "1 current rows")) {
+        List.of("0 of 7 results", "/pin in 1 messages", "'w' starts empty", "1 current rows")) {
       assertTrue(report.contains(part), report);
     }
     // Only this message differs: the rule that removed its field does not find it again.
@@ -166,7 +166,7 @@ final class ReplayNodeTest {
             "replay -m %s --time-field t -f %s --against %s".formatted(lines, fresh, write(RULES)));
 
     // then
-    assertTrue(report.startsWith("2 of 4 decisions change"), report);
+    assertTrue(report.startsWith("2 of 4 results change"), report);
     assertTrue(report.contains("reply: none -> {\"seen\":2}"), report);
     assertTrue(report.contains("1 messages could not be read; the first is line 3"), report);
   }
@@ -192,7 +192,7 @@ final class ReplayNodeTest {
               .formatted(write(rules.replace("> 2", "> 1")), other.node().url()));
 
       // then
-      assertTrue(console.out().startsWith("1 of 3 decisions"), console.out() + console.err());
+      assertTrue(console.out().startsWith("1 of 3 results"), console.out() + console.err());
     }
   }
 

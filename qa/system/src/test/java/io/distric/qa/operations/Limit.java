@@ -3,7 +3,7 @@ package io.distric.qa.operations;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The limits in docs/operate/operations.md, each with the data that it can delete. */
+/** The limits in docs/reference/nodes.md and memory.md, each with the data that it can delete. */
 enum Limit {
   OPEN_INSTANCES("coordinate.openBytesMax", "distric_instances_open"),
   WINDOWS("facts.windowBytesMax", "distric_window_bytes"),

@@ -28,7 +28,9 @@ final class LimitTest {
   @Test
   void shouldHaveARowForEachLimitOfTheManual() throws IOException {
     // given
-    String manual = Files.readString(Path.of("../../docs/operate/operations.md"));
+    String manual =
+        Files.readString(Path.of("../../docs/reference/nodes.md"))
+            + Files.readString(Path.of("../../docs/reference/memory.md"));
     Set<String> documented = new TreeSet<>();
 
     // when

@@ -78,7 +78,7 @@ enum CommandName {
   LINT("Author", "find probable mistakes in rules", LintCommand::new),
   EXPLAIN("Author", "explain why rules match a message or not", ExplainCommand::new),
   EVAL("Author", "evaluate rules on messages without a node", EvalCommand::new),
-  REPLAY("Author", "show which past decisions new rules would change", ReplayCommand::new),
+  REPLAY("Author", "show which past results new rules would change", ReplayCommand::new),
   TEST("Author", "run the tests in rule files", TestCommand::new),
   DIFF("Author", "show the differences between two sets of rules", DiffCommand::new),
   SCHEMA("Author", "print the JSON Schema of rules, or store Protobuf types", SchemaCommand::new),

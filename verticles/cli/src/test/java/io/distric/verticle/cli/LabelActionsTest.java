@@ -88,7 +88,7 @@ final class LabelActionsTest {
 
     // then
     assertEquals(1, code, this::printed);
-    assertTrue(printed().contains("2 of 2 decisions change"), this::printed);
+    assertTrue(printed().contains("2 of 2 results change"), this::printed);
   }
 
   private int run(String command) throws IOException {

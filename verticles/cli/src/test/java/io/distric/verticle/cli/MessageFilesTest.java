@@ -34,7 +34,7 @@ final class MessageFilesTest {
   @Test
   void shouldReplayInTheOrderOfTime() throws IOException {
     assertEquals(1, replay(NEXT_YEAR_FIRST, "--time-field at"));
-    assertPrints("1 of 4 decisions change");
+    assertPrints("1 of 4 results change");
     assertPrints("line 2 at 2026-01-15T12:02:00Z");
     assertPrints("sorted by time; the first one out of order is line 2");
   }
@@ -71,7 +71,7 @@ final class MessageFilesTest {
   @ValueSource(strings = {"", "--time-field time", "--time-field at"})
   void shouldReplayAnExport(String options) throws IOException {
     assertEquals(1, replay(List.of(stored(1, 1), stored(2, 2), stored(3, 3)), options));
-    assertPrints("1 of 3 decisions change");
+    assertPrints("1 of 3 results change");
     assertPrints("m3 at 2026-01-15T12:00:03Z");
     assertFalse(console.out().contains("the same time"), console::out);
   }

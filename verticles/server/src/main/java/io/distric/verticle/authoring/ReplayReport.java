@@ -71,7 +71,7 @@ public record ReplayReport(
   /** Returns the report for people. */
   public String text() {
     List<String> lines = new ArrayList<>();
-    lines.add("%d of %d decisions change".formatted(changed, messages));
+    lines.add("%d of %d results change".formatted(changed, messages));
     changes.forEach(
         (part, count) -> {
           if (count > 0) {

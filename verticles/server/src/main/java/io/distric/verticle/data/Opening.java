@@ -90,7 +90,7 @@ public final class Opening {
     return "the process has twice run out of memory while it opened the logs, the last time in "
         + place
         + ". Start the node with a larger heap, or see 'A namespace that runs out of memory' in"
-        + " docs/operate/namespaces.md";
+        + " docs/reference/namespaces.md";
   }
 
   private void map(OpeningRecord content) {

@@ -156,7 +156,7 @@ public final class Diagnosis {
                     report
                         .recovery()
                         .orElse(
-                            "see 'Recovery from faults' in docs/operate/operations.md, and the log"
+                            "see 'Recovery from faults' in docs/reference/nodes.md, and the log"
                                 + " of the node")));
   }
 
@@ -256,7 +256,7 @@ public final class Diagnosis {
     if (versions.size() > 1) {
       addHint(
           "the nodes run different releases: " + String.join(", ", versions),
-          "upgrade the older ones, see 'Upgrade' in docs/operate/operations.md");
+          "upgrade the older ones, see docs/operate/upgrade.md");
     }
   }
 
@@ -365,7 +365,7 @@ public final class Diagnosis {
                 "raise %s. If no sender repeats so late, lower"
                         .formatted(reports.getFirst().toRaise(limit))
                     + " coordinate.dedupWindow; see 'Memory and deduplication' in"
-                    + " docs/operate/operations.md"));
+                    + " docs/reference/memory.md"));
   }
 
   /**

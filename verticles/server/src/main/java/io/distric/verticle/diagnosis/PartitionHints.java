@@ -44,7 +44,7 @@ final class PartitionHints {
               "each of the %d partitions can use only its share of the limits for %s"
                   .formatted(partitions, String.join(", ", types)),
               "messages with the same Message-Key go to one partition, so that their tasks get"
-                  + " only this share; see 'Partitions' in docs/operate/cluster.md"));
+                  + " only this share; see 'Partitions' in docs/reference/clusters.md"));
     }
     return hints;
   }

@@ -20,12 +20,12 @@ final class ReplicaFindings {
           new Advice(
               true,
               "acknowledged messages may be lost; see 'Replicas that differ' in"
-                  + " docs/operate/operations.md"),
+                  + " docs/reference/nodes.md"),
           COMPLETE_LOGS,
           new Advice(
               false,
               "it copies the data while a majority of the coordinators runs without it; see 'An old"
-                  + " copy of a data folder' in docs/operate/operations.md"),
+                  + " copy of a data folder' in docs/reference/nodes.md"),
           "windows",
           new Advice(
               true,
@@ -35,7 +35,7 @@ final class ReplicaFindings {
           new Advice(
               true,
               "admins of the cluster get the names and the reasons here and in its log; see"
-                  + " 'Faults' in docs/operate/namespaces.md"),
+                  + " 'Faults' in docs/reference/namespaces.md"),
           "log-writes",
           new Advice(false, "check the disk and the log of this coordinator"));
 

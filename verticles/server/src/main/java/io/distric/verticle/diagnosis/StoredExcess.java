@@ -74,7 +74,7 @@ public record StoredExcess(String setting, long bytes, long excessBytes) {
                   .formatted(
                       excess.data(), size(excess.bytes), size(excess.excessBytes), excess.setting),
               "raise the heap, this limit or the share of the namespace; see 'Stored data and lower"
-                  + " limits' in docs/operate/operations.md"));
+                  + " limits' in docs/reference/memory.md"));
     }
     return hints;
   }

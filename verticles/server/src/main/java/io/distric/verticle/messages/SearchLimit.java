@@ -27,7 +27,7 @@ final class SearchLimit {
     if (!room.tryAcquire()) {
       throw new RefusedException(
           ProblemCode.OVERLOADED.retry(
-              "this node already runs " + RUNNING_MAX + " searches for decisions; try again", 1));
+              "this node already runs " + RUNNING_MAX + " searches for messages; try again", 1));
     }
     try {
       return search.page();

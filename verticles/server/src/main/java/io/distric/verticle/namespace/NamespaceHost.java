@@ -46,7 +46,7 @@ record NamespaceHost(
               } catch (IOException failed) {
                 LOG.warn(
                     "The history database may still have the tables of the deleted namespace '{}'"
-                        + " (id {}): {}. Drop them by hand, see docs/operate/history.md",
+                        + " (id {}): {}. Drop them by hand, see docs/reference/history.md",
                     name,
                     id,
                     failed.getMessage());
@@ -62,7 +62,7 @@ record NamespaceHost(
         LOG.warn(
             "The restored namespace '{}' has new tables in the history database. Its earlier"
                 + " history stays in the tables whose names begin with {}; drop them if you do not"
-                + " need it, see docs/operate/history.md",
+                + " need it, see docs/reference/history.md",
             name,
             HistoryTables.prefix(old.scope()));
       }

@@ -32,10 +32,10 @@ import picocli.CommandLine.Parameters;
 /** {@code distric proposal list|show|replay|approve|reject|withdraw}. */
 @Command(
     description = {
-      "Decides about changes of the catalog that need the approval of a second person.",
-      "list: prints the open proposals and the last decisions. show ID: prints the difference to"
+      "Handles changes of the catalog that need the approval of a second person.",
+      "list: prints the open proposals and the last closed ones. show ID: prints the difference to"
           + " the catalog.",
-      "replay ID: reports as JSON which past decisions it would have changed.",
+      "replay ID: reports as JSON which past results it would have changed.",
       "approve ID: applies the change. reject ID: refuses it. withdraw ID: takes back a change of"
           + " your own.",
       "'distric approval on' makes the approval necessary."
@@ -64,7 +64,10 @@ public final class ProposalCommand implements CliCommand {
       description = "Number of the proposal.")
   private @Nullable Long id;
 
-  @Option(names = "--comment", paramLabel = "TEXT", description = "Reason for the decision.")
+  @Option(
+      names = "--comment",
+      paramLabel = "TEXT",
+      description = "Reason for the approval, rejection or withdrawal.")
   private String comment = "";
 
   @Option(

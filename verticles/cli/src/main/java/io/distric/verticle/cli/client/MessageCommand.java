@@ -34,7 +34,7 @@ import picocli.CommandLine.Parameters;
       "Sends one message or a batch, or prints events as they happen.",
       "trial: shows what a message would do with the rules of the node, without any effect.",
       "export: prints the stored messages, one per line.",
-      "list: searches past decisions, and prints them one per line, the newest first."
+      "list: searches stored messages and replies, and prints one per line, the newest first."
     })
 public final class MessageCommand implements CliCommand {
 

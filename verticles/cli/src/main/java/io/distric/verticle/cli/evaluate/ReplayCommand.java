@@ -46,8 +46,8 @@ import picocli.CommandLine.Option;
 /** {@code distric replay -f FILE|DIR --since TIME}, or with {@code -m FILE}. */
 @Command(
     description =
-        "Evaluates past messages with the active and with new rules, and reports which decisions"
-            + " change. Has no effect on the node. Exits with 1 if a decision changes, if messages"
+        "Evaluates past messages with the active and with new rules, and reports which results"
+            + " change. Has no effect on the node. Exits with 1 if a result changes, if messages"
             + " had to be left out, or if there are none.")
 public final class ReplayCommand implements CliCommand {
 
