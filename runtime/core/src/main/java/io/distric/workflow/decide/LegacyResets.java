@@ -25,6 +25,7 @@ final class LegacyResets {
       new Event.Failure(Compensation.CANCELLED, "the steps of a wait are undone");
 
   private final boolean resumesNested;
+  private final boolean keepsRounds;
   private final boolean remembersEffects;
   private final InstanceState failed;
   private final InstanceHeader header;
@@ -33,6 +34,7 @@ final class LegacyResets {
 
   LegacyResets(EntryContext context, InstanceState failed) {
     this.resumesNested = context.has(EngineFeature.NESTED_RETRIES);
+    this.keepsRounds = context.has(EngineFeature.ROUNDS);
     this.remembersEffects = context.has(EngineFeature.DROPPED_EFFECTS);
     this.failed = failed;
     this.header = failed.header;
@@ -230,8 +232,9 @@ final class LegacyResets {
       return runs.again(runs.failure() == null ? runs.next() : runs.next() - 1);
     }
     boolean betweenRounds =
-        node.work() instanceof PlanNode.Repeat
-            && task.stage() == Stage.CANCELLED
+        node.work() instanceof PlanNode.Repeat loop
+            && (task.stage() == Stage.CANCELLED
+                || (keepsRounds && NestedSteps.keepsRounds(loop, task)))
             && runs.failure() == null
             && runs.open().isEmpty();
     // An earlier retry may have failed before it could continue the stopped instance.

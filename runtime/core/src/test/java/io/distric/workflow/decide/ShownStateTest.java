@@ -53,20 +53,24 @@ final class ShownStateTest {
     assertEquals("{'booked':2}", text(ShownState.of(world.end()).orElseThrow()));
   }
 
-  @Test
-  void shouldKeepTheRoundsOfAnAccountThatIsRetriedAfterItsMax() {
+  @ParameterizedTest
+  @ValueSource(ints = {7, 8})
+  void shouldKeepTheRoundsOfAnAccountThatIsRetriedAfterItsMax(int firstLevel) {
     // given
     TestWorld world =
-        started(
+        new TestWorld(
             """
             workflow main {
-              repeat rounds: until false with { max: 2 } {
+              repeat rounds: until false with { max: 2, every: 1ms } {
                 wait payment: signal("paid")
                 task book: t.book { before: rounds.result.book.id ?? 0 } after payment
               }
             }
-            """);
+            """,
+            firstLevel);
+    world.start("{}");
     pay(world, "a", "b");
+    world.run(new Command.RaiseLevel(8));
     assertEquals("failed repeat_max", world.status());
 
     // when
