@@ -198,8 +198,10 @@ public sealed interface Event {
    * the events after it valid, and is never sent to a client.
    *
    * @param time engine time of the event
+   * @param expiredMessage whether it was a stored message that a rule had matched, and that has
+   *     expired with its workflows
    */
-  record Removed(long time) implements Event {
+  record Removed(long time, boolean expiredMessage) implements Event {
     @Override
     public String messageId() {
       return "";

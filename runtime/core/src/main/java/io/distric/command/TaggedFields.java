@@ -120,6 +120,8 @@ public final class TaggedFields {
     TAKEN_SIGNALS(213),
     /** Milliseconds for which the records and events of an instance are kept at most. */
     RETENTION(230),
+    /** The longest retention of the versions that an instance has left for a shorter one. */
+    RETENTION_BEFORE_MOVE(231),
     /** The client that retries an instance by a new start. */
     RETRIED_BY(114),
     /** The approvals that an ended instance has not passed, see {@code Protection}. */

@@ -26,6 +26,12 @@ public final class WorkflowRetention {
         : fields.with(Field.RETENTION, Long.toString(millis));
   }
 
+  /** Returns the retention of an instance's own workflow, which no move has shortened. */
+  public static long own(TaggedFields fields, long ofVersion) {
+    String before = fields.text(Field.RETENTION_BEFORE_MOVE);
+    return before == null ? ofVersion : Math.max(ofVersion, Long.parseLong(before));
+  }
+
   /** Returns the time at which a record of some time expires, or {@link #NONE}. */
   public static long expiry(long time, long retention) {
     return retention >= NONE - time ? NONE : time + retention;

@@ -15,6 +15,7 @@ final class AgeLimit {
   private final ReentrantLock searching = new ReentrantLock();
 
   private volatile long first;
+  private volatile long completeSince;
 
   /** No entry from {@link #first} on is older than this time. */
   private volatile long oldest;
@@ -35,6 +36,11 @@ final class AgeLimit {
     return first;
   }
 
+  /** Returns a time after that of each entry before {@link #first}. */
+  long completeSince() {
+    return completeSince;
+  }
+
   /** Returns the index after the last entry that has expired at a time, or 0. */
   @SuppressWarnings("ReferenceEquality") // each change gives another list
   long advance(List<Segment> segments, long now) throws IOException {
@@ -53,7 +59,7 @@ final class AgeLimit {
           continue;
         }
         if (i < segments.size() - 1 && segment.changed().toEpochMilli() < since) {
-          first = last + 1;
+          expire(last, segment.changed().toEpochMilli());
         } else {
           search(segment, since);
         }
@@ -62,6 +68,11 @@ final class AgeLimit {
     } finally {
       searching.unlock();
     }
+  }
+
+  private void expire(long index, long time) {
+    completeSince = Math.max(completeSince, time + 1);
+    first = index + 1;
   }
 
   private void search(Segment segment, long since) throws IOException {
@@ -77,7 +88,7 @@ final class AgeLimit {
         }
         // A frame without records has no time.
         if (time > 0) {
-          first = frames.index() + 1;
+          expire(frames.index(), time);
         }
       }
     }

@@ -59,6 +59,9 @@ public interface EventJournal extends AutoCloseable {
    */
   record Gap(long from, long to) {}
 
+  /** The position of a reader that begins with whatever entry is the oldest when it reads. */
+  long START = 0;
+
   /** Index of the last entry with events, or 0. */
   long lastIndex();
 
@@ -67,8 +70,24 @@ public interface EventJournal extends AutoCloseable {
     return RetentionLimit.ZERO;
   }
 
-  /** First index that retention has not deleted, or 0 if the journal is empty. */
+  /**
+   * First index that retention has not deleted, or 0 if the journal is empty. Never blocks, so a
+   * read can find that further entries have expired.
+   */
   long firstIndex();
+
+  /** Returns a time from which the limits of the journal have deleted no event. Blocks. */
+  default long completeSince() throws IOException {
+    if (firstIndex() <= 1) {
+      return 0;
+    }
+    try {
+      List<EventBatch> first = readAt(START, 1);
+      return first.isEmpty() ? Long.MAX_VALUE : first.getFirst().events().getFirst().time();
+    } catch (GapException missing) {
+      return Long.MAX_VALUE;
+    }
+  }
 
   /** Why the journal accepts no more batches; empty if it works. */
   default String failure() {
@@ -94,6 +113,24 @@ public interface EventJournal extends AutoCloseable {
    * @throws GapException if the events that begin at {@code index} were removed or are missing
    */
   List<EventBatch> read(long index, int eventsMax) throws IOException;
+
+  /** Does the same as {@link #read}, at an index or at {@link #START}. */
+  default List<EventBatch> readAt(long position, int eventsMax) throws IOException {
+    while (true) {
+      try {
+        return read(position == START ? Math.max(1, firstIndex()) : position, eventsMax);
+      } catch (GapException gap) {
+        if (position != START || !isDeleted(gap)) {
+          throw gap;
+        }
+      }
+    }
+  }
+
+  /** Returns whether retention has deleted the entries of a gap. Else this node never had them. */
+  default boolean isDeleted(GapException gap) {
+    return gap.to() <= firstIndex();
+  }
 
   @Override
   void close() throws IOException;

@@ -407,6 +407,13 @@ public final class FileJournal implements EventJournal {
   }
 
   @Override
+  public long completeSince() throws IOException {
+    AgeLimit age = upperLimit;
+    boolean byAge = filter().eventsFrom() >= Math.max(1, segments().getFirst().base());
+    return age != null && byAge ? age.completeSince() : EventJournal.super.completeSince();
+  }
+
+  @Override
   public void sync() throws IOException {
     marking.lock();
     try {

@@ -40,11 +40,19 @@ record JournalFilter(ErasedIds erased, long now, long eventsFrom, long instances
     }
     List<Event> events = RecordDecoder.events(payload);
     for (int i = 0; i < events.size(); i++) {
-      if (payload.expiry(i) <= now || erased.hides(events.get(i))) {
-        events.set(i, new Event.Removed(events.get(i).time()));
+      Event event = events.get(i);
+      boolean expired = payload.expiry(i) <= now;
+      if (expired || erased.hides(event)) {
+        events.set(i, new Event.Removed(event.time(), expired && isMatchedMessage(event)));
       }
     }
     return events;
+  }
+
+  private static boolean isMatchedMessage(Event event) {
+    return event instanceof Event.MessageAccepted it
+        && it.message() != null
+        && !it.matched().isEmpty();
   }
 
   /** Returns whether an instance of a frame exists. */

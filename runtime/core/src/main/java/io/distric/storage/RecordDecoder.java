@@ -113,7 +113,8 @@ final class RecordDecoder {
       case RecordEncoder.WAIT_TIMED_OUT -> new Event.WaitTimedOut(taskChanged(in, time));
       case RecordEncoder.CLUSTER_CHANGED ->
           new Event.ClusterChanged(time, in.readText(), in.readText(), present(in.readBytes()));
-      case RecordEncoder.REMOVED -> new Event.Removed(time);
+      case RecordEncoder.REMOVED -> new Event.Removed(time, false);
+      case RecordEncoder.MESSAGE_EXPIRED -> new Event.Removed(time, true);
       default ->
           throw new IllegalStateException(
               ("the event journal has an event of unknown type %d; it is damaged or from a newer"

@@ -54,6 +54,7 @@ final class RecordEncoder {
   static final int BROADCAST_CHANGED = 114;
 
   static final int REMOVED = 120;
+  static final int MESSAGE_EXPIRED = 121;
 
   private static final int CAPACITY = 1 << 16;
   private static final int CAPACITY_KEPT = 4 << 20;
@@ -168,7 +169,8 @@ final class RecordEncoder {
       }
       case Event.TaskChanged changed -> task(TASK_CHANGED, changed);
       case Event.WaitTimedOut wait -> task(WAIT_TIMED_OUT, wait.step());
-      case Event.Removed removed -> begin(REMOVED, removed.time());
+      case Event.Removed removed ->
+          begin(removed.expiredMessage() ? MESSAGE_EXPIRED : REMOVED, removed.time());
       case Event.ClusterChanged changed -> {
         begin(CLUSTER_CHANGED, changed.time());
         text(changed.type());

@@ -54,6 +54,11 @@ public record StoredRetention(RetentionLimit journal, RetentionLimit history, bo
         stored.upperLimit || isSet(config));
   }
 
+  /** Returns the time up to which messages have expired; 0 without an upper limit. */
+  public long expiredUntil(long now) {
+    return upperLimit ? Math.max(0, now - journal.age().toMillis()) : 0;
+  }
+
   /** Returns whether the operator has set the age of the journal, which makes it an upper limit. */
   public static boolean isSet(NodeConfig config) {
     return config.retentionsSet().contains(JOURNAL_AGE);

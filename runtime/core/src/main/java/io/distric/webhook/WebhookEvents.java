@@ -110,10 +110,11 @@ final class WebhookEvents {
     long from = next[partition].index();
     List<EventBatch> page;
     try {
-      page = journal.read(from, PAGE_EVENTS);
+      page = journal.readAt(from, PAGE_EVENTS);
     } catch (EventJournal.GapException gap) {
       // Events that retention has deleted are not copied.
-      boolean copied = awaitCopy(journal, from) && from >= journal.firstIndex();
+      long missing = from == EventJournal.START ? gap.from() : from;
+      boolean copied = awaitCopy(journal, missing) && missing >= journal.firstIndex();
       return copied || skipTo(partition, gap.to(), receiver);
     } catch (ClosedByInterruptException stopped) {
       throw new InterruptedException();

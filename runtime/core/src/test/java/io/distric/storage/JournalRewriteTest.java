@@ -78,6 +78,28 @@ final class JournalRewriteTest {
     }
   }
 
+  @Test
+  void shouldBeCompleteAfterTheLastExpiredEntryAndBeginAfterIt() throws IOException {
+    try (FileJournal journal = model.open(dir())) {
+      // given
+      model.fill(1, journal);
+      long first = model.millis();
+      model.advance(AGE.toMillis() / 2);
+      model.fill(2, journal);
+      assertEquals(0, journal.completeSince());
+
+      // when
+      model.advance(AGE.toMillis() / 2);
+
+      // then
+      assertEquals(2, journal.readAt(EventJournal.START, 1).getFirst().index());
+      assertEquals(first + 1, journal.completeSince());
+      journal.rewrite();
+      assertEquals(first + 1, journal.completeSince());
+      assertTrue(journal.isDeleted(assertThrows(GapException.class, () -> journal.readAt(1, 1))));
+    }
+  }
+
   private void appendSome(SplittableRandom random, FileJournal... journals) {
     for (int i = random.nextInt(12); i >= 0; i--) {
       model.advance(1000L * random.nextInt(5));

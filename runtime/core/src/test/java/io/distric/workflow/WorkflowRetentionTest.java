@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.distric.api.InstanceRecord;
 import io.distric.command.EntryCodec;
 import io.distric.command.WorkflowRetention;
+import io.distric.workflow.state.Outcome;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Set;
@@ -46,6 +47,22 @@ final class WorkflowRetentionTest {
             "plain 10000",
             "alone " + WorkflowRetention.NONE),
         retentions(world));
+  }
+
+  @Test
+  void shouldNotShortenTheRetentionByAMove() {
+    // given
+    TestWorld world = new TestWorld("workflow main { wait w: 1m }");
+    world.start("{}");
+
+    // when
+    Outcome first = world.move("workflow main { defaults { retention: 1s }  wait w: 1m }");
+    Outcome second = world.move("workflow main { defaults { retention: 2s }  wait w: 1m }");
+
+    // then
+    assertEquals(List.of(Outcome.Done.DONE, Outcome.Done.DONE), List.of(first, second));
+    assertEquals(WorkflowRetention.NONE, world.rig.engine.retentionOf(world.instance()));
+    assertEquals(WorkflowRetention.NONE, world.rig.restored().retentionOf(world.instance()));
   }
 
   @Test

@@ -37,7 +37,7 @@ public final class RuleCounts {
 
   private final MeterRegistry registry;
   private final boolean keepsMessages;
-  private final LongSupplier erasedUntil;
+  private final LongSupplier hiddenUntil;
   private final Map<String, Count> counts = new ConcurrentHashMap<>();
 
   /** Guarded by itself. */
@@ -62,11 +62,11 @@ public final class RuleCounts {
    * Creates the counts of a node.
    *
    * @param keepsMessages whether examples have their message, or only its id
-   * @param erasedUntil returns the time of the last erasure. It hides all earlier examples, because
-   *     an example does not tell whom it is about
+   * @param hiddenUntil returns the time up to which examples have expired or are erased. An erasure
+   *     hides all earlier ones, because an example does not tell whom it is about
    */
-  public RuleCounts(MeterRegistry registry, boolean keepsMessages, LongSupplier erasedUntil) {
-    this.erasedUntil = erasedUntil;
+  public RuleCounts(MeterRegistry registry, boolean keepsMessages, LongSupplier hiddenUntil) {
+    this.hiddenUntil = hiddenUntil;
     this.registry = registry;
     this.keepsMessages = keepsMessages;
   }
@@ -139,12 +139,12 @@ public final class RuleCounts {
   /** Answers a {@link RuleUse.Query}. */
   public synchronized byte[] answer(byte[] question) {
     RuleUse.Query query = RuleUse.Query.of(question);
-    long erased = query.examples() ? erasedUntil.getAsLong() : 0;
+    long hidden = query.examples() ? hiddenUntil.getAsLong() : 0;
     return RuleUse.toBytes(
-        query.rules().stream().map(rule -> use(rule, query.examples(), erased)).toList());
+        query.rules().stream().map(rule -> use(rule, query.examples(), hidden)).toList());
   }
 
-  private RuleUse use(String rule, boolean withExamples, long erased) {
+  private RuleUse use(String rule, boolean withExamples, long hidden) {
     Count count = counts.get(rule);
     if (count == null) {
       return RuleUse.NONE;
@@ -153,7 +153,7 @@ public final class RuleCounts {
         count.matches.sum(),
         count.lastMatch,
         withExamples
-            ? count.examples.stream().filter(it -> it.time() > erased).toList()
+            ? count.examples.stream().filter(it -> it.time() > hidden).toList()
             : List.of());
   }
 }

@@ -131,7 +131,20 @@ public final class InstanceHeader implements Timed {
 
   /** Returns the fields for events, records and nested instances: with the plan's retention. */
   public TaggedFields fieldsWithRetention() {
-    return WorkflowRetention.shorten(fields, plan.retention);
+    long own = WorkflowRetention.own(fields, plan.retention);
+    TaggedFields others =
+        fields.text(Field.RETENTION_BEFORE_MOVE) == null
+            ? fields
+            : fields.without(Field.RETENTION_BEFORE_MOVE);
+    return WorkflowRetention.shorten(others, own);
+  }
+
+  /** If the last record of an instance expired first, that of an earlier failure would count. */
+  private TaggedFields keepingRetention(WorkflowPlan newPlan, TaggedFields newFields) {
+    long own = WorkflowRetention.own(fields, plan.retention);
+    return own <= WorkflowRetention.own(newFields, newPlan.retention)
+        ? newFields
+        : newFields.with(Field.RETENTION_BEFORE_MOVE, Long.toString(own));
   }
 
   /** Returns the values from which the key and the deadline are computed. */
@@ -249,7 +262,7 @@ public final class InstanceHeader implements Timed {
         receivedAt,
         createdAt,
         deadline,
-        newFields,
+        keepingRetention(other.plan, newFields),
         other.nesting,
         history);
   }
@@ -302,7 +315,7 @@ public final class InstanceHeader implements Timed {
         receivedAt,
         createdAt,
         newDeadline,
-        newFields,
+        keepingRetention(newPlan, newFields),
         nesting,
         newHistory);
   }

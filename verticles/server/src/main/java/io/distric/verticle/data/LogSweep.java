@@ -23,6 +23,7 @@ final class LogSweep {
   private final SupervisedGroup log;
   private final Partitions partitions;
   private final Duration patience;
+  private final long periodNanos;
   private Stage stage = Stage.RENEW_LOG;
   private SweptFile.Swept result = new SweptFile.Swept(-1, 0);
   private long renewedAt;
@@ -41,11 +42,14 @@ final class LogSweep {
    * Creates a sweep that has not begun.
    *
    * @param patience after this time, a log that still has its old files is renewed again
+   * @param period time between two sweeps. A sweep that fails for so long begins again, so that a
+   *     damaged journal does not keep later data in the log
    */
-  LogSweep(SupervisedGroup log, Partitions partitions, Duration patience) {
+  LogSweep(SupervisedGroup log, Partitions partitions, Duration patience, Duration period) {
     this.log = log;
     this.partitions = partitions;
     this.patience = patience;
+    this.periodNanos = period.toNanos();
   }
 
   /** Does the work that is possible at the moment. Returns whether the sweep is complete. */
@@ -106,7 +110,10 @@ final class LogSweep {
 
   private void retryLater(Exception failed) {
     retryNanos = Math.clamp(2 * retryNanos, RETRY_NANOS_MIN, RETRY_NANOS_MAX);
-    retryAt = System.nanoTime() + retryNanos;
+    retryAt = System.nanoTime() + Math.min(retryNanos, periodNanos);
+    if (stage == Stage.AWAIT_INSTANCES && retryAt - renewedAt > periodNanos) {
+      stage = Stage.RENEW_LOG;
+    }
     String line = "Deleting old data of replicated log '{}' failed, and is repeated: {}";
     // A change of the leader fails a single attempt.
     if (retryNanos == RETRY_NANOS_MAX) {

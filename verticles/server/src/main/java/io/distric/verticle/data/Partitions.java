@@ -112,9 +112,7 @@ public final class Partitions implements AutoCloseable {
     for (int p = 0; p < config.coordinate().partitions(); p++) {
       InstanceDisk disk = partitions.waiting.open(folder.dir(), p, config.coordinate(), registry);
       PartitionEngine engine = new PartitionEngine(p, DefinitionReader::read, engineLevelMax, disk);
-      InstantSource clock =
-          new RetentionClock(
-              () -> engine.gauges().now(), InstantSource.system().millis(), System::nanoTime);
+      InstantSource clock = new RetentionClock(() -> engine.gauges().now(), System::nanoTime);
       // If there is a database, expired events are kept until they have been copied to it.
       FileJournal journal =
           config.history().enabled()
@@ -195,13 +193,16 @@ public final class Partitions implements AutoCloseable {
     Optional<StoredRetention> known = machine(partition).knownRetention(config);
     if (known.isPresent()) {
       journal(partition).limit(known.get().journal(), known.get().upperLimit());
-      if (EngineFeature.ERASURE.isIn(machine(partition).gauges().level())) {
-        journal(partition).rewrite();
-      } else {
-        journal(partition).removeOldEntries();
-      }
-      if (database != null) {
-        database.purge();
+      try {
+        if (EngineFeature.ERASURE.isIn(machine(partition).gauges().level())) {
+          journal(partition).rewrite();
+        } else {
+          journal(partition).removeOldEntries();
+        }
+      } finally {
+        if (database != null) {
+          database.purge();
+        }
       }
     }
     return known.isPresent();
@@ -424,8 +425,7 @@ public final class Partitions implements AutoCloseable {
         new HistoryProvider.NodeContext(
             folder.dir().resolve("history"), folder.identity().clusterId(), listScanMax);
     HistoryBackend backend = HistoryPackage.open(config.history(), context.in(config.scope()));
-    InstantSource clock =
-        new RetentionClock(this::engineTime, InstantSource.system().millis(), System::nanoTime);
+    InstantSource clock = new RetentionClock(this::engineTime, System::nanoTime);
     DatabaseHistory opened =
         new DatabaseHistory(
             config.history().store(),

@@ -122,7 +122,8 @@ public final class Sweep {
       String log = group.name();
       if (!running.containsKey(log) && group.status().running() && isDue(group)) {
         long patience = Math.clamp(withinMillis / 8, PATIENCE_MILLIS_MIN, PATIENCE_MILLIS_MAX);
-        running.put(log, new LogSweep(group, partitions, Duration.ofMillis(patience)));
+        Duration period = Duration.ofMillis(withinMillis / 2);
+        running.put(log, new LogSweep(group, partitions, Duration.ofMillis(patience), period));
       }
       LogSweep sweep = running.get(log);
       if (sweep != null && sweep.advance()) {

@@ -62,7 +62,7 @@ final class Verticles {
                     config.coordinate(), partitions.machine(p).gauges().deadLetterBytes()),
             config.scope().name());
     RuleCounts ruleCounts =
-        new RuleCounts(registry, config.journal().messages(), this::lastErasure);
+        new RuleCounts(registry, config.journal().messages(), this::examplesHiddenUntil);
     List<Evaluator> evaluators = new ArrayList<>();
     for (int i = 0; i < config.evaluate().instances(); i++) {
       EvaluateVerticle evaluator =
@@ -130,6 +130,11 @@ final class Verticles {
 
   private void deploy(String name, VerticleBase verticle) throws IOException, InterruptedException {
     namespace.resources.add(name, namespace.loops.deploy(verticle));
+  }
+
+  private long examplesHiddenUntil() {
+    long now = InstantSource.system().millis();
+    return Math.max(lastErasure(), partitions.machine(0).retention(config).expiredUntil(now));
   }
 
   private long lastErasure() {

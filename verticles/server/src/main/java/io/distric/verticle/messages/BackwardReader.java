@@ -82,7 +82,7 @@ final class BackwardReader {
     return bytes;
   }
 
-  /** Whether the blocks lacked entries. */
+  /** Whether the blocks lacked entries that retention has not deleted. */
   boolean hasGaps() {
     return gaps;
   }
@@ -107,7 +107,7 @@ final class BackwardReader {
       try {
         return journal.read(from, eventsMax);
       } catch (EventJournal.GapException gap) {
-        gaps = true;
+        gaps |= !journal.isDeleted(gap);
         from = Math.max(from + 1, gap.to());
       }
     }

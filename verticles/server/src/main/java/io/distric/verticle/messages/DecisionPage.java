@@ -91,7 +91,7 @@ final class DecisionPage {
           "this node lacks entries of partition %d; another coordinator may have them"
               .formatted(partition));
     }
-    if (!reader.hasMore() && journal.firstIndex() > 1 && reader.oldest() > filter.since()) {
+    if (!reader.hasMore() && journal.completeSince() > filter.since()) {
       notes.add(
           "older messages of partition %d were deleted; see journal.retention"
               .formatted(partition));

@@ -198,7 +198,9 @@ final class StoredMessages {
     }
 
     void noteGap(String note) {
-      notes.add(note);
+      if (!notes.contains(note)) {
+        notes.add(note);
+      }
       gap = true;
     }
 
@@ -222,27 +224,42 @@ final class StoredMessages {
           }
           index = batches.getLast().index() + 1;
         } catch (EventJournal.GapException missing) {
-          noteGap(
-              "this node lacks the entries %d to %d of partition %d; another coordinator may have them"
-                  .formatted(missing.from(), missing.to() - 1, start.source()));
+          noteMissing(journal, missing);
           index = missing.to();
         }
       }
       return new Cursor(start.until(), start.source(), index);
     }
 
+    private void noteMissing(EventJournal journal, EventJournal.GapException missing)
+        throws IOException {
+      if (journal.isDeleted(missing)) {
+        noteDeleted(journal);
+      } else {
+        noteGap(
+            "this node lacks the entries %d to %d of partition %d; another coordinator may have them"
+                .formatted(missing.from(), missing.to() - 1, start.source()));
+      }
+    }
+
     private long first(EventJournal journal) throws IOException {
-      long oldest = journal.firstIndex();
-      if (oldest > 1 && timeAt(journal, oldest) > since) {
+      noteDeleted(journal);
+      return search(journal, since - SKEW_MILLIS);
+    }
+
+    private void noteDeleted(EventJournal journal) throws IOException {
+      if (journal.completeSince() > since) {
         noteGap(
             ("the journal of partition %d begins after the start of the period; see"
                     + " journal.retention and journal.retentionBytes")
                 .formatted(start.source()));
       }
-      return search(journal, since - SKEW_MILLIS);
     }
 
     private void add(Event event) {
+      if (event instanceof Event.Removed it && it.expiredMessage() && isInPeriod(it.time())) {
+        noteGap("messages of the period have expired by the option retention of their workflows");
+      }
       if (!(event instanceof Event.MessageAccepted accepted)) {
         return;
       }

@@ -143,7 +143,7 @@ final class CatchUp {
   private Page page(
       EventJournal journal, StreamFilter filter, int partition, long from, long known) {
     try {
-      List<EventBatch> batches = journal.read(from, limits.pageEvents());
+      List<EventBatch> batches = journal.readAt(from, limits.pageEvents());
       return new Page(batches, EventClients.read(batches, filter, queries), 0);
     } catch (EventJournal.GapException gap) {
       return new Page(List.of(), EventClients.LIVE, gap.to());

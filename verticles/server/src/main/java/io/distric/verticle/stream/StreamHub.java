@@ -219,7 +219,7 @@ final class StreamHub {
     Position now = new Position(partition, journal.lastIndex() + 1, 0);
     return switch (from) {
       case From.Edge edge ->
-          edge == From.Edge.NOW ? now : new Position(partition, journal.firstIndex(), 0);
+          edge == From.Edge.NOW ? now : new Position(partition, EventJournal.START, 0);
       case From.After(Cursor cursor) ->
           cursors.isForeign(cursor) ? now : cursor.position(partition).orElse(now);
     };

@@ -154,7 +154,9 @@ final class Webhooks {
 
   private Position edge(int partition, String from) {
     EventJournal journal = journals.get(partition);
-    long index = from.equals("start") ? Math.max(1, journal.firstIndex()) : journal.lastIndex() + 1;
+    // Releases that do not know START report a gap there.
+    long start = journal.firstIndex() > 1 ? EventJournal.START : 1;
+    long index = from.equals("start") ? start : journal.lastIndex() + 1;
     return new Position(partition, index, 0);
   }
 

@@ -13,12 +13,15 @@ final class RetentionClockTest {
   private long engine;
   private long millis;
 
+  private final RetentionClock clock =
+      new RetentionClock(() -> engine, () -> TimeUnit.MILLISECONDS.toNanos(millis));
+
   @Test
-  void shouldRunBetweenEntriesAndAfterARestart() {
+  void shouldRunBetweenEntriesAndNeverGoBack() {
     // given
-    RetentionClock clock = startedAt(NOW);
     assertEquals(0, clock.millis());
-    engine = NOW - HOUR;
+    engine = NOW;
+    assertEquals(NOW, clock.millis());
 
     // when
     millis += 5000;
@@ -30,24 +33,16 @@ final class RetentionClockTest {
   }
 
   @Test
-  void shouldIgnoreAWallClockThatIsFarAheadOrBehind() {
+  void shouldTakeTheTimeAfterARestartOnlyFromTheEngine() {
     // given
-    RetentionClock ahead = startedAt(NOW + 24 * HOUR);
-    RetentionClock behind = startedAt(NOW - 24 * HOUR);
-    engine = NOW;
-    assertEquals(NOW, ahead.millis());
-    assertEquals(NOW, behind.millis());
+    long last = System.currentTimeMillis() - HOUR;
+    engine = last;
+    assertEquals(last, clock.millis());
 
     // when
-    millis += 30 * HOUR;
-    engine += 29 * HOUR;
+    engine = last + HOUR / 2;
 
     // then
-    assertEquals(NOW + 30 * HOUR, ahead.millis());
-    assertEquals(NOW + 30 * HOUR, behind.millis());
-  }
-
-  private RetentionClock startedAt(long wall) {
-    return new RetentionClock(() -> engine, wall, () -> TimeUnit.MILLISECONDS.toNanos(millis));
+    assertEquals(last + HOUR / 2, clock.millis());
   }
 }

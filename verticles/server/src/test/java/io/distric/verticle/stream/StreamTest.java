@@ -51,6 +51,29 @@ final class StreamTest {
   }
 
   @Test
+  void shouldSendNoGapFromTheStartIfEventsExpireBeforeTheFirstRead() throws Exception {
+    try (AdminServer server = AdminServer.start(1);
+        StreamReader reader = server.stream()) {
+      // given
+      for (int i = 3; i < 9; i++) {
+        server.publish(Samples.batch(0, i, Samples.changed(i, Status.COMPLETED)));
+      }
+      server.journals.getFirst().holdReaders();
+      reader.send(ALL_START);
+      assertEquals("subscribed", reader.next().getString("op"));
+
+      // when
+      server.journals.getFirst().retainFrom(6);
+      server.journals.getFirst().letRead();
+
+      // then
+      JsonObject first = reader.next();
+      assertEquals("event", first.getString("op"), first::encode);
+      assertEquals("m6", first.getJsonObject("data").getString("message_id"));
+    }
+  }
+
+  @Test
   void shouldApplyFilters() throws Exception {
     try (AdminServer server = AdminServer.start(1);
         StreamReader reader = server.stream()) {
