@@ -114,6 +114,13 @@ GOALS = (
         lambda it: all(it[f"{cost}_ratio"].median <= 0.65 for cost in ("cpu", "heap", "disk")),
     ),
     Goal(
+        "erasure",
+        "longest wait of a message during an erasure",
+        "{wait}",
+        "at most 100 ms",
+        lambda it: it["wait"].high <= 100,
+    ),
+    Goal(
         "backups",
         "rate of workflows with a backup every 5 s, compared with that without",
         "{rate_share}",

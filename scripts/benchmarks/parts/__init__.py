@@ -6,6 +6,7 @@ from benchmarks.parts import (
     cluster_decisions,
     decisions,
     engines,
+    erasure,
     five,
     large_state,
     libraries,
@@ -39,5 +40,6 @@ USUAL = (
     five.PART,
     namespaces.PART,
     backups.PART,
+    erasure.PART,
 )
 PARTS = {part.name: part for part in (*USUAL, availability.PART)}
