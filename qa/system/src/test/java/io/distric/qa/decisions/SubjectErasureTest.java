@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.distric.qa.fixtures.FileSearch;
 import io.distric.qa.fixtures.LocalCluster;
 import io.distric.qa.fixtures.LocalNode;
 import io.distric.verticle.cli.Console;
@@ -13,9 +14,7 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -212,15 +211,7 @@ final class SubjectErasureTest {
   }
 
   private List<Path> filesWithMark() throws IOException {
-    List<Path> found = new ArrayList<>();
-    try (Stream<Path> files = Files.walk(dir.resolve("data"))) {
-      for (Path file : files.filter(Files::isRegularFile).toList()) {
-        if (Files.readString(file, StandardCharsets.ISO_8859_1).contains("MARK")) {
-          found.add(file);
-        }
-      }
-    }
-    return found;
+    return FileSearch.filesWith("MARK", dir.resolve("data"));
   }
 
   private static HttpResponse<String> request(LocalNode node, String path, String body)

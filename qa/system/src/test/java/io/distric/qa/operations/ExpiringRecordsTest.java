@@ -8,21 +8,19 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.client.Client;
 import io.distric.client.model.Instance;
+import io.distric.qa.fixtures.FileSearch;
 import io.distric.qa.fixtures.LocalNode;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -161,15 +159,6 @@ final class ExpiringRecordsTest {
   }
 
   private static boolean isIn(Path folder, String text) throws IOException {
-    try (Stream<Path> files = Files.walk(folder)) {
-      for (Path file : files.filter(Files::isRegularFile).toList()) {
-        if (Files.readString(file, ISO_8859_1).contains(text)) {
-          return true;
-        }
-      }
-      return false;
-    } catch (NoSuchFileException | UncheckedIOException rewritten) {
-      return isIn(folder, text);
-    }
+    return !FileSearch.filesWith(text, folder).isEmpty();
   }
 }

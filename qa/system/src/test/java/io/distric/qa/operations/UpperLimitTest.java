@@ -1,12 +1,12 @@
 package io.distric.qa.operations;
 
 import static io.distric.qa.fixtures.LocalCluster.await;
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.distric.qa.fixtures.FileSearch;
 import io.distric.qa.fixtures.LocalCluster;
 import io.distric.qa.fixtures.LocalNode;
 import io.distric.verticle.cli.Console;
@@ -17,7 +17,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -191,16 +190,6 @@ final class UpperLimitTest {
   }
 
   private static List<Path> filesWithMarker(Path data) throws IOException {
-    List<Path> found = new ArrayList<>();
-    try (Stream<Path> all = Files.walk(data)) {
-      // Closing a lock file would release the lock of this process.
-      for (Path file :
-          all.filter(it -> Files.isRegularFile(it) && !it.toString().endsWith("lock")).toList()) {
-        if (Files.readString(file, ISO_8859_1).contains(MARKER)) {
-          found.add(file);
-        }
-      }
-    }
-    return found;
+    return FileSearch.filesWith(MARKER, data);
   }
 }
