@@ -70,11 +70,6 @@ public record FieldChanges(List<String> added, List<String> lost) {
     return added.isEmpty() && lost.isEmpty();
   }
 
-  /** Returns the names along the path of each {@link #lost} field. */
-  public List<List<String>> lostPaths() {
-    return lost.stream().map(FieldChanges::names).toList();
-  }
-
   /** Removes the added fields from a message. */
   public Value.Fields undo(Value.Fields kept) {
     Value.Fields message = kept;

@@ -16,6 +16,9 @@ public final class Starter {
    */
   public static final String RETRIES = "retry";
 
+  /** The id of such a message is this text, and the id of the ended instance. */
+  public static final String RETRY_PREFIX = "retry-";
+
   private Starter() {}
 
   /** Returns the value of {@code instance.started_by}; null for an instance of a schedule. */

@@ -28,20 +28,29 @@ public record Eraser(SearchedData data, Erasure erasure, ErasureSearch.Subject s
     void submit(int partition, Command command) throws IOException;
   }
 
-  /** See {@link ErasureSearch#run}. */
+  /**
+   * See {@link ErasureSearch#run}.
+   *
+   * @param leavesOpen whether open instances and their data are only named
+   */
   public Findings search(boolean leavesOpen) throws IOException, InterruptedException {
-    return new ErasureSearch(data, erasure, subject).run(leavesOpen);
+    return new ErasureSearch(data, erasure, subject)
+        .run(leavesOpen ? ErasureSearch.Open.STAY : ErasureSearch.Open.END);
+  }
+
+  private Findings searchAtRest() throws IOException, InterruptedException {
+    return new ErasureSearch(data, erasure, subject).run(ErasureSearch.Open.END_AT_REST);
   }
 
   /**
-   * Ends the selected open instances at once, without undos and guards, as a restore needs it.
-   * Returns the findings afterwards, which have no open instance.
+   * Ends the selected open instances at once, without undos and guards, as a restore needs it. No
+   * message may arrive meanwhile. Returns the findings afterwards, which have no open instance.
    */
   public Findings endOpen() throws IOException, InterruptedException {
-    Findings found = search(false);
+    Findings found = searchAtRest();
     while (!found.open().isEmpty()) {
       send(found.open().stream().map(id -> new ErasureTarget(Kind.OPEN_INSTANCE, id)).toList());
-      Findings after = search(false);
+      Findings after = searchAtRest();
       if (after.open().equals(found.open())) {
         throw new IOException("instance " + found.open().getFirst() + " cannot be ended");
       }

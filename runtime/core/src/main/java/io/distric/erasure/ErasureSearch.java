@@ -1,5 +1,6 @@
 package io.distric.erasure;
 
+import io.distric.access.Client;
 import io.distric.api.ErasedIds;
 import io.distric.api.Event;
 import io.distric.api.InstanceRecord;
@@ -27,6 +28,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.Predicate;
@@ -46,7 +48,18 @@ public final class ErasureSearch {
   private final List<SearchedState> states = new ArrayList<>();
   private final Set<ErasureTarget> targets = new LinkedHashSet<>();
   private final Set<List<String>> messageNames = new HashSet<>();
+  private final Set<List<String>> namedMessages = new HashSet<>();
   private final Set<List<String>> ownKeys = new HashSet<>();
+
+  /** What happens to the selected open instances after a search. */
+  public enum Open {
+    /** They and their data are only named. */
+    STAY,
+    /** They are ended while messages arrive. */
+    END,
+    /** They are ended, and no message arrives until then. */
+    END_AT_REST
+  }
 
   /** Says which messages, and which instances by their fields, have the subject of an erasure. */
   public record Subject(Predicate<Event.MessageAccepted> message, Predicate<TaggedFields> fields) {
@@ -65,11 +78,10 @@ public final class ErasureSearch {
   /**
    * Searches.
    *
-   * @param leavesOpen whether open instances and their data are only named
    * @throws IOException if a store cannot be read at the moment
    * @throws TooMuchDataException if the selector finds too much
    */
-  public Findings run(boolean leavesOpen) throws IOException, InterruptedException {
+  public Findings run(Open open) throws IOException, InterruptedException {
     try {
       // The state comes first: the history has each instance that ends afterwards.
       for (PartitionMachine machine : data.machines()) {
@@ -78,7 +90,7 @@ public final class ErasureSearch {
       while (true) {
         int known = selection.size();
         selection.remainders.clear();
-        InstanceRound instances = readInstances(leavesOpen);
+        InstanceRound instances = readInstances(open);
         List<MessageRound.Message> messages = readMessages(instances);
         if (selection.isFull() || messages.size() > Selection.TARGETS_MAX) {
           throw new TooMuchDataException(Selection.TARGETS_MAX);
@@ -94,8 +106,8 @@ public final class ErasureSearch {
     }
   }
 
-  private InstanceRound readInstances(boolean leavesOpen) throws IOException {
-    InstanceRound round = new InstanceRound(selection, subject.fields, leavesOpen);
+  private InstanceRound readInstances(Open open) throws IOException {
+    InstanceRound round = new InstanceRound(selection, subject.fields, open);
     for (SearchedState state : states) {
       state.open().forEach(round::visitOpen);
       state.deadLetters().forEach(round::visitDeadLetter);
@@ -122,7 +134,12 @@ public final class ErasureSearch {
     for (MessageRound.Message message : messages) {
       messageIds.addAll(message.ids);
       messageNames.add(message.name);
+      if (message.named) {
+        namedMessages.add(message.name);
+      }
     }
+    // A message that only got a reply, or was only counted, has no event and no receipt.
+    selection.sent.forEach(id -> messageNames.add(List.of(Client.WORKFLOWS, id)));
     for (SearchedState state : states) {
       addTargets(state, messageIds);
     }
@@ -146,6 +163,7 @@ public final class ErasureSearch {
         ownKeys.stream().map(List::getLast).collect(Collectors.toUnmodifiableSet()),
         counts(instances, messages.size()),
         Collections.unmodifiableMap(selection.remainders),
+        keptFor(),
         states.stream()
             .flatMap(state -> state.broadcasts().stream())
             .anyMatch(broadcast -> messageNames.contains(name(broadcast.routed()))));
@@ -190,14 +208,31 @@ public final class ErasureSearch {
         });
   }
 
-  /** The journal can have lost the events of a signal that is kept for long. */
+  /**
+   * A message that only belongs to an erased instance can also have a signal for another person.
+   * The journal can have lost the events of a signal that is kept for long.
+   */
   private boolean belongs(RoutedSignal kept) {
     String key = String.valueOf(kept.key());
-    return messageNames.contains(name(kept))
-        || (!isNewer(kept)
-            && (erasure.selectsKey(kept.workflow(), key)
-                || erasure.selectsMessage(kept.signal().sender(), kept.messageId())
-                || ownKeys.contains(List.of(kept.workflow(), key))));
+    boolean selected =
+        erasure.selectsKey(kept.workflow(), key)
+            || erasure.selectsMessage(kept.signal().sender(), kept.messageId())
+            || ownKeys.contains(List.of(kept.workflow(), key));
+    return namedMessages.contains(name(kept))
+        || (selected && (messageNames.contains(name(kept)) || !isNewer(kept)));
+  }
+
+  private SortedSet<String> keptFor() {
+    SortedSet<String> workflows = new TreeSet<>();
+    for (SearchedState state : states) {
+      for (KeptSignals.Kept kept : state.keptSignals()) {
+        if (messageNames.contains(name(kept.routed()))
+            && !targets.contains(new ErasureTarget(Kind.KEPT_SIGNAL, kept.id()))) {
+          workflows.add(kept.routed().workflow());
+        }
+      }
+    }
+    return workflows;
   }
 
   /** A kept signal has no time of arrival, but its receipt has one. */

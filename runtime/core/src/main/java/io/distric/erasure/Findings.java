@@ -17,6 +17,7 @@ import java.util.UUID;
  * @param businessKeys the business keys that only erased instances have
  * @param counts the numbers for the result, by their names in the API
  * @param remainders the instances that the result names
+ * @param keptFor the workflows for whose other keys signals of erased messages stay
  * @param delivering whether a selected signal is still on its way to many instances
  */
 public record Findings(
@@ -26,7 +27,17 @@ public record Findings(
     Set<String> businessKeys,
     Map<String, Long> counts,
     Map<Remainder, SortedSet<UUID>> remainders,
+    SortedSet<String> keptFor,
     boolean delivering) {
+
+  /** Returns a sentence for the result for each workflow of {@link #keptFor}. */
+  public List<String> leftSignals() {
+    return keptFor.stream()
+        .map(
+            "kept signals of erased messages for other keys of workflow '%s'; they expire"
+                ::formatted)
+        .toList();
+  }
 
   /** Returns the ids of the targets of a kind. */
   public List<UUID> ids(ErasureTarget.Kind kind) {

@@ -6,6 +6,7 @@ import io.distric.command.Batch;
 import io.distric.command.Erasure;
 import io.distric.command.ErasureTarget;
 import io.distric.command.Labels;
+import io.distric.command.Starter;
 import io.distric.command.TaggedFields;
 import io.distric.command.TaggedFields.Field;
 import io.distric.dsl.value.Json;
@@ -26,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Visits all instances once, and selects those of an erasure: the ones that its selector names,
- * their children, and the ones that they have started. Confined to one thread.
+ * their children, their restarts, and the ones that they have started. Confined to one thread.
  */
 final class InstanceRound {
 
@@ -45,7 +46,7 @@ final class InstanceRound {
   private final Selection selection;
   private final Erasure erasure;
   private final Predicate<TaggedFields> hasSubject;
-  private final boolean leavesOpen;
+  private final ErasureSearch.Open treatment;
 
   private final Set<UUID> allOpen = new HashSet<>();
 
@@ -56,6 +57,7 @@ final class InstanceRound {
    * An open or finished instance.
    *
    * @param part whether it is an element, a round or a block, which has the fields of its parent
+   * @param delayed whether it waits for the time of its start
    */
   private record Candidate(
       UUID id,
@@ -63,16 +65,19 @@ final class InstanceRound {
       String messageId,
       TaggedFields fields,
       @Nullable UUID parent,
-      boolean part) {
+      boolean part,
+      boolean delayed) {
 
-    static Candidate of(InstanceHeader header) {
+    static Candidate of(InstanceState instance) {
+      InstanceHeader header = instance.header;
       return new Candidate(
           header.id(),
           header.plan.workflow,
           header.messageId,
           header.fields,
           header.nesting == null ? null : header.nesting.outer(),
-          header.plan.body != null);
+          header.plan.body != null,
+          instance.phase == InstanceState.Phase.DELAYED);
     }
 
     static Candidate of(InstanceRecord record) {
@@ -83,31 +88,47 @@ final class InstanceRound {
           record.messageId(),
           record.fields(),
           parent == null ? null : parent.instance(),
-          parent != null && parent.part());
+          parent != null && parent.part(),
+          false);
     }
 
     @Nullable String key() {
       return fields.text(Field.BUSINESS_KEY);
     }
+
+    /** Returns whether another instance has led to it: it is detached, or a restart. */
+    boolean isDerived() {
+      return fields.text(Field.STARTED_BY) != null;
+    }
+
+    /** Returns the ended instance that it repeats. */
+    Optional<UUID> restartOf() {
+      return parent == null
+              && messageId.startsWith(Starter.RETRY_PREFIX)
+              && fields.textOrEmpty(Field.CLIENT).equals(Starter.RETRIES)
+          ? instanceId(new Value.Text(messageId.substring(Starter.RETRY_PREFIX.length())))
+          : Optional.empty();
+    }
   }
 
-  InstanceRound(Selection selection, Predicate<TaggedFields> hasSubject, boolean leavesOpen) {
+  InstanceRound(
+      Selection selection, Predicate<TaggedFields> hasSubject, ErasureSearch.Open treatment) {
     this.selection = selection;
     this.erasure = selection.erasure;
     this.hasSubject = hasSubject;
-    this.leavesOpen = leavesOpen;
+    this.treatment = treatment;
   }
 
   /** Visits an open instance, after those that contain it. */
   void visitOpen(InstanceState instance) {
-    Candidate candidate = Candidate.of(instance.header);
+    Candidate candidate = Candidate.of(instance);
     if (!belongs(candidate)) {
       return;
     }
     UUID parent = candidate.parent;
     // To cancel a child would make its parent fail, which can work for other people.
     boolean ofOther = parent != null && !selection.has(parent);
-    if (leavesOpen || ofOther) {
+    if (treatment == ErasureSearch.Open.STAY || ofOther) {
       staying.add(candidate.id);
       selection.leave(ofOther ? Remainder.OPEN_CHILD : Remainder.OPEN, candidate.id);
       return;
@@ -120,7 +141,7 @@ final class InstanceRound {
   }
 
   void visitDeadLetter(InstanceState failed) {
-    Candidate candidate = Candidate.of(failed.header);
+    Candidate candidate = Candidate.of(failed);
     if (belongs(candidate)) {
       deadLetters++;
       select(candidate, record(failed));
@@ -161,17 +182,25 @@ final class InstanceRound {
   }
 
   private boolean isSelectedItself(Candidate candidate) {
-    boolean named = InstanceIds.createdAt(candidate.id) <= erasure.time() && isNamed(candidate);
+    boolean matches = InstanceIds.createdAt(candidate.id) <= erasure.time() && isNamed(candidate);
+    // All detached instances of a batch have the message id of its first item.
+    boolean named = matches && !(erasure.kind() == Erasure.Kind.MESSAGE && candidate.isDerived());
     Set<String> messages = selection.runs.getOrDefault(candidate.id, Set.of());
-    if (!named && messages.isEmpty() && !selection.detached.contains(candidate.id)) {
+    if (!named && messages.isEmpty() && !followsSelected(candidate)) {
+      if (matches) {
+        selection.leave(Remainder.RECEIVER, candidate.id);
+      }
       return false;
     }
     Batch batch = candidate.parent == null ? Batch.of(candidate.fields) : null;
-    if (batch != null && batch.size() > 1) {
+    // Items of other people can join before the cancellation.
+    boolean grows = candidate.delayed && treatment != ErasureSearch.Open.END_AT_REST;
+    if (batch != null && (batch.size() > 1 || grows)) {
       // All items of a batch have its business key.
       String key = candidate.key();
       boolean own =
-          messages.size() >= batch.size() || (named && key != null && erasure.hasValue(key));
+          (!grows && messages.size() >= batch.size())
+              || (named && key != null && erasure.hasValue(key));
       if (!own) {
         selection.leave(Remainder.BATCH, candidate.id);
       }
@@ -184,6 +213,11 @@ final class InstanceRound {
       return false;
     }
     return true;
+  }
+
+  private boolean followsSelected(Candidate candidate) {
+    return selection.detached.contains(candidate.id)
+        || candidate.restartOf().filter(selection::has).isPresent();
   }
 
   private boolean isNamed(Candidate candidate) {
@@ -207,7 +241,8 @@ final class InstanceRound {
         && switch (erasure.kind()) {
           case LABEL -> Labels.of(candidate.fields).values().containsKey(erasure.name());
           case BUSINESS_KEY -> candidate.workflow.equals(erasure.name()) && candidate.key() != null;
-          case MESSAGE, SUBJECT -> false;
+          case SUBJECT -> candidate.fields.text(Field.SUBJECT) != null;
+          case MESSAGE -> false;
         };
   }
 

@@ -48,6 +48,9 @@ final class MessageRound {
     /** The ids that hide its events. */
     final Set<UUID> ids = new LinkedHashSet<>();
 
+    /** Whether the selector names it, by its id or its subject. */
+    boolean named;
+
     /** The instances that it has started or signalled, and that are not selected. */
     private final Set<UUID> others = new HashSet<>();
 
@@ -110,10 +113,12 @@ final class MessageRound {
 
   private void visit(Event.MessageAccepted accepted) {
     List<String> name = List.of(accepted.client(), accepted.messageId());
+    boolean named =
+        accepted.time() <= erasure.time()
+            && (erasure.selectsMessage(accepted.client(), accepted.messageId())
+                || hasSubject.test(accepted));
     boolean source =
-        (accepted.time() <= erasure.time()
-                && (erasure.selectsMessage(accepted.client(), accepted.messageId())
-                    || hasSubject.test(accepted)))
+        named
             || (accepted.client().equals(Client.WORKFLOWS)
                 && selection.sent.contains(accepted.messageId()));
     boolean own = source || accepted.instances().stream().anyMatch(selection::has);
@@ -125,6 +130,7 @@ final class MessageRound {
     UUID id = ErasedIds.ofMessage(accepted.messageId(), accepted.time());
     message.ids.add(id);
     message.own = own;
+    message.named = named;
     accepted.instances().stream().filter(it -> !selection.has(it)).forEach(message::reached);
     if (source && !selection.isFull()) {
       selection.chain.add(new ErasureTarget(ErasureTarget.Kind.MESSAGE, id));

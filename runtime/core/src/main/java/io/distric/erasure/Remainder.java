@@ -4,7 +4,7 @@ import java.util.Locale;
 
 /** The kinds of data that belong to an erasure, and that it leaves. Their names are stored. */
 public enum Remainder {
-  BATCH("batches that also have other items"),
+  BATCH("batches that also have other items, or can still get them"),
   PARENT("instances that are not selected, but hold the input and result of an erased child"),
   OPEN_CHILD("children of open instances that are not selected; erase again after their end"),
   OPEN("open instances"),

@@ -88,12 +88,16 @@ final class ErasureRig implements AutoCloseable {
   }
 
   Outcome.Accepted send(String id, TaggedFields fields, Command.Run... runs) {
+    return send("shop", id, fields, runs);
+  }
+
+  Outcome.Accepted send(String client, String id, TaggedFields fields, Command.Run... runs) {
     byte[] payload = runs.length == 0 ? TestWorld.json("{}") : runs[0].input();
     return (Outcome.Accepted)
         apply(
                 partition,
                 new Command.AcceptMessage(
-                    "shop",
+                    client,
                     id,
                     id.hashCode(),
                     null,
@@ -152,7 +156,9 @@ final class ErasureRig implements AutoCloseable {
     return new Eraser(
         data,
         Erasure.of("e" + erasures++, kind, name, value, "key", now),
-        ErasureSearch.Subject.NONE,
+        kind == Erasure.Kind.SUBJECT
+            ? new ErasureSearch.Subject(_ -> false, it -> value.equals(it.text(Field.SUBJECT)))
+            : ErasureSearch.Subject.NONE,
         (to, command) -> {
           if (commandsLeft-- == 0) {
             throw new IOException("the leader is gone");

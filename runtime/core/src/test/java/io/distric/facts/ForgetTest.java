@@ -4,9 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.distric.catalog.ActiveCatalog;
 import io.distric.codec.WireWriter;
 import io.distric.command.EngineFeature;
+import io.distric.command.Erasure;
 import io.distric.command.FieldChanges;
+import io.distric.dsl.ast.Model;
+import io.distric.dsl.compile.MatcherCompiler;
+import io.distric.dsl.match.DecoderLimits;
 import io.distric.dsl.value.Json;
 import io.distric.dsl.value.Value;
 import io.distric.dsl.window.Aggregate;
@@ -15,6 +20,10 @@ import io.distric.dsl.window.WindowCodec;
 import io.distric.dsl.window.WindowHasher;
 import io.distric.dsl.window.WindowPeriod;
 import io.distric.dsl.window.WindowShape;
+import io.distric.erasure.copies.CopyReport;
+import io.distric.erasure.copies.Erased;
+import io.distric.erasure.copies.ErasureHints;
+import io.distric.erasure.copies.FactsErasure;
 import io.distric.message.PartialHash;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -25,6 +34,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 final class ForgetTest {
@@ -37,6 +47,15 @@ final class ForgetTest {
           new WindowShape(1, "w", HOUR, List.of(Aggregate.PREVIOUS)),
           new WindowPeriod.Sliding(HOUR),
           List.of("last"));
+
+  private static final ActiveCatalog CATALOG =
+      new ActiveCatalog(
+          1,
+          new MatcherCompiler(DecoderLimits.STANDARD).compile(Model.EMPTY, 1),
+          Model.EMPTY,
+          Map.of(),
+          0,
+          List.of());
 
   private final FactsMachine machine = new FactsMachine();
   private long index;
@@ -87,6 +106,45 @@ final class ForgetTest {
     assertFalse(count("partial", PartialHash.of(2L << 32, 6), "x").conflict());
     assertTrue(count("partial", PartialHash.of(1L << 32, 6), "x").conflict());
     assertTrue(count("whole", 2, "x").conflict());
+  }
+
+  @Test
+  void shouldForgetTheMessagesOfErasedInstancesAlsoAfterTheRequest() {
+    // given
+    maintain(EngineFeature.LEVEL_MAX);
+    count("undo", 1, "MARK");
+    count("dropped", 2, "MARK");
+    keep(7, kept("undo", NOW, "MARK"), kept("selected", NOW, "newer"));
+    Erasure erasure = Erasure.of("e", Erasure.Kind.MESSAGE, "", "selected", "key", NOW - 1);
+    Set<Forget.Message> ids =
+        Set.of(new Forget.Message("shop", "undo"), new Forget.Message("shop", "dropped"));
+
+    // when
+    FactsErasure.messageCommands(erasure, new Erased(Set.of(), ids, Set.of()), CATALOG, machine)
+        .forEach(this::apply);
+
+    // then
+    assertEquals(List.of("selected"), machine.kept().since(0).map(KeptMessage::id).toList());
+    assertTrue(count("undo", 1, "MARK").erased());
+    assertTrue(count("dropped", 2, "MARK").erased());
+  }
+
+  @Test
+  void shouldLeaveRowsInALaterSearch() {
+    // given
+    maintain(EngineFeature.LEVEL_MAX);
+    byte[] row = "{}".getBytes(StandardCharsets.UTF_8);
+    apply(new TableCommand.Put("blocked", new LiveRow("c-7", row, LiveRow.NEVER)));
+    ErasureHints hints = ErasureHints.of(Erasure.Kind.SUBJECT, "c-7", CATALOG, machine, NOW);
+    Erasure erasure =
+        Erasure.of("e", Erasure.Kind.SUBJECT, "", "c-7", "key", NOW).withHints(hints.toText());
+
+    // when, then
+    assertEquals(
+        List.of(new TableCommand.Delete("blocked", "c-7")),
+        FactsErasure.commands(erasure, Erased.NOTHING, CATALOG, machine, new CopyReport()));
+    assertEquals(
+        List.of(), FactsErasure.messageCommands(erasure, Erased.NOTHING, CATALOG, machine));
   }
 
   private void maintain(int level) {

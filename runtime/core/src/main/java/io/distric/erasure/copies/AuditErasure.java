@@ -25,7 +25,10 @@ public final class AuditErasure {
     List<Long> numbers =
         log.auditWithArchive()
             .filter(it -> !it.details().isEmpty())
-            .filter(it -> mentions.hasInstance(it.what()) || mentions.isInJson(it.details().text()))
+            .filter(
+                it ->
+                    mentions.hasInstance(it.what())
+                        || mentions.inTextFrom(it.when()).isInJson(it.details().text()))
             .map(AuditRecord::number)
             .toList();
     report.count("audit_details", numbers.size());

@@ -26,6 +26,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Finds the data of an erasure in the log {@code facts}. Confined to one thread; it blocks. */
 public final class FactsErasure {
@@ -34,6 +35,9 @@ public final class FactsErasure {
   private static final int CHUNKS_MAX = 8;
 
   private static final int MESSAGES_MAX = 500;
+
+  /** Messages of erased instances can follow the request, such as those of their undos. */
+  private static final long ANY_TIME = Long.MAX_VALUE;
 
   private final Erasure erasure;
   private final ErasureHints hints;
@@ -76,9 +80,21 @@ public final class FactsErasure {
     return search.commands;
   }
 
+  /**
+   * Returns the commands for messages alone. Keys and rows have no time, so a search after the end
+   * of the request would erase newer ones.
+   */
+  public static List<FactsCommand> messageCommands(
+      Erasure erasure, Erased erased, ActiveCatalog catalog, FactsMachine facts) {
+    FactsErasure search = new FactsErasure(erasure, catalog, facts, new CopyReport());
+    search.findMessages(erased);
+    return search.commands;
+  }
+
   private void findMessages(Erased erased) {
     SubjectSearch subject = new SubjectSearch(erasure, catalog);
     Map<Long, List<Forget.Message>> byChunk = new LinkedHashMap<>();
+    Map<Long, List<Forget.Message>> later = new LinkedHashMap<>();
     facts
         .kept()
         .forEachChunk(
@@ -86,9 +102,10 @@ public final class FactsErasure {
               for (KeptMessage kept : messages) {
                 Forget.Message id = new Forget.Message(kept.client(), kept.id());
                 if (kept.receivedAt() > erasure.time()) {
-                  continue;
-                }
-                if (erased.messages().contains(id)
+                  if (erased.messages().contains(id)) {
+                    later.computeIfAbsent(chunk, _ -> new ArrayList<>()).add(id);
+                  }
+                } else if (erased.messages().contains(id)
                     || erasure.selectsMessage(kept.client(), kept.id())
                     || subject.selects(kept)) {
                   byChunk.computeIfAbsent(chunk, _ -> new ArrayList<>()).add(id);
@@ -98,25 +115,29 @@ public final class FactsErasure {
               }
             });
     Set<Forget.Message> kept =
-        byChunk.values().stream().flatMap(List::stream).collect(Collectors.toSet());
+        Stream.concat(byChunk.values().stream(), later.values().stream())
+            .flatMap(List::stream)
+            .collect(Collectors.toSet());
     report.count("kept_messages", kept.size());
-    byChunk.keySet().stream()
-        .gather(Gatherers.windowFixed(CHUNKS_MAX))
-        .forEach(chunks -> forget(chunks, byChunk));
+    forget(byChunk, erasure.time(), hints.usedRows());
+    forget(later, ANY_TIME, List.of());
     // Windows remember the values of a message also after its copy was dropped.
     erased.messages().stream()
         .filter(id -> !kept.contains(id) && facts.secret().length > 0)
         .gather(Gatherers.windowFixed(MESSAGES_MAX))
-        .forEach(ids -> commands.add(new Forget(erasure.time(), ids, List.of(), List.of())));
+        .forEach(ids -> commands.add(new Forget(ANY_TIME, ids, List.of(), List.of())));
   }
 
-  private void forget(List<Long> chunks, Map<Long, List<Forget.Message>> byChunk) {
-    List<Forget.Message> ids =
-        chunks.stream()
-            .flatMap(it -> byChunk.getOrDefault(it, List.of()).stream())
-            .distinct()
-            .toList();
-    commands.add(new Forget(erasure.time(), ids, chunks, hints.usedRows()));
+  private void forget(Map<Long, List<Forget.Message>> byChunk, long until, List<String> rows) {
+    for (List<Long> chunks :
+        byChunk.keySet().stream().gather(Gatherers.windowFixed(CHUNKS_MAX)).toList()) {
+      List<Forget.Message> ids =
+          chunks.stream()
+              .flatMap(it -> byChunk.getOrDefault(it, List.of()).stream())
+              .distinct()
+              .toList();
+      commands.add(new Forget(until, ids, chunks, rows));
+    }
   }
 
   private void findWindowKeys() {

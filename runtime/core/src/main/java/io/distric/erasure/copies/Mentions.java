@@ -6,12 +6,11 @@ import io.distric.dsl.value.MalformedJson;
 import io.distric.dsl.value.Value;
 import io.distric.facts.Forget;
 import java.nio.charset.StandardCharsets;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Finds the value of an erasure, and the ids of its data, in texts. Immutable. */
@@ -20,22 +19,41 @@ public final class Mentions {
   private static final Pattern INSTANCE =
       Pattern.compile("\\p{XDigit}{8}(?:-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
 
+  private static final Pattern LABEL = Pattern.compile("^[^:\\s]++:(.+)");
+  private static final Pattern QUOTED = Pattern.compile("'([^']*+)'");
+
   private final Erasure erasure;
-  private final int length;
+  private final ErasureHints hints;
   private final Set<UUID> instances;
 
-  /** The business keys and message ids, by their lengths. */
-  private final Map<Integer, Set<String>> ids;
+  /** The business keys and message ids. */
+  private final Set<String> ids;
+
+  private final boolean onlyInstances;
 
   public Mentions(Erasure erasure, Erased erased) {
     this.erasure = erasure;
-    this.length = ErasureHints.of(erasure).length();
+    this.hints = ErasureHints.of(erasure);
     this.instances = erased.instances();
     this.ids =
         Stream.concat(
                 erased.businessKeys().stream(), erased.messages().stream().map(Forget.Message::id))
             .filter(id -> !id.isEmpty())
-            .collect(Collectors.groupingBy(String::length, TreeMap::new, Collectors.toSet()));
+            .collect(Collectors.toUnmodifiableSet());
+    this.onlyInstances = false;
+  }
+
+  private Mentions(Mentions all) {
+    this.erasure = all.erasure;
+    this.hints = all.hints;
+    this.instances = all.instances;
+    this.ids = all.ids;
+    this.onlyInstances = true;
+  }
+
+  /** Returns the search for a text of some time. After the request, only instances count. */
+  public Mentions inTextFrom(long time) {
+    return time <= erasure.time() ? this : new Mentions(this);
   }
 
   /** Returns whether a text has the id of an erased instance. */
@@ -47,27 +65,30 @@ public final class Mentions {
             .anyMatch(it -> instances.contains(UUID.fromString(it.group())));
   }
 
-  /** Returns whether a text has the value, a business key or a message id as whole words. */
+  /** Returns whether a text has the value, a business key, a message id or an instance. */
   public boolean isIn(String text) {
-    for (int start = 0; start < text.length(); start++) {
-      if (isEdge(text, start) && beginsAt(text, start)) {
-        return true;
-      }
-    }
-    return hasInstance(text);
+    return hasInstance(text) || (!onlyInstances && (hasWholeId(text) || hasValueAsWords(text)));
   }
 
-  private boolean beginsAt(String text, int start) {
-    if (length > 0
-        && isEdge(text, start + length)
-        && erasure.hasValue(text.substring(start, start + length))) {
-      return true;
-    }
-    return ids.entrySet().stream()
-        .anyMatch(
-            it ->
-                isEdge(text, start + it.getKey())
-                    && it.getValue().contains(text.substring(start, start + it.getKey())));
+  /** An id such as {@code 1} is also an ordinary word, so it must be a text, a label or quoted. */
+  private boolean hasWholeId(String text) {
+    return isId(text)
+        || LABEL.matcher(text).results().anyMatch(it -> isId(it.group(1)))
+        || QUOTED.matcher(text).results().anyMatch(it -> isId(it.group(1)));
+  }
+
+  private boolean isId(String text) {
+    return ids.contains(text)
+        || (!text.isEmpty() && text.length() == hints.length() && erasure.hasValue(text));
+  }
+
+  private boolean hasValueAsWords(String text) {
+    int length = hints.length();
+    return length > 0
+        && !hints.digits()
+        && IntStream.rangeClosed(0, text.length() - length)
+            .filter(start -> isEdge(text, start) && isEdge(text, start + length))
+            .anyMatch(start -> erasure.hasValue(text.substring(start, start + length)));
   }
 
   /** So {@code c-7} is neither in {@code c-71} nor in {@code c-7-1}, and {@code 7} not in both. */
@@ -81,7 +102,9 @@ public final class Mentions {
     return Character.isLetterOrDigit(c) || c == '-' || c == '_';
   }
 
-  /** Does the same as {@link #isIn} for the texts of JSON, which can be cut off. */
+  /**
+   * Does the same as {@link #isIn} for JSON, which can be cut off. Names of fields do not count.
+   */
   boolean isInJson(String json) {
     int start = json.indexOf('"') + 1;
     while (start > 0) {
@@ -89,12 +112,21 @@ public final class Mentions {
       while (end < json.length() && json.charAt(end) != '"') {
         end += json.charAt(end) == '\\' ? 2 : 1;
       }
-      if (isIn(unescaped(json.substring(start, Math.min(end, json.length()))))) {
+      if (!isName(json, end + 1)
+          && isIn(unescaped(json.substring(start, Math.min(end, json.length()))))) {
         return true;
       }
       start = json.indexOf('"', end + 1) + 1;
     }
     return false;
+  }
+
+  private static boolean isName(String json, int after) {
+    int next = after;
+    while (next < json.length() && Character.isWhitespace(json.charAt(next))) {
+      next++;
+    }
+    return json.startsWith(":", next);
   }
 
   private static String unescaped(String content) {

@@ -63,6 +63,10 @@ final class Batches {
         fields
             .with(Field.BATCH, grown.toText())
             .with(Field.VIOLATIONS, ViolationText.write(violations));
+    // Restarts and detached starts inherit the subject, by which an erasure selects them.
+    if (!Objects.equals(fields.text(Field.SUBJECT), item.fields.text(Field.SUBJECT))) {
+      fields = fields.without(Field.SUBJECT);
+    }
     // Otherwise a loop of sent messages could go on for ever by joining batches.
     if (depth(item) > depth(open)) {
       fields = fields.with(Field.CHAIN_DEPTH, item.fields.text(Field.CHAIN_DEPTH));

@@ -1,6 +1,7 @@
 package io.distric.erasure.copies;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.distric.command.Erasure;
 import io.distric.facts.Forget;
@@ -27,20 +28,27 @@ final class MentionsTest {
           other      | {"business_key":"loan-1"}           | true
           other      | {"message":"m-1","x":"\\            | true
           other      | {"business_key":"loan-12"}          | false
+          reason     | {"reason": "typo"}                  | false
+          100        | {"reason":"100.00 for 100 items"}   | false
+          other      | {"reason":"1 item"}                 | false
+          other      | {"label":"order:1"}                 | true
+          other      | {"reason":"no key '1' is open"}     | true
           """)
   void shouldFindWholeWordsInTheTextsOfJson(String value, String json, boolean expected) {
     // given
     ErasureHints hints =
-        new ErasureHints(value.length(), false, SubjectFields.NONE, List.of(), List.of());
+        new ErasureHints(
+            value.length(), value.matches("\\d+"), SubjectFields.NONE, List.of(), List.of());
     Erasure erasure =
         Erasure.of("e", Erasure.Kind.LABEL, "customer", value, "key", 0).withHints(hints.toText());
     Erased erased =
-        new Erased(Set.of(), Set.of(new Forget.Message("shop", "m-1")), Set.of("loan-1"));
+        new Erased(Set.of(), Set.of(new Forget.Message("shop", "m-1")), Set.of("loan-1", "1"));
 
     // when
-    boolean found = new Mentions(erasure, erased).isInJson(json);
+    Mentions mentions = new Mentions(erasure, erased);
 
     // then
-    assertEquals(expected, found);
+    assertEquals(expected, mentions.inTextFrom(0).isInJson(json));
+    assertFalse(mentions.inTextFrom(1).isInJson(json));
   }
 }

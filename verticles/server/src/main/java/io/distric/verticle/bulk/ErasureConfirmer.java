@@ -98,7 +98,7 @@ final class ErasureConfirmer {
     stores.copies().eraseUnmatched(order.erasure());
     Findings rest = stores.eraser(order.erasure()).search(true);
     if (!rest.targets().isEmpty()) {
-      stores.erase(order.erasure(), rest);
+      stores.eraseRest(order.erasure(), rest);
     }
   }
 

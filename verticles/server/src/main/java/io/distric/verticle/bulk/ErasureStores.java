@@ -69,6 +69,7 @@ record ErasureStores(RunningNamespace namespace, OtherCopies copies) {
                         kind.description(),
                         ids.size(),
                         ids.stream().limit(EXAMPLES_MAX).toList())));
+    found.leftSignals().forEach(it -> notes.add(Note.of("kept_signal", it)));
     CopyReport elsewhere = copies.erase(erasure, erased(found), true);
     elsewhere.notErased().forEach(it -> notes.add(Note.of("copy", it)));
     for (String folder : namespace.sweep.unreached()) {
@@ -97,6 +98,12 @@ record ErasureStores(RunningNamespace namespace, OtherCopies copies) {
     // The copies come first, because a search does not find hidden data again.
     var _ = copies.erase(erasure, erased(found), false);
     eraser(erasure).erase(found);
+  }
+
+  /** Erases what a coordinator has found after the request has returned. */
+  void eraseRest(Erasure erasure, Findings rest) throws IOException, InterruptedException {
+    copies.eraseRest(erasure, erased(rest));
+    eraser(erasure).erase(rest);
   }
 
   /** Returns the index of the last entry with commands that each partition has applied. */

@@ -14,6 +14,7 @@ import io.distric.erasure.copies.Mentions;
 import io.distric.erasure.copies.SubjectSearch;
 import io.distric.facts.FactsCommand;
 import io.distric.facts.FactsLog;
+import io.distric.facts.FactsMachine;
 import io.distric.verticle.facts.FactsSubject;
 import io.distric.verticle.gateway.ClusterTable;
 import io.distric.verticle.refusal.RefusedException;
@@ -47,36 +48,53 @@ public final class OtherCopies {
   /** Adds the hints for its value to a new erasure. */
   Erasure withHints(Erasure erasure, String value) {
     facts.reads().catchUp();
-    long now = InstantSource.system().millis();
     return erasure.withHints(
         ErasureHints.of(
-                erasure.kind(), value, namespace.activeCatalog(), facts.log().machine(), now)
+                erasure.kind(), value, namespace.activeCatalog(), facts.log().machine(), now())
             .toText());
   }
 
   /** Finds the copies, and erases them unless this is a dry run. Can be repeated. */
   CopyReport erase(Erasure erasure, Erased erased, boolean dryRun) throws InterruptedException {
     CopyReport report = new CopyReport();
-    eraseFacts(erasure, erased, dryRun, report);
-    Mentions mentions = new Mentions(erasure, erased);
-    eraseAuditDetails(mentions, dryRun, report);
-    eraseBulkValues(mentions, dryRun, report);
-    return report;
-  }
-
-  private void eraseFacts(Erasure erasure, Erased erased, boolean dryRun, CopyReport report)
-      throws InterruptedException {
-    FactsLog log = facts.log();
-    if (log.isInUse()) {
-      long age = InstantSource.system().millis() - erasure.time();
-      Thread.sleep(Math.clamp(KEPT_DELAY_MILLIS - age, 0, KEPT_DELAY_MILLIS));
-      facts.reads().catchUp();
-    }
+    FactsMachine current = currentFacts(dryRun ? erasure.time() : now());
     List<FactsCommand> commands =
-        FactsErasure.commands(erasure, erased, namespace.activeCatalog(), log.machine(), report);
+        FactsErasure.commands(erasure, erased, namespace.activeCatalog(), current, report);
     for (FactsCommand command : dryRun ? List.<FactsCommand>of() : commands) {
       facts.submit(command);
     }
+    eraseMentions(new Mentions(erasure, erased), dryRun, report);
+    return report;
+  }
+
+  /** Erases the copies of data that was found later. Keys of windows and live rows stay. */
+  void eraseRest(Erasure erasure, Erased erased) throws InterruptedException {
+    for (FactsCommand command :
+        FactsErasure.messageCommands(
+            erasure, erased, namespace.activeCatalog(), currentFacts(now()))) {
+      facts.submit(command);
+    }
+    eraseMentions(new Mentions(erasure, erased), false, new CopyReport());
+  }
+
+  /** Returns a state that has the messages up to a time. */
+  private FactsMachine currentFacts(long time) throws InterruptedException {
+    FactsLog log = facts.log();
+    if (log.isInUse()) {
+      Thread.sleep(Math.clamp(KEPT_DELAY_MILLIS - (now() - time), 0, KEPT_DELAY_MILLIS));
+      facts.reads().catchUp();
+    }
+    return log.machine();
+  }
+
+  private static long now() {
+    return InstantSource.system().millis();
+  }
+
+  private void eraseMentions(Mentions mentions, boolean dryRun, CopyReport report)
+      throws InterruptedException {
+    eraseAuditDetails(mentions, dryRun, report);
+    eraseBulkValues(mentions, dryRun, report);
   }
 
   private void eraseAuditDetails(Mentions mentions, boolean dryRun, CopyReport report)
@@ -111,8 +129,9 @@ public final class OtherCopies {
     List<Command> all = new ArrayList<>();
     for (BulkOrder order : BulkOrder.all(values)) {
       BulkProgress progress = order.progress(values);
-      String body = BulkValues.erased(order.body(), mentions);
-      boolean inProgress = progress.erase(mentions);
+      Mentions sought = mentions.inTextFrom(order.createdAt());
+      String body = BulkValues.erased(order.body(), sought);
+      boolean inProgress = progress.erase(sought);
       if (body.equals(order.body()) && !inProgress) {
         continue;
       }

@@ -151,6 +151,7 @@ public record RestoredErasures(BackupTarget target, Consumer<String> output)
             (kind, ids) ->
                 warn(
                     erasure, kind.description() + " " + ids.stream().limit(EXAMPLES_MAX).toList()));
+    found.leftSignals().forEach(note -> warn(erasure, note));
     copies.notErased().forEach(note -> warn(erasure, note));
   }
 

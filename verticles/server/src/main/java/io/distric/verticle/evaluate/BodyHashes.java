@@ -1,11 +1,11 @@
 package io.distric.verticle.evaluate;
 
 import io.distric.command.FieldChanges;
-import io.distric.message.FirstCopy;
+import io.distric.dsl.ast.Model;
 import io.distric.message.JsonHash;
-import io.distric.message.OmittedFields;
-import io.distric.message.PartialHash;
+import io.distric.message.RemovableFields;
 import io.distric.protocol.InboundMessage;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Computes the hashes by which a partition notices that another message has the same id. Source,
@@ -18,8 +18,10 @@ final class BodyHashes {
   private final JsonHash hash = new JsonHash();
   private final MessageReader reader;
   private final AcceptedIds accepted;
+  private final RemovableFields removable;
 
-  BodyHashes(MessageReader reader, AcceptedIds accepted) {
+  BodyHashes(MessageReader reader, AcceptedIds accepted, Model model) {
+    this.removable = new RemovableFields(model);
     this.reader = reader;
     this.accepted = accepted;
   }
@@ -36,19 +38,15 @@ final class BodyHashes {
   }
 
   /** Returns the hash of the reader's last message, which rules have evaluated. */
-  long stored(int partition, String id, FieldChanges changes) {
-    if (changes.lost().isEmpty() || !accepted.takesPartialHashes(partition)) {
+  long stored(int partition, String id, @Nullable String schema, FieldChanges changes) {
+    if (removable.isEmpty() || !accepted.takesPartialHashes(partition)) {
       return whole();
     }
     InboundMessage body = reader.body();
-    long content =
-        hash.of(body.bytes(), body.offset(), body.length(), OmittedFields.of(changes.lostPaths()));
-    if (hash.omissions() == 0) {
-      return content;
-    }
-    long partial = PartialHash.of(hash.omissions(), content);
-    // An earlier release, or earlier rules, can have stored the whole hash of the first copy.
-    FirstCopy first = accepted.find(partition, body.client(), id);
-    return first != null && first.bodyHash() == whole() ? first.bodyHash() : partial;
+    return removable.hash(
+        omitted -> hash.of(body.bytes(), body.offset(), body.length(), omitted),
+        schema,
+        !changes.lost().isEmpty(),
+        accepted.find(partition, body.client(), id));
   }
 }

@@ -111,7 +111,7 @@ final class Evaluation {
     this.results = new MatchResults(matches);
     this.reader =
         new MessageReader(catalog.decoder(settings.config()), settings.config().messageBytesMax());
-    this.hashes = new BodyHashes(reader, settings.accepted());
+    this.hashes = new BodyHashes(reader, settings.accepted(), catalog.model());
     this.subjects = SubjectFields.of(catalog.model());
     this.output = new BatchResults(settings.partitions());
   }
@@ -463,7 +463,7 @@ final class Evaluation {
         new Command.AcceptMessage(
             message.client(),
             id,
-            hashes.stored(partition, id, changes),
+            hashes.stored(partition, id, view.schema(), changes),
             message.key(),
             message.type(),
             now,

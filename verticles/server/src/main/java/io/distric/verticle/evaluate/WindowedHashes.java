@@ -1,28 +1,20 @@
 package io.distric.verticle.evaluate;
 
 import io.distric.command.EngineFeature;
-import io.distric.dsl.ast.Effect;
 import io.distric.dsl.ast.Model;
-import io.distric.dsl.ast.Rule;
-import io.distric.dsl.expand.ReadPaths;
-import io.distric.dsl.expand.WindowDefinition;
 import io.distric.message.JsonHash;
 import io.distric.message.OmittedFields;
 import io.distric.message.PartialHash;
-import io.distric.message.SubjectFields;
+import io.distric.message.RemovableFields;
 import io.distric.protocol.InboundMessage;
 import java.security.SecureRandom;
-import java.util.HashSet;
-import java.util.List;
-import java.util.Optional;
-import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.IntSupplier;
 import java.util.random.RandomGenerator;
 
 /**
  * Computes the hashes of messages that windows store. Windows count before the rules run, so a hash
- * leaves out each value that any rule can remove or replace, unless it is a key of a window.
+ * leaves out each value that any rule can remove or replace, unless a window stores it anyway.
  * Confined to the evaluator's context.
  */
 final class WindowedHashes {
@@ -39,30 +31,7 @@ final class WindowedHashes {
    */
   WindowedHashes(Model model, IntSupplier level) {
     this.level = level;
-    Set<List<String>> changed = new HashSet<>();
-    for (Rule rule : model.rules()) {
-      if (rule.enabled() && !rule.shadow()) {
-        rule.effects().forEach(effect -> changed(effect).ifPresent(changed::add));
-      }
-    }
-    if (!changed.isEmpty()) {
-      for (WindowDefinition window : WindowDefinition.all(model)) {
-        window
-            .keys()
-            .forEach(
-                key -> ReadPaths.of(key).forEach(it -> changed.remove(SubjectFields.names(it))));
-      }
-    }
-    this.omitted = OmittedFields.of(changed);
-  }
-
-  private static Optional<List<String>> changed(Effect effect) {
-    if (effect instanceof Effect.SetField set) {
-      return Optional.of(SubjectFields.names(set.path()));
-    }
-    return effect instanceof Effect.RemoveField remove
-        ? Optional.of(SubjectFields.names(remove.path()))
-        : Optional.empty();
+    this.omitted = new RemovableFields(model).notStoredByWindows(model);
   }
 
   /** Returns the hash that tells a repeated message from another one with the same id. */

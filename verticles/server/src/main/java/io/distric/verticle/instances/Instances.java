@@ -260,7 +260,7 @@ public final class Instances {
   }
 
   static String retryId(InstanceRecord ended) {
-    return "retry-" + ended.id();
+    return Starter.RETRY_PREFIX + ended.id();
   }
 
   InstanceRecord outermost(UUID id, String verb) throws IOException {
