@@ -26,6 +26,7 @@ import java.util.TreeMap;
  * @param budget the limits of the only namespace; empty for a cluster, and for older releases
  * @param skipped why each namespace is missing that could not be saved, by its name. Only a backup
  *     that was read to its end has this.
+ * @param origin the same for a namespace and all its restored copies; empty for older releases
  */
 public record BackupInfo(
     String release,
@@ -37,7 +38,8 @@ public record BackupInfo(
     String namespace,
     Map<String, String> namespaces,
     Optional<NamespaceBudget> budget,
-    Map<String, String> skipped) {
+    Map<String, String> skipped,
+    String origin) {
 
   static final String FILE = "backup.properties";
   private static final String FORMAT = "1";
@@ -66,7 +68,33 @@ public record BackupInfo(
       String namespace,
       Map<String, String> namespaces,
       Optional<NamespaceBudget> budget) {
-    this(release, created, cluster, node, history, logs, namespace, namespaces, budget, Map.of());
+    this(
+        release,
+        created,
+        cluster,
+        node,
+        history,
+        logs,
+        namespace,
+        namespaces,
+        budget,
+        Map.of(),
+        "");
+  }
+
+  public BackupInfo withOrigin(String name) {
+    return new BackupInfo(
+        release,
+        created,
+        cluster,
+        node,
+        history,
+        logs,
+        namespace,
+        namespaces,
+        budget,
+        skipped,
+        name);
   }
 
   /** Returns the description without the namespaces that could not be saved. */
@@ -74,7 +102,7 @@ public record BackupInfo(
     Map<String, String> saved = new TreeMap<>(namespaces);
     saved.keySet().removeAll(reasons.keySet());
     return new BackupInfo(
-        release, created, cluster, node, history, logs, namespace, saved, budget, reasons);
+        release, created, cluster, node, history, logs, namespace, saved, budget, reasons, origin);
   }
 
   /**
@@ -99,6 +127,9 @@ public record BackupInfo(
         (name, at) -> text.append(LOG + name + "=" + at.term() + "," + at.index()).append('\n'));
     if (!namespace.isEmpty()) {
       text.append(NAMESPACE + "=").append(namespace).append('\n');
+    }
+    if (!origin.isEmpty()) {
+      text.append("origin=").append(origin).append('\n');
     }
     budget.ifPresent(it -> text.append(it.text()));
     namespaces.forEach((name, id) -> text.append(CONTAINED + name + "=" + id).append('\n'));
@@ -136,7 +167,9 @@ public record BackupInfo(
         logs,
         values.containsKey(NAMESPACE) ? name(values.getProperty(NAMESPACE)) : "",
         namespaces,
-        NamespaceBudget.read(values));
+        NamespaceBudget.read(values),
+        Map.of(),
+        values.getProperty("origin", ""));
   }
 
   /** The name becomes part of a path. */

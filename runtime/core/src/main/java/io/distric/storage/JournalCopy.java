@@ -1,6 +1,7 @@
 package io.distric.storage;
 
 import java.io.BufferedOutputStream;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.Channels;
@@ -10,12 +11,31 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 
-/** Copies the journal of a partition for a backup. */
-public final class JournalCopy {
+/**
+ * The journal of a partition at one moment, for a backup. The node can append to the journal, erase
+ * in it and rewrite it at the same time. Confined to one thread.
+ */
+public final class JournalCopy implements Closeable {
 
-  private JournalCopy() {}
+  private final FileJournal journal;
+  private final JournalFilter filter;
+  private final Deque<Opened> files = new ArrayDeque<>();
+
+  /** The first bytes of a segment's file, which stay readable when the file is deleted. */
+  private record Opened(Segment segment, FileChannel file, long length, long lastIndex) {}
+
+  /**
+   * Begins a copy without the records that are erased or expired now. Call it before the state is
+   * copied: a restore needs the records of a later erasure to find the rest of its data.
+   */
+  public JournalCopy(FileJournal journal) throws IOException {
+    this.journal = journal;
+    this.filter = journal.filter();
+  }
 
   /** Receives the files of a journal. */
   public interface Target {
@@ -30,12 +50,8 @@ public final class JournalCopy {
     void writeTo(OutputStream out) throws IOException;
   }
 
-  /**
-   * Copies the events and finished instances up to a log entry, without erased and expired ones.
-   * The node can append to the journal and rewrite it at the same time.
-   */
-  public static void write(FileJournal journal, long index, Target target) throws IOException {
-    JournalFilter filter = journal.filter();
+  /** Opens the files with the events and finished instances up to a log entry. */
+  public void open(long index) throws IOException {
     long copied = -1;
     while (true) {
       long after = copied;
@@ -48,8 +64,12 @@ public final class JournalCopy {
       if (segment == null) {
         return;
       }
-      try (FileChannel file = FileChannel.open(segment.file(), StandardOpenOption.READ)) {
-        write(segment, file, filter, index, target);
+      try {
+        long length = length(segment, index);
+        long last = Math.min(index, segment.extent().lastIndex());
+        files.add(
+            new Opened(
+                segment, FileChannel.open(segment.file(), StandardOpenOption.READ), length, last));
         copied = Math.max(segment.base(), segment.extent().lastIndex());
       } catch (NoSuchFileException gone) {
         if (journal.segments().contains(segment)
@@ -60,19 +80,42 @@ public final class JournalCopy {
     }
   }
 
-  private static void write(
-      Segment segment, FileChannel file, JournalFilter filter, long index, Target target)
+  /** Writes and closes the opened files. */
+  public void writeTo(Target target) throws IOException {
+    while (!files.isEmpty()) {
+      Opened next = files.remove();
+      try (FileChannel file = next.file) {
+        write(next.segment, file, next.length, next.lastIndex, target);
+      }
+    }
+  }
+
+  @Override
+  public void close() throws IOException {
+    while (!files.isEmpty()) {
+      files.remove().file.close();
+    }
+  }
+
+  private boolean mayHaveHidden(Segment segment) throws IOException {
+    try {
+      return segment.hasHidden(filter);
+    } catch (NoSuchFileException deleted) {
+      return true;
+    }
+  }
+
+  private void write(Segment segment, FileChannel file, long length, long lastIndex, Target target)
       throws IOException {
-    long length = length(segment, index);
     // The node is still writing a file without a time. It gets its time when it is full.
     Instant changed = segment.changed().equals(Instant.EPOCH) ? Instant.now() : segment.changed();
-    if (!segment.hasHidden(filter)) {
+    if (!mayHaveHidden(segment)) {
       target.file(segment.name().segmentFile(), changed, out -> copy(file, length, out));
       return;
     }
     long first = filter.instancesFrom();
     SegmentName name = first > segment.base() ? SegmentName.of(first) : segment.name();
-    if (name.base() <= Math.min(index, segment.extent().lastIndex())) {
+    if (name.base() <= lastIndex) {
       target.file(name.segmentFile(), changed, new Filtered(segment, file, length, filter));
     }
   }

@@ -276,7 +276,7 @@ public final class Metrics {
   /** Gauge: size of the event journal in bytes, by tag {@link #PARTITION}. */
   public static final String JOURNAL_BYTES = "distric.journal.bytes";
 
-  /** Gauge: 1 while this node fails to copy an erasure to the backup target, else 0. */
+  /** Gauge: 1 while this node has yet to copy an erasure to the backup target, else 0. */
   public static final String BACKUP_ERASURES_FAILING = "distric.backup.erasures.failing";
 
   /** Gauge: 1 if {@code journal.retention} is an upper limit; 0 if only full files are deleted. */

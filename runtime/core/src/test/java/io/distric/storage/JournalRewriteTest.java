@@ -112,10 +112,14 @@ final class JournalRewriteTest {
     }
   }
 
-  private void assertBackup(FileJournal journal, Path backup) throws IOException {
-    JournalCopy.write(
-        journal,
-        model.index,
+  private JournalCopy copy(FileJournal journal) throws IOException {
+    JournalCopy copy = new JournalCopy(journal);
+    copy.open(model.index);
+    return copy;
+  }
+
+  private void write(JournalCopy copy, Path backup) throws IOException {
+    copy.writeTo(
         (name, _, content) -> {
           try (OutputStream out =
               Files.newOutputStream(Files.createDirectories(backup).resolve(name))) {
@@ -123,6 +127,31 @@ final class JournalRewriteTest {
           }
         });
     JournalCopy.complete(backup, 0, model.index);
+  }
+
+  @Test
+  void shouldCopyTheRecordsThatAreErasedDuringABackup() throws IOException {
+    try (FileJournal journal = model.open(dir())) {
+      // given
+      model.fill(50, journal);
+      write(copy(journal), root.resolve("before"));
+      JournalCopy running = copy(journal);
+
+      // when
+      model.erase(70, journal);
+      journal.rewrite();
+      write(running, root.resolve("during"));
+
+      // then
+      try (FileJournal before = model.open(root.resolve("before"));
+          FileJournal during = model.open(root.resolve("during"))) {
+        assertEquals(JournalModel.events(before), JournalModel.events(during));
+      }
+    }
+  }
+
+  private void assertBackup(FileJournal journal, Path backup) throws IOException {
+    write(copy(journal), backup);
     model.assertStored(backup);
     try (FileJournal restored = model.open(backup)) {
       model.assertShown(restored);

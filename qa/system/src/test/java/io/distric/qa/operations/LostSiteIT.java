@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.qa.fixtures.FreePorts;
 import io.distric.qa.fixtures.JavaCommand;
+import io.distric.qa.fixtures.LocalNode;
 import io.distric.qa.fixtures.TestAuthority;
 import io.distric.storage.DurableFile;
 import io.distric.verticle.cli.Console;
@@ -84,7 +85,12 @@ final class LostSiteIT {
       DurableFile.deleteAll(data(n));
     }
     assertTrue(run(fromGuide("backup verify")).contains("default, pay, shop"));
-    run(fromGuide("backup restore"));
+    String lost =
+        new JsonObject(run(fromGuide("backup list") + " -o json").lines().findFirst().orElseThrow())
+            .getString("cluster");
+    backUpAnEmptyNode();
+    assertEquals(1, new Console().run(fromGuide("backup restore")));
+    run(fromGuide("backup restore") + " --cluster " + lost);
     startAll(tls);
     request(fromGuide("namespace place"));
 
@@ -96,7 +102,7 @@ final class LostSiteIT {
     }
     awaitGoodBackup();
     assertEquals(
-        2,
+        3,
         run(fromGuide("backup list"))
             .lines()
             .filter(it -> it.endsWith(" old.") || it.endsWith(" ones."))
@@ -147,6 +153,17 @@ final class LostSiteIT {
       Process process = coordinators.get(coordinators.size() - 3 + n);
       await("coordinator " + n, () -> !process.isAlive() || status(ready) == 200);
       assertTrue(process.isAlive(), Files.readString(dir.resolve("n" + n + ".log")));
+    }
+  }
+
+  private void backUpAnEmptyNode() throws IOException, InterruptedException {
+    String[] keys = {
+      "backup.target", dir.resolve("backups").toString(),
+      "backup.keyFile", dir.resolve("backup.key").toString(),
+      "backup.every", "1s"
+    };
+    try (var _ = LocalNode.start(dir.resolve("empty"), "rules: []", keys)) {
+      awaitGoodBackup();
     }
   }
 

@@ -152,6 +152,30 @@ final class ScheduledBackupTest {
   }
 
   @Test
+  @Tag("all")
+  void shouldNotMistakeAnEmptyClusterOrAnEmptyFolderForTheRealOne() throws Exception {
+    // given
+    try (var _ = start("old", "30d")) {
+      awaitBackup();
+    }
+    String lost = rows("").getFirst().getString("cluster");
+
+    // when
+    try (LocalNode empty = start("empty", "30d")) {
+      await("its backup", () -> doctor(empty).contains("the last good backup is "));
+    }
+
+    // then
+    assertContains("--cluster", run(1, restore("new")));
+    run(0, restore("new") + " --cluster " + lost);
+    Files.move(target, dir.resolve("unmounted"));
+    try (LocalNode node = start("empty", "30d")) {
+      await("the finding", () -> doctor(node).contains("Check that the target is mounted"));
+      assertFalse(Files.exists(target));
+    }
+  }
+
+  @Test
   void shouldNotStartWithoutItsKey() throws IOException {
     Files.delete(key);
 

@@ -55,22 +55,79 @@ public record BackupList(BackupTarget target, List<BackupName> names) {
     return names.stream().map(BackupName::cluster).distinct().toList();
   }
 
+  /** Returns the backups that began before a time. */
+  public BackupList before(Instant time, Instant now) throws IOException {
+    List<BackupName> earlier = new ArrayList<>();
+    for (BackupName name : names) {
+      if (name.began().isBefore(time) || timeOf(target, name, now).isBefore(time)) {
+        earlier.add(name);
+      }
+    }
+    return new BackupList(target, earlier);
+  }
+
+  /** After a clock was ahead, the ids stay in the future, and only the manifests have the time. */
+  static Instant timeOf(BackupTarget target, BackupName name, Instant now) throws IOException {
+    try {
+      return name.began().isAfter(now) ? new StoredBackup(target, name).time() : name.began();
+    } catch (UnusableObjectException _) {
+      return name.began();
+    }
+  }
+
   /**
    * Returns the newest backup that has nothing from a time on; empty if there is none.
    *
-   * @throws IOException if its manifest cannot be read, or if another cluster wrote to the target
-   *     at the same time, so that the operator has to choose
+   * @throws IOException if its manifest cannot be read, or if the operator has to choose a cluster
    */
   public Optional<StoredBackup> newestBefore(Instant time) throws IOException {
-    BackupList earlier = only(name -> name.began().isBefore(time));
-    for (BackupName name : earlier.names) {
-      earlier.requireSuccession(name.cluster());
+    requireOneOrigin();
+    for (BackupName name : names) {
+      requireSuccession(name.cluster());
       StoredBackup backup = open(name);
       if (backup.time().isBefore(time)) {
         return Optional.of(backup);
       }
     }
     return Optional.empty();
+  }
+
+  /**
+   * A node that starts on an empty disk after a loss writes the newest backup, without the data.
+   */
+  private void requireOneOrigin() throws IOException {
+    List<String> clusters = clusters();
+    if (clusters.size() < 2) {
+      return;
+    }
+    Set<String> origins = new HashSet<>();
+    List<String> choices = new ArrayList<>();
+    for (String cluster : clusters) {
+      Row row = only(it -> it.cluster().equals(cluster)).newestUndamaged();
+      if (row.state != State.OTHER_KEY) {
+        origins.add(row.backup.map(it -> it.info().origin()).orElse(cluster));
+        String size =
+            row.backup
+                .map(it -> "%d bytes at %s".formatted(it.bytes(), it.time()))
+                .orElse("damaged");
+        choices.add("%s (%s)".formatted(cluster, size));
+      }
+    }
+    if (origins.size() > 1) {
+      throw new IOException(
+          ("'%s' has backups of clusters with different data: %s. The newest can be that of a node"
+                  + " that was started empty. Choose one with --cluster")
+              .formatted(target, String.join(", ", choices)));
+    }
+  }
+
+  /** Returns the newest row with an undamaged manifest; if there is none, the oldest. */
+  private Row newestUndamaged() throws IOException {
+    Row row = read(names.getFirst());
+    for (int next = 1; row.state == State.DAMAGED && next < names.size(); next++) {
+      row = read(names.get(next));
+    }
+    return row;
   }
 
   /** A restored cluster follows its origin. If both went on, the newest may be that of a test. */

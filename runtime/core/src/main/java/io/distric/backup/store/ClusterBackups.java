@@ -98,6 +98,27 @@ public record ClusterBackups(BackupTarget target, String cluster) {
     return new Base(BackupName.NO_BASE, Manifest.EMPTY);
   }
 
+  /**
+   * Throws unless this node sees the place and has the key that the backups of its cluster have.
+   */
+  public void requireReadable() throws IOException {
+    if (!base(names(BackupName.MANIFESTS)).id.equals(BackupName.NO_BASE)) {
+      return;
+    }
+    List<BackupName> running = names(BackupName.RUNNING);
+    if (running.isEmpty()) {
+      throw new IOException(
+          "'%s' has no backup of this cluster. Check that all coordinators reach the same target"
+              .formatted(target));
+    }
+    var _ = target.get(running.getFirst().marker());
+  }
+
+  /** Returns the folder of the manifests in the target. */
+  public String manifests() {
+    return BackupName.MANIFESTS + cluster;
+  }
+
   private void requireComplete(BackupName name, Manifest manifest) throws IOException {
     if (!names(BackupName.RUNNING).contains(name) || !isComplete(manifest)) {
       throw new IOException(

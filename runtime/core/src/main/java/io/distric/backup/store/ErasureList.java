@@ -32,13 +32,16 @@ public record ErasureList(BackupTarget target, String origin) {
     return target.names(FOLDER).stream().anyMatch(NAME.asMatchPredicate());
   }
 
-  /** Reads all erasures that have the key of a target, and throws if one is damaged. */
-  public static void verify(BackupTarget target) throws IOException {
+  /**
+   * Reads all erasures, and throws if one is damaged, or if one of some origins has another key.
+   */
+  public static void verify(BackupTarget target, Set<String> origins) throws IOException {
     for (String name : target.names(FOLDER).stream().filter(NAME.asMatchPredicate()).toList()) {
       try {
         var _ = read(target, name);
       } catch (UnusableObjectException unusable) {
-        if (unusable.reason() != UnusableObjectException.Reason.OTHER_KEY) {
+        if (unusable.reason() != UnusableObjectException.Reason.OTHER_KEY
+            || origins.stream().anyMatch(origin -> name.startsWith(FOLDER + origin + "/"))) {
           throw unusable;
         }
       }

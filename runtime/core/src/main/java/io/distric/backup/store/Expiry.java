@@ -21,6 +21,9 @@ record Expiry(ClusterBackups backups, Instant now) {
   /** After this time, a backup without a manifest counts as abandoned. */
   static final Duration RUNNING_MAX = Duration.ofDays(1);
 
+  /** A leap of the clock counts as at most this, until the backups after it cover a day. */
+  private static final Duration LEAP_MAX = Duration.ofDays(2);
+
   private static final Pattern OBJECT = Pattern.compile(".*/(%s)-\\d+.*".formatted(BackupName.ID));
 
   void run(Duration keep) throws IOException {
@@ -60,7 +63,7 @@ record Expiry(ClusterBackups backups, Instant now) {
 
   private void deleteManifests(Duration keep) throws IOException {
     List<BackupName> names = backups.names(BackupName.MANIFESTS);
-    List<BackupName> old = names.stream().skip(1).filter(it -> isOlder(it, keep)).toList();
+    List<BackupName> old = old(names, keep);
     if (old.isEmpty()) {
       return;
     }
@@ -70,6 +73,36 @@ record Expiry(ClusterBackups backups, Instant now) {
         backups.target().delete(name.manifest());
       }
     }
+  }
+
+  /** Returns the old backups, the newest first. */
+  private List<BackupName> old(List<BackupName> names, Duration keep) throws IOException {
+    Instant trusted = trustedNow(names);
+    int from = names.size();
+    for (int at = names.size() - 1; at > 0; at--) {
+      Instant time = BackupList.timeOf(backups.target(), names.get(at), now);
+      if (Duration.between(time, trusted).compareTo(keep) > 0) {
+        // This includes earlier backups with a time in the future.
+        from = at;
+      } else if (!time.isAfter(now)) {
+        break;
+      }
+    }
+    return names.subList(from, names.size());
+  }
+
+  /** A clock that is ahead for a while must not make all backups look old. */
+  private Instant trustedNow(List<BackupName> names) {
+    if (names.isEmpty() || names.getFirst().began().isAfter(now.plus(LEAP_MAX))) {
+      // The clock has been corrected, and the ids say nothing about it.
+      return now;
+    }
+    return names.stream()
+        .filter(it -> isOlder(it, Duration.ofDays(1)))
+        .findFirst()
+        .map(it -> it.began().plus(LEAP_MAX))
+        .filter(now::isAfter)
+        .orElse(now);
   }
 
   /** Returns the id of the newest backup that has all namespaces and objects, or an empty text. */

@@ -12,6 +12,8 @@ import java.io.InputStream;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.Iterator;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A backup in a target, whose manifest was read. Thread-safe. */
@@ -58,6 +60,11 @@ public final class StoredBackup implements BackupSource {
         .map(part -> part.info().created())
         .max(Comparator.naturalOrder())
         .orElseThrow();
+  }
+
+  /** Returns the origins of its namespaces. */
+  public Set<String> origins() {
+    return manifest.parts().stream().map(part -> part.info().origin()).collect(Collectors.toSet());
   }
 
   @Override

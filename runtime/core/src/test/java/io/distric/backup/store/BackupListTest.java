@@ -67,6 +67,34 @@ final class BackupListTest {
   }
 
   @Test
+  void shouldAskForTheClusterIfOneHasStartedEmpty() throws Exception {
+    // given
+    rig.write(0, "lost");
+
+    // when
+    new ClusterBackups(rig.target, "b")
+        .write(at(1), () -> {}, upload -> upload.part(TargetRig.info(at(1), "").withOrigin("new")));
+
+    // then
+    String message = assertThrows(IOException.class, rig::newest).getMessage();
+    assertTrue(message.matches(".*b \\(0 bytes at .*, a \\(.*--cluster"), message);
+    BackupList earlier = BackupList.of(rig.target).before(at(1), at(2));
+    assertEquals(List.of("lost"), read(earlier.newestBefore(at(1)).orElseThrow()));
+  }
+
+  @Test
+  void shouldChooseByTimeAfterTheClockWasAhead() throws IOException {
+    rig.write(0, "0");
+    rig.write(500_000, "ahead");
+    rig.write(2, "2");
+    rig.write(4, "4");
+
+    BackupList earlier = BackupList.of(rig.target).before(at(3), at(5));
+
+    assertEquals(List.of("2"), read(earlier.newestBefore(at(3)).orElseThrow()));
+  }
+
+  @Test
   void shouldShowWhichBackupsCannotBeUsed() throws IOException {
     // given
     rig.write(0, "a");

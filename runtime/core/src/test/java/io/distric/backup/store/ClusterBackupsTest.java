@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
@@ -85,6 +86,48 @@ final class ClusterBackupsTest {
     // then
     assertEquals(List.of(List.of("shared", "5", "12"), List.of("shared", "14")), rig.all());
     assertEquals(4 + 1, rig.names("objects/").size());
+  }
+
+  @Test
+  void shouldKeepItsPeriodIfTheClockIsAheadForAWhile() throws IOException {
+    // given
+    int day = 24 * 60;
+    Duration keep = Duration.ofDays(10);
+    rig.write(0, "0");
+    rig.write(day, "1");
+
+    // when
+    for (int minute : List.of(365 * day, 365 * day + 15)) {
+      rig.write(minute, "ahead");
+      rig.backups.deleteOld(at(minute), keep);
+    }
+
+    // then
+    assertEquals(4, rig.all().size());
+    for (int later : List.of(2, 8, 13)) {
+      rig.write(later * day, "" + later);
+      rig.backups.deleteOld(at(later * day), keep);
+    }
+    assertEquals(List.of(List.of("8"), List.of("13")), rig.all());
+  }
+
+  @Test
+  void shouldNoticeAnotherPlaceOrKeyThanThatOfTheBackups() throws IOException {
+    // given
+    BackupKey wrong = BackupKey.create(dir.resolve("wrong.key"));
+    BackupTarget other =
+        new BackupTarget("store", new MemoryStore(rig.objects, (_, _) -> {}), wrong);
+    assertThrows(IOException.class, rig.backups::requireReadable);
+
+    // when
+    rig.write(0, "a");
+    other.put("erasures/own/e-1", new byte[1]);
+
+    // then
+    rig.backups.requireReadable();
+    assertThrows(IOException.class, new ClusterBackups(other, "a")::requireReadable);
+    ErasureList.verify(rig.target, Set.of("foreign"));
+    assertThrows(IOException.class, () -> ErasureList.verify(rig.target, Set.of("own")));
   }
 
   @Test

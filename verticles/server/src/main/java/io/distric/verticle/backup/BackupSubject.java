@@ -20,7 +20,7 @@ public final class BackupSubject implements Subject {
     this.namespace = namespace;
     this.others = others;
     this.backup = new NodeBackup(namespace, facts, others);
-    this.erasures = new ErasureUpload(namespace, others::target);
+    this.erasures = new ErasureUpload(namespace, others::own);
     erasures.start();
   }
 

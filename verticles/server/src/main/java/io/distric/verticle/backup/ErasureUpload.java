@@ -1,6 +1,6 @@
 package io.distric.verticle.backup;
 
-import io.distric.backup.store.BackupTarget;
+import io.distric.backup.store.ClusterBackups;
 import io.distric.backup.store.ErasureList;
 import io.distric.command.Erasure;
 import io.distric.job.NextRound;
@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Copies the erasures of a namespace to the backup target, while this node leads its first
- * partition. Confined to its job, except for {@link #awaitCopy}.
+ * partition. Confined to its job, except for {@link #awaitCopy} and its gauge.
  */
 final class ErasureUpload {
 
@@ -32,7 +32,7 @@ final class ErasureUpload {
   private static final long POLL_MILLIS = 20;
 
   private final RunningNamespace namespace;
-  private final Supplier<Optional<BackupTarget>> target;
+  private final Supplier<Optional<ClusterBackups>> backups;
 
   /** The ids of the erasures that the target has. */
   private final Set<String> copied = ConcurrentHashMap.newKeySet();
@@ -41,22 +41,22 @@ final class ErasureUpload {
   private List<Erasure> complete = List.of();
 
   private long compareAt = System.nanoTime();
-  private volatile boolean failing;
+  private boolean failing;
 
   /**
    * Creates the work of a namespace.
    *
-   * @param target returns the target, when the node has opened it
+   * @param backups returns the backups of the cluster, when it uses the target of this node
    */
-  ErasureUpload(RunningNamespace namespace, Supplier<Optional<BackupTarget>> target) {
+  ErasureUpload(RunningNamespace namespace, Supplier<Optional<ClusterBackups>> backups) {
     this.namespace = namespace;
-    this.target = target;
+    this.backups = backups;
   }
 
   /** Starts the job if the cluster has a target. */
   void start() {
     if (namespace.config.backup().enabled()) {
-      namespace.registry.gauge(Metrics.BACKUP_ERASURES_FAILING, this, it -> it.failing ? 1 : 0);
+      namespace.registry.gauge(Metrics.BACKUP_ERASURES_FAILING, this, it -> it.isBehind() ? 1 : 0);
       var _ = namespace.jobs.start("erasure-upload", RunsOn.PLATFORM_THREAD, this::round);
     }
   }
@@ -83,14 +83,20 @@ final class ErasureUpload {
     return namespace.table.leads() && !namespace.partitions.isHeld();
   }
 
+  /** Does not ask the store, which can hang. */
+  private boolean isBehind() {
+    return works()
+        && namespace.partitions.machine(0).engine().erasures().list().stream()
+            .anyMatch(erasure -> !copied.contains(erasure.id()));
+  }
+
   private NextRound round() throws InterruptedException {
-    BackupTarget store = target.get().orElse(null);
-    if (store == null || !works()) {
+    if (!works()) {
       failing = false;
       return IDLE;
     }
     try {
-      copy(store, namespace.partitions.machine(0).engine());
+      copy(namespace.partitions.machine(0).engine());
       failing = false;
       return IDLE;
     } catch (IOException failed) {
@@ -109,13 +115,20 @@ final class ErasureUpload {
   }
 
   @SuppressWarnings("ReferenceEquality") // the state returns the same list until it changes
-  private void copy(BackupTarget store, PartitionEngine engine) throws IOException {
+  private void copy(PartitionEngine engine) throws IOException {
     List<Erasure> erasures = engine.erasures().list();
     boolean compares = System.nanoTime() - compareAt >= 0;
     if (erasures.isEmpty() || (erasures == complete && !compares)) {
       return;
     }
-    ErasureList list = new ErasureList(store, engine.origin());
+    ClusterBackups own =
+        backups
+            .get()
+            .orElseThrow(
+                () ->
+                    new IOException("the cluster does not use the backup.target of this node yet"));
+    own.requireReadable();
+    ErasureList list = new ErasureList(own.target(), engine.origin());
     if (engine.erasures().list() != erasures) {
       // The state may have been reset, and then has another origin. The next round follows soon.
       return;

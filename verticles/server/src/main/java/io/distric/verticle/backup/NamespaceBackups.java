@@ -3,7 +3,7 @@ package io.distric.verticle.backup;
 import io.distric.access.NamespaceInfo;
 import io.distric.access.Tickets;
 import io.distric.api.ProblemCode;
-import io.distric.backup.store.BackupTarget;
+import io.distric.backup.store.ClusterBackups;
 import io.distric.backup.store.Upload;
 import io.distric.verticle.cluster.NamespaceDirectory.Holder;
 import io.distric.verticle.entrance.Fronts;
@@ -22,10 +22,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Gets the backups of the namespaces for a backup of the cluster: from this node if it serves them,
@@ -50,7 +50,7 @@ public final class NamespaceBackups {
   /** By the ids of the namespaces. */
   private final Map<String, NodeBackup> local = new ConcurrentHashMap<>();
 
-  private volatile @Nullable BackupTarget target;
+  private volatile Supplier<Optional<ClusterBackups>> own = Optional::empty;
 
   public NamespaceBackups(Fronts fronts, Tickets tickets, InstantSource clock) {
     this.clock = clock;
@@ -58,13 +58,13 @@ public final class NamespaceBackups {
     this.fronts = fronts;
   }
 
-  /** Returns the target of the cluster, when this node has opened it. */
-  Optional<BackupTarget> target() {
-    return Optional.ofNullable(target);
+  /** Returns the backups of the cluster; empty until it uses the target of this node. */
+  Optional<ClusterBackups> own() {
+    return own.get();
   }
 
-  void share(BackupTarget opened) {
-    target = opened;
+  void share(Supplier<Optional<ClusterBackups>> backups) {
+    own = backups;
   }
 
   /** Uses a namespace of this node until the result is closed. */

@@ -3,7 +3,6 @@ package io.distric.verticle.backup;
 import io.distric.access.NamespaceInfo;
 import io.distric.api.ProblemCode;
 import io.distric.backup.BackupInfo;
-import io.distric.backup.BackupOutput;
 import io.distric.backup.BackupWriter;
 import io.distric.backup.NamespaceBudget;
 import io.distric.backup.store.Upload;
@@ -24,10 +23,10 @@ import io.distric.verticle.running.RunningNamespace;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.OutputStream;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -57,6 +56,7 @@ final class NodeBackup implements BackupRoutes.Source {
   private final Partitions partitions;
   private final FactsLog facts;
   private final Scope scope;
+  private final Path data;
   private final NamespaceBackups others;
 
   /** Empty for {@code default}. */
@@ -68,6 +68,7 @@ final class NodeBackup implements BackupRoutes.Source {
     this.partitions = running.partitions;
     this.facts = facts;
     this.scope = running.config.scope();
+    this.data = Path.of(running.config.node().data());
     this.others = others;
     this.namespace = running.config.scope().isDefault() ? "" : running.config.scope().name();
   }
@@ -75,26 +76,23 @@ final class NodeBackup implements BackupRoutes.Source {
   @Override
   public void writeTo(OutputStream out, BackupRoutes.Order order)
       throws IOException, InterruptedException {
-    Map<String, StateCopy> copies = new LinkedHashMap<>();
-    try {
+    try (NamespaceCopy copies = new NamespaceCopy()) {
       Plan plan = copy(order, copies);
       BackupWriter backup = new BackupWriter(out, plan.info);
-      write(plan.info, copies, backup);
+      copies.writeTo(backup, plan.info.created());
       for (NamespaceInfo other : plan.contained) {
         add(backup, other, plan.info.created(), order);
       }
       backup.finish();
-    } finally {
-      copies.values().forEach(StateCopy::close);
     }
   }
 
   /** Does the same as {@link #writeTo} for a target. Leaves out namespaces that fail. */
   void upload(Upload upload, BackupRoutes.Order order) throws IOException, InterruptedException {
-    Map<String, StateCopy> copies = new LinkedHashMap<>();
-    try {
+    try (NamespaceCopy copies = new NamespaceCopy()) {
       Plan plan = copy(order, copies);
-      write(plan.info, copies, upload.part(plan.info));
+      copies.store(data);
+      copies.writeTo(upload.part(plan.info), plan.info.created());
       for (NamespaceInfo other : plan.contained) {
         try {
           others.upload(other, upload, order);
@@ -105,24 +103,29 @@ final class NodeBackup implements BackupRoutes.Source {
           upload.skip(other.name(), FailureText.of(failed));
         }
       }
-    } finally {
-      copies.values().forEach(StateCopy::close);
     }
   }
 
   /** The description of a backup, and the other namespaces that it must have. */
   private record Plan(BackupInfo info, List<NamespaceInfo> contained) {}
 
-  /** Adds each copy of a log to a map, so that the caller can close it. */
-  private Plan copy(BackupRoutes.Order order, Map<String, StateCopy> copies)
+  /** Fills a copy, which the caller closes. */
+  private Plan copy(BackupRoutes.Order order, NamespaceCopy copies)
       throws IOException, InterruptedException {
     List<SupervisedGroup> logs = confirmedLogs();
     Map<String, NamespaceInfo> listed = listed();
+    for (int p = 0; order.history() && p < partitions.size(); p++) {
+      copies.journals.add(new JournalCopy(partitions.journal(p)));
+    }
     Map<String, BackupInfo.Position> positions = new TreeMap<>();
     for (ReplicaGroup group : logs) {
       StateCopy copy = replicas.copy(group.name());
-      copies.put(group.name(), copy);
+      copies.states.put(group.name(), copy);
       positions.put(group.name(), new BackupInfo.Position(copy.term(), copy.index()));
+    }
+    for (int p = 0; p < copies.journals.size(); p++) {
+      var at = Objects.requireNonNull(positions.get(Partitions.group(p)), "each has a log");
+      copies.journals.get(p).open(at.index());
     }
     // The copy of the catalog has the list, which must name the same namespaces as the backup.
     if (!ids(listed.values()).equals(ids(listed().values()))) {
@@ -140,25 +143,7 @@ final class NodeBackup implements BackupRoutes.Source {
             namespace,
             ids(contained),
             NamespaceBudget.of(scope));
-    return new Plan(info, contained);
-  }
-
-  /** Closes each copy when it is written, so that a slow receiver keeps less memory in use. */
-  private void write(BackupInfo info, Map<String, StateCopy> copies, BackupOutput backup)
-      throws IOException {
-    for (String log : List.copyOf(copies.keySet())) {
-      try (StateCopy copy = Objects.requireNonNull(copies.remove(log), "the name is a key")) {
-        backup.addLog(log, info.created(), copy.state()::writeTo);
-      }
-    }
-    for (int p = 0; info.history() && p < partitions.size(); p++) {
-      int partition = p;
-      var at = Objects.requireNonNull(info.logs().get(Partitions.group(p)), "each has a log");
-      JournalCopy.write(
-          partitions.journal(p),
-          at.index(),
-          (name, changed, content) -> backup.addJournal(partition, name, changed, content));
-    }
+    return new Plan(info.withOrigin(partitions.machine(0).engine().origin()), contained);
   }
 
   private Map<String, NamespaceInfo> listed() {

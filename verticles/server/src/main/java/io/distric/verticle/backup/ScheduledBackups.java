@@ -12,6 +12,7 @@ import io.distric.verticle.node.FailureText;
 import io.distric.verticle.running.RunningNamespace;
 import io.micrometer.core.instrument.Gauge;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -60,7 +61,7 @@ final class ScheduledBackups {
     requireOutsideOfData(home.config);
     this.target = BackupTarget.open(config);
     home.resources.add("backup target", target);
-    others.share(target);
+    others.share(this::own);
     gauge(Metrics.BACKUP_AGE, () -> Math.max(0, age().toSeconds()));
     gauge(Metrics.BACKUP_INTERVAL, config.every()::toSeconds);
     gauge(Metrics.BACKUP_SAVED, () -> state().filter(BackupState::saved).isPresent() ? 1 : 0);
@@ -137,6 +138,7 @@ final class ScheduledBackups {
   private BackupState write(ClusterBackups backups, BackupState state) throws InterruptedException {
     Instant began = Instant.now();
     try {
+      requireMounted(backups, state);
       ClusterBackups.Written written =
           backups.write(began, new Pace(), upload -> backup.upload(upload, EVERYTHING));
       LOG.info(
@@ -150,6 +152,20 @@ final class ScheduledBackups {
           : state.failed(logged(lacking(written.skipped())), Instant.now());
     } catch (IOException | RuntimeException failed) {
       return state.failed(logged("the last backup failed: " + reason(failed)), Instant.now());
+    }
+  }
+
+  /** Without its mount, the path of a folder leads to the local disk. */
+  private void requireMounted(ClusterBackups backups, BackupState state) throws IOException {
+    if (config.isS3() || !state.saved()) {
+      return;
+    }
+    Path earlier = Path.of(config.target(), backups.manifests());
+    if (!Files.isDirectory(earlier)) {
+      throw new IOException(
+          ("the folder '%s' with the earlier backups is missing on %s. Check that the target is"
+                  + " mounted. If you have deleted the backups, create this folder")
+              .formatted(earlier, home.identity.nodeId()));
     }
   }
 

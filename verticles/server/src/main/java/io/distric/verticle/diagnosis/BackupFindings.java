@@ -1,5 +1,6 @@
 package io.distric.verticle.diagnosis;
 
+import io.distric.config.NodeConfig;
 import io.distric.dsl.value.Times;
 import io.distric.verticle.diagnosis.Diagnosis.Report;
 import java.time.Duration;
@@ -9,11 +10,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Finds scheduled backups that are late. */
+/** Finds scheduled backups that are late or unsafe. */
 public final class BackupFindings {
 
   /** Beginning of the failures that the cluster stores. */
   static final String FAILURE = "the last backup ";
+
+  static final String UNENCRYPTED =
+      "scheduled backups get the namespaces that the leader lacks without encryption";
 
   private static final String AGE = "distric_backup_age";
   private static final String INTERVAL = "distric_backup_interval";
@@ -57,6 +61,16 @@ public final class BackupFindings {
         true,
         what,
         "remove the cause; the cluster tries again by itself, at most backup.every later");
+  }
+
+  /** Finds namespaces that can cross the network without the TLS that the nodes have. */
+  static Optional<Finding> transport(NodeConfig config, int namespaces, int coordinators) {
+    boolean plain = config.backup().enabled() && config.tls().enabled() && !config.http().tls();
+    return plain && namespaces > 1 && coordinators > 1
+        ? Optional.of(
+            new Finding(
+                false, UNENCRYPTED, "set http.tls, unless each namespace is on all coordinators"))
+        : Optional.empty();
   }
 
   /** Returns whether the cluster has stored a failure. */

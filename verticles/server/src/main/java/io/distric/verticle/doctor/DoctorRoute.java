@@ -125,11 +125,19 @@ record DoctorRoute(
     }
     findings.add(new SecretReport(Json.parseObject(secretReport.toString())));
     findings.addPauses(Json.parseObject(pauses.list(Findings.PAUSES_MAX).toString()));
+    addBackups(cluster, answers, findings);
+    return findings.list();
+  }
+
+  private void addBackups(JsonObject cluster, Coordinators.Answers answers, Findings findings) {
     BackupState.of(namespace)
         .map(BackupState::failure)
         .filter(failure -> !failure.isEmpty())
         .ifPresent(findings::addBackupFailure);
-    return findings.list();
+    findings.addBackupTransport(
+        namespace.config,
+        cluster.getJsonArray("namespaces", new JsonArray()).size(),
+        answers.byNode().size() + answers.missing().size());
   }
 
   /** The answer of an older release has no faults. */

@@ -173,7 +173,7 @@ public final class BackupCommand implements CliCommand {
     try (BackupTarget target = targets.open(place)) {
       StoredBackup backup = targets.choose(target);
       if (verb == Verb.verify) {
-        ErasureList.verify(target);
+        ErasureList.verify(target, backup.origins());
       }
       read(terminal, backup.with(session.erasures().of(target, terminal::print)));
       terminal.print(

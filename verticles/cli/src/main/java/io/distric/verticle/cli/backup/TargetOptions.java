@@ -96,10 +96,9 @@ final class TargetOptions {
     }
     BackupList found =
         all.only(
-            name ->
-                name.cluster().startsWith(cluster)
-                    && (id.isEmpty() || name.id().equals(id))
-                    && name.began().isBefore(end));
+                name ->
+                    name.cluster().startsWith(cluster) && (id.isEmpty() || name.id().equals(id)))
+            .before(end, Instant.now());
     if (found.names().isEmpty()) {
       throw noMatch(target);
     }
