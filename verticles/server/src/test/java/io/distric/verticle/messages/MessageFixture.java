@@ -1,9 +1,7 @@
 package io.distric.verticle.messages;
 
 import io.distric.catalog.CatalogService;
-import io.distric.catalog.runs.UnmatchedMessages;
 import io.distric.config.NodeConfig;
-import io.distric.config.Scope;
 import io.distric.dsl.ast.Dialects;
 import io.distric.facts.FactsLog;
 import io.distric.storage.FileHistory;
@@ -12,6 +10,7 @@ import io.distric.verticle.gateway.PartitionGateway;
 import io.distric.verticle.route.BlockingReads;
 import io.distric.verticle.route.Routes;
 import java.util.List;
+import java.util.Optional;
 
 /** Creates the routes of this package without a node. */
 public final class MessageFixture {
@@ -27,7 +26,7 @@ public final class MessageFixture {
         new MessageRoutes(
             gateway,
             new FileHistory(List.of(), 1),
-            new UnmatchedMessages(0, Scope.NODE),
+            _ -> Optional.empty(),
             facts,
             catalog.explainer(new Dialects(false)),
             config));
