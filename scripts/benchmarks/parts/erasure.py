@@ -43,7 +43,8 @@ class Erasure:
     def __init__(self, node: Node, customer: str) -> None:
         self._port = node.port
         self._began = self._polled = time.monotonic()
-        self._id = web.post(node.port, "/api/v1/erasures", {"label": f"customer:{customer}"})["id"]
+        action = web.post(node.port, "/api/v1/erasures", {"label": f"customer:{customer}"})
+        self._id = action["bulk_action_id"]
         self.hidden = self.purged = 0.0
 
     def is_running(self) -> bool:
