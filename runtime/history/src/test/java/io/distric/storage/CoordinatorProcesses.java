@@ -144,9 +144,9 @@ final class CoordinatorProcesses implements AutoCloseable {
     return client.send(request.build(), BodyHandlers.ofString(StandardCharsets.ISO_8859_1));
   }
 
-  /** Returns the lines of a stream with all stored events. */
-  Stream<String> stream(int n) throws IOException, InterruptedException {
-    URI uri = uri(n, "/api/v1/stream?format=cloudevents&from=start");
+  /** Returns the lines of a stream from {@code start}, or after a cursor. */
+  Stream<String> stream(int n, String from) throws IOException, InterruptedException {
+    URI uri = uri(n, "/api/v1/stream?format=cloudevents&from=" + from);
     HttpRequest request = HttpRequest.newBuilder(uri).header("Accept", "text/event-stream").build();
     return client.send(request, BodyHandlers.ofLines()).body();
   }

@@ -117,6 +117,8 @@ final class ErasureFaultsTest {
         LocalCluster.await("the history", () -> mark.tables(database).size() == 2);
         assertTrue(mark.isIn(backup(0)));
         Map<String, String> neighbours = neighbours(0);
+        List<JsonObject> told = neighbourEvents(0, "start");
+        String cursor = told.getFirst().getString("id");
 
         // when
         eraseWithKills(trip);
@@ -126,6 +128,9 @@ final class ErasureFaultsTest {
         for (int n : cluster.running()) {
           assertHidden(n);
           assertEquals(neighbours, neighbours(n));
+          assertEquals(contents(told), contents(neighbourEvents(n, "start")));
+          assertEquals(
+              contents(told.subList(1, told.size())), contents(neighbourEvents(n, cursor)));
         }
         JsonObject again = message("placed", MARK, "a1");
         assertTrue(again.getBoolean("duplicate"), again::encode);
@@ -247,7 +252,7 @@ final class ErasureFaultsTest {
       String answer = cluster.text(n, "GET", path, "");
       assertFalse(answer.contains(MARK), path + answer);
     }
-    assertFalse(events(n).toString().contains(MARK), "the events");
+    assertFalse(events(n, "start").toString().contains(MARK), "the events");
     assertFalse(mark.isIn(backup(n)), "the backup");
   }
 
@@ -256,13 +261,13 @@ final class ErasureFaultsTest {
   }
 
   /** Reads the stored events, up to new ones in all partitions. */
-  private List<JsonObject> events(int n) throws Exception {
+  private List<JsonObject> events(int n, String from) throws Exception {
     Set<String> awaited = new TreeSet<>();
     for (char key = 'a'; key < 'i'; key++) {
       awaited.add(message("end", "", key + "-end-" + ends++).getString("message_id"));
     }
     List<JsonObject> events = new ArrayList<>();
-    try (Stream<String> lines = cluster.stream(n)) {
+    try (Stream<String> lines = cluster.stream(n, from)) {
       Iterator<String> data = lines.filter(line -> line.startsWith("data: ")).iterator();
       while (!awaited.isEmpty()) {
         JsonObject event = new JsonObject(data.next().substring("data: ".length()));
@@ -284,13 +289,20 @@ final class ErasureFaultsTest {
     return found;
   }
 
-  /** Returns the instances and events of the neighbour. The id of an event is its cursor. */
-  private Map<String, String> neighbours(int n) throws Exception {
+  private Map<String, String> neighbours(int n) {
     Map<String, String> found = instances(n);
-    events(n).forEach(event -> found.put(event.getString("id"), event.encode()));
     found.values().removeIf(text -> !text.contains(NEIGHBOUR));
-    assertTrue(found.size() > 10, found::toString);
+    assertTrue(found.size() > 3, found::toString);
     return found;
+  }
+
+  private List<JsonObject> neighbourEvents(int n, String from) throws Exception {
+    return events(n, from).stream().filter(it -> it.encode().contains(NEIGHBOUR)).toList();
+  }
+
+  /** An id is a cursor, which also says how far the stream has read the other partition. */
+  private static List<String> contents(List<JsonObject> events) {
+    return events.stream().map(it -> it.copy().putNull("id").encode()).sorted().toList();
   }
 
   /** The coordinators compare the hashes of their states, and report a difference. */
