@@ -76,7 +76,7 @@ def heap_during_backups(run: Run, node: Node) -> float:
             if len(samples) >= HEAP_SAMPLES:
                 return max(samples)
             restart(run, node, settings(run, "1h"))
-        time.sleep(0.05 if len(samples) < HEAP_SAMPLES else 2)
+        time.sleep(0.05 if len(samples) < HEAP_SAMPLES else 40)
     raise BenchmarkError(f"no backup has ended within {BACKUP_SECONDS_MAX} s")
 
 

@@ -80,7 +80,7 @@ final class RouteReferenceTest {
 
   private static String roles(JsonObject operation) {
     if (!operation.containsKey("x-roles")) {
-      return "needs no key";
+      return "needs no role";
     }
     List<String> roles = new ArrayList<>();
     operation.getJsonArray("x-roles").forEach(role -> roles.add((String) role));
