@@ -94,8 +94,9 @@ final class LegacyDoubts {
       }
       boolean undone = runs.undone().size() > 0;
       boolean fromFirstRound =
-          node.work() instanceof PlanNode.Repeat
+          node.work() instanceof PlanNode.Repeat loop
               && task.stage() == Stage.FAILED
+              && !(runs.failure() == null && NestedSteps.keepsRounds(loop, task))
               && runs.next() > 0
               && !canContinue(runs.stopped().get(runs.next() - 1));
       if (undone || fromFirstRound || runs.hasDroppedEffects()) {

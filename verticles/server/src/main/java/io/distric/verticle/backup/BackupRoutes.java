@@ -94,8 +94,8 @@ final class BackupRoutes implements Routes {
 
   /** The ticket of a coordinator gives rights in only one namespace, but serves the cluster. */
   private static boolean isScheduled(Call call) {
-    return call.request().getParam("ticket") != null
-        && call.client().name().equals(Client.WITH_NODE_KEY);
+    return call.client().name().equals(Client.WITH_NODE_KEY)
+        && call.request().getParam("ticket") != null;
   }
 
   /** The admins of a namespace must not keep a backup of the cluster from getting its part. */
