@@ -36,6 +36,18 @@ record ErasureStores(RunningNamespace namespace, OtherCopies copies) {
           "earlier backups, and copies outside of the cluster: at receivers of webhooks and"
               + " streams, workers, brokers and collectors of traces");
 
+  private static final Note NEEDS_LABEL =
+      Note.of(
+          "other_selector",
+          "instances whose message has no subject: erase them by their label. Values of windows and"
+              + " live tables under other keys, such as an IBAN: erase each key as a subject");
+
+  private static final Note NEEDS_SUBJECT =
+      Note.of(
+          "other_selector",
+          "other messages that only got a reply or counted in a window, and live rows: erase them"
+              + " by their subject");
+
   /** The numbers and the notes of a result. */
   record Report(Map<String, Long> found, List<Note> notes) {}
 
@@ -77,6 +89,11 @@ record ErasureStores(RunningNamespace namespace, OtherCopies copies) {
           Note.of(
               "folder",
               "old data in %s of coordinator %s".formatted(folder, namespace.identity.nodeId())));
+    }
+    if (erasure.kind() == Erasure.Kind.SUBJECT) {
+      notes.add(NEEDS_LABEL);
+    } else if (copies.hasFacts()) {
+      notes.add(NEEDS_SUBJECT);
     }
     notes.add(OUTSIDE);
     Map<String, Long> counts = new LinkedHashMap<>(found.counts());

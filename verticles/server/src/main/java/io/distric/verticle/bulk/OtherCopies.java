@@ -54,6 +54,11 @@ public final class OtherCopies {
             .toText());
   }
 
+  /** Returns whether the namespace can store messages and values that belong to no instance. */
+  boolean hasFacts() {
+    return facts.log().isInUse();
+  }
+
   /** Finds the copies, and erases them unless this is a dry run. Can be repeated. */
   CopyReport erase(Erasure erasure, Erased erased, boolean dryRun) throws InterruptedException {
     CopyReport report = new CopyReport();

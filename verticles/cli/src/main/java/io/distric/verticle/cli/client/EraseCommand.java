@@ -75,7 +75,7 @@ public final class EraseCommand implements CliCommand {
     BulkReport report = new BulkReport(session.terminal(), output, actions);
     String id = actions.erase(dryRun ? request.dryRun() : request).id();
     if (!dryRun) {
-      session.terminal().err().println("erasure " + id + " goes on without this command");
+      session.terminal().err().println("erasure " + id + " has begun; Ctrl-C does not stop it");
     }
     BulkAction result = actions.awaitHidden(id, report::progress);
     var _ = report.show(result);
