@@ -67,6 +67,7 @@ final class SubjectErasureTest {
           dry.contains("kept messages: 3\n  window keys in spent: 1\n  live rows in profiles: 1\n"),
           dry);
       assertTrue(dry.contains("not erased: values in window 'pairs'"), dry);
+      assertTrue(dry.contains("not erased: instances whose message has no subject"), dry);
       assertTrue(answers(node).contains("MARK-3"));
       assertFalse(filesWithMark().isEmpty());
 

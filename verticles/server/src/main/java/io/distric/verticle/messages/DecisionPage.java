@@ -61,7 +61,7 @@ final class DecisionPage {
       notes.add(
           "messages with a reply, a window or a live row were deleted up to "
               + Instant.ofEpochMilli(messages.droppedUntil())
-              + "; see facts.keptBytesMax");
+              + "; see journal.retention and facts.keptBytesMax");
     }
     messages
         .since(
