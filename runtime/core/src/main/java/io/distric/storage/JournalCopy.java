@@ -11,19 +11,20 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Instant;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 
 /**
  * The journal of a partition at one moment, for a backup. The node can append to the journal, erase
- * in it and rewrite it at the same time. Confined to one thread.
+ * in it and rewrite it at the same time. Confined to one thread, but any thread can close it, which
+ * makes the writing fail.
  */
 public final class JournalCopy implements Closeable {
 
   private final FileJournal journal;
   private final JournalFilter filter;
-  private final Deque<Opened> files = new ArrayDeque<>();
+  private final Queue<Opened> files = new ConcurrentLinkedQueue<>();
 
   /** The first bytes of a segment's file, which stay readable when the file is deleted. */
   private record Opened(Segment segment, FileChannel file, long length, long lastIndex) {}
@@ -82,8 +83,7 @@ public final class JournalCopy implements Closeable {
 
   /** Writes and closes the opened files. */
   public void writeTo(Target target) throws IOException {
-    while (!files.isEmpty()) {
-      Opened next = files.remove();
+    for (Opened next : files) {
       try (FileChannel file = next.file) {
         write(next.segment, file, next.length, next.lastIndex, target);
       }
@@ -92,8 +92,8 @@ public final class JournalCopy implements Closeable {
 
   @Override
   public void close() throws IOException {
-    while (!files.isEmpty()) {
-      files.remove().file.close();
+    for (Opened each : files) {
+      each.file.close();
     }
   }
 

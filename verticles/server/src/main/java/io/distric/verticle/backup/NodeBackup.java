@@ -15,6 +15,7 @@ import io.distric.replica.StateCopy;
 import io.distric.replica.SupervisedGroup;
 import io.distric.storage.JournalCopy;
 import io.distric.verticle.data.DataFolder;
+import io.distric.verticle.data.DiskWatch;
 import io.distric.verticle.data.Partitions;
 import io.distric.verticle.node.FailureText;
 import io.distric.verticle.node.ProductVersion;
@@ -57,6 +58,8 @@ final class NodeBackup implements BackupRoutes.Source {
   private final FactsLog facts;
   private final Scope scope;
   private final Path data;
+  private final DiskWatch disk;
+  private final long freeSpaceMin;
   private final NamespaceBackups others;
 
   /** Empty for {@code default}. */
@@ -69,6 +72,8 @@ final class NodeBackup implements BackupRoutes.Source {
     this.facts = facts;
     this.scope = running.config.scope();
     this.data = Path.of(running.config.node().data());
+    this.disk = running.shared.disk();
+    this.freeSpaceMin = running.config.replica().freeSpaceMin();
     this.others = others;
     this.namespace = running.config.scope().isDefault() ? "" : running.config.scope().name();
   }
@@ -79,7 +84,9 @@ final class NodeBackup implements BackupRoutes.Source {
     try (NamespaceCopy copies = new NamespaceCopy()) {
       Plan plan = copy(order, copies);
       BackupWriter backup = new BackupWriter(out, plan.info);
-      copies.writeTo(backup, plan.info.created());
+      try (var _ = disk.closeWhenFull(copies::giveUp)) {
+        copies.writeTo(backup, plan.info.created());
+      }
       for (NamespaceInfo other : plan.contained) {
         add(backup, other, plan.info.created(), order);
       }
@@ -91,8 +98,10 @@ final class NodeBackup implements BackupRoutes.Source {
   void upload(Upload upload, BackupRoutes.Order order) throws IOException, InterruptedException {
     try (NamespaceCopy copies = new NamespaceCopy()) {
       Plan plan = copy(order, copies);
-      copies.store(data);
-      copies.writeTo(upload.part(plan.info), plan.info.created());
+      try (var _ = disk.closeWhenFull(copies::giveUp)) {
+        copies.store(data, freeSpaceMin);
+        copies.writeTo(upload.part(plan.info), plan.info.created());
+      }
       for (NamespaceInfo other : plan.contained) {
         try {
           others.upload(other, upload, order);

@@ -4,12 +4,14 @@ import io.distric.job.Jobs;
 import io.distric.job.NextRound;
 import io.distric.job.RunsOn;
 import io.distric.telemetry.Health;
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -31,6 +33,7 @@ public final class DiskWatch implements BooleanSupplier {
   private final Path dir;
   private final long freeSpaceMin;
   private final Map<Retention, Semaphore> retentions = new ConcurrentHashMap<>();
+  private final Set<Closeable> openFiles = ConcurrentHashMap.newKeySet();
   private volatile boolean full;
   private volatile long free = Long.MAX_VALUE;
 
@@ -88,15 +91,35 @@ public final class DiskWatch implements BooleanSupplier {
     };
   }
 
-  private NextRound checkAndRetain() {
+  /**
+   * Closes files when the disk is nearly full, before any data is deleted: an open file keeps its
+   * space after its deletion. Closing the result ends this.
+   */
+  public Closeable closeWhenFull(Closeable files) {
+    openFiles.add(files);
+    return () -> openFiles.remove(files);
+  }
+
+  NextRound checkAndRetain() {
     try {
-      check();
+      if (check() && !openFiles.isEmpty()) {
+        openFiles.forEach(this::close);
+        check();
+      }
     } catch (IOException gone) {
       // The replicated logs report a missing folder.
       return CHECKED;
     }
     retentions.forEach(this::retain);
     return CHECKED;
+  }
+
+  private void close(Closeable files) {
+    try {
+      files.close();
+    } catch (IOException failed) {
+      LOG.warn("Closing files in {} failed, and is tried again: {}", dir, failed.toString());
+    }
   }
 
   private void retain(Retention retention, Semaphore turn) {
