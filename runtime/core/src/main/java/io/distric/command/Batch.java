@@ -28,6 +28,17 @@ public record Batch(int size, int max, long quietMillis, long withinMillis) {
     return size + " " + max + " " + quietMillis + " " + withinMillis;
   }
 
+  /**
+   * Returns the fields that tell an erasure that the restart of an instance has several items. With
+   * {@link Field#BATCH}, the restart would collect further ones.
+   */
+  public static TaggedFields ofRestart(TaggedFields ended) {
+    Batch batch = of(ended);
+    return (batch != null && batch.size > 1) || ended.text(Field.REPEATED_BATCH) != null
+        ? TaggedFields.NONE.with(Field.REPEATED_BATCH, "")
+        : TaggedFields.NONE;
+  }
+
   /** Reads the batch of an instance. Returns null if it has none. */
   public static @Nullable Batch of(TaggedFields fields) {
     String text = fields.text(Field.BATCH);

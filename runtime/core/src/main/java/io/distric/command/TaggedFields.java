@@ -42,6 +42,8 @@ public final class TaggedFields {
     BATCH(150, true),
     /** The further senders of a batch, and those of changed inputs. See {@link Starter}. */
     BATCH_SENDERS(151, true),
+    /** Present if an instance repeats a batch with several items, see {@link Batch}. */
+    REPEATED_BATCH(270),
     /** Time in milliseconds after a start in which no instance with the same key starts. */
     COOLDOWN(152, true),
     /** The time for which a schedule planned the message, see {@link PlannedTime}. */

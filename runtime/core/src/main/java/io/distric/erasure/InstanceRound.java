@@ -196,15 +196,10 @@ final class InstanceRound {
     // Items of other people can join before the cancellation.
     boolean grows = candidate.delayed && treatment != ErasureSearch.Open.END_AT_REST;
     if (batch != null && (batch.size() > 1 || grows)) {
-      // All items of a batch have its business key.
-      String key = candidate.key();
-      boolean own =
-          (!grows && messages.size() >= batch.size())
-              || (named && key != null && erasure.hasValue(key));
-      if (!own) {
-        selection.leave(Remainder.BATCH, candidate.id);
-      }
-      return own;
+      return isOwnBatch(candidate, named, grows, messages.size() >= batch.size());
+    }
+    if (candidate.parent == null && candidate.fields.text(Field.REPEATED_BATCH) != null) {
+      return isOwnBatch(candidate, named, false, followsSelected(candidate));
     }
     // The run of a message can also name the instance that has prevented its start.
     boolean started = messages.contains(candidate.messageId) || messages.isEmpty();
@@ -213,6 +208,25 @@ final class InstanceRound {
       return false;
     }
     return true;
+  }
+
+  /**
+   * Returns whether all items of a batch or its restart belong to the erasure. Names it otherwise.
+   *
+   * @param fromSelected whether all items come from selected messages or a selected batch
+   */
+  private boolean isOwnBatch(
+      Candidate candidate, boolean named, boolean grows, boolean fromSelected) {
+    // All items have the subject and the business key of a batch, but only the first its labels.
+    boolean allItems =
+        (named && erasure.kind() == Erasure.Kind.SUBJECT)
+            || (fromSelected && !isOfAnother(candidate));
+    String key = candidate.key();
+    boolean own = (!grows && allItems) || (named && key != null && erasure.hasValue(key));
+    if (!own) {
+      selection.leave(Remainder.BATCH, candidate.id);
+    }
+    return own;
   }
 
   private boolean followsSelected(Candidate candidate) {

@@ -1,5 +1,6 @@
 package io.distric.erasure;
 
+import static io.distric.command.Erasure.Kind.BUSINESS_KEY;
 import static io.distric.command.Erasure.Kind.LABEL;
 import static io.distric.command.Erasure.Kind.MESSAGE;
 import static io.distric.command.Erasure.Kind.SUBJECT;
@@ -41,6 +42,11 @@ final class ErasureReachTest {
         }
       }
       workflow transfer { task credit: message.send { message_id: "sent-1" } }
+      workflow digest { labels { customer: input.items[0] } task echo: good {} }
+      workflow twice {
+        task one: message.send { message_id: "sent-1" }
+        task two: message.send { message_id: "sent-2" }
+      }
       workflow sale { key input.id  wait paid: signal("paid") }
       """;
 
@@ -165,6 +171,87 @@ final class ErasureReachTest {
     assertEquals(Set.of(first, second, third), instances(found));
   }
 
+  @Test
+  void shouldLeaveAndNameTheRestartsOfAMixedBatch() throws Exception {
+    // given
+    UUID batch = digest("shop", "c-7", "c-8");
+    UUID second = restartDigest(batch);
+    UUID third = restartDigest(second);
+
+    // when
+    Findings found = rig.eraser(LABEL, "customer", "c-7").search(false);
+
+    // then
+    assertEquals(Set.of(), instances(found));
+    assertEquals(Map.of(Remainder.BATCH, Set.of(batch, second, third)), found.remainders());
+    assertEquals(
+        Set.of(batch, second, third),
+        instances(rig.eraser(BUSINESS_KEY, "digest", "all").search(false)));
+  }
+
+  @Test
+  void shouldEraseABatchOfOneSubjectWithoutItsMessages() throws Exception {
+    // given: the rig finds no message by its subject
+    UUID batch = digest("shop", "c-7", "c-7");
+    UUID restart = restartDigest(batch);
+
+    // when
+    Findings found = rig.erase(SUBJECT, "", "c-7");
+
+    // then
+    assertEquals(Set.of(batch, restart), instances(found));
+    assertEquals(Map.of(), found.remainders());
+  }
+
+  @Test
+  void shouldLeaveAFilledBatchWithAnotherSubject() throws Exception {
+    // given
+    UUID own = rig.send("m1", subject("c-7"), rig.run("twice", "{}")).instances().getFirst();
+    UUID batch = digest(Client.WORKFLOWS, "c-9", "c-9");
+
+    // when
+    Findings found = rig.eraser(SUBJECT, "", "c-7").search(false);
+
+    // then
+    assertEquals(Set.of(own), instances(found));
+    assertEquals(Map.of(Remainder.BATCH, Set.of(batch)), found.remainders());
+  }
+
+  @Test
+  void shouldEraseTheRestartOfAnErasedBatch() throws Exception {
+    // given
+    UUID own = rig.start("m1", "twice", "{}");
+    UUID batch = digest(Client.WORKFLOWS, "c-7", "c-7");
+    UUID restart = restartDigest(batch);
+
+    // when
+    Findings found = rig.erase(MESSAGE, "", "m1");
+
+    // then
+    assertEquals(Set.of(own, batch, restart), instances(found));
+    assertEquals(Map.of(), found.remainders());
+  }
+
+  private UUID digest(String client, String first, String second) {
+    rig.send(client, "sent-1", subject(first), batchRun("digest", first));
+    UUID batch =
+        rig.send(client, "sent-2", subject(second), batchRun("digest", second))
+            .instances()
+            .getFirst();
+    rig.apply(1, new Command.Advance());
+    return batch;
+  }
+
+  private UUID restartDigest(UUID id) throws IOException {
+    TaggedFields ended = rig.data.history().find(id).orElseThrow().fields();
+    TaggedFields fields =
+        Batch.ofRestart(ended)
+            .with(Field.BUSINESS_KEY, "all")
+            .with(Field.SUBJECT, ended.text(Field.SUBJECT));
+    Command.Run run = rig.run("digest", "{'items':['c-7','any']}");
+    return rig.send(Starter.RETRIES, Starter.RETRY_PREFIX + id, fields, run).instances().getFirst();
+  }
+
   private UUID restart(UUID ended) {
     return rig.send(Starter.RETRIES, Starter.RETRY_PREFIX + ended, NONE, rig.run("plain", "{}"))
         .instances()
@@ -172,11 +259,13 @@ final class ErasureReachTest {
   }
 
   private UUID item(String id, String customer) {
-    Command.Run run =
-        rig.run("payouts", "{'items':['" + customer + "']}")
-            .with(Field.BUSINESS_KEY, "all")
-            .with(Field.BATCH, new Batch(1, 2, 1000, 1000).toText());
-    return rig.send(id, subject(customer), run).instances().getFirst();
+    return rig.send(id, subject(customer), batchRun("payouts", customer)).instances().getFirst();
+  }
+
+  private Command.Run batchRun(String workflow, String customer) {
+    return rig.run(workflow, "{'items':['" + customer + "']}")
+        .with(Field.BUSINESS_KEY, "all")
+        .with(Field.BATCH, new Batch(1, 2, 1000, 1000).toText());
   }
 
   private static TaggedFields subject(String value) {

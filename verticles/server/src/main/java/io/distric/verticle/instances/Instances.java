@@ -9,7 +9,9 @@ import io.distric.api.Problem;
 import io.distric.api.ProblemCode;
 import io.distric.api.Receipt;
 import io.distric.api.Status;
+import io.distric.command.Batch;
 import io.distric.command.Command;
+import io.distric.command.EngineFeature;
 import io.distric.command.Entry;
 import io.distric.command.MoveOptions;
 import io.distric.command.Pause;
@@ -287,6 +289,9 @@ public final class Instances {
             .with(Field.BUSINESS_KEY, ended.fields().text(Field.BUSINESS_KEY))
             .with(Field.SUBJECT, ended.fields().text(Field.SUBJECT))
             .with(Field.KEY_LIMIT, ended.fields().text(Field.KEY_LIMIT));
+    if (queries.supports(EngineFeature.ERASURE)) {
+      fields = fields.with(Batch.ofRestart(ended.fields()));
+    }
     InboundMessage message =
         new InboundMessage(
             0,
