@@ -12,6 +12,19 @@ public record FirstCopy(long bodyHash, long catalogVersion) {
     return bodyHash == 0;
   }
 
+  /** Returns whether the hash covers all values. */
+  boolean isWhole() {
+    return !isErased() && !PartialHash.isPartial(bodyHash);
+  }
+
+  /**
+   * Returns whether rules have evaluated a message with the same id on a replica that lacked this
+   * copy. Its hash then does not tell whether it is a repetition.
+   */
+  public boolean wasUnknownFor(long hash, long version) {
+    return !PartialHash.areComparable(bodyHash, hash) && !isFromOtherRules(hash, version);
+  }
+
   /**
    * Returns whether a message with the same id counts as a repetition, because the rules have
    * changed which fields they remove. The two hashes then cover different fields.

@@ -58,9 +58,27 @@ public final class JsonHash {
     if (!omitted.isWhole() && scanner.at(at) == '{') {
       return object(at + 1, omitted, path);
     }
-    var _ = value(at);
     omissions += path | 1;
-    return OMITTED;
+    return OMITTED + readParts(omitted, at);
+  }
+
+  /** Hashes the read values in an omitted one, but never a whole object. Returns 0 without any. */
+  private long readParts(@Nullable OmittedFields omitted, int from) throws MalformedJson {
+    int at = scanner.blank(from);
+    if (omitted == null || scanner.at(at) != '{') {
+      long value = value(at);
+      return omitted != null && omitted.isRead() ? value : 0;
+    }
+    long sum = 0;
+    at = scanner.blank(at + 1);
+    while (scanner.at(at) != '}') {
+      long key = text(at);
+      long parts = readParts(omitted.field(key), scanner.blank(position) + 1);
+      sum += parts == 0 ? 0 : mix(key, parts);
+      at = afterComma();
+    }
+    position = at + 1;
+    return sum;
   }
 
   private long value(int from) throws MalformedJson {

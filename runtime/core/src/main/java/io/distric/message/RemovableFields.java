@@ -74,13 +74,15 @@ public final class RemovableFields {
   /** Returns the fields of all schemas, except those that a window of the model stores. */
   public OmittedFields notStoredByWindows(Model model) {
     Set<List<String>> rest = new HashSet<>(paths);
+    Set<List<String>> read = new HashSet<>();
     if (!rest.isEmpty()) {
       WindowDefinition.all(model).stream()
           .flatMap(RemovableFields::stored)
           .flatMap(expression -> ReadPaths.of(expression).stream())
-          .forEach(path -> rest.remove(SubjectFields.names(path)));
+          .forEach(path -> read.add(SubjectFields.names(path)));
     }
-    return OmittedFields.of(rest);
+    rest.removeAll(read);
+    return OmittedFields.of(rest, read);
   }
 
   private static Stream<Expr> stored(WindowDefinition window) {
@@ -105,9 +107,10 @@ public final class RemovableFields {
           bySchema.values().stream().anyMatch(it -> partial(body, it) == first.bodyHash());
       return repeats ? first.bodyHash() : partial(body, omitted);
     }
-    if (!lostValues) {
+    if (!lostValues || (first != null && first.isWhole())) {
       return body.hash(null);
     }
+    // A whole hash can have the mark of a partial one by chance.
     return first != null && first.bodyHash() == body.hash(null)
         ? first.bodyHash()
         : partial(body, omitted);

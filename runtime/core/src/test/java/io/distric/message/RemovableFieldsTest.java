@@ -65,6 +65,45 @@ final class RemovableFieldsTest {
     assertNotEquals(hash(PAYMENT, omitted), hash(PAYMENT.replace(":1", ":9000"), omitted));
   }
 
+  @Test
+  void shouldLetWindowsCompareOnlyWhatTheyReadOfARemovedObject() {
+    // given
+    String rules =
+        """
+        schema Payment match type == "payment" { user: any }
+        window spent { on Payment  key pay.card.number  over 1h  sum total: pay.amount }
+        rule strip { on Payment  remove pay }
+        """;
+    String body = "{'pay': { 'amount' : 1, 'card':{'number':'N4','cvv':'C9'},'to':{}},'user':'u'}";
+    Model other = model(rules.replace("pay.amount", "pay.fee"));
+
+    // when
+    OmittedFields omitted = new RemovableFields(model(rules)).notStoredByWindows(model(rules));
+
+    // then
+    assertEquals(hash(body, omitted), hash(body.replace("C9", "C8"), omitted));
+    assertEquals(hash(body, omitted), hash(body.replace(",'to':{}", ""), omitted));
+    for (String read : new String[] {"1", "N4", "'u'"}) {
+      assertNotEquals(
+          hash(body, omitted), hash(body.replace(read, read.replaceAll("\\w", "2")), omitted));
+    }
+    assertNotEquals(
+        omitted.fingerprint(), new RemovableFields(other).notStoredByWindows(other).fingerprint());
+  }
+
+  @Test
+  void shouldGiveAComparableHashOnlyIfTheFirstCopyIsKnown() {
+    for (boolean lost : new boolean[] {true, false}) {
+      // given
+      FirstCopy first = new FirstCopy(hash(RULES, PAYMENT, lost, null), 1);
+
+      // when, then
+      assertTrue(first.wasUnknownFor(hash(RULES, PAYMENT, !lost, null), 1));
+      assertFalse(first.wasUnknownFor(hash(RULES, PAYMENT.replace(":1", ":2"), !lost, first), 1));
+    }
+    assertTrue(PartialHash.isPartial(hash(RULES, PAYMENT, true, new FirstCopy(0, 1))));
+  }
+
   private static long hash(String rules, String body, boolean lost, @Nullable FirstCopy first) {
     return new RemovableFields(model(rules)).hash(it -> hash(body, it), "Payment", lost, first);
   }

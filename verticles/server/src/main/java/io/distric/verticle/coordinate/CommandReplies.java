@@ -203,10 +203,27 @@ final class CommandReplies {
    * of the bytes, not of the JSON value. A start by name has no rules, which could have changed.
    */
   private static boolean repeats(Command.AcceptMessage message, long bytesHash, FirstCopy first) {
-    boolean byName = message.matched().isEmpty() && !message.runs().isEmpty();
     return first.bodyHash() != message.bodyHash()
         && (first.bodyHash() == bytesHash
-            || (!byName && first.isFromOtherRules(message.bodyHash(), message.catalogVersion())));
+            || (!isByName(message)
+                && first.isFromOtherRules(message.bodyHash(), message.catalogVersion())));
+  }
+
+  private static boolean isByName(Command.AcceptMessage message) {
+    return message.matched().isEmpty() && !message.runs().isEmpty();
+  }
+
+  /** The advice to use a new id would make an identical repetition run twice. */
+  static Problem ofReusedId(
+      Command.AcceptMessage message, @Nullable FirstCopy first, Outcome.Rejection rejection) {
+    return first != null
+            && !isByName(message)
+            && first.wasUnknownFor(message.bodyHash(), message.catalogVersion())
+        ? ProblemCode.NOT_READY.retry(
+            "this node could not yet compare the message with the first one that had the id '%s'; send it again with the same id"
+                .formatted(message.messageId()),
+            1)
+        : problem(rejection);
   }
 
   private void replyToMessages(
@@ -249,6 +266,8 @@ final class CommandReplies {
               accepted.reply(),
               accepted.violations(),
               accepted.starts());
+      case Outcome.Rejection rejection when rejection.reason() == Outcome.Reason.KEY_REUSED ->
+          ofReusedId(message, firstCopies.apply(message.client(), message.messageId()), rejection);
       case Outcome.Rejection rejection -> problem(rejection);
       case Outcome.Done _ ->
           ProblemCode.INTERNAL.problem(

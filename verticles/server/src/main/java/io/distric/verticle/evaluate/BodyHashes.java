@@ -37,8 +37,12 @@ final class BodyHashes {
     return accepted.takesPartialHashes(partition) ? 0 : whole();
   }
 
-  /** Returns the hash of the reader's last message, which rules have evaluated. */
-  long stored(int partition, String id, @Nullable String schema, FieldChanges changes) {
+  /**
+   * Returns the hash of the reader's last message, which rules have evaluated.
+   *
+   * @param id null for a generated id, which has no first copy; the search takes a lock
+   */
+  long stored(int partition, @Nullable String id, @Nullable String schema, FieldChanges changes) {
     if (removable.isEmpty() || !accepted.takesPartialHashes(partition)) {
       return whole();
     }
@@ -47,6 +51,6 @@ final class BodyHashes {
         omitted -> hash.of(body.bytes(), body.offset(), body.length(), omitted),
         schema,
         !changes.lost().isEmpty(),
-        accepted.find(partition, body.client(), id));
+        id == null ? null : accepted.find(partition, body.client(), id));
   }
 }

@@ -463,7 +463,7 @@ final class Evaluation {
         new Command.AcceptMessage(
             message.client(),
             id,
-            hashes.stored(partition, id, view.schema(), changes),
+            hashes.stored(partition, hasId ? id : null, view.schema(), changes),
             message.key(),
             message.type(),
             now,
