@@ -49,7 +49,8 @@ final class NamespaceRecoveryTest {
     cluster.start(2);
     awaitOutput("distric namespace recover solo", "doctor --namespace solo");
     awaitOutput("n2 has no usable copy", "namespace recover solo");
-    assertSays("Choose among [n1]", refusal("namespace recover solo --from n2 --confirm solo"));
+    // Until n1 has noticed the loss of its majority, the refusal says that the namespace works.
+    awaitOutput("Choose among [n1]", "namespace recover solo --from n2 --confirm solo");
 
     // when
     String recovered = succeed("namespace recover solo --from n1 --confirm solo");
