@@ -3,6 +3,7 @@ package io.distric.client;
 import io.distric.client.model.BulkAction;
 import io.distric.client.model.Erasure;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -43,7 +44,11 @@ public final class BulkActions {
 
   /** Like {@link #await}, but returns as soon as an erasure has hidden its data. */
   public BulkAction awaitHidden(String id, Consumer<BulkAction> progress) {
-    return await(id, progress, action -> action.erasure().filter(Erasure::isHidden).isPresent());
+    Set<String> hidden = Set.of("purging", "purged");
+    return await(
+        id,
+        progress,
+        action -> action.erasure().map(Erasure::stage).filter(hidden::contains).isPresent());
   }
 
   private BulkAction await(String id, Consumer<BulkAction> progress, Predicate<BulkAction> enough) {

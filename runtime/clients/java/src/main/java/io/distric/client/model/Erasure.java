@@ -15,11 +15,6 @@ public record Erasure(JsonMap json) implements View {
     return json.text("stage");
   }
 
-  /** Whether no read returns the data. The coordinators can still have it on their disks. */
-  public boolean isHidden() {
-    return stage().equals("purging") || stage().equals("purged");
-  }
-
   /** The numbers of the things that were found, such as {@code instances} and {@code messages}. */
   public JsonMap found() {
     return json.object("found");
