@@ -17,6 +17,8 @@
 
   <properties>
     <skipTests>${faults.skip}</skipTests>
+    <!-- All tests need a server, so the quick lane has none. -->
+    <tests.required>false</tests.required>
   </properties>
 
   <dependencyManagement>
