@@ -25,8 +25,8 @@ class Panel:
 
     def rates(self, result: Result) -> Iterator[tuple[str, float]]:
         for label, name in self.bars.items():
-            figure = result.figures[name]
-            yield label, 1e6 / figure.median if figure.unit == "µs" else figure.median
+            if figure := result.figures.get(name):
+                yield label, 1e6 / figure.median if figure.unit == "µs" else figure.median
 
 
 PANELS = (

@@ -97,8 +97,7 @@ def measure(part: Part, options: Options) -> results.Result:
         part.measure(Run(options, folder, result))
     finally:
         result.save(folder)
-    # A table that names a missing figure must fail here, before the result is published.
-    pages.block(part.name, {part.name: result})
+    pages.check_complete(result)
     return result
 
 

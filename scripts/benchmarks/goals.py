@@ -1,16 +1,17 @@
 """The goals for speed and availability."""
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable
 from dataclasses import dataclass
 
-from benchmarks.results import Figure
-
-Figures = Mapping[str, Figure]
+from benchmarks.results import NOT_MEASURED, Figures, shown
 
 
 @dataclass(frozen=True)
 class Goal:
-    """`result` names figures of the part, like the table of a part."""
+    """`result` names figures of the part, like the table of a part.
+
+    `is_reached` is not called while one of these figures is missing.
+    """
 
     part: str
     question: str
@@ -19,8 +20,11 @@ class Goal:
     is_reached: Callable[[Figures], bool]
 
     def row(self, figures: Figures) -> str:
-        reached = "yes" if self.is_reached(figures) else "**no**"
-        return f"| {self.question} | {self.result.format_map(figures)} | {self.goal} | {reached} |"
+        result = shown(self.result, figures)
+        reached = ""
+        if result != NOT_MEASURED:
+            reached = "yes" if self.is_reached(figures) else "**no**"
+        return f"| {self.question} | {result} | {self.goal} | {reached} |"
 
 
 def _p99_below(millis: float) -> Callable[[Figures], bool]:

@@ -7,7 +7,7 @@ from pathlib import Path
 from benchmarks import ROOT, BenchmarkError, chart
 from benchmarks.goals import GOALS
 from benchmarks.parts import PARTS
-from benchmarks.results import Result
+from benchmarks.results import Figures, Result, names, shown
 
 Results = Mapping[str, Result]
 
@@ -56,6 +56,18 @@ def table(head: str, rows: list[str]) -> str:
     return "\n".join([head, "|---" * (head.count("|") - 1) + "|", *rows]) if rows else ""
 
 
+def figures_of(part: str, results: Results) -> Figures:
+    return results[part].figures if part in results else {}
+
+
+def check_complete(result: Result) -> None:
+    """Fails if a run has not recorded a figure that its table or one of its goals names."""
+    templates = [PARTS[result.part].table, *(it.result for it in GOALS if it.part == result.part)]
+    missing = sorted(names("".join(templates)) - set(result.figures))
+    if missing:
+        raise BenchmarkError(f"the part {result.part} has not recorded {', '.join(missing)}")
+
+
 def goals(results: Results) -> str:
     """Returns the table that a run prints at its end. No document has it."""
     rows = [goal.row(results[goal.part].figures) for goal in GOALS if goal.part in results]
@@ -75,9 +87,8 @@ def runs(results: Results) -> str:
 
 def headlines(results: Results) -> str:
     rows = [
-        f"| {question} | {nodes} | {result.format_map(results[part].figures)} |"
+        f"| {question} | {nodes} | {shown(result, figures_of(part, results))} |"
         for part, question, nodes, result in HEADLINES
-        if part in results
     ]
     image = "![One node beside Drools, Restate and others](docs/internals/benchmarks.svg)"
     blocks = image if chart.svg(results) else "", table("| measurement | nodes | result |", rows)
@@ -90,7 +101,7 @@ def block(name: str, results: Results) -> str:
         return summaries[name](results)
     if name not in PARTS:
         raise BenchmarkError(f"a document asks for the figures of '{name}', which is not a part")
-    return PARTS[name].table.strip().format_map(results[name].figures) if name in results else ""
+    return shown(PARTS[name].table.strip(), figures_of(name, results))
 
 
 def filled(text: str, results: Results) -> str:

@@ -5,13 +5,15 @@ import math
 import os
 import re
 import statistics
-from collections.abc import Iterable
+import string
+from collections.abc import Iterable, Mapping
 from dataclasses import asdict, dataclass, field
 from pathlib import Path
 
 from benchmarks import ROOT, BenchmarkError
 
 FOLDER = ROOT / "scripts/benchmarks/results"
+NOT_MEASURED = "not measured"
 
 
 @dataclass(frozen=True)
@@ -48,6 +50,9 @@ class Figure:
         return number + (" " if self.unit[:1] not in ("", "/") else "") + self.unit
 
 
+Figures = Mapping[str, Figure]
+
+
 @dataclass
 class Result:
     """One run of one part."""
@@ -77,6 +82,20 @@ def read_all(folder: Path) -> dict[str, Result]:
         figures = {name: Figure(**values) for name, values in stored.pop("figures").items()}
         results[file.stem] = Result(**stored, figures=figures)
     return results
+
+
+def names(template: str) -> set[str]:
+    """Returns the names of the figures that a template has in braces."""
+    return {name for _, name, _, _ in string.Formatter().parse(template) if name}
+
+
+def shown(template: str, figures: Figures) -> str:
+    """Fills in a table or a cell. A cell that names a missing figure says so instead."""
+
+    def cell(found: re.Match[str]) -> str:
+        return found[0].format_map(figures) if names(found[0]) <= set(figures) else NOT_MEASURED
+
+    return re.sub(r"[^|\s]([^|\n]*[^|\s])?", cell, template)
 
 
 def rounded(value: float) -> str:

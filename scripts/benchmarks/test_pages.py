@@ -1,7 +1,6 @@
 """Tests of the figures in the documents. runtime/clients/python/tools/check runs them."""
 
 import re
-import string
 from dataclasses import replace
 from pathlib import Path
 from xml.etree import ElementTree
@@ -11,7 +10,7 @@ import pytest
 from benchmarks import BenchmarkError, chart, pages, results
 from benchmarks.goals import GOALS
 from benchmarks.parts import PARTS
-from benchmarks.results import Figure, Result
+from benchmarks.results import Figure, Result, names
 
 LOST_WORKER = Result(
     "lost-worker",
@@ -25,6 +24,7 @@ LOST_WORKER = Result(
         "ratio": Figure.of([2.5], ""),
     },
 )
+INCOMPLETE = replace(LOST_WORKER, figures={"few": LOST_WORKER.figures["few"]})
 
 
 def test_documents_and_chart_agree_with_the_saved_results() -> None:
@@ -47,9 +47,22 @@ def test_table_replaces_only_the_text_between_its_markers() -> None:
     )
 
 
-def test_part_without_a_result_is_left_out() -> None:
-    text = "<!-- figures: messages -->\nold\n<!-- end -->"
-    assert pages.filled(text, {}) == "<!-- figures: messages -->\n<!-- end -->"
+def test_part_without_a_result_is_shown_as_not_measured() -> None:
+    assert pages.block("lost-worker", {}).endswith(
+        "| 10 000 | not measured |\n| 1 million | not measured |"
+    )
+
+
+def test_missing_figure_is_shown_as_not_measured() -> None:
+    saved = {"lost-worker": INCOMPLETE}
+    assert pages.block("lost-worker", saved).endswith("(38 to 55) |\n| 1 million | not measured |")
+    assert "| not measured | at most twice |  |" in pages.goals(saved)
+
+
+def test_run_that_has_not_recorded_a_figure_fails() -> None:
+    pages.check_complete(LOST_WORKER)
+    with pytest.raises(BenchmarkError, match="lost-worker has not recorded many, ratio"):
+        pages.check_complete(INCOMPLETE)
 
 
 def test_unknown_marker_is_refused() -> None:
@@ -81,9 +94,6 @@ def test_result_is_read_as_it_was_saved(tmp_path: Path) -> None:
 
 
 def test_headlines_and_chart_use_figures_of_the_tables() -> None:
-    def names(template: str) -> set[str]:
-        return {name for _, name, _, _ in string.Formatter().parse(template) if name}
-
     for part, _, _, result in pages.HEADLINES:
         assert names(result) <= names(PARTS[part].table)
     for panel in chart.PANELS:
