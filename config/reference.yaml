@@ -223,8 +223,9 @@ execute:
   isolationRequired: false
   # Time limit of a task attempt if the workflow does not set one.
   timeout: 5m
-  # Interval at which a worker sends heartbeats. If five are missing and gossip declares the worker
-  # failed, its tasks start again on other workers.
+  # Interval at which a worker sends heartbeats. A coordinator gives no new tasks to a worker that
+  # is silent for 2.5 s more than this, and at least 3.5 s. If five are missing and gossip declares
+  # the worker failed, its tasks start again on other workers.
   heartbeat: 1s
   # How long the running tasks of `distric worker` can finish after SIGTERM; the others start again
   # on other workers.

@@ -242,14 +242,35 @@ public record ClusterStatus(
           workerResources);
     }
 
-    /** Returns the same node with the role and the resources of a coordinator. */
-    public Node with(Coordinator coordinator) {
-      String roles = type.equals("worker") ? "coordinator,worker" : type;
+    /** Returns the node as it is shown while its worker is silent. */
+    public Node silent() {
+      if (!type.equals("worker") || !status.equals("active")) {
+        return this;
+      }
       return new Node(
           id,
-          roles,
+          type,
           address,
-          status,
+          "suspected",
+          lastSeen,
+          capacity,
+          load,
+          zone,
+          version,
+          incarnation,
+          labels,
+          resources);
+    }
+
+    /** Returns the same node with the role and the resources of a coordinator. */
+    public Node with(Coordinator coordinator) {
+      // Without gossip, only heartbeats have described the node. It answers, so it is active.
+      boolean byHeartbeats = type.equals("worker");
+      return new Node(
+          id,
+          byHeartbeats ? "coordinator,worker" : type,
+          address,
+          byHeartbeats ? "active" : status,
           lastSeen,
           capacity,
           load,

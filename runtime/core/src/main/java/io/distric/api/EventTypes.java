@@ -39,6 +39,8 @@ public record EventTypes(List<String> words) {
           "node.joined",
           "node.left",
           "node.refuted",
+          "node.resumed",
+          "node.silent",
           "node.suspected",
           "partition.healed",
           "partition.suspected",

@@ -23,8 +23,9 @@ import java.util.Map;
  *     cannot provide its options {@code isolation} and {@code limits}. If false, it runs without
  *     them, and the log has a warning
  * @param timeout time limit of a task attempt if the workflow does not set one
- * @param heartbeat interval at which a worker sends heartbeats. If five are missing and gossip
- *     declares the worker failed, its tasks start again on other workers
+ * @param heartbeat interval at which a worker sends heartbeats. A coordinator gives no new tasks to
+ *     a worker that is silent for 2.5 s more than this, and at least 3.5 s. If five are missing and
+ *     gossip declares the worker failed, its tasks start again on other workers
  * @param grace how long the running tasks of {@code distric worker} can finish after SIGTERM; the
  *     others start again on other workers
  * @param resultBytesMax maximum size of a task's result; with a larger one, the task fails
@@ -48,6 +49,13 @@ public record ExecuteConfig(
     @Default("") String labels) {
 
   private static final int HEARTBEATS_MISSED_MAX = 5;
+
+  /** The protocol allows this interval to every worker, whatever {@code heartbeat} says. */
+  private static final Duration PROTOCOL_HEARTBEAT = Duration.ofSeconds(1);
+
+  /** A pause of 2 s, and some time for the network. */
+  private static final Duration TOLERATED_DELAY = Duration.ofMillis(2500);
+
   private static final String LABEL = "[A-Za-z_][A-Za-z0-9_]*=[^=]+";
 
   private static final long ISOLATED_BYTES_MIN = 128 << 20;
@@ -82,6 +90,12 @@ public record ExecuteConfig(
    */
   public Duration silenceMax() {
     return heartbeat.multipliedBy(HEARTBEATS_MISSED_MAX);
+  }
+
+  /** Returns the time without a message after which a worker gets no new tasks. */
+  public Duration silentAfter() {
+    boolean longer = heartbeat.compareTo(PROTOCOL_HEARTBEAT) > 0;
+    return (longer ? heartbeat : PROTOCOL_HEARTBEAT).plus(TOLERATED_DELAY);
   }
 
   /** Returns the values in {@code labels} by name. */

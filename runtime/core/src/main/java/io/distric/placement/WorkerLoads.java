@@ -36,6 +36,7 @@ public final class WorkerLoads {
   private final DemandReservations special;
   private final Map<UUID, Running> running = new HashMap<>();
   private final HiddenTypes hidden = new HiddenTypes();
+  private SilentWorkers silent = SilentWorkers.NONE;
   private long turn;
 
   /** Creates an instance without workers. */
@@ -61,6 +62,7 @@ public final class WorkerLoads {
       List<Slots> offered) {
     WorkerSession known =
         sessions.computeIfAbsent(session, name -> new WorkerSession(worker, name));
+    known.silent = silent.contains(worker);
     known.capacity = capacity;
     known.labels = Map.copyOf(labels);
     boolean more = false;
@@ -82,6 +84,21 @@ public final class WorkerLoads {
       more |= full && known.room(type) > 0;
     }
     return more;
+  }
+
+  /**
+   * Gives no tasks to these workers, until the next call. Their running tasks keep their slots.
+   *
+   * @return whether a session has ceased to be silent
+   */
+  public boolean setSilent(SilentWorkers latest) {
+    silent = latest;
+    boolean resumed = false;
+    for (WorkerSession session : sessions.values()) {
+      resumed |= session.silent && !latest.contains(session.worker);
+      session.silent = latest.contains(session.worker);
+    }
+    return resumed;
   }
 
   /** Returns the names of built-in types that workers have offered as types of their own. */

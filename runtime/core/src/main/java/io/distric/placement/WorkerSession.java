@@ -21,6 +21,9 @@ final class WorkerSession {
   /** Usual number of slots for each task type. */
   int capacity;
 
+  /** Whether the worker is one of the {@link SilentWorkers}. */
+  boolean silent;
+
   /** Why {@link FailureWatch} has paused the worker; empty if it has not. */
   String pauseReason = "";
 
@@ -141,7 +144,7 @@ final class WorkerSession {
 
   /** Returns the number of attempts of a type that could start. */
   int room(@Nullable Type type) {
-    if (type == null || type.hidden) {
+    if (type == null || type.hidden || silent) {
       return 0;
     }
     int free = Math.max(0, type.capacity - type.strays - type.running - type.reserved);

@@ -29,6 +29,9 @@ public final class Addresses {
    */
   public static final String LOST_WORKERS = "distric.workers.lost";
 
+  /** Publishes {@code SilentWorkers} when they change. */
+  public static final String SILENT_WORKERS = "distric.workers.silent";
+
   /** Publishes {@code WorkerContacts} several times a second. */
   public static final String WORKER_CONTACTS = "distric.workers.contacts";
 

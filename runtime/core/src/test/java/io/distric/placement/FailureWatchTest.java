@@ -77,6 +77,19 @@ final class FailureWatchTest {
     assertEquals(100, bad.room("t"));
   }
 
+  @Test
+  void shouldUseAPausedWorkerIfTheOthersAreSilent() {
+    // given
+    end(bad, 20, true, 0);
+
+    // when
+    good.silent = true;
+    watch.update(seconds(1));
+
+    // then
+    assertEquals(100, bad.room("t"));
+  }
+
   private void end(WorkerSession session, int tasks, boolean failed, long nanos) {
     for (int i = 0; i < tasks; i++) {
       watch.ended(session, "t", failed, nanos);

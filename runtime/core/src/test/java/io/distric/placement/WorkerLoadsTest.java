@@ -12,6 +12,7 @@ import io.distric.protocol.WorkerHello.Slots;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -308,6 +309,26 @@ final class WorkerLoadsTest {
         List.of(new Entry.SlotReservation("w2", "s2", List.of("a isolated"), 1)), reservations);
     assertFalse(whileBusy);
     assertTrue(loads.hasRoom(List.of(demand)));
+  }
+
+  @Test
+  void shouldPassOverASilentWorkerThatATaskPrefers() {
+    // given
+    TaskDemand demand = new TaskDemand("a", new Locality(false, Map.of("gpu", "yes")));
+    offer("1", 5, "a");
+    labels = Map.of("gpu", "yes");
+    offer("2", 5, "a");
+
+    // when
+    loads.setSilent(new SilentWorkers(Set.of("w2")));
+    List<Entry.SlotReservation> reservations =
+        loads.reserve(0, new LinkedHashMap<>(Map.of(demand, 1)), 100);
+
+    // then
+    assertEquals(List.of("w1"), reservations.stream().map(Entry.SlotReservation::worker).toList());
+    loads.setSilent(new SilentWorkers(Set.of("w1", "w2")));
+    assertFalse(loads.hasRoom(List.of(demand)));
+    assertFalse(loads.hasRoom());
   }
 
   private void offer(String number, int capacity, String... types) {

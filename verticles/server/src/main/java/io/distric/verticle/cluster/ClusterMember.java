@@ -339,6 +339,11 @@ final class ClusterMember implements LocalCoordinator {
   }
 
   @Override
+  public Duration silentAfter() {
+    return config.execute().silentAfter();
+  }
+
+  @Override
   public String leader(int partition) {
     Replicas open = replicas;
     return open == null ? "" : open.group(Partitions.group(partition)).status().leader();

@@ -12,6 +12,7 @@ import io.distric.config.NodeConfig;
 import io.distric.membership.MemberEvent;
 import io.distric.membership.MemberNews;
 import io.distric.partition.PartitionMachine;
+import io.distric.placement.SilentWorkers;
 import io.distric.placement.WorkerContacts;
 import io.distric.protocol.Addresses;
 import io.distric.protocol.CommandResult;
@@ -199,6 +200,8 @@ public final class CoordinateVerticle extends VerticleBase {
         Addresses.COORDINATOR_TASKS, message -> onHeartbeat(message.body()));
     bus.<String>localConsumer(
         Addresses.LOST_WORKERS, message -> leader.onDisconnected(message.body()));
+    bus.<SilentWorkers>localConsumer(
+        Addresses.SILENT_WORKERS, message -> workers.setSilent(message.body()));
     bus.<WorkerContacts>localConsumer(
         Addresses.WORKER_CONTACTS, message -> workers.setContacts(message.body()));
     bus.<MemberNews>localConsumer(

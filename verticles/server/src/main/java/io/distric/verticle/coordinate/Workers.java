@@ -4,6 +4,7 @@ import io.distric.api.TaskDemand;
 import io.distric.api.WorkerFeature;
 import io.distric.command.Command;
 import io.distric.command.Entry;
+import io.distric.placement.SilentWorkers;
 import io.distric.placement.WorkerContacts;
 import io.distric.placement.WorkerLoads;
 import io.distric.protocol.Assignment;
@@ -99,6 +100,11 @@ final class Workers {
   /** Takes over what this node knows about the workers of all coordinators. */
   void setContacts(WorkerContacts latest) {
     contacts = latest;
+  }
+
+  /** Gives no new tasks to these workers, until the next call. Their leases continue. */
+  void setSilent(SilentWorkers silent) {
+    gainedFreeSlots |= loads.setSilent(silent);
   }
 
   /**

@@ -266,7 +266,9 @@ public final class Diagnosis {
     String what =
         "%s %s is %s, last seen at %s"
             .formatted(type, id, node.getString("status"), node.getString("last_seen"));
-    if ("worker".equals(type)) {
+    if ("worker".equals(type) && "suspected".equals(node.getString("status"))) {
+      addHint(what, "check its process, its machine and the network to it");
+    } else if ("worker".equals(type)) {
       addHint(
           what,
           "other workers run its tasks; restart this worker if they are not enough. It stays in"

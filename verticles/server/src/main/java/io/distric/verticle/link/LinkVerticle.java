@@ -4,6 +4,7 @@ import io.distric.access.Client;
 import io.distric.config.ClusterConfig;
 import io.distric.config.ServerConfig;
 import io.distric.grpc.v1.Welcome;
+import io.distric.placement.SilenceWatch;
 import io.distric.placement.WorkerContacts;
 import io.distric.placement.WorkerLists;
 import io.distric.protocol.Addresses;
@@ -202,7 +203,9 @@ public final class LinkVerticle extends VerticleBase implements Relay {
   @Override
   public Future<?> start() {
     workerClients = new WorkerClients(vertx, clock, node, local, addresses(), lease);
-    workerStreams = new WorkerStreams(vertx, clock, session, this::welcome);
+    SilenceWatch watch =
+        new SilenceWatch(local == null ? lease : local.silentAfter(), lease, System.nanoTime());
+    workerStreams = new WorkerStreams(vertx, clock, session, this::welcome, watch);
     EventBus bus = vertx.eventBus();
     bus.<WorkerHello>localConsumer(Addresses.WORKERS, message -> onHeartbeat(message.body()));
     timer = vertx.setPeriodic(STATUS_MILLIS, id -> tick());

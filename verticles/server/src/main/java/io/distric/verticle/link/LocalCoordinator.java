@@ -3,6 +3,7 @@ package io.distric.verticle.link;
 import io.distric.protocol.JournalPart;
 import io.distric.protocol.MemberChange;
 import io.distric.replica.RelayedEntry;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -22,6 +23,9 @@ public interface LocalCoordinator {
 
   /** The maximum size of the result of a task, in bytes. */
   int resultBytesMax();
+
+  /** After this time without a message, a worker gets no new tasks. */
+  Duration silentAfter();
 
   /** The node that leads a partition; empty if none is known. */
   String leader(int partition);

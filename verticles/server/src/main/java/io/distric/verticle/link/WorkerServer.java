@@ -8,9 +8,11 @@ import io.distric.grpc.v1.Reports;
 import io.distric.grpc.v1.Scale;
 import io.distric.grpc.v1.Welcome;
 import io.distric.grpc.v1.WorkerMessage;
+import io.distric.placement.SilenceWatch;
 import io.distric.protocol.Addresses;
 import io.distric.protocol.AssignmentBatch;
 import io.distric.protocol.ReportBatch;
+import io.distric.protocol.WorkerHello;
 import io.distric.verticle.link.wire.StreamSignatures;
 import io.distric.verticle.link.wire.WorkerMessages;
 import io.distric.verticle.vertx.Delivery;
@@ -51,6 +53,7 @@ final class WorkerServer {
   private final InstantSource clock;
   private final String ownSession;
   private final Supplier<Welcome> welcome;
+  private final SilenceWatch watch;
   private final BiFunction<WorkerServer, Hello, String> refusal;
   private final WorkerScope scope;
   private final BooleanSupplier revoked;
@@ -73,6 +76,7 @@ final class WorkerServer {
    *
    * @param ownSession session of the worker in this process
    * @param welcome creates the message that tells workers about this coordinator
+   * @param watch is told about the messages of the worker
    * @param refusal reserves the name of the worker for this stream, or returns why the worker is
    *     refused
    * @param revoked whether the key of the worker has become invalid
@@ -83,6 +87,7 @@ final class WorkerServer {
       InstantSource clock,
       String ownSession,
       Supplier<Welcome> welcome,
+      SilenceWatch watch,
       BiFunction<WorkerServer, Hello, String> refusal,
       WorkerScope scope,
       BooleanSupplier revoked,
@@ -92,6 +97,7 @@ final class WorkerServer {
     this.clock = clock;
     this.ownSession = ownSession;
     this.welcome = welcome;
+    this.watch = watch;
     this.refusal = refusal;
     this.scope = scope;
     this.revoked = revoked;
@@ -156,6 +162,7 @@ final class WorkerServer {
       return;
     }
     heardAt = System.nanoTime();
+    watch.heartbeat(hello.getWorker(), hello.getSlots() != 0, heardAt);
     if (orders.isEmpty()) {
       session = WorkerMessages.session(hello);
       EventBus bus = vertx.eventBus();
@@ -245,6 +252,7 @@ final class WorkerServer {
       stream.refuse("the first message of a worker must be Hello");
       return;
     }
+    watch.reported(WorkerHello.workerOf(session), System.nanoTime());
     ReportBatch batch;
     try {
       batch = WorkerMessages.decode(reports, session);

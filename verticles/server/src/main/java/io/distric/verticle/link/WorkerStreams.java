@@ -4,6 +4,7 @@ import io.distric.grpc.v1.CoordinatorMessage;
 import io.distric.grpc.v1.Hello;
 import io.distric.grpc.v1.Welcome;
 import io.distric.grpc.v1.WorkerMessage;
+import io.distric.placement.SilenceWatch;
 import io.distric.protocol.Addresses;
 import io.distric.protocol.WorkerHello;
 import io.distric.verticle.link.wire.WorkerMessages;
@@ -43,6 +44,7 @@ final class WorkerStreams {
   private final InstantSource clock;
   private final String ownSession;
   private final Supplier<Welcome> welcome;
+  private final SilenceWatch watch;
   private final Set<WorkerServer> open = new LinkedHashSet<>();
 
   /** The stream that had the last heartbeat of a worker, by the name of the worker. */
@@ -60,11 +62,17 @@ final class WorkerStreams {
    * @param ownSession of the worker in this process, which needs no stream
    * @param welcome creates the message that tells workers about this coordinator
    */
-  WorkerStreams(Vertx vertx, InstantSource clock, String ownSession, Supplier<Welcome> welcome) {
+  WorkerStreams(
+      Vertx vertx,
+      InstantSource clock,
+      String ownSession,
+      Supplier<Welcome> welcome,
+      SilenceWatch watch) {
     this.vertx = vertx;
     this.clock = clock;
     this.ownSession = ownSession;
     this.welcome = welcome;
+    this.watch = watch;
   }
 
   /**
@@ -82,6 +90,7 @@ final class WorkerStreams {
             clock,
             ownSession,
             welcome,
+            watch,
             this::refusal,
             scope,
             revoked,
@@ -182,11 +191,15 @@ final class WorkerStreams {
   }
 
   /**
-   * Publishes the sessions that are lost. Call it several times a second.
+   * Publishes the silent workers and the lost sessions. Call it several times a second.
    *
    * @param peers are asked for the sessions that have no stream here
    */
   void check(Collection<PeerClient> peers) {
+    watch
+        .check(System.nanoTime())
+        .ifPresent(
+            silent -> vertx.eventBus().publish(Addresses.SILENT_WORKERS, silent, Delivery.LOCAL));
     Set<String> broken = missing.sessions();
     if (!broken.isEmpty()) {
       connected(broken).forEach(missing::remove);

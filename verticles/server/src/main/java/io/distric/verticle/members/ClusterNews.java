@@ -61,10 +61,7 @@ final class ClusterNews {
                 now.nodes(),
                 namespace.cluster.connected(),
                 leader(now),
-                known.tailMap(NODE).keySet().stream()
-                    .takeWhile(key -> key.startsWith(NODE))
-                    .map(key -> key.substring(NODE.length()))
-                    .collect(Collectors.toSet()),
+                nodeValues(known),
                 NODE,
                 System.nanoTime()));
     addLeaders(now.groups(), known, changes);
@@ -75,6 +72,13 @@ final class ClusterNews {
         var _ = table.put(changes);
       }
     }
+  }
+
+  /** Returns the stored value of each node that has joined, by its id. */
+  private static Map<String, byte[]> nodeValues(SortedMap<String, byte[]> known) {
+    return known.tailMap(NODE).entrySet().stream()
+        .takeWhile(it -> it.getKey().startsWith(NODE))
+        .collect(Collectors.toMap(it -> it.getKey().substring(NODE.length()), Map.Entry::getValue));
   }
 
   /** Returns the leader of the first partition. */

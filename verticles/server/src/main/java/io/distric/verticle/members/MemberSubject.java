@@ -2,6 +2,7 @@ package io.distric.verticle.members;
 
 import io.distric.codec.JsonText;
 import io.distric.config.NodeConfig;
+import io.distric.placement.SilentWorkers;
 import io.distric.protocol.Addresses;
 import io.distric.protocol.WorkerHello;
 import io.distric.verticle.cluster.MemberCommands;
@@ -9,6 +10,7 @@ import io.distric.verticle.route.Routes;
 import io.distric.verticle.running.RunningNamespace;
 import io.distric.verticle.running.Subject;
 import io.distric.verticle.workers.ConnectedWorkers;
+import io.vertx.core.eventbus.EventBus;
 import java.time.Duration;
 import java.util.List;
 
@@ -52,12 +54,11 @@ public final class MemberSubject implements Subject {
 
   /** Begins to publish the events of the cluster, while this node leads the first partition. */
   public void publishEvents() {
-    namespace
-        .loops
-        .vertx()
-        .eventBus()
-        .<WorkerHello>localConsumer(
-            Addresses.WORKERS, hello -> nodeNews.onHeartbeat(hello.body(), System.nanoTime()));
+    EventBus bus = namespace.loops.vertx().eventBus();
+    bus.<WorkerHello>localConsumer(
+        Addresses.WORKERS, hello -> nodeNews.onHeartbeat(hello.body(), System.nanoTime()));
+    bus.<SilentWorkers>localConsumer(
+        Addresses.SILENT_WORKERS, silent -> nodeNews.setSilent(silent.body()));
     namespace.jobs.every("cluster-news", PAUSE, new ClusterNews(namespace, nodeNews)::check);
   }
 }

@@ -6,35 +6,42 @@ import io.distric.command.Command.Notice;
 import io.distric.command.Command.SetValue;
 import io.distric.membership.MemberEvent;
 import io.distric.membership.MemberNews;
+import io.distric.placement.SilentWorkers;
 import io.distric.protocol.WorkerHello;
 import io.distric.verticle.gossip.MemberEventJson;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds nodes that have joined or left the cluster since their last event. Gossip, the connections
- * between coordinators and the heartbeats of workers show which nodes are there.
+ * Finds nodes that have joined, left, become silent or resumed since their last event. Gossip, the
+ * connections between coordinators and the heartbeats of workers show which nodes are there.
  *
- * <p>{@link #onMemberEvent} and {@link #onHeartbeat} are thread-safe, {@link #changes} belongs to
- * one thread.
+ * <p>{@link #changes} belongs to one thread. The other methods are thread-safe.
  */
 final class NodeNews {
 
   static final String JOINED = "node.joined";
   static final String LEFT = "node.left";
   static final String FAILED = "node.failed";
+  static final String SILENT = "node.silent";
+  static final String RESUMED = "node.resumed";
 
   private static final byte[] PRESENT = {'1'};
+  private static final byte[] PRESENT_BUT_SILENT = {'2'};
+
+  /** A new leader may not have found yet that a worker is silent. So it needs a new heartbeat. */
+  private static final long RESUMED_NANOS = TimeUnit.SECONDS.toNanos(2);
+
   private static final long REMEMBERED_NANOS = TimeUnit.HOURS.toNanos(1);
 
   /** The last event of each member that has joined, failed or left, by gossip. */
@@ -48,6 +55,7 @@ final class NodeNews {
 
   private final long silenceNanos;
   private final long failedSilenceNanos;
+  private volatile SilentWorkers silent = SilentWorkers.NONE;
 
   /** Time of the first call of {@link #changes}; null: there was none. */
   private @Nullable Long firstCheckNanos;
@@ -99,13 +107,17 @@ final class NodeNews {
     heartbeats.put(hello.worker(), new Timed<>(hello, nanos));
   }
 
+  void setSilent(SilentWorkers latest) {
+    silent = latest;
+  }
+
   /**
    * Returns the events of nodes, with the values to store.
    *
    * @param members members of the cluster, by gossip
    * @param connected coordinators with a connection to this one
    * @param leader the coordinator that publishes the events
-   * @param known ids of the nodes that have joined, by the stored values
+   * @param known the stored value of each node that has joined, by its id
    * @param key beginning of the keys of these values, which the id follows
    * @param nanos current time, by {@link System#nanoTime}
    */
@@ -113,7 +125,7 @@ final class NodeNews {
       List<Node> members,
       List<String> connected,
       String leader,
-      Set<String> known,
+      Map<String, byte[]> known,
       String key,
       long nanos) {
     if (firstCheckNanos == null) {
@@ -126,12 +138,14 @@ final class NodeNews {
       if (known.isEmpty() && node.id().equals(leader)) {
         // The first leader of a cluster has not joined it.
         changes.add(new SetValue(key + node.id(), PRESENT, null));
-      } else if (!known.contains(node.id())) {
+      } else if (!known.containsKey(node.id())) {
         changes.add(change(key, node.id(), JOINED));
       }
     }
-    for (String id : known) {
-      String event = present.containsKey(id) ? null : departure(id, members, nanos);
+    for (Map.Entry<String, byte[]> stored : known.entrySet()) {
+      String id = stored.getKey();
+      String departure = present.containsKey(id) ? null : departure(id, members, nanos);
+      String event = departure != null ? departure : silenceChange(id, stored.getValue(), nanos);
       if (event != null) {
         changes.add(change(key, id, event));
       }
@@ -205,8 +219,23 @@ final class NodeNews {
     return nanos - since > silenceNanos ? FAILED : null;
   }
 
+  /** Returns the event of a worker that has become silent or has resumed; otherwise null. */
+  private @Nullable String silenceChange(String id, byte[] stored, long nanos) {
+    boolean wasSilent = Arrays.equals(stored, PRESENT_BUT_SILENT);
+    if (silent.contains(id)) {
+      return wasSilent ? null : SILENT;
+    }
+    Timed<WorkerHello> last = heartbeats.get(id);
+    return wasSilent && last != null && nanos - last.nanos < RESUMED_NANOS ? RESUMED : null;
+  }
+
   private SetValue change(String key, String id, String event) {
-    byte[] value = event.equals(JOINED) ? PRESENT : null;
+    byte[] value =
+        switch (event) {
+          case JOINED, RESUMED -> PRESENT;
+          case SILENT -> PRESENT_BUT_SILENT;
+          default -> null;
+        };
     return new SetValue(key + id, value, new Notice(event, id, data(id, event)));
   }
 

@@ -4,6 +4,7 @@ import io.distric.api.ClusterStatus;
 import io.distric.api.InstanceRecord.TaskRecord;
 import io.distric.api.Status;
 import io.distric.api.TaskDemand;
+import io.distric.placement.SilentWorkers;
 import io.distric.protocol.WorkerHello;
 import io.distric.telemetry.Metrics;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -23,6 +24,7 @@ public final class ConnectedWorkers {
 
   private final ConcurrentSkipListMap<String, Heartbeat> byName = new ConcurrentSkipListMap<>();
   private final long leaseNanos;
+  private volatile SilentWorkers silent = SilentWorkers.NONE;
 
   /**
    * Creates an empty table.
@@ -42,17 +44,21 @@ public final class ConnectedWorkers {
   }
 
   /**
-   * Stores the heartbeat of a worker. A new worker removes the silent ones, which limits the table.
+   * Stores the heartbeat of a worker. A new worker removes the lost ones, which limits the table.
    *
    * @param nanos time of the heartbeat, by {@link System#nanoTime}
    */
   void hello(WorkerHello hello, long nanos) {
     if (byName.put(hello.worker(), new Heartbeat(hello, nanos)) == null) {
-      removeSilent(nanos);
+      removeExpired(nanos);
     }
   }
 
-  private void removeSilent(long nanos) {
+  void setSilent(SilentWorkers latest) {
+    silent = latest;
+  }
+
+  private void removeExpired(long nanos) {
     byName.values().removeIf(heartbeat -> nanos - heartbeat.nanos > leaseNanos);
   }
 
@@ -62,7 +68,7 @@ public final class ConnectedWorkers {
    * @param nanos current time, by {@link System#nanoTime}
    */
   public List<WorkerHello> all(long nanos) {
-    removeSilent(nanos);
+    removeExpired(nanos);
     return byName.values().stream().map(Heartbeat::hello).toList();
   }
 
@@ -77,7 +83,7 @@ public final class ConnectedWorkers {
    * @param nanos current time, by {@link System#nanoTime}
    */
   Optional<WorkerHello> find(String worker, long nanos) {
-    removeSilent(nanos);
+    removeExpired(nanos);
     return Optional.ofNullable(byName.get(worker)).map(Heartbeat::hello);
   }
 
@@ -113,10 +119,14 @@ public final class ConnectedWorkers {
       return Optional.of(
           "a worker for '%s' with the labels of %s".formatted(type, demand.locality()));
     }
+    List<WorkerHello> heard = fit.stream().filter(it -> !silent.contains(it.worker())).toList();
+    if (heard.isEmpty()) {
+      return Optional.of("a worker for '%s' that is not silent".formatted(type));
+    }
     List<WorkerHello> active =
-        fit.stream().filter(hello -> !paused.containsKey(hello.worker())).toList();
+        heard.stream().filter(hello -> !paused.containsKey(hello.worker())).toList();
     if (active.isEmpty()) {
-      String worker = fit.getFirst().worker();
+      String worker = heard.getFirst().worker();
       return Optional.of("worker '%s', which is paused: %s".formatted(worker, paused.get(worker)));
     }
     return Optional.of("a free slot for '%s' on %s".formatted(type, names(active)));
@@ -155,12 +165,12 @@ public final class ConnectedWorkers {
   /**
    * Returns whether no worker can run the tasks with a demand.
    *
-   * @param unusable names of workers that get no tasks
+   * @param unusable names of workers that get no tasks, besides the silent ones
    * @param nanos current time, by {@link System#nanoTime}
    */
   public boolean lack(TaskDemand demand, Set<String> unusable, long nanos) {
     return all(nanos).stream()
-        .filter(hello -> !unusable.contains(hello.worker()))
+        .filter(hello -> !unusable.contains(hello.worker()) && !silent.contains(hello.worker()))
         .noneMatch(
             hello ->
                 offers(hello, demand.type())
@@ -184,13 +194,13 @@ public final class ConnectedWorkers {
 
   /**
    * Adds load, labels and resources to the nodes of a cluster, and adds workers that are not
-   * members of the cluster, such as those in other languages.
+   * members of the cluster, such as those in other languages. Silent workers are suspected.
    *
    * @param nanos current time, by {@link System#nanoTime}
    * @param millis current time in milliseconds since the epoch
    */
   public List<ClusterStatus.Node> addTo(List<ClusterStatus.Node> members, long nanos, long millis) {
-    removeSilent(nanos);
+    removeExpired(nanos);
     Map<String, Heartbeat> others = new TreeMap<>(byName);
     List<ClusterStatus.Node> nodes = new ArrayList<>();
     for (ClusterStatus.Node member : members) {
@@ -208,6 +218,7 @@ public final class ConnectedWorkers {
               long silence = TimeUnit.NANOSECONDS.toMillis(nanos - heard.nanos);
               nodes.add(node(heard.hello, millis - silence));
             });
+    nodes.replaceAll(node -> silent.contains(node.id()) ? node.silent() : node);
     return nodes;
   }
 

@@ -3,6 +3,7 @@ package io.distric.verticle.workers;
 import io.distric.api.ProblemCode;
 import io.distric.codec.JsonText;
 import io.distric.config.ExecuteConfig;
+import io.distric.placement.SilentWorkers;
 import io.distric.protocol.Addresses;
 import io.distric.protocol.WorkerHello;
 import io.distric.verticle.http.HttpResponses;
@@ -12,6 +13,7 @@ import io.distric.verticle.route.Handlers;
 import io.distric.verticle.route.Routes;
 import io.distric.verticle.vertx.Delivery;
 import io.vertx.core.Vertx;
+import io.vertx.core.eventbus.EventBus;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -29,11 +31,11 @@ record WorkerRoutes(ConnectedWorkers workers) implements Routes {
 
   @Override
   public void bind(Handlers handlers) {
-    handlers
-        .vertx()
-        .eventBus()
-        .<WorkerHello>localConsumer(
-            Addresses.WORKERS, hello -> workers.hello(hello.body(), System.nanoTime()));
+    EventBus bus = handlers.vertx().eventBus();
+    bus.<WorkerHello>localConsumer(
+        Addresses.WORKERS, hello -> workers.hello(hello.body(), System.nanoTime()));
+    bus.<SilentWorkers>localConsumer(
+        Addresses.SILENT_WORKERS, silent -> workers.setSilent(silent.body()));
     handlers.on("listWorkers", this::list);
     handlers.on("scaleWorker", this::scale);
   }

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.command.Command;
 import io.distric.command.Entry.SlotReservation;
+import io.distric.placement.SilentWorkers;
 import io.distric.placement.StandardStrategies;
 import io.distric.protocol.Assignment;
 import io.distric.protocol.TaskReferences;
@@ -14,6 +15,7 @@ import io.distric.protocol.WorkerHello;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
@@ -280,6 +282,39 @@ final class WorkersTest {
 
     // then
     assertEquals(List.of("a/1", "b/1"), workers.unknownSessions(List.of("a/1", "a/2", "b/1")));
+  }
+
+  @Test
+  void shouldGiveASilentWorkerNoNewTasksAndKeepItsLease() {
+    // given
+    hello("a", "1", 3, 0);
+    workers.started(assignment("a", "1", 1));
+    workers.gainedFreeSlots();
+
+    // when
+    workers.setSilent(new SilentWorkers(Set.of("a")));
+
+    // then
+    assertEquals(0, free());
+    assertEquals(List.of(), workers.removeExpired(100));
+    workers.setSilent(SilentWorkers.NONE);
+    assertTrue(workers.gainedFreeSlots());
+    assertEquals(2, free());
+  }
+
+  @Test
+  void shouldGiveASilentWorkerNoTasksAsANewLeader() {
+    // given
+    hello("a", "1", 3, 0);
+    hello("b", "1", 1, 0);
+    workers.setSilent(new SilentWorkers(Set.of("a")));
+
+    // when
+    List<String> ended = workers.beginLeadership(List.of("a/1"), 50);
+
+    // then
+    assertEquals(List.of(), ended);
+    assertEquals(List.of("b"), reserve(4).stream().map(SlotReservation::worker).toList());
   }
 
   private List<SlotReservation> reserve(int slots) {

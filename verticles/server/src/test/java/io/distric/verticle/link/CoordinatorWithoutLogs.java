@@ -4,6 +4,7 @@ import io.distric.protocol.JournalPart;
 import io.distric.protocol.MemberChange;
 import io.distric.replica.RelayedEntry;
 import io.distric.replica.ReplicaGroup;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -35,6 +36,11 @@ public final class CoordinatorWithoutLogs implements LocalCoordinator {
   @Override
   public boolean avoidsLeading() {
     return false;
+  }
+
+  @Override
+  public Duration silentAfter() {
+    return Duration.ofHours(1);
   }
 
   @Override

@@ -3,14 +3,17 @@ package io.distric.verticle.members;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.distric.api.ClusterStatus.Node;
+import io.distric.command.Command.SetValue;
 import io.distric.membership.Address;
 import io.distric.membership.MemberEvent;
 import io.distric.membership.MemberNews;
 import io.distric.membership.MemberProfile;
 import io.distric.membership.MemberRole;
+import io.distric.placement.SilentWorkers;
 import io.distric.protocol.WorkerHello;
 import io.distric.verticle.gossip.GossipParts;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -21,6 +24,7 @@ import org.junit.jupiter.api.Test;
 final class NodeNewsTest {
 
   private final NodeNews news = new NodeNews(Duration.ofSeconds(10), Duration.ofSeconds(2));
+  private final Map<String, byte[]> stored = new HashMap<>();
 
   @Test
   void shouldKnowThatAStoppedWorkerHasLeftIfTheCheckIsLate() {
@@ -83,6 +87,54 @@ final class NodeNewsTest {
     assertEquals(List.of("node.failed w1"), events);
   }
 
+  @Test
+  void shouldReportOnceThatAWorkerIsSilentAndThatItHasResumed() {
+    // given
+    heartbeat(4, 0);
+    store(news, 0);
+
+    // when
+    news.setSilent(new SilentWorkers(Set.of("w1")));
+    List<String> silent = store(news, 4);
+    List<String> stillSilent = store(news, 5);
+    heartbeat(4, 6);
+    news.setSilent(SilentWorkers.NONE);
+
+    // then
+    assertEquals(List.of("node.silent w1"), silent);
+    assertEquals(List.of(), stillSilent);
+    assertEquals(List.of("node.resumed w1"), store(news, 6));
+    assertEquals(List.of(), store(news, 7));
+    news.setSilent(new SilentWorkers(Set.of("w1")));
+    assertEquals(List.of("node.silent w1"), store(news, 10));
+    assertEquals(List.of("node.failed w1"), store(news, 30));
+    assertEquals(Map.of(), stored);
+  }
+
+  @Test
+  void shouldNotReportASilentWorkerAsResumedAfterAChangeOfTheLeader() {
+    // given
+    heartbeat(4, 0);
+    store(news, 0);
+    news.setSilent(new SilentWorkers(Set.of("w1")));
+    store(news, 4);
+
+    // when: the next leader has not found the silence yet
+    news.setSilent(SilentWorkers.NONE);
+    NodeNews restarted = new NodeNews(Duration.ofSeconds(10), Duration.ofSeconds(2));
+
+    // then
+    assertEquals(List.of(), store(news, 4));
+    assertEquals(List.of(), store(restarted, 4));
+  }
+
+  /** Returns the events of a leader, and stores their values. */
+  private List<String> store(NodeNews leader, int seconds) {
+    List<SetValue> changes = leader.changes(List.of(), List.of(), "n1", stored, "", nanos(seconds));
+    changes.forEach(change -> stored.compute(change.key(), (_, _) -> change.value()));
+    return texts(changes);
+  }
+
   private void heartbeat(int capacity, int seconds) {
     news.onHeartbeat(
         new WorkerHello("w1", "w1/1", "address", List.of(), capacity, null, Map.of(), null),
@@ -95,9 +147,14 @@ final class NodeNewsTest {
 
   private List<String> events(
       List<Node> members, Set<String> known, int seconds, String... coordinators) {
-    return news
-        .changes(members, List.of(coordinators), "n1", known, "node/", nanos(seconds))
-        .stream()
+    Map<String, byte[]> values = new HashMap<>();
+    known.forEach(id -> values.put(id, new byte[] {'1'}));
+    return texts(
+        news.changes(members, List.of(coordinators), "n1", values, "node/", nanos(seconds)));
+  }
+
+  private static List<String> texts(List<SetValue> changes) {
+    return changes.stream()
         .map(change -> Objects.requireNonNull(change.notice()))
         .map(notice -> notice.type() + " " + notice.subject())
         .toList();

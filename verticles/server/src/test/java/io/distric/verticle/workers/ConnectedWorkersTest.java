@@ -1,17 +1,20 @@
 package io.distric.verticle.workers;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.api.ClusterStatus;
 import io.distric.api.InstanceRecord.TaskRecord;
 import io.distric.api.Status;
 import io.distric.api.TaskDemand;
 import io.distric.dsl.ast.Locality;
+import io.distric.placement.SilentWorkers;
 import io.distric.protocol.WorkerHello;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
@@ -114,6 +117,36 @@ final class ConnectedWorkersTest {
     assertEquals("js", nodes.get(1).id());
     assertEquals("eu", nodes.get(1).zone());
     assertEquals(List.of(member), workers.addTo(List.of(member), 101, 7));
+  }
+
+  @Test
+  void shouldShowSilentWorkersAsSuspected() {
+    // given
+    List<WorkerHello.Slots> slots = List.of(new WorkerHello.Slots("a", 4, 0));
+    for (String name : List.of("failed", "gossips", "library")) {
+      workers.hello(new WorkerHello(name, name + "/1", "address", slots, 4, 1, Map.of(), null), 0);
+    }
+    List<ClusterStatus.Node> members =
+        List.of(member("failed", "failed"), member("gossips", "active"));
+    TaskDemand demand = new TaskDemand("a", null);
+    TaskRecord waits =
+        new TaskRecord(
+            new UUID(0, 1), "a", "a", Status.PENDING, null, 0, 0, 0, null, null, demand, null);
+
+    // when
+    workers.setSilent(new SilentWorkers(Set.of("failed", "gossips", "library")));
+
+    // then
+    assertEquals(
+        List.of("failed", "suspected", "suspected"),
+        workers.addTo(members, 0, 7).stream().map(ClusterStatus.Node::status).toList());
+    assertEquals(
+        Optional.of("a worker for 'a' that is not silent"), workers.waitingFor(waits, Map.of(), 0));
+    assertTrue(workers.lack(demand, Set.of(), 0));
+  }
+
+  private static ClusterStatus.Node member(String id, String status) {
+    return new ClusterStatus.Node(id, "worker", "h:1", status, 0, 4, 1, "", "2", 1, Map.of(), null);
   }
 
   private static TaskRecord task(String type, Status status) {
