@@ -32,6 +32,9 @@ public final class SenderRoles {
   /** Returns the roles in the fields of a command. */
   public static List<String> of(TaggedFields fields) {
     String text = fields.textOrEmpty(TaggedFields.Field.ROLES);
-    return text.isEmpty() ? List.of() : List.of(text.split(",", -1));
+    if (text.indexOf(',') < 0) {
+      return text.isEmpty() ? List.of() : List.of(text);
+    }
+    return List.of(text.split(",", -1));
   }
 }

@@ -16,7 +16,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TaggedFields {
 
-  public static final TaggedFields NONE = new TaggedFields(new byte[0]);
+  public static final TaggedFields NONE = new TaggedFields(new byte[0], 0);
+
+  private static final Field[] KNOWN = Field.values();
 
   /** A field that this release knows. */
   public enum Field {
@@ -171,8 +173,17 @@ public final class TaggedFields {
    */
   private final byte[] encoded;
 
-  private TaggedFields(byte[] encoded) {
+  /** Has the {@link #bit} of each field. Most searches are for absent fields, and end here. */
+  private final long bits;
+
+  private TaggedFields(byte[] encoded, long bits) {
     this.encoded = encoded;
+    this.bits = bits;
+  }
+
+  /** Several numbers share a bit. */
+  private static long bit(int number) {
+    return 1L << (number % Long.SIZE);
   }
 
   /** Returns a field as text, or null if it is absent. */
@@ -189,6 +200,9 @@ public final class TaggedFields {
 
   /** Returns a reader at the value of a field, or null if the field is absent. */
   private @Nullable WireReader find(Field field) {
+    if ((bits & bit(field.number)) == 0) {
+      return null;
+    }
     WireReader in = new WireReader(encoded);
     while (in.remaining() > 0) {
       int number = number(in.varint());
@@ -214,12 +228,15 @@ public final class TaggedFields {
     WireWriter out = new WireWriter(value.length() + 4);
     out.varint(field.key);
     out.text(value);
-    return with(new TaggedFields(out.toByteArray()));
+    return with(new TaggedFields(out.toByteArray(), bit(field.number)));
   }
 
   /** Returns a copy with a field that is not text. */
   public TaggedFields withBytes(Field field, byte[] value) {
-    return with(of(Map.of(field.key, value)));
+    WireWriter out = new WireWriter(value.length + 4);
+    out.varint(field.key);
+    out.bytes(value);
+    return with(new TaggedFields(out.toByteArray(), bit(field.number)));
   }
 
   /** Returns the fields of both objects. If both have a field, uses the value of {@code more}. */
@@ -227,36 +244,64 @@ public final class TaggedFields {
     if (encoded.length == 0 || more.encoded.length == 0) {
       return encoded.length == 0 ? more : this;
     }
-    Map<Long, byte[]> all = new TreeMap<>();
-    addTo(all);
-    more.addTo(all);
-    return of(all);
+    WireWriter out = new WireWriter(encoded.length + more.encoded.length);
+    Cursor own = new Cursor(encoded);
+    Cursor other = new Cursor(more.encoded);
+    while (own.hasField() || other.hasField()) {
+      if (own.key == other.key) {
+        own.next();
+      }
+      (own.key < other.key ? own : other).moveTo(out);
+    }
+    return new TaggedFields(out.toByteArray(), bits | more.bits);
   }
 
   public TaggedFields without(Field field) {
     if (find(field) == null) {
       return this;
     }
-    Map<Long, byte[]> all = new TreeMap<>();
-    addTo(all);
-    all.remove(field.key);
-    return of(all);
+    WireWriter out = new WireWriter(encoded.length);
+    for (Cursor own = new Cursor(encoded); own.hasField(); ) {
+      if (own.key == field.key) {
+        own.next();
+      } else {
+        own.moveTo(out);
+      }
+    }
+    return new TaggedFields(out.toByteArray(), bits);
   }
 
-  private static TaggedFields of(Map<Long, byte[]> all) {
-    WireWriter out = new WireWriter(64);
-    all.forEach(
-        (key, value) -> {
-          out.varint(key);
-          out.bytes(value);
-        });
-    return new TaggedFields(out.toByteArray());
-  }
+  /** Goes through encoded fields in their order. */
+  private static final class Cursor {
+    private static final long END = Long.MAX_VALUE;
 
-  private void addTo(Map<Long, byte[]> all) {
-    WireReader in = new WireReader(encoded);
-    while (in.remaining() > 0) {
-      all.put(in.varint(), in.bytes());
+    private final byte[] encoded;
+    private final WireReader in;
+    private int start;
+    private long key;
+
+    Cursor(byte[] encoded) {
+      this.encoded = encoded;
+      this.in = new WireReader(encoded);
+      next();
+    }
+
+    boolean hasField() {
+      return start < encoded.length;
+    }
+
+    void next() {
+      start = encoded.length - in.remaining();
+      key = hasField() ? in.varint() : END;
+      if (hasField()) {
+        in.skipBytes();
+      }
+    }
+
+    /** Copies the current field, and continues with the next one. */
+    void moveTo(WireWriter out) {
+      out.raw(encoded, start, encoded.length - in.remaining() - start);
+      next();
     }
   }
 
@@ -286,15 +331,17 @@ public final class TaggedFields {
    *     release must not ignore
    */
   public static TaggedFields of(byte[] bytes) {
+    long bits = 0;
     WireReader in = new WireReader(bytes);
     while (in.remaining() > 0) {
       long key = in.varint();
       if ((key & 1) == 1 && !isKnown(number(key))) {
         throw in.unknown("field " + number(key));
       }
+      bits |= bit(number(key));
       in.skipBytes();
     }
-    return bytes.length == 0 ? NONE : new TaggedFields(bytes);
+    return bytes.length == 0 ? NONE : new TaggedFields(bytes, bits);
   }
 
   private static int number(long key) {
@@ -302,7 +349,12 @@ public final class TaggedFields {
   }
 
   private static boolean isKnown(int number) {
-    return Arrays.stream(Field.values()).anyMatch(field -> field.number == number);
+    for (Field field : KNOWN) {
+      if (field.number == number) {
+        return true;
+      }
+    }
+    return false;
   }
 
   @Override

@@ -25,7 +25,7 @@ final class Decision {
   EntryContext context;
 
   final List<InstanceDraft> drafts = new ArrayList<>(1);
-  final List<Event> events = new ArrayList<>();
+  final List<Event> events = new ArrayList<>(2);
 
   /** Ids of the tasks whose running attempts workers must stop. */
   final List<UUID> cancellations = new ArrayList<>(0);

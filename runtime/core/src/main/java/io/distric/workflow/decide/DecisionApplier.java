@@ -41,15 +41,24 @@ final class DecisionApplier {
   }
 
   void apply(Decision decision) {
-    events.addAll(decision.events);
-    cancellations.addAll(decision.cancellations);
-    faults.addAll(decision.conditionFaults);
+    addAll(decision.events, events);
+    addAll(decision.cancellations, cancellations);
+    addAll(decision.conditionFaults, faults);
     decision.changes.forEach(Decision.Change::apply);
     if (decision.assignment != null) {
       assignments.add(decision.assignment);
     }
-    decision.drafts.forEach(this::apply);
+    for (InstanceDraft draft : decision.drafts) {
+      apply(draft);
+    }
     state.nextPosition = Math.max(state.nextPosition, decision.nextPosition());
+  }
+
+  /** {@link List#addAll} would allocate an array, also for an empty list. */
+  private static <T> void addAll(List<T> from, List<T> to) {
+    for (T element : from) {
+      to.add(element);
+    }
   }
 
   Applied result(long index, int[] slotsUsed) {

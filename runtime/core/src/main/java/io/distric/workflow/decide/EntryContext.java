@@ -54,6 +54,12 @@ record EntryContext(
         state.pauses);
   }
 
+  /** Returns whether the commands of the entry have left the state as this context shows it. */
+  @SuppressWarnings("ReferenceEquality") // a change replaces the limits
+  boolean shows(EngineState state) {
+    return level == state.level && limits == state.limits;
+  }
+
   /** Returns the context with definitions that the state does not have yet. */
   EntryContext with(NestedStarts.Definitions others) {
     return new EntryContext(

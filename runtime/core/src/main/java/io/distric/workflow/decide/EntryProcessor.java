@@ -51,6 +51,7 @@ public final class EntryProcessor {
   private final PauseProcessor pauses;
   private final ArrayDeque<FollowUp> pending = new ArrayDeque<>(0);
 
+  private EntryContext context;
   private boolean processesFollowUps;
 
   /** Number of follow-ups that were processed. */
@@ -74,6 +75,7 @@ public final class EntryProcessor {
     if (!state.dedup.salted()) {
       state.dedup.salt(entry.seed());
     }
+    this.context = EntryContext.of(partition, language, state, entry.seed());
   }
 
   public Applied run() {
@@ -157,6 +159,9 @@ public final class EntryProcessor {
     applier.apply(decision);
     growth.count(decision);
 
+    if (decision.followUps.isEmpty()) {
+      return;
+    }
     pending.addAll(decision.followUps);
     // The caller already runs the loop below, which processes them.
     if (processesFollowUps) {
@@ -428,7 +433,7 @@ public final class EntryProcessor {
       return DeepStack.get(
           () -> {
             Decision decision = newDecision();
-            last.set(decision);
+            last.setPlain(decision);
             processor.accept(decision);
             for (InstanceDraft draft : decision.drafts) {
               if (draft.finished != null) {
@@ -447,7 +452,9 @@ public final class EntryProcessor {
   }
 
   private Decision newDecision() {
-    EntryContext context = EntryContext.of(partition, language, state, entry.seed());
+    if (!context.shows(state)) {
+      context = EntryContext.of(partition, language, state, entry.seed());
+    }
     Decision decision = new Decision(context, state.instances, state.nextPosition);
     decision.growth = growth;
     return decision;

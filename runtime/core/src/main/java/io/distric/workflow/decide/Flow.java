@@ -72,7 +72,7 @@ final class Flow {
 
   /** Does the same for the part that is running. */
   static void startRunnable(InstanceDraft instance, Part part) {
-    ArrayDeque<Integer> ended = new ArrayDeque<>();
+    ArrayDeque<Integer> ended = new ArrayDeque<>(1);
     for (PlanNode node : instance.plan.nodes) {
       if (node.part() == part
           && !instance.begun(node.ordinal())
@@ -231,7 +231,7 @@ final class Flow {
 
   /** Starts the steps of a part that have no predecessors. */
   private static void begin(InstanceDraft instance, Part part) {
-    ArrayDeque<Integer> ended = new ArrayDeque<>();
+    ArrayDeque<Integer> ended = new ArrayDeque<>(1);
     for (PlanNode node : instance.plan.nodes) {
       if (node.part() == part && node.before().length == 0) {
         startOrSkip(instance, node, ended);
@@ -241,7 +241,7 @@ final class Flow {
   }
 
   private static void startFollowers(InstanceDraft instance, int ordinal, Part part) {
-    ArrayDeque<Integer> ended = new ArrayDeque<>();
+    ArrayDeque<Integer> ended = new ArrayDeque<>(1);
     ended.add(ordinal);
     startFollowers(instance, ended);
     finishIfAllEnded(instance, part);

@@ -44,10 +44,17 @@ final class InputChecks {
    * its labels here, because its input is the message, whose violations the receipt lists anyway.
    */
   static List<InputViolation> listed(List<InstanceHeader> started) {
-    List<InstanceHeader> invalid = started.stream().filter(InputChecks::isFlagged).toList();
-    return invalid.isEmpty()
-        ? List.of()
-        : invalid.stream().flatMap(InputChecks::listed).distinct().limit(LISTED_MAX).toList();
+    for (InstanceHeader instance : started) {
+      if (isFlagged(instance)) {
+        return started.stream()
+            .filter(InputChecks::isFlagged)
+            .flatMap(InputChecks::listed)
+            .distinct()
+            .limit(LISTED_MAX)
+            .toList();
+      }
+    }
+    return List.of();
   }
 
   private static Stream<InputViolation> listed(InstanceHeader instance) {

@@ -110,7 +110,10 @@ final class ClientUse {
   /** Changes the number of running attempts and the used time, and so the place in all lanes. */
   void add(int attempts, long usedMillis) {
     for (Lane lane : queues.keySet()) {
-      lane.clients.remove(this);
+      // The only client of a lane keeps its place.
+      if (lane.clients.size() > 1) {
+        lane.clients.remove(this);
+      }
     }
     running += attempts;
     millis += usedMillis;

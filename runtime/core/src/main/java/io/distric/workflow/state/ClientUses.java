@@ -54,12 +54,16 @@ public final class ClientUses implements StatePart<ClientUses.AttemptEnded> {
     private int running;
   }
 
-  private ClientUse get(String type, String client) {
-    ClientUse use =
-        types
-            .computeIfAbsent(type, any -> new OfType())
-            .clients
-            .computeIfAbsent(client, any -> new ClientUse(type, client));
+  private OfType ofType(String type) {
+    return types.computeIfAbsent(type, _ -> new OfType());
+  }
+
+  private ClientUse get(OfType known, String type, String client) {
+    ClientUse use = known.clients.get(client);
+    if (use == null) {
+      use = new ClientUse(type, client);
+      known.clients.put(client, use);
+    }
     if (use.forgetAt != 0) {
       idle.remove(use);
       use.forgetAt = 0;
@@ -69,28 +73,24 @@ public final class ClientUses implements StatePart<ClientUses.AttemptEnded> {
 
   /** A task waits for a slot. */
   ClientUse ready(String type, String client) {
-    ClientUse use = get(type, client);
-    long behind = servedMillis(type) - use.millis();
+    OfType known = ofType(type);
+    ClientUse use = get(known, type, client);
+    long behind = known.servedMillis - use.millis();
     if (use.waiting == 0 && behind > 0) {
       use.add(0, behind);
     }
     use.waiting++;
-    count(type, 1);
+    known.tasks++;
     return use;
   }
 
   /** A task has stopped waiting. */
   void withdrawn(String type, String client) {
-    ClientUse use = get(type, client);
+    OfType known = ofType(type);
+    ClientUse use = get(known, type, client);
     use.waiting--;
-    count(type, -1);
+    known.tasks--;
     stopped.add(use);
-  }
-
-  private OfType count(String type, int tasks) {
-    OfType counted = types.computeIfAbsent(type, any -> new OfType());
-    counted.tasks += tasks;
-    return counted;
   }
 
   /** Returns the number of running tasks of a type. */
@@ -132,8 +132,10 @@ public final class ClientUses implements StatePart<ClientUses.AttemptEnded> {
 
   /** A task has started, or the state with a running task was restored. */
   void started(String type, String client) {
-    get(type, client).add(1, 0);
-    count(type, 1).running++;
+    OfType known = ofType(type);
+    get(known, type, client).add(1, 0);
+    known.tasks++;
+    known.running++;
   }
 
   @Override
@@ -144,9 +146,11 @@ public final class ClientUses implements StatePart<ClientUses.AttemptEnded> {
   /** An attempt counts at least 1 ms, so that clients with short tasks take turns. */
   @Override
   public void apply(AttemptEnded ended) {
-    ClientUse use = get(ended.type, ended.client);
+    OfType known = ofType(ended.type);
+    ClientUse use = get(known, ended.type, ended.client);
     use.add(-1, Math.max(1, ended.millis));
-    count(ended.type, -1).running--;
+    known.tasks--;
+    known.running--;
     stopped.add(use);
   }
 
@@ -199,7 +203,7 @@ public final class ClientUses implements StatePart<ClientUses.AttemptEnded> {
     long servedMillis = in.varint();
     int clients = in.varintIn(0, Integer.MAX_VALUE);
     for (int i = 0; i < clients; i++) {
-      ClientUse use = get(type, in.text());
+      ClientUse use = get(ofType(type), type, in.text());
       use.add(0, in.varint() - use.millis());
       long forgetAt = in.varint();
       if (!use.hasTasks()) {
@@ -208,6 +212,6 @@ public final class ClientUses implements StatePart<ClientUses.AttemptEnded> {
       }
     }
     in.expectEnd();
-    types.computeIfAbsent(type, any -> new OfType()).servedMillis = servedMillis;
+    ofType(type).servedMillis = servedMillis;
   }
 }

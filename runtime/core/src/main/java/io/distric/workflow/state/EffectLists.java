@@ -28,8 +28,9 @@ public final class EffectLists {
       var _ = list.add(record, "", true);
     }
     var _ = list.add(record, "", false);
+    EffectCounts counts = record.counts();
     return new StandingEffects(
-        list.listed, record.counts().standing() - list.listed.size(), record.counts().hasUndos());
+        list.listed, counts.standing() - list.listed.size(), counts.hasUndos());
   }
 
   /** Returns the record of an instance as if its open nested instances ended now. */

@@ -1,7 +1,6 @@
 package io.distric.workflow.state;
 
 import io.distric.api.Event;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
@@ -174,18 +173,14 @@ public final class EffectRecord {
 
   /** Adds an effect, or replaces the one with its {@link Effect#since}. */
   public EffectRecord with(Effect effect) {
-    List<Effect> all = new ArrayList<>(own);
     int index = 0;
-    while (index < all.size() && all.get(index).since() != effect.since()) {
+    while (index < own.size() && own.get(index).since() != effect.since()) {
       index++;
     }
-    if (index < all.size()) {
-      all.set(index, effect);
-    } else {
-      all.add(effect);
-    }
+    Effect[] all = own.toArray(new Effect[Math.max(own.size(), index + 1)]);
+    all[index] = effect;
     Undo undo = effect.undo();
-    return withOwn(all, Math.max(effect.order(), undo == null ? 0 : undo.begun()));
+    return withOwn(List.of(all), Math.max(effect.order(), undo == null ? 0 : undo.begun()));
   }
 
   public EffectRecord with(EndedRun run) {

@@ -50,8 +50,16 @@ public record KeyHistory(
     return !undone.isEmpty() || !first.isEmpty() || !inputs.isEmpty();
   }
 
+  @SuppressWarnings("ReferenceEquality") // only a shortcut
+  private boolean isEmpty() {
+    return this == NONE || (moved.isEmpty() && !hasChanges() && effects.isEmpty());
+  }
+
   /** Returns the estimated memory in bytes. */
   long bytes() {
+    if (isEmpty()) {
+      return 0;
+    }
     long bytes = OVERHEAD * (moved.size() + undone.size() + first.size());
     bytes += 2 * OVERHEAD * (inputs.size() + effects.size());
     for (byte[] step : first.values()) {
@@ -61,9 +69,8 @@ public record KeyHistory(
   }
 
   void writeTo(WireWriter out) {
-    boolean empty = moved.isEmpty() && !hasChanges() && effects.isEmpty();
-    out.flag(!empty);
-    if (!empty) {
+    out.flag(!isEmpty());
+    if (!isEmpty()) {
       write(out, moved, WireWriter::text);
       write(out, undone, WireWriter::varint);
       write(out, first, WireWriter::bytes);

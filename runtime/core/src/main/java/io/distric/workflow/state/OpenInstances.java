@@ -118,8 +118,10 @@ public final class OpenInstances implements StatePart<OpenInstances.Change> {
       }
     }
     // The queue expects tasks in the order of their positions, which can differ from the ordinals.
-    ready.sort(
-        Comparator.comparingLong(ordinal -> Objects.requireNonNull(after.tasks[ordinal]).mark()));
+    if (ready.size() > 1) {
+      ready.sort(
+          Comparator.comparingLong(ordinal -> Objects.requireNonNull(after.tasks[ordinal]).mark()));
+    }
     for (int ordinal : ready) {
       state.addTask(after.header, ordinal, after.tasks[ordinal]);
     }

@@ -1,0 +1,54 @@
+package io.distric.protocol;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+
+import io.distric.command.TaggedFields;
+import io.distric.command.TaggedFields.Field;
+import java.util.HexFormat;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+final class TaggedFieldsTest {
+
+  /** The optional field 11, which no release knows, with the value "u". */
+  private static final String UNKNOWN = "160175";
+
+  @Test
+  void shouldMergeFieldsInTheOrderOfTheirNumbers() {
+    // given
+    TaggedFields own = read(UNKNOWN).with(Field.TRACE, "t").with(Field.SENDER, "a");
+    TaggedFields more = TaggedFields.NONE.with(Field.CLIENT, "c").with(Field.SENDER, "b");
+
+    // when
+    TaggedFields merged = own.with(more);
+
+    // then
+    assertEquals(read("020162" + "070163" + UNKNOWN + "280174"), merged);
+    assertEquals(read("020162" + UNKNOWN + "280174"), merged.without(Field.CLIENT));
+  }
+
+  @Test
+  void shouldFindAFieldOnlyWhileItIsPresent() {
+    for (Field one : Field.values()) {
+      for (Field other : Field.values()) {
+        // given
+        TaggedFields both = TaggedFields.NONE.with(one, "1").withBytes(other, new byte[] {'2'});
+
+        for (TaggedFields fields : List.of(both, TaggedFields.of(both.toByteArray()))) {
+          // when
+          TaggedFields rest = fields.without(other);
+
+          // then
+          assertEquals("2", fields.text(other));
+          assertNull(rest.text(other));
+          assertEquals(one == other ? "" : "1", rest.textOrEmpty(one));
+        }
+      }
+    }
+  }
+
+  private static TaggedFields read(String hex) {
+    return TaggedFields.of(HexFormat.of().parseHex(hex));
+  }
+}
