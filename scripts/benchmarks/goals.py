@@ -35,16 +35,16 @@ GOALS = (
     Goal(
         "decisions",
         "CPU time for a reply in batches, stored, over HTTP",
-        "{batch_cpu}",
-        "at most 8 µs",
-        lambda it: it["batch_cpu"].median <= 8,
+        "{batch_cpu}; Drools in memory {drools_cpu}",
+        "at most half of that",
+        lambda it: it["batch_cpu"].median <= it["drools_cpu"].median / 2,
     ),
     Goal(
         "decisions",
         "rate of these replies, compared with Drools in memory",
         "{drools_ratio} times; {different:exact} replies differ",
-        "twice, and none differ",
-        lambda it: it["drools_ratio"].median >= 2 and it["different"].median == 0,
+        "three times, and none differ",
+        lambda it: it["drools_ratio"].median >= 3 and it["different"].median == 0,
     ),
     Goal(
         "decisions",
