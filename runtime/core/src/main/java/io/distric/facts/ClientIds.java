@@ -44,6 +44,11 @@ final class ClientIds {
   private int size;
   private long bytes;
 
+  /** The id of the last search, which is usually added next. */
+  private @Nullable String searched;
+
+  private long searchedHash;
+
   /** The messages at one moment. Immutable. */
   record Copy(int size, List<Counted> early, DedupLog.Records log, Map<String, Counted> replaced) {
 
@@ -75,7 +80,9 @@ final class ClientIds {
   }
 
   @Nullable Counted find(String id) {
-    long position = index.find(hash(id), scratch.buffer(), scratch.size());
+    searched = id;
+    searchedHash = hash(id);
+    long position = index.find(searchedHash, scratch.buffer(), scratch.size());
     if (position >= 0) {
       return read(log.reader(position), replaced);
     }
@@ -84,7 +91,7 @@ final class ClientIds {
 
   /** Adds a message with a new id. */
   void add(Counted counted) {
-    long hash = hash(counted.id());
+    long hash = counted.id().equals(searched) ? searchedHash : hash(counted.id());
     scratch.clear();
     scratch.i64(hash);
     scratch.i64(counted.at());

@@ -325,8 +325,7 @@ public final class MessageSlots {
       inexact = true;
     } else {
       int scale = Math.max(0, shortened.scale());
-      setNumber(
-          slot, (scale == 0 ? shortened : shortened.movePointRight(scale)).longValue(), scale);
+      setNumber(slot, shortened.movePointRight(scale).longValue(), scale);
     }
   }
 

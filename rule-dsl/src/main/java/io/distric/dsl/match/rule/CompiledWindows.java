@@ -93,8 +93,8 @@ public record CompiledWindows(List<Source> sources, RuleCode code, Set<String> l
   private WindowRequest requestWithinBudget(SlotView view, WindowHasher hasher) {
     ((CompiledMatcher) view.owner()).schemas().select(view);
     MessageSlots slots = view.slots();
-    List<WindowAccess> accesses = new ArrayList<>();
-    List<WindowRequest.Named> names = new ArrayList<>();
+    List<WindowAccess> accesses = new ArrayList<>(2);
+    List<WindowRequest.Named> names = new ArrayList<>(2);
     for (int i = 0; i < sources.size(); i++) {
       Source source = sources.get(i);
       slots.budget().next();

@@ -36,7 +36,7 @@ final class MatchBuffer implements Matches {
   private final JsonWriter reply = new JsonWriter();
 
   /** The names of the fields in {@link #reply}. */
-  private final Set<String> replied = new HashSet<>();
+  private final List<String> replied = new ArrayList<>();
 
   private boolean hasReply;
   private final List<CompiledRule> rules = new ArrayList<>();
@@ -170,8 +170,11 @@ final class MatchBuffer implements Matches {
       reply.reset();
       reply.raw('{');
     }
-    for (Map.Entry<String, RuleEffect.Part> field : fields) {
-      if (!replied.contains(field.getKey()) && write(field.getValue(), rule, slots, reply)) {
+    // One action has no name twice, so most replies need no search.
+    Set<String> earlier = replied.isEmpty() ? Set.of() : new HashSet<>(replied);
+    for (int i = 0; i < fields.size(); i++) {
+      Map.Entry<String, RuleEffect.Part> field = fields.get(i);
+      if (!earlier.contains(field.getKey()) && write(field.getValue(), rule, slots, reply)) {
         replied.add(field.getKey());
       }
     }

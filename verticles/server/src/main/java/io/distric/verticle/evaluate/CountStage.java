@@ -146,6 +146,7 @@ final class CountStage {
     if (inputs == null || !inputs.uses(catalog)) {
       inputs = new WindowInputs(catalog, parts, secret, inputs);
     }
+    inputs.checkLimits();
     List<InboundMessage> messages = job.batch.open().messages();
     while (job.position < messages.size()) {
       prepare(inputs, job, messages.get(job.position));

@@ -283,7 +283,8 @@ final class Evaluation {
       output.reply(sent, outside);
       return;
     }
-    Problem tooLarge = Refusals.ofReply(matches.reply());
+    byte[] reply = matches.reply();
+    Problem tooLarge = Refusals.ofReply(reply);
     if (tooLarge != null) {
       output.reply(sent, tooLarge);
       return;
@@ -305,7 +306,7 @@ final class Evaluation {
       output.uncount(sent, known.uncount(matches.uncounts()));
     }
     if (sender.keeps()) {
-      keepForReplay(message, id, now, windows, rows);
+      keepForReplay(message, id, now, windows, rows, reply);
     }
     if (hasEffect(matches)
         || settings.keepAll()
@@ -316,7 +317,7 @@ final class Evaluation {
       if (settings.unmatched().accepts(receivedAt)) {
         settings.unmatched().add(unmatched(message, id, now));
       }
-      output.reply(message, notStored(id));
+      output.reply(message, notStored(id, reply));
     }
   }
 
@@ -332,7 +333,7 @@ final class Evaluation {
         && known.request.accesses().stream().anyMatch(WindowAccess::counts);
   }
 
-  private Receipt notStored(String id) {
+  private Receipt notStored(String id, byte @Nullable [] reply) {
     return new Receipt(
         id,
         false,
@@ -344,7 +345,7 @@ final class Evaluation {
         "",
         view.violations(),
         List.of(),
-        results.reply(),
+        MatchResults.text(reply),
         List.of(),
         List.of());
   }
@@ -370,8 +371,8 @@ final class Evaluation {
       String id,
       long now,
       Value.Fields windows,
-      @Nullable RecordedRows rows) {
-    byte[] reply = matches.reply();
+      @Nullable RecordedRows rows,
+      byte @Nullable [] reply) {
     Value.Fields found =
         rows == null
             ? UsedRows.NONE
@@ -454,7 +455,7 @@ final class Evaluation {
     String subject = runs.isEmpty() ? null : subjects.in(view.schema(), payload);
     TaggedFields fields =
         Command.AcceptMessage.fields(message.sender(), results.storable(view.violations()))
-            .with(TaggedFields.Field.REPLY, results.reply())
+            .with(TaggedFields.Field.REPLY, MatchResults.text(matches.reply()))
             .with(TaggedFields.Field.SUBJECT, subject)
             .with(message.start())
             .with(TaggedFields.Field.ID_DAYS, endpointIds.days(message))

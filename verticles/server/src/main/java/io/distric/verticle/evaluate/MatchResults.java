@@ -22,6 +22,9 @@ final class MatchResults {
 
   private final Matches matches;
 
+  /** The last result of {@link #ruleIds}. Many messages match the same rules, and share it. */
+  private List<String> ruleIds = List.of();
+
   MatchResults(Matches matches) {
     this.matches = matches;
   }
@@ -74,25 +77,27 @@ final class MatchResults {
         : violation;
   }
 
-  /** Returns the reply as JSON, or null. */
-  @Nullable String reply() {
-    byte[] json = matches.reply();
-    return json == null ? null : new String(json, StandardCharsets.UTF_8);
+  /** Returns the result of {@link Matches#reply} as text. */
+  static @Nullable String text(byte @Nullable [] reply) {
+    return reply == null ? null : new String(reply, StandardCharsets.UTF_8);
   }
 
   List<String> ruleIds() {
-    int size = matches.size();
-    if (size == 0) {
-      return List.of();
+    if (!isCurrent(ruleIds)) {
+      String[] rules = new String[matches.size()];
+      Arrays.setAll(rules, matches::ruleId);
+      ruleIds = List.of(rules);
     }
-    if (size == 1) {
-      return List.of(matches.ruleId(0));
+    return ruleIds;
+  }
+
+  private boolean isCurrent(List<String> rules) {
+    int same = 0;
+    while (same < Math.min(rules.size(), matches.size())
+        && rules.get(same).equals(matches.ruleId(same))) {
+      same++;
     }
-    String[] rules = new String[size];
-    for (int i = 0; i < size; i++) {
-      rules[i] = matches.ruleId(i);
-    }
-    return List.of(rules);
+    return same == rules.size() && same == matches.size();
   }
 
   List<Command.Emit> emits() {

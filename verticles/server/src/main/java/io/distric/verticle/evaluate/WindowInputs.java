@@ -46,6 +46,9 @@ final class WindowInputs {
   private final List<Long> reversible;
   private @Nullable Matches matches;
 
+  /** See {@link #checkLimits}. */
+  private @Nullable Problem refusal;
+
   /**
    * Prepares the use of a version of the rules.
    *
@@ -76,6 +79,11 @@ final class WindowInputs {
   @SuppressWarnings("ReferenceEquality") // comparing the content would take too long
   boolean uses(ActiveCatalog other) {
     return catalog == other;
+  }
+
+  /** Asks whether the node may count the next messages. Call it in each time slice. */
+  void checkLimits() {
+    refusal = parts.access().refusal();
   }
 
   /**
@@ -201,7 +209,6 @@ final class WindowInputs {
       facts.complete(NO_VALUES);
       return;
     }
-    Problem refusal = parts.access().refusal();
     if (refusal != null) {
       facts.refuse(refusal);
     } else if (message.receivedAt() - message.time() > parts.latenessMillis()) {
