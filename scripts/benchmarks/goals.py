@@ -75,6 +75,13 @@ GOALS = (
         lambda it: max(it["table_csv"].median, it["table_ndjson"].median) <= 7,
     ),
     Goal(
+        "workers",
+        "time until a silent worker gets no new tasks, and until its event",
+        "{silent_tasks} and {silent_event}",
+        "each within 5 s",
+        lambda it: max(it["silent_tasks"].high, it["silent_event"].high) <= 5,
+    ),
+    Goal(
         "lost-worker",
         "cost of a lost worker with 1 million waiting instances, compared with 10 000",
         "{ratio} times",

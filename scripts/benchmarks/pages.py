@@ -7,6 +7,7 @@ from pathlib import Path
 from benchmarks import ROOT, BenchmarkError, chart
 from benchmarks.goals import GOALS
 from benchmarks.parts import PARTS
+from benchmarks.requirements import REQUIREMENTS
 from benchmarks.results import Figures, Result, names, shown
 
 Results = Mapping[str, Result]
@@ -74,6 +75,11 @@ def goals(results: Results) -> str:
     return table("| question | result | goal | reached |", rows)
 
 
+def requirements(results: Results) -> str:
+    rows = [it.row(figures_of(it.part, results)) for it in REQUIREMENTS]
+    return table("| requirement | result | required | met |", rows)
+
+
 def runs(results: Results) -> str:
     def command(result: Result) -> str:
         return f"`{result.part} {result.arguments}".strip() + "`"
@@ -96,7 +102,7 @@ def headlines(results: Results) -> str:
 
 
 def block(name: str, results: Results) -> str:
-    summaries = {"runs": runs, "headlines": headlines}
+    summaries = {"runs": runs, "headlines": headlines, "requirements": requirements}
     if name in summaries:
         return summaries[name](results)
     if name not in PARTS:

@@ -1,6 +1,8 @@
 """Tests of the figures in the documents. runtime/clients/python/tools/check runs them."""
 
+import math
 import re
+from collections import Counter
 from dataclasses import replace
 from pathlib import Path
 from xml.etree import ElementTree
@@ -9,7 +11,8 @@ import pytest
 
 from benchmarks import BenchmarkError, chart, pages, results
 from benchmarks.goals import GOALS
-from benchmarks.parts import PARTS
+from benchmarks.parts import PARTS, commits
+from benchmarks.requirements import REQUIREMENTS
 from benchmarks.results import Figure, Result, names
 
 LOST_WORKER = Result(
@@ -35,7 +38,7 @@ def test_documents_and_chart_agree_with_the_saved_results() -> None:
 
 def test_page_has_a_place_for_each_part() -> None:
     places = re.findall(r"<!-- figures: (\S+) -->", pages.PAGE.read_text("utf-8"))
-    assert sorted(places) == sorted([*PARTS, "runs"])
+    assert sorted(places) == sorted([*PARTS, "requirements", "runs"])
 
 
 def test_table_replaces_only_the_text_between_its_markers() -> None:
@@ -82,6 +85,21 @@ def test_missed_goal_is_printed() -> None:
     assert pages.goals({"lost-worker": LOST_WORKER}).endswith(
         "2.5 times | at most twice | **no** |"
     )
+
+
+def test_requirements_use_figures_of_the_tables() -> None:
+    for requirement in REQUIREMENTS:
+        assert names(requirement.result) <= names(PARTS[requirement.part].table)
+
+
+def test_missed_requirement_is_shown() -> None:
+    slow = replace(LOST_WORKER, figures={"commit_p99": Figure.of([120], "ms")})
+    assert "| p99 120 ms | p99 below 100 ms | **no** |" in pages.requirements({"commits": slow})
+
+
+def test_percentile_of_commits_is_the_upper_end_of_its_bucket() -> None:
+    at_most = Counter({0.001: 49, 0.002: 98, 0.004: 99, 0.008: 100, math.inf: 100})
+    assert [commits.bound_millis(at_most, percent) for percent in (50, 99)] == [2, 4]
 
 
 def test_share_is_never_rounded_up() -> None:

@@ -4,6 +4,7 @@ import http.client
 import json
 import random
 import socket
+from collections.abc import Iterator
 from contextlib import suppress
 from typing import Any
 
@@ -50,6 +51,15 @@ class Connection:
         if answer.status // 100 != 2:
             raise OSError(f"{method} {path}: {answer.status} {content[:500]!r}")
         return content
+
+    def events(self, types: str) -> Iterator[Any]:
+        """Subscribes to events, and returns them as CloudEvents."""
+        path = f"/api/v1/stream?format=cloudevents&type={types}"
+        self._http.request("GET", path, None, self._headers | {"Accept": "text/event-stream"})
+        answer = self._http.getresponse()
+        if answer.status != 200:
+            raise OSError(f"GET {path}: {answer.status} {answer.read(500)!r}")
+        return (json.loads(line[5:]) for line in answer if line.startswith(b"data:"))
 
     def post(self, path: str, body: object) -> Any:
         return json.loads(self.send("POST", path, json.dumps(body).encode()))

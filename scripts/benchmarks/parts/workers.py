@@ -1,14 +1,15 @@
-"""Many workers at three coordinators, and the tasks of a killed worker."""
+"""Many workers at three coordinators, and workers that are killed or silent."""
 
 import json
 import re
 import time
+from datetime import datetime
 from pathlib import Path
 
-from benchmarks import java, loads, web
+from benchmarks import BenchmarkError, java, loads, web
 from benchmarks.faults import kill_and_start
-from benchmarks.nodes import Cluster, Layout
-from benchmarks.processes import Process
+from benchmarks.nodes import Cluster, Layout, Node
+from benchmarks.processes import Process, wait_until
 from benchmarks.run import Options, Part, Run
 
 CATALOG = """
@@ -19,6 +20,8 @@ WORKERS = 1000
 TASKS = 12_000
 TASKS_FOR_KILL = 1000
 BATCH = 100
+SHORT_PAUSE_SECONDS = 2
+HEARTBEAT_SECONDS = 1
 JVM_OPTIONS = ("-Xmx1g", "-XX:TieredStopAtLevel=1", "--enable-native-access=ALL-UNNAMED")
 
 
@@ -36,6 +39,7 @@ class LightWorkers(Process):
         arguments = f"{log.stem}-", str(count), str(slots), *addresses
         command = java.command(prepare(run.options), *JVM_OPTIONS, "LightWorkers", *arguments)
         super().__init__(command, log)
+        self.first_name = f"{log.stem}-0"
         self._all_streams = count * len(addresses)
 
     def _last_line(self) -> tuple[int, int]:
@@ -75,6 +79,54 @@ def seconds_until_moved(run: Run, cluster: Cluster, others: LightWorkers) -> flo
     return others.await_tasks(expected)
 
 
+def await_status(observer: Node, name: str, status: str) -> float:
+    def has_status() -> bool:
+        nodes = json.loads(web.get(observer.port, "/api/v1/cluster/nodes"))["nodes"]
+        return any(it["node_id"] == name and it["status"] == status for it in nodes)
+
+    return wait_until(f"{name} is {status}", has_status)
+
+
+def seconds_until_silent(run: Run, cluster: Cluster, others: LightWorkers) -> tuple[float, float]:
+    """Stops a worker. Returns the times until the others get all tasks, and until the event."""
+    one, leader = LightWorkers(run, cluster, 1, 2000), cluster.leader()
+    with one, web.Connection(leader.port) as connection:
+        one.await_connected()
+        events = connection.events("node.silent")
+        one.pause()
+        time.sleep(SHORT_PAUSE_SECONDS)
+        one.resume()
+        # The worst case is a stop just after a heartbeat.
+        time.sleep(HEARTBEAT_SECONDS + 0.1)
+        expected = others.tasks() + BATCH
+        began, stopped_at = time.monotonic(), time.time()
+        one.pause()
+        await_status(leader, one.first_name, "suspected")
+        start_tasks(cluster, BATCH)
+        others.await_tasks(expected)
+        tasks = time.monotonic() - began
+        event = next(it for it in events if it.get("subject") == one.first_name)
+        seconds = time.monotonic() - began
+        if datetime.fromisoformat(event["time"].replace("Z", "+00:00")).timestamp() < stopped_at:
+            raise BenchmarkError(f"a pause of {SHORT_PAUSE_SECONDS} s has made a worker silent")
+    return tasks, seconds
+
+
+def measure_silence(run: Run, cluster: Cluster, others: LightWorkers) -> None:
+    turns = [seconds_until_silent(run, cluster, others) for _ in run.turns(3)]
+    run.record("silent_tasks", (tasks for tasks, _ in turns), "s")
+    run.record("silent_event", (event for _, event in turns), "s")
+
+
+def seconds_until_gossip_fails(cluster: Cluster) -> float:
+    observer, stopped = cluster.leader(), cluster.followers()[0]
+    stopped.process.pause()
+    seconds = await_status(observer, stopped.name, "failed")
+    stopped.process.resume()
+    await_status(observer, stopped.name, "active")
+    return seconds
+
+
 def measure_many(run: Run, cluster: Cluster, workers: LightWorkers) -> None:
     workers.await_connected()
     tasks = run.size(TASKS) // BATCH * BATCH
@@ -96,6 +148,9 @@ def measure(run: Run) -> None:
             run.record(
                 "moved", [seconds_until_moved(run, cluster, others) for _ in run.turns(3)], "s"
             )
+            measure_silence(run, cluster, others)
+        failed = [seconds_until_gossip_fails(cluster) for _ in run.turns(3)]
+        run.record("gossip_failed", failed, "s")
         many = LightWorkers(run, cluster, run.size(WORKERS), 100)
         with many:
             measure_many(run, cluster, many)
@@ -105,7 +160,10 @@ TABLE = """
 | three coordinators | result |
 |---|---|
 | from the kill of a worker until its tasks run elsewhere | {moved} |
+| from the stop of a worker until new tasks run only elsewhere | {silent_tasks} |
+| the same until the event `node.silent` | {silent_event} |
+| from the stop of a coordinator until gossip declares it failed | {gossip_failed} |
 | the busiest coordinator, with 1 000 workers and 12 000 tasks or more | {idle} of a core |
 | further wait for these workers after a restarted coordinator is ready | {connected} |
 """
-PART = Part("workers", "1 000 workers, and the tasks of a killed one", measure, TABLE, prepare)
+PART = Part("workers", "1 000 workers, and a killed or silent one", measure, TABLE, prepare)
