@@ -87,17 +87,19 @@ def await_status(observer: Node, name: str, status: str) -> float:
     return wait_until(f"{name} is {status}", has_status)
 
 
-def seconds_until_silent(run: Run, cluster: Cluster, others: LightWorkers) -> tuple[float, float]:
+def seconds_until_silent(
+    run: Run, cluster: Cluster, others: LightWorkers, delay: float
+) -> tuple[float, float]:
     """Stops a worker. Returns the times until the others get all tasks, and until the event."""
     one, leader = LightWorkers(run, cluster, 1, 2000), cluster.leader()
     with one, web.Connection(leader.port) as connection:
         one.await_connected()
         events = connection.events("node.silent")
+        time.sleep(delay)
         one.pause()
         time.sleep(SHORT_PAUSE_SECONDS)
         one.resume()
-        # The worst case is a stop just after a heartbeat.
-        time.sleep(HEARTBEAT_SECONDS + 0.1)
+        time.sleep(HEARTBEAT_SECONDS)
         expected = others.tasks() + BATCH
         began, stopped_at = time.monotonic(), time.time()
         one.pause()
@@ -113,7 +115,9 @@ def seconds_until_silent(run: Run, cluster: Cluster, others: LightWorkers) -> tu
 
 
 def measure_silence(run: Run, cluster: Cluster, others: LightWorkers) -> None:
-    turns = [seconds_until_silent(run, cluster, others) for _ in run.turns(3)]
+    # The turns stop the worker at different times between two of its heartbeats.
+    delays = (HEARTBEAT_SECONDS * turn / 5 for turn in run.turns(5))
+    turns = [seconds_until_silent(run, cluster, others, delay) for delay in delays]
     run.record("silent_tasks", (tasks for tasks, _ in turns), "s")
     run.record("silent_event", (event for _, event in turns), "s")
 

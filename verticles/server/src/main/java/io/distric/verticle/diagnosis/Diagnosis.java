@@ -201,6 +201,8 @@ public final class Diagnosis {
     report.cluster().getJsonArray("not_voting", new JsonArray()).forEach(silent::add);
     objects(report.nodes())
         .filter(node -> !"active".equals(node.getString("status")))
+        // Without gossip, a coordinator that also runs tasks is listed as a worker.
+        .filter(node -> !"worker".equals(node.getString("node_type")))
         .forEach(node -> silent.remove(node.getString("node_id")));
     if (!silent.isEmpty()) {
       addProblem(

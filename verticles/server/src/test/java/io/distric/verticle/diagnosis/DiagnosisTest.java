@@ -1,6 +1,7 @@
 package io.distric.verticle.diagnosis;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.verticle.diagnosis.Diagnosis.Report;
 import io.vertx.core.json.JsonArray;
@@ -19,6 +20,23 @@ final class DiagnosisTest {
   @Test
   void shouldFindNothingWrongWithAHealthyCluster() {
     assertEquals(List.of(), findings(cluster("n1", "n1", "n2", "n3"), nodes("active"), HEALTHY));
+  }
+
+  @Test
+  void shouldReportALostCoordinatorThatIsListedAsASilentWorker() {
+    // given
+    JsonObject cluster =
+        cluster("n1", "n1", "n2", "n3")
+            .put("not_voting", JsonArray.of("n2"))
+            .put("survives_failures", 0);
+    JsonArray nodes = nodes("suspected");
+    nodes.getJsonObject(0).put("node_type", "worker");
+
+    // when
+    String first = findings(cluster, nodes, HEALTHY).getFirst();
+
+    // then
+    assertTrue(first.startsWith("problem: the coordinators [n2] do not answer"), first);
   }
 
   @Test
