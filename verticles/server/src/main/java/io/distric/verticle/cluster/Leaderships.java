@@ -72,12 +72,14 @@ final class Leaderships {
     Predicate<String> hasWorkers = other -> workers.leftBehind(cluster.node(), other).isEmpty();
     if (self.avoidsLeading()) {
       List<String> successors = fastestFirst();
-      if (!transferOne(successors, hasWorkers)) {
-        transferOne(successors, other -> true);
+      List<SupervisedGroup> catalogLast = cluster.replicas().groups().reversed();
+      if (!transferOne(catalogLast, successors, hasWorkers)) {
+        transferOne(catalogLast, successors, other -> true);
       }
     } else if (!followWorkers(workers) && steady) {
       if (!followOrder(hasWorkers)) {
-        transferOne(shares().receivers(), hasWorkers);
+        // The catalog is the first log, and no message waits for its transfer.
+        transferOne(cluster.replicas().groups(), shares().receivers(), hasWorkers);
       }
       steadySince = System.nanoTime();
     }
@@ -169,14 +171,15 @@ final class Leaderships {
   }
 
   /**
-   * Transfers the last log that this node leads to the first candidate that can lead it.
+   * Transfers the first of the logs that this node leads to the first candidate that can lead it.
    *
    * @param forPartitions selects the candidates that can lead a partition
    * @return whether a transfer has begun
    */
-  private boolean transferOne(List<String> candidates, Predicate<String> forPartitions) {
+  private boolean transferOne(
+      List<SupervisedGroup> logs, List<String> candidates, Predicate<String> forPartitions) {
     List<String> withWorkers = candidates.stream().filter(forPartitions).toList();
-    for (SupervisedGroup group : cluster.replicas().groups().reversed()) {
+    for (SupervisedGroup group : logs) {
       if (transfer(group, isPartition(group) ? withWorkers : candidates)) {
         return true;
       }
