@@ -61,6 +61,13 @@ GOALS = (
         _p99_below(15),
     ),
     Goal(
+        "five-coordinators",
+        "rate of five warm coordinators on the cores of one node, compared with that node",
+        "{ratio}; {elections:exact} elections",
+        "a third, and no election",
+        lambda it: it["ratio"].median >= 1 / 3 and it["elections"].median == 0,
+    ),
+    Goal(
         "workflows",
         "rate of workflows on one warm node, compared with Restate",
         "{restate_ratio} times",

@@ -13,7 +13,8 @@ def measure(run: Run) -> None:
             time.sleep(run.seconds(50))
             turns = [loads.turn(run.seconds(2), lambda: sum(counts), {}) for _ in run.turns(3)]
         run.record("batch_rate", (turn.rate for turn in turns), "/s")
-        payments.measure_single(run, cluster, messages, warmup=30)
+        # The code of the log runs once for each entry, so the JVMs compile it late.
+        payments.measure_single(run, cluster, messages, warmup=120)
 
 
 TABLE = """

@@ -3,14 +3,21 @@
 import itertools
 import time
 from contextlib import ExitStack
+from pathlib import Path
 
 from benchmarks import catalogs, loads, web
 from benchmarks.nodes import Cluster, Layout
+from benchmarks.parts.workflows import in_turns
 from benchmarks.processes import wait_until
 from benchmarks.results import percentile
 from benchmarks.run import Part, Run
 
 CHANGES_PER_SECOND = 10
+COORDINATORS = 5
+# For each JVM. The coordinators share the cores, and each compiles the same code.
+WARMUP_SECONDS = 30
+FIRST_SECONDS = 60
+FLOOD = ("--rate=max", "--connections=20", "--batch=100")
 STEADY = ("--rate=10000", "--connections=20", "--batch=100")
 
 
@@ -42,14 +49,30 @@ def change_millis(run: Run, cluster: Cluster) -> list[float]:
     return millis[len(millis) // 2 :]
 
 
+def measure_rates(run: Run, cluster: Cluster, messages: Path) -> None:
+    """Lets the cluster take turns with a single node."""
+    term = cluster.workflow_log()["term"]
+    with (
+        run.start(Layout(catalogs.many_rules())) as single,
+        loads.flood(run, single, messages, FLOOD, loads.answered) as alone,
+    ):
+        time.sleep(run.seconds(WARMUP_SECONDS))
+        alone.pause()
+        with loads.flood(run, cluster, messages, FLOOD, loads.answered) as flood:
+            run.record("first_rate", [flood.turn(FIRST_SECONDS).rate], "/s")
+            time.sleep(run.seconds(COORDINATORS * WARMUP_SECONDS - FIRST_SECONDS))
+            flood.pause()
+            five, one = in_turns(run, [flood, alone])
+    run.record("rate", (turn.rate for turn in five), "/s")
+    run.record("one_rate", (turn.rate for turn in one), "/s")
+    run.record("ratio", (a.rate / b.rate for a, b in zip(five, one, strict=True)))
+    run.record("elections", [cluster.workflow_log()["term"] - term])
+
+
 def measure(run: Run) -> None:
     messages = catalogs.mixed_messages(run)
-    with run.start(Layout(catalogs.many_rules(), coordinators=5, workers=1)) as cluster:
-        options = ("--rate=max", "--connections=20", "--batch=100")
-        with loads.flood(run, cluster, messages, options, loads.answered) as flood:
-            term = cluster.workflow_log()["term"]
-            run.record("rate", (it.rate for it in flood.turns(40, count=3, seconds=3)), "/s")
-            run.record("elections", [cluster.workflow_log()["term"] - term])
+    with run.start(Layout(catalogs.many_rules(), COORDINATORS, workers=1)) as cluster:
+        measure_rates(run, cluster, messages)
         with loads.flood(run, cluster, messages, STEADY, loads.answered):
             millis = change_millis(run, cluster)
     for percent in 50, 100:
@@ -60,7 +83,10 @@ TABLE = """
 | five coordinators | result |
 |---|---|
 | messages in batches of 100, of which 1 % match one of 1 000 rules | {rate} |
-| further elections under this load | {elections:exact} |
+| the same in the first minute | {first_rate} |
+| one node, in turns with the cluster | {one_rate} |
+| rate of the cluster, compared with one node | {ratio} |
+| further elections for the log of the workflows | {elections:exact} |
 | time until all use a changed rule, at 10 000 messages/s | p50 {change_p50} |
 | the longest of these times | {change_p100} |
 """
