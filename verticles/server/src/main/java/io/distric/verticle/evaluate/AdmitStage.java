@@ -12,8 +12,8 @@ import java.util.function.Supplier;
 
 /**
  * The first stage: refuses messages for which the node has no rules, and chooses the version of the
- * rules for the others. New batches wait here until the next stage is free, so that they get the
- * latest version, and windows do not count them while the memory is full. Confined to the
+ * rules for the others. New batches wait here until the rules are free to match them, so that they
+ * get the latest version, and windows do not count them while the memory is full. Confined to the
  * evaluator's context.
  */
 final class AdmitStage {

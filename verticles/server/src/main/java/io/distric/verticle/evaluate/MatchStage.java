@@ -61,18 +61,9 @@ final class MatchStage {
     return current == null && queue.isEmpty();
   }
 
-  /** Whether a new batch would be evaluated or counted at once. */
+  /** Whether a new batch would be evaluated at once. */
   boolean hasRoom() {
-    return (isEmpty() || countsAhead()) && !expansions.isFull();
-  }
-
-  /**
-   * Windows count new batches while earlier ones are matched, or the log and the rules would take
-   * turns. Not while messages expand, because counted ones could then be refused for lack of
-   * memory.
-   */
-  private boolean countsAhead() {
-    return expansions.held() == 0 && !catalogs.get().matcher().windows().isEmpty();
+    return isEmpty() && !expansions.isFull();
   }
 
   /**

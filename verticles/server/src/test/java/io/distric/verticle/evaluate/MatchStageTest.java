@@ -66,19 +66,6 @@ final class MatchStageTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"false", "true"})
-  void shouldAdmitBehindAWaitingBatchOnlyIfWindowsCanCount(boolean hasWindows) {
-    // given
-    stage.add(stages.batch(latest, "{}"));
-
-    // when
-    latest = Stages.catalog(2, hasWindows ? Stages.WINDOW : Stages.PLAIN);
-
-    // then
-    assertEquals(hasWindows, stage.hasRoom());
-  }
-
-  @ParameterizedTest
   @CsvSource({"false, v2", "true, v1"})
   void shouldContinueWithTheRestWhenTheMemoryIsFree(boolean addsWindows, String version)
       throws Exception {
