@@ -510,6 +510,9 @@ public enum EngineFeature {
    */
   MEMORY_BUDGET(8),
 
+  /** The snapshot files of a partition can have only the changes since an earlier file. */
+  INCREMENTAL_SNAPSHOTS(8),
+
   /** The values of a partition have the limits of its journal and of the history database. */
   STORED_RETENTION(8),
 

@@ -154,13 +154,21 @@ public final class DedupLog {
 
     /** Passes a copy of each record to a function, the oldest first. */
     public void forEach(Visitor visitor) throws IOException {
+      forEach(0, visitor);
+    }
+
+    /** Does the same without a number of the oldest records. */
+    public void forEach(long skipped, Visitor visitor) throws IOException {
+      long number = 0;
       int offset = head;
       for (int i = 0; i < used.length; i++) {
         byte[] bytes = chunks.get(i);
         while (offset < used[i]) {
           int from = offset + LENGTH_BYTES;
           offset = from + length(bytes, offset);
-          visitor.visit(Arrays.copyOfRange(bytes, from, offset));
+          if (number++ >= skipped) {
+            visitor.visit(Arrays.copyOfRange(bytes, from, offset));
+          }
         }
         offset = 0;
       }

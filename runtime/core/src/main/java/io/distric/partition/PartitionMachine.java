@@ -19,6 +19,7 @@ import io.distric.workflow.state.EngineGauges;
 import io.distric.workflow.state.InstanceFiles;
 import io.distric.workflow.state.MovePreview;
 import io.distric.workflow.state.SearchedState;
+import io.distric.workflow.state.SnapshotMark;
 import io.distric.workflow.state.StateView;
 import io.distric.workflow.state.UnknownLevelException;
 import java.io.IOException;
@@ -159,6 +160,26 @@ public final class PartitionMachine implements LogMachine {
     }
 
     @Override
+    public @Nullable Object mark() {
+      return view.mark();
+    }
+
+    @Override
+    public boolean knowsChangesSince(Object mark) {
+      return view.knowsChangesSince((SnapshotMark) mark);
+    }
+
+    @Override
+    public void store(OutputStream out, @Nullable Object since) throws IOException {
+      try {
+        journal.sync();
+        view.store(out, (SnapshotMark) since);
+      } finally {
+        release();
+      }
+    }
+
+    @Override
     public void release() {
       if (files != null) {
         files.close();
@@ -211,10 +232,15 @@ public final class PartitionMachine implements LogMachine {
   }
 
   @Override
-  public synchronized void restore(long index, InputStream in) throws IOException {
+  public void restore(long index, InputStream in) throws IOException {
+    restoreFiles(index, List.of(in));
+  }
+
+  @Override
+  public synchronized void restoreFiles(long index, List<InputStream> files) throws IOException {
     restores = true;
     try {
-      engine.restore(in);
+      engine.restore(files);
     } catch (IOException failed) {
       if (failed.getCause() instanceof UncheckedIOException) {
         // The files of waiting instances have failed. The disk may have room for only one state.

@@ -3,7 +3,9 @@ package io.distric.replica;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
+import java.util.function.UnaryOperator;
 
 /**
  * Stops loading the state of a log before the process runs out of memory, which would end it
@@ -65,32 +67,30 @@ public record HeapRoom(long heapBytes, LongSupplier used, Runnable collect) {
     return Math.ceilDiv(mib, ROUNDED_MIB) * ROUNDED_MIB;
   }
 
-  /** Returns a stream that checks the heap while a snapshot with some bytes is read. */
-  InputStream watch(String group, InputStream snapshot, long bytes) {
-    return new FilterInputStream(snapshot) {
-      private long read;
-      private long checkedAt;
+  /** Returns a function that makes the files of a snapshot check the heap while they are read. */
+  UnaryOperator<InputStream> watch(String group, long bytes) {
+    AtomicLong read = new AtomicLong();
+    return file ->
+        new FilterInputStream(file) {
+          @Override
+          public int read() throws IOException {
+            count(1);
+            return in.read();
+          }
 
-      @Override
-      public int read() throws IOException {
-        count(1);
-        return in.read();
-      }
+          @Override
+          public int read(byte[] to, int from, int length) throws IOException {
+            int count = in.read(to, from, length);
+            count(Math.max(0, count));
+            return count;
+          }
 
-      @Override
-      public int read(byte[] to, int from, int length) throws IOException {
-        int count = in.read(to, from, length);
-        count(Math.max(0, count));
-        return count;
-      }
-
-      private void count(int more) throws IOException {
-        read += more;
-        if (read - checkedAt >= STEP_BYTES) {
-          checkedAt = read;
-          require(group, read, Math.max(0, bytes - read), 0);
-        }
-      }
-    };
+          private void count(int more) throws IOException {
+            long total = read.addAndGet(more);
+            if (total / STEP_BYTES > (total - more) / STEP_BYTES) {
+              require(group, total, Math.max(0, bytes - total), 0);
+            }
+          }
+        };
   }
 }

@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The state to which a replicated log is applied. Calls never overlap, and each sees the effects of
@@ -39,6 +41,19 @@ public interface LogMachine {
   void restore(long index, InputStream in) throws IOException;
 
   /**
+   * Does the same with the files that {@link Snapshot#store} has written, the newest first. There
+   * is only one, unless the snapshots of this machine have a {@link Snapshot#mark}.
+   */
+  default void restoreFiles(long index, List<InputStream> files) throws IOException {
+    if (files.size() > 1) {
+      throw new IOException(
+          "this release cannot read a snapshot of this log that has several files; use the newer"
+              + " release that wrote it");
+    }
+    restore(index, files.getFirst());
+  }
+
+  /**
    * Called when this replica becomes the leader or stops being the leader, after all entries of
    * earlier terms were applied.
    */
@@ -70,8 +85,28 @@ public interface LogMachine {
   /** An immutable view of the state. */
   @FunctionalInterface
   interface Snapshot {
-    /** Writes the view. Before that, forces all other files to disk that the view needs. */
+    /** Writes the whole view. Before that, forces all other files to disk that the view needs. */
     void writeTo(OutputStream out) throws IOException;
+
+    /**
+     * Writes the view as a file of the log, and forces the same files as {@link #writeTo}.
+     *
+     * @param since a mark that {@link #knowsChangesSince} accepts: writes only the changes since
+     *     that view; null: writes all
+     */
+    default void store(OutputStream out, @Nullable Object since) throws IOException {
+      writeTo(out);
+    }
+
+    /** Returns a small value by which later views know this one; null if they cannot. */
+    default @Nullable Object mark() {
+      return null;
+    }
+
+    /** Returns whether the view can write only the changes since an earlier one. */
+    default boolean knowsChangesSince(Object mark) {
+      return false;
+    }
 
     /** Frees the files that the view needs. It cannot be written afterwards. Can be repeated. */
     default void release() {}

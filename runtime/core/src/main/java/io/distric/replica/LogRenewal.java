@@ -43,6 +43,7 @@ final class LogRenewal {
   long begin() throws ExecutionException, InterruptedException {
     applyEmptyEntry();
     long index = group.status().applied();
+    group.machine().getStateMachineStorage().renewFrom(index);
     OpenSegment.close(division);
     applyEmptyEntry();
     awaitMembers(index);
@@ -81,9 +82,7 @@ final class LogRenewal {
   boolean finish(long index) throws IOException {
     var folders = division.getRaftStorage().getStorageDir();
     long firstEntry = LogSegment.firstIndex(folders.getCurrentDir().toPath());
-    boolean hasOldSnapshot =
-        group.machine().getStateMachineStorage().newestFirst().stream()
-            .anyMatch(snapshot -> snapshot.getIndex() < index);
+    boolean hasOldSnapshot = group.machine().getStateMachineStorage().hasFileBefore(index);
     if (hasOldSnapshot || (firstEntry >= 0 && firstEntry <= index)) {
       return false;
     }

@@ -386,8 +386,10 @@ final class RatisGroup {
       SnapshotInfo latest = machine.getLatestSnapshot();
       if (copy.index() >= 0 && (latest == null || copy.index() != latest.getIndex())) {
         long cpuBefore = THREADS.getCurrentThreadCpuTime();
-        policy.written(machine.getStateMachineStorage().write(copy));
-        policy.cost(THREADS.getCurrentThreadCpuTime() - cpuBefore);
+        StoredSnapshot written = machine.getStateMachineStorage().write(copy);
+        if (written != null) {
+          policy.written(written, THREADS.getCurrentThreadCpuTime() - cpuBefore);
+        }
         purge();
       }
       taken.complete(copy.index());

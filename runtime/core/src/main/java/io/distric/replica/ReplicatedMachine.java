@@ -172,6 +172,7 @@ final class ReplicatedMachine extends BaseStateMachine {
     writer.replacedBySnapshot();
     getLifeCycle().transition(LifeCycle.State.PAUSING);
     getLifeCycle().transition(LifeCycle.State.PAUSED);
+    files.beforeInstallation();
     reloaded = new CompletableFuture<>();
   }
 
@@ -185,7 +186,7 @@ final class ReplicatedMachine extends BaseStateMachine {
 
   @Override
   public void reinitialize() throws IOException {
-    files.reload();
+    files.afterInstallation();
     if (storage != null) {
       DurableFile.force(storage.getStorageDir().getRoot().toPath());
       recover(storage);

@@ -1,10 +1,8 @@
 package io.distric.replica;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import org.apache.ratis.statemachine.impl.SingleFileSnapshotInfo;
 
 /**
  * Changes a log that {@link RestoredLogs} has written, before a node opens it. The entries are not
@@ -13,11 +11,11 @@ import org.apache.ratis.statemachine.impl.SingleFileSnapshotInfo;
 public final class RestoredLog {
 
   private final SnapshotFiles files;
-  private final SingleFileSnapshotInfo restored;
+  private final StoredSnapshot restored;
   private final LogMachine machine;
   private long index;
 
-  private RestoredLog(SnapshotFiles files, SingleFileSnapshotInfo restored, LogMachine machine) {
+  private RestoredLog(SnapshotFiles files, StoredSnapshot restored, LogMachine machine) {
     this.files = files;
     this.restored = restored;
     this.machine = machine;
@@ -36,10 +34,8 @@ public final class RestoredLog {
     }
     SnapshotFiles files = new SnapshotFiles();
     files.open(folder.resolve("sm"));
-    SingleFileSnapshotInfo restored = files.newestFirst().getFirst();
-    try (InputStream in = SealedFile.read(restored.getFile().getPath())) {
-      machine.restore(restored.getIndex(), in);
-    }
+    StoredSnapshot restored = files.newestFirst().getFirst();
+    restored.restore(machine, in -> in);
     return new RestoredLog(files, restored, machine);
   }
 

@@ -1,5 +1,7 @@
 package io.distric.replica;
 
+import static java.util.function.Predicate.not;
+
 import io.distric.storage.DurableFile;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
@@ -8,31 +10,51 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.apache.ratis.io.MD5Hash;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.storage.FileInfo;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.statemachine.SnapshotRetentionPolicy;
 import org.apache.ratis.statemachine.StateMachineStorage;
-import org.apache.ratis.statemachine.impl.SingleFileSnapshotInfo;
 import org.apache.ratis.util.MD5FileUtil;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The snapshot files of a group, named as Ratis names them: {@code snapshot.TERM_INDEX}. All listed
- * files are complete and on disk. Thread-safe.
+ * The snapshot files of a group. A complete one is named as Ratis names it: {@code
+ * snapshot.TERM_INDEX}. One with the changes since an earlier index has the suffix {@code
+ * -after-INDEX}. All listed files are whole and on disk. Thread-safe.
+ *
+ * <p>A new snapshot continues the last but one, so that the two newest share no file, and one
+ * damaged file costs only one of them.
  */
 final class SnapshotFiles implements StateMachineStorage {
 
-  private static final Pattern NAME = Pattern.compile("snapshot\\.(\\d+)_(\\d+)");
+  private static final Pattern NAME = Pattern.compile("snapshot\\.(\\d+)_(\\d+)(?:-after-(\\d+))?");
   private static final String PART = ".part";
   private static final String MD5 = ".md5";
 
+  /** A smaller file is not continued, because writing the whole state costs hardly more. */
+  static final int CONTINUED_BYTES_MIN = 1 << 20;
+
+  /** Guards {@link #isReplaced}, and is held while files are renamed and deleted. */
+  private final Object folderLock = new Object();
+
+  /** Whether Ratis is replacing the folder by the snapshot of the leader. */
+  private boolean isReplaced;
+
+  /** The marks of the files that this object has written. */
+  private final Map<Path, Object> marks = new HashMap<>();
+
+  /** No new snapshot needs a file from before this index. */
+  private long neededIndexMin;
+
   private @Nullable Path dir;
-  private List<SingleFileSnapshotInfo> newestFirst = List.of();
+  private List<StoredSnapshot> newestFirst = List.of();
 
   @Override
   public void init(RaftStorage storage) throws IOException {
@@ -53,12 +75,41 @@ final class SnapshotFiles implements StateMachineStorage {
 
   /** Lists the files again. Can run while another thread writes a snapshot. */
   synchronized void reload() throws IOException {
-    List<SingleFileSnapshotInfo> found = new ArrayList<>();
-    for (Map.Entry<Path, Matcher> file : GroupFolders.find(folder(), NAME).entrySet()) {
-      found.add(info(file.getKey(), position(file.getValue())));
+    List<Map.Entry<Path, Matcher>> names =
+        new ArrayList<>(GroupFolders.find(folder(), NAME).entrySet());
+    names.sort(Comparator.comparingLong(name -> position(name.getValue()).getIndex()));
+    List<StoredSnapshot> found = new ArrayList<>();
+    for (Map.Entry<Path, Matcher> name : names) {
+      String after = name.getValue().group(3);
+      StoredSnapshot earlier =
+          found.stream()
+              .filter(it -> Long.toString(it.getIndex()).equals(after))
+              .findFirst()
+              .orElse(null);
+      found.add(
+          new StoredSnapshot(
+              position(name.getValue()), info(name.getKey()), after == null, earlier));
     }
-    found.sort(Comparator.comparingLong(SingleFileSnapshotInfo::getIndex).reversed());
-    newestFirst = List.copyOf(found);
+    newestFirst = List.copyOf(found.reversed());
+  }
+
+  /** Changes no file until {@link #afterInstallation}: those of the leader can have equal names. */
+  void beforeInstallation() {
+    synchronized (folderLock) {
+      isReplaced = true;
+    }
+  }
+
+  void afterInstallation() throws IOException {
+    synchronized (folderLock) {
+      reload();
+      isReplaced = false;
+    }
+  }
+
+  /** Makes the next snapshots independent of all files from before an index. */
+  synchronized void renewFrom(long index) {
+    neededIndexMin = index;
   }
 
   /** Term and index of the newest snapshot in a folder; null if there is none. */
@@ -83,13 +134,17 @@ final class SnapshotFiles implements StateMachineStorage {
     return TermIndex.valueOf(Long.parseLong(name.group(1)), Long.parseLong(name.group(2)));
   }
 
-  synchronized List<SingleFileSnapshotInfo> newestFirst() {
+  synchronized List<StoredSnapshot> newestFirst() {
     return newestFirst;
   }
 
+  boolean hasFileBefore(long index) {
+    return newestFirst().stream().anyMatch(snapshot -> snapshot.getIndex() < index);
+  }
+
   /**
-   * Index up to which log entries can be deleted; -1: none. The oldest snapshot and all later
-   * entries are kept.
+   * Index up to which log entries can be deleted; -1: none. The entries after the older of the two
+   * newest snapshots are kept.
    */
   synchronized long purgeableIndex() {
     int size = newestFirst.size();
@@ -99,50 +154,90 @@ final class SnapshotFiles implements StateMachineStorage {
   }
 
   /**
-   * Writes a snapshot. When it is on disk, deletes all except the newest {@link
-   * RatisSettings#SNAPSHOTS_RETAINED}.
+   * Writes a snapshot. When it is on disk, deletes the files that the newest {@link
+   * RatisSettings#SNAPSHOTS_RETAINED} do not need.
    *
-   * @return size of the new snapshot in bytes
+   * @return the new snapshot; null if it is not needed, because another one is at least as new
    */
-  long write(StateCopy copy) throws IOException {
-    Path file = folder().resolve("snapshot." + copy.term() + "_" + copy.index());
+  @Nullable StoredSnapshot write(StateCopy copy) throws IOException {
+    Earlier earlier = toContinue(copy.state());
+    String suffix = earlier == null ? "" : "-after-" + earlier.index;
+    Path file = folder().resolve("snapshot." + copy.term() + "_" + copy.index() + suffix);
     Path part = file.resolveSibling(file.getFileName() + PART);
     try {
-      SealedFile.write(part, copy.state());
+      SealedFile.write(part, out -> copy.state().store(out, earlier == null ? null : earlier.mark));
       // Ratis needs the digest to send the file to a member that lacks entries.
-      MD5FileUtil.saveMD5File(file.toFile(), MD5FileUtil.computeMd5ForFile(part.toFile()));
-      Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);
+      return add(copy, part, file, MD5FileUtil.computeMd5ForFile(part.toFile()));
     } finally {
       Files.deleteIfExists(part);
     }
-    DurableFile.force(folder());
-    reload();
-    deleteOld();
-    return Files.size(file);
   }
 
-  private void deleteOld() throws IOException {
-    List<SingleFileSnapshotInfo> old;
-    synchronized (this) {
-      int retained = Math.min(RatisSettings.SNAPSHOTS_RETAINED, newestFirst.size());
-      old = newestFirst.subList(retained, newestFirst.size());
-      newestFirst = newestFirst.subList(0, retained);
+  private record Earlier(long index, Object mark) {}
+
+  /** Returns the snapshot that the next one continues; null: the next one is complete. */
+  private synchronized @Nullable Earlier toContinue(LogMachine.Snapshot state) {
+    if (newestFirst.size() < RatisSettings.SNAPSHOTS_RETAINED) {
+      return null;
     }
-    // Outside the lock, because it can take long to delete a large file.
-    for (SingleFileSnapshotInfo snapshot : old) {
-      delete(snapshot);
+    StoredSnapshot replaced = newestFirst.get(RatisSettings.SNAPSHOTS_RETAINED - 1);
+    StoredSnapshot first = replaced.first();
+    if (!first.isComplete()
+        || first.bytes() < CONTINUED_BYTES_MIN
+        || first.getIndex() < neededIndexMin
+        || first.equals(newestFirst.getFirst().first())) {
+      return null;
+    }
+    StoredSnapshot earlier = replaced.toContinue();
+    Object mark = earlier == null ? null : marks.get(earlier.path());
+    return earlier == null || mark == null || !state.knowsChangesSince(mark)
+        ? null
+        : new Earlier(earlier.getIndex(), mark);
+  }
+
+  private @Nullable StoredSnapshot add(StateCopy copy, Path part, Path file, MD5Hash digest)
+      throws IOException {
+    synchronized (folderLock) {
+      StoredSnapshot newest = getLatestSnapshot();
+      if (isReplaced || (newest != null && newest.getIndex() >= copy.index())) {
+        return null;
+      }
+      MD5FileUtil.saveMD5File(file.toFile(), digest);
+      Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);
+      DurableFile.force(folder());
+      reload();
+      // Without the lock of this object, because it can take long to delete a large file.
+      for (StoredSnapshot unneeded : retain(file, copy.state().mark())) {
+        delete(unneeded);
+      }
+      return getLatestSnapshot();
     }
   }
 
-  static void delete(SingleFileSnapshotInfo snapshot) throws IOException {
-    Path file = snapshot.getFile().getPath();
+  /** Notes a new file, and returns the snapshots that it makes unnecessary. */
+  private synchronized List<StoredSnapshot> retain(Path added, @Nullable Object mark) {
+    List<StoredSnapshot> needed =
+        newestFirst.stream()
+            .limit(RatisSettings.SNAPSHOTS_RETAINED)
+            .flatMap(it -> it.chain().stream())
+            .toList();
+    List<StoredSnapshot> unneeded = newestFirst.stream().filter(not(needed::contains)).toList();
+    newestFirst = newestFirst.stream().filter(needed::contains).toList();
+    if (mark != null) {
+      marks.put(added, mark);
+    }
+    marks.keySet().retainAll(needed.stream().map(StoredSnapshot::path).toList());
+    return unneeded;
+  }
+
+  static void delete(StoredSnapshot snapshot) throws IOException {
+    Path file = snapshot.path();
     Files.deleteIfExists(file);
     Files.deleteIfExists(file.resolveSibling(file.getFileName() + MD5));
   }
 
   /** Renames a damaged file, so that it is not used, but can be examined. */
-  void setAside(SingleFileSnapshotInfo info) throws IOException {
-    Path file = info.getFile().getPath();
+  void setAside(Path file) throws IOException {
     Files.move(
         file,
         file.resolveSibling(file.getFileName() + ".damaged"),
@@ -151,8 +246,8 @@ final class SnapshotFiles implements StateMachineStorage {
   }
 
   @Override
-  public @Nullable SingleFileSnapshotInfo getLatestSnapshot() {
-    List<SingleFileSnapshotInfo> files = newestFirst();
+  public @Nullable StoredSnapshot getLatestSnapshot() {
+    List<StoredSnapshot> files = newestFirst();
     return files.isEmpty() ? null : files.getFirst();
   }
 
@@ -167,10 +262,10 @@ final class SnapshotFiles implements StateMachineStorage {
     // write() deletes old snapshots.
   }
 
-  private SingleFileSnapshotInfo info(Path file, TermIndex at) throws IOException {
+  private static FileInfo info(Path file) throws IOException {
     var stored = MD5FileUtil.readStoredMd5ForFile(file.toFile());
     var digest = stored == null ? MD5FileUtil.computeMd5ForFile(file.toFile()) : stored;
-    return new SingleFileSnapshotInfo(new FileInfo(file, digest), at.getTerm(), at.getIndex());
+    return new FileInfo(file, digest);
   }
 
   private Path folder() {

@@ -59,6 +59,9 @@ final class SnapshotPolicy {
   /** Size of the log entries after which the next snapshot is due. */
   private volatile long logBytes;
 
+  /** Whether snapshots of this log have had only the changes since an earlier one. */
+  private volatile boolean isIncremental;
+
   private volatile boolean failed;
   private volatile Runnable wake = () -> {};
 
@@ -100,7 +103,8 @@ final class SnapshotPolicy {
    * longer to apply the entries since the last one.
    */
   boolean dueBeforeClose() {
-    return !failed && bytes.get() >= logBytes / DIVISOR_BEFORE_CLOSE;
+    long worthwhile = isIncremental ? Math.min(logBytes, LOG_BYTES_MIN) : logBytes;
+    return !failed && bytes.get() >= worthwhile / DIVISOR_BEFORE_CLOSE;
   }
 
   /** A snapshot begins. Entries that are applied from now on count for the next one. */
@@ -109,6 +113,21 @@ final class SnapshotPolicy {
     failed = false;
     work.set(0);
     return bytes.getAndSet(0);
+  }
+
+  /**
+   * Notes a new snapshot and the CPU time that it took. One with only changes counts like a
+   * complete one. More snapshots would shorten the log, so that members need the whole state
+   * sooner.
+   */
+  void written(StoredSnapshot snapshot, long nanos) {
+    if (snapshot.isComplete()) {
+      written(snapshot.bytes());
+      cost(nanos);
+    } else {
+      isIncremental = true;
+      restored(snapshot.bytes());
+    }
   }
 
   void written(long snapshotBytes) {

@@ -1,14 +1,12 @@
 package io.distric.replica;
 
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.storage.RaftStorage;
-import org.apache.ratis.statemachine.impl.SingleFileSnapshotInfo;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,38 +37,55 @@ final class SnapshotRecovery {
    *     complete without one
    */
   TermIndex recover(RaftStorage storage) throws IOException {
-    List<SingleFileSnapshotInfo> damaged = new ArrayList<>();
-    long logFrom = LogSegment.firstIndex(storage.getStorageDir().getCurrentDir().toPath());
+    return recover(LogSegment.firstIndex(storage.getStorageDir().getCurrentDir().toPath()));
+  }
+
+  /** Does the same for a log that begins at an index; -1: the log is empty. */
+  TermIndex recover(long logFrom) throws IOException {
+    Set<Path> damaged = new TreeSet<>();
     TermIndex restored = restoreNewest(logFrom, damaged);
-    for (SingleFileSnapshotInfo snapshot : damaged) {
-      files.setAside(snapshot);
+    for (Path file : damaged) {
+      files.setAside(file);
     }
     return restored;
   }
 
-  private TermIndex restoreNewest(long logFrom, List<SingleFileSnapshotInfo> damaged)
-      throws IOException {
-    for (SingleFileSnapshotInfo candidate : files.newestFirst()) {
-      Path file = candidate.getFile().getPath();
-      if (SealedFile.whole(file)) {
+  private TermIndex restoreNewest(long logFrom, Set<Path> damaged) throws IOException {
+    for (StoredSnapshot candidate : files.newestFirst()) {
+      Path file = candidate.path();
+      String damage = findDamage(candidate, damaged);
+      if (damage == null) {
         requireLog(candidate.getIndex() + 1, logFrom, damaged.isEmpty(), "snapshot '" + file + "'");
-        try (InputStream in = SealedFile.read(file)) {
-          machine.restore(
-              candidate.getIndex(), HeapRoom.OF_PROCESS.watch(group, in, Files.size(file)));
-        }
-        policy.restored(Files.size(file));
+        candidate.restore(machine, HeapRoom.OF_PROCESS.watch(group, candidate.bytes()));
+        policy.restored(candidate.bytes());
         LOG.info("The state of replicated log '{}' was restored from {}", group, file);
         return candidate.getTermIndex();
       }
       LOG.error(
-          "Snapshot {} of replicated log '{}' is damaged. The node tries to restore its state from"
-              + " an older snapshot and the log. Check the disk",
+          "Snapshot {} of replicated log '{}' is damaged{}. The node tries to restore its state"
+              + " from an older snapshot and the log. Check the disk",
           file,
-          group);
-      damaged.add(candidate);
+          group,
+          damage);
+      damaged.add(file);
     }
     requireLog(0, logFrom, damaged.isEmpty(), "a start without a snapshot");
     return TermIndex.INITIAL_VALUE;
+  }
+
+  /** Notes a damaged file of a snapshot, and returns words that name it; null if there is none. */
+  private static @Nullable String findDamage(StoredSnapshot snapshot, Set<Path> damaged)
+      throws IOException {
+    if (!snapshot.first().isComplete()) {
+      return ": the file that " + snapshot.first().path().getFileName() + " continues is missing";
+    }
+    for (StoredSnapshot part : snapshot.chain()) {
+      if (damaged.contains(part.path()) || !SealedFile.whole(part.path())) {
+        damaged.add(part.path());
+        return part.equals(snapshot) ? "" : " in its file " + part.path().getFileName();
+      }
+    }
+    return null;
   }
 
   /**

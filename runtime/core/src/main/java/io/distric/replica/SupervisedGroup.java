@@ -226,6 +226,15 @@ public final class SupervisedGroup implements ReplicaGroup {
     return renewal().finish(index);
   }
 
+  /**
+   * Returns whether a snapshot on this node has a file from before an index. After a renewal, the
+   * leader can have sent one. Blocks.
+   */
+  public boolean hasSnapshotBefore(long index) {
+    RatisGroup group = group();
+    return group != null && group.machine().getStateMachineStorage().hasFileBefore(index);
+  }
+
   private LogRenewal renewal() throws IOException {
     RatisGroup group = group();
     if (group == null) {

@@ -357,10 +357,15 @@ public final class PartitionEngine {
    *     is unchanged
    */
   public void restore(InputStream in) throws IOException {
+    restore(List.of(in));
+  }
+
+  /** Does the same with the files of {@link StateView#store}, the newest first. */
+  public void restore(List<InputStream> files) throws IOException {
     EngineState restored = empty();
     EngineState unused = restored;
     try {
-      SnapshotFormat.read(in, restored, levelMax);
+      SnapshotFormat.read(files, restored, levelMax);
       unused = state;
       replaceState(restored);
     } catch (UncheckedIOException filesFailed) {

@@ -49,6 +49,6 @@ final class HeapRoomTest {
   }
 
   private InputStream snapshot() {
-    return room.watch("facts", new ByteArrayInputStream(new byte[MIB]), MIB);
+    return room.watch("facts", MIB).apply(new ByteArrayInputStream(new byte[MIB]));
   }
 }

@@ -10,7 +10,6 @@ import io.distric.workflow.decide.Applied;
 import io.distric.workflow.plan.WorkflowLanguage;
 import io.distric.workflow.state.InstanceDisk;
 import io.distric.workflow.state.InstanceFiles;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.RecordComponent;
@@ -127,11 +126,9 @@ final class DiskReplica {
       followed = inHeap;
       engine =
           new PartitionEngine(0, language, PartitionEngine.LEVEL_MAX, new InstanceDisk(files, 0));
-      try {
-        engine.restore(new ByteArrayInputStream(EngineRig.snapshot(inHeap)));
-      } catch (IOException e) {
-        throw new UncheckedIOException(e);
-      }
+      StoredFiles stored = new StoredFiles();
+      stored.add(inHeap);
+      stored.restore(engine);
     }
     return engine;
   }

@@ -1,13 +1,15 @@
 package io.distric.workflow;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.distric.api.InstanceRecord;
 import io.distric.command.Entry;
 import io.distric.command.EntryCodec;
 import io.distric.workflow.decide.Applied;
-import java.io.ByteArrayInputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.UUID;
 import java.util.function.Supplier;
 
 /** An engine that applies a log at its own pace, and restarts from its last snapshot. */
@@ -17,7 +19,9 @@ final class SimulatedReplica {
   private final List<byte[]> log;
   private final Listener listener;
   private PartitionEngine engine;
+  private final StoredFiles files = new StoredFiles();
   private byte[] snapshot;
+  private List<UUID> listed = List.of();
   private int snapshotAt;
   private int applied;
 
@@ -27,6 +31,7 @@ final class SimulatedReplica {
     this.listener = listener;
     this.engine = start.get();
     this.snapshot = EngineRig.snapshot(engine);
+    files.add(engine);
   }
 
   /** Receives the results of each entry, also when a restarted replica applies it again. */
@@ -59,16 +64,20 @@ final class SimulatedReplica {
   void takeSnapshot() {
     snapshot = EngineRig.snapshot(engine);
     snapshotAt = applied;
+    listed = listed();
+    files.add(engine);
+  }
+
+  private List<UUID> listed() {
+    return EngineRig.open(engine).stream().map(InstanceRecord::id).toList();
   }
 
   void restart() {
     engine.reset();
     engine = start.get();
-    try {
-      engine.restore(new ByteArrayInputStream(snapshot));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    files.restore(engine);
+    assertArrayEquals(snapshot, EngineRig.snapshot(engine), "the files have another state");
+    assertEquals(listed, listed(), "the lists differ after the restart");
     applied = snapshotAt;
   }
 }

@@ -98,6 +98,11 @@ public final class BusinessKeys {
     }
   }
 
+  /** Adds an instance on disk by the hash of its key. Returns false if it needs {@link #put}. */
+  boolean addOnDisk(StoredInstance onDisk, int hash) {
+    return stored.add(onDisk, hash);
+  }
+
   /** Notes that an instance is in the heap again. */
   void enterHeap(InstanceState instance, StoredInstance onDisk) {
     if (onDisk.keyHash != 0) {

@@ -20,6 +20,8 @@ final class DedupQueue {
 
   private int keys;
   private long bytes;
+  private long added;
+  private long erased;
 
   int keys() {
     return keys;
@@ -43,6 +45,7 @@ final class DedupQueue {
   void append(long hash, byte[] packed, int length) {
     index.put(hash, log.append(packed, length));
     keys++;
+    added++;
     bytes += length + DedupWindow.OVERHEAD;
   }
 
@@ -53,6 +56,7 @@ final class DedupQueue {
       WireWriter out = new WireWriter(64);
       DedupRecord.readFrom(log.reader(at)).erased().writeTo(out, hash);
       log.replace(at, out.toByteArray());
+      erased++;
     }
   }
 
@@ -67,5 +71,9 @@ final class DedupQueue {
   /** Returns a view of the current records. */
   DedupLog.Records records() {
     return log.records();
+  }
+
+  DedupList list() {
+    return new DedupList(log.records(), keys, added, erased);
   }
 }

@@ -186,8 +186,8 @@ public final class DedupWindow implements StatePart<DedupWindow.Change> {
 
   @Override
   public Copy copy() {
-    DedupLog.Records records = records();
-    return new Copy(ordinary.keys(), snapshot -> records.forEach(snapshot::record));
+    DedupList list = ordinary.list();
+    return new Copy(list.size(), snapshot -> list.records().forEach(snapshot::record), list);
   }
 
   @Override

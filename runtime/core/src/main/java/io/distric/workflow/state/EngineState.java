@@ -20,6 +20,9 @@ public final class EngineState {
   /** Number of slots. The key of a message selects its slot, and so its partition. */
   static final int SLOTS = 256;
 
+  /** Stands for this object in a {@link SnapshotMark}, which must not keep it in the heap. */
+  final Object identity = new Object();
+
   public final StateHeader header = new StateHeader(this);
   public final OpenInstances open = new OpenInstances(this);
   public final InstanceTable instances;
@@ -190,7 +193,7 @@ public final class EngineState {
     return instances.get(id);
   }
 
-  /** Adds or replaces an instance and updates its timer. */
+  /** Adds or replaces an instance. A new index needs {@link RestoredInstances} too. */
   @SuppressWarnings("ReferenceEquality") // the timer belongs to one header object
   void put(InstanceState state) {
     waiting.wake(state.high, state.low);

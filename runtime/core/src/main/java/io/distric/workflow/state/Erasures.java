@@ -36,6 +36,9 @@ public final class Erasures implements StatePart<Erasures.Change> {
   /** A copy of {@link #listed}; null after a change. */
   private @Nullable List<Erasure> list;
 
+  /** Number of commands that have erased something since the state was created or restored. */
+  long commands;
+
   /** A change of the erasures. */
   sealed interface Change {}
 
@@ -92,6 +95,7 @@ public final class Erasures implements StatePart<Erasures.Change> {
     switch (change) {
       case Listed(Erasure erasure) -> add(erasure);
       case Hidden(String erasure, List<UUID> ids) -> {
+        commands++;
         // Each id belongs to one erasure, so that no other one ends its hiding.
         List<UUID> added = ids.stream().filter(id -> !hidden.contains(id)).toList();
         if (!added.isEmpty()) {

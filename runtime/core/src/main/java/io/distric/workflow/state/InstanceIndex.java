@@ -3,6 +3,7 @@ package io.distric.workflow.state;
 import io.distric.api.InstanceFilter;
 import io.distric.api.Status;
 import io.distric.api.TaskDemand;
+import io.distric.workflow.plan.Mix;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -36,7 +37,7 @@ public final class InstanceIndex {
   private final SortedMap<String, SortedMap<Group, SortedIds>> workflows = new TreeMap<>();
 
   /** How an instance was started. */
-  private enum Origin {
+  enum Origin {
     MESSAGE,
     PARENT,
     LOOP
@@ -48,7 +49,7 @@ public final class InstanceIndex {
    * @param taskStatuses the statuses of the tasks, see {@link InstanceRecords#bit}
    * @param signals names of the signals for which the steps wait
    */
-  private record Group(
+  record Group(
       Status status, Origin origin, int taskStatuses, List<String> signals, Trouble trouble) {
 
     static final Comparator<Group> ORDER =
@@ -65,6 +66,18 @@ public final class InstanceIndex {
           InstanceRecords.taskStatuses(state),
           AwaitedSignals.names(state),
           Trouble.of(state));
+    }
+
+    /** Returns a hash of all components that is equal in all processes. */
+    long fingerprint() {
+      long hash = Mix.mix(Mix.mix(Mix.mix(taskStatuses), status.name()), origin.name());
+      for (String signal : signals) {
+        hash = Mix.mix(hash, signal);
+      }
+      for (TaskDemand demand : trouble.ready()) {
+        hash = Mix.mix(hash, demand.key());
+      }
+      return Mix.mix(hash, trouble.failing() ? "failing" : "well");
     }
 
     private static int compare(List<String> left, List<String> right) {
@@ -154,11 +167,15 @@ public final class InstanceIndex {
 
   private void enterGroup(InstanceState state) {
     if (isListed(state)) {
-      workflows
-          .computeIfAbsent(state.header.plan.workflow, _ -> new TreeMap<>(Group.ORDER))
-          .computeIfAbsent(Group.of(state), _ -> new SortedIds())
-          .add(state.high, state.low);
+      enterGroup(state.header.plan.workflow, Group.of(state), state.high, state.low);
     }
+  }
+
+  void enterGroup(String workflow, Group group, long high, long low) {
+    workflows
+        .computeIfAbsent(workflow, _ -> new TreeMap<>(Group.ORDER))
+        .computeIfAbsent(group, _ -> new SortedIds())
+        .add(high, low);
   }
 
   private void leaveGroup(InstanceState state) {

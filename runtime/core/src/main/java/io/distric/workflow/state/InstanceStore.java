@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Writes, reads and compacts the records of the instances that one state has on disk. A record has
- * its length, a checksum, and the instance in the form of a snapshot, which begins with its id.
+ * its length, a checksum, the instance, which begins with its id, and an {@link InstanceSummary}.
  * Confined to the apply thread, except for {@link #failure} and {@link Reader}.
  *
  * <p>A failed read is final: this state cannot process further entries as the other replicas do.
@@ -94,11 +94,9 @@ final class InstanceStore {
       out.i64(0);
       writer.write(instances.get(i));
       writer.forgetRepeated();
+      InstanceSummary.append(out, instances.get(i));
       starts[i + 1] = out.size();
-      int length = out.size() - starts[i];
-      ByteBuffer.wrap(out.buffer(), starts[i], HEAD_BYTES)
-          .putInt(length)
-          .putInt(checksum(out.buffer(), starts[i], length));
+      seal(out, starts[i]);
     }
     long location = append(out);
     List<StoredInstance> stored = new ArrayList<>(instances.size());
@@ -107,6 +105,36 @@ final class InstanceStore {
           new StoredInstance(instances.get(i), location + starts[i], starts[i + 1] - starts[i]));
     }
     return stored;
+  }
+
+  /**
+   * Writes the records of a snapshot one after the other, and returns the location of the first. If
+   * this fails, nothing has changed.
+   *
+   * @param out a buffer, which is overwritten
+   */
+  long copy(List<byte[]> records, WireWriter out) throws IOException {
+    out.clear();
+    for (byte[] record : records) {
+      int start = out.size();
+      out.i64(0);
+      out.raw(record, 0, record.length);
+      seal(out, start);
+    }
+    return append(out);
+  }
+
+  /** Returns the size that a record of a snapshot has in these files. */
+  static int length(byte[] record) {
+    return HEAD_BYTES + record.length;
+  }
+
+  /** Fills in the head of the last record. */
+  private static void seal(WireWriter out, int start) {
+    int length = out.size() - start;
+    ByteBuffer.wrap(out.buffer(), start, HEAD_BYTES)
+        .putInt(length)
+        .putInt(checksum(out.buffer(), start, length));
   }
 
   private static int checksum(byte[] bytes, int start, int length) {
@@ -273,9 +301,26 @@ final class InstanceStore {
       try {
         return new InstanceReader(record(stored), EngineFeature.LEVEL_MAX).read(stored);
       } catch (IOException | DamagedBytesException unreadable) {
-        String id = new UUID(stored.high, stored.low).toString();
-        throw fail("reading the waiting instance " + id, unreadable);
+        throw failToRead(stored, unreadable);
       }
+    }
+
+    /** Appends the bytes of an instance, without decoding them. */
+    void copy(StoredInstance stored, WireWriter out) {
+      try {
+        WireReader in = record(stored);
+        if (in.i64() != stored.high || in.i64() != stored.low) {
+          throw new IOException("the record belongs to another instance");
+        }
+        int end = (int) (next - chunkLocation);
+        out.raw(chunk, end - stored.length + HEAD_BYTES, stored.length - HEAD_BYTES);
+      } catch (IOException | DamagedBytesException unreadable) {
+        throw failToRead(stored, unreadable);
+      }
+    }
+
+    private UncheckedIOException failToRead(StoredInstance stored, Exception cause) {
+      return fail("reading the waiting instance " + new UUID(stored.high, stored.low), cause);
     }
 
     private WireReader record(StoredInstance stored) throws IOException {

@@ -2,6 +2,7 @@ package io.distric.workflow.state;
 
 import io.distric.workflow.plan.Mix;
 import io.distric.workflow.plan.WorkflowPlan;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -28,12 +29,17 @@ public final class InstanceTable {
 
   private @Nullable InstanceSlot[][] pages = pages(CAPACITY_MIN);
 
+  /** For each slot, the value of {@link #copies} at the last change of its instance. */
+  private int[][] stamps = stamps(pages);
+
   /** For each page, whether a copy of the table may contain it. */
   private boolean[] shared = new boolean[pages.length];
 
   /** Hashes of the ids, so that most comparisons need no access to the instance. 0: free slot. */
   private int[] hashes = new int[CAPACITY_MIN];
 
+  private final RemovedInstances removed = new RemovedInstances();
+  private int copies;
   private int size;
   private long bytes;
 
@@ -89,14 +95,15 @@ public final class InstanceTable {
 
   /** Notes that an instance is on disk. */
   void exchange(StoredInstance stored) {
-    set(slotOf(stored.high, stored.low), stored);
+    int slot = slotOf(stored.high, stored.low);
+    set(slot, stored, stamp(stamps, slot));
   }
 
   /** Notes that an instance is in the heap again. */
   void exchange(InstanceState state) {
     int slot = slotOf(state.high, state.low);
     bytes += state.bytes - ((StoredInstance) Objects.requireNonNull(at(pages, slot))).bytes;
-    set(slot, state);
+    set(slot, state, stamp(stamps, slot));
   }
 
   /** Adds an instance, or replaces one in the heap. Returns the previous state, or null. */
@@ -104,7 +111,11 @@ public final class InstanceTable {
     int slot = slotOf(state.high, state.low);
     InstanceState old = (InstanceState) at(pages, slot);
     hashes[slot] = hash(state.high, state.low);
-    set(slot, state);
+    set(slot, state, copies);
+    removed.noteAdded(state.header.sequence);
+    if (old != null && old.header.sequence != state.header.sequence) {
+      removed.add(old.header.sequence, tag(old), size);
+    }
     bytes += state.bytes - (old == null ? 0 : old.bytes);
     if (old == null && ++size > hashes.length / 3 * 2) {
       grow();
@@ -112,11 +123,32 @@ public final class InstanceTable {
     return old;
   }
 
+  /** Makes room for a number of instances, which is much cheaper while the table is empty. */
+  void reserve(long count) {
+    while (count > hashes.length / 3 * 2L) {
+      grow();
+    }
+  }
+
+  /** Adds a new instance that is on disk. */
+  void add(StoredInstance stored) {
+    int slot = slotOf(stored.high, stored.low);
+    if (hashes[slot] != 0) {
+      throw new IllegalStateException(new UUID(stored.high, stored.low) + " exists twice");
+    }
+    hashes[slot] = hash(stored.high, stored.low);
+    set(slot, stored, copies);
+    removed.noteAdded(stored.sequence);
+    bytes += stored.bytes;
+    reserve(++size);
+  }
+
   /** Removes an instance in the heap. Returns its state, or null if there is none. */
   @Nullable InstanceState remove(long high, long low) {
     int slot = slotOf(high, low);
     InstanceState old = (InstanceState) at(pages, slot);
     if (old != null) {
+      removed.add(old.header.sequence, tag(old), size);
       size--;
       bytes -= old.bytes;
       closeGap(slot);
@@ -149,17 +181,27 @@ public final class InstanceTable {
     return new InstanceSlot[capacity / length][length];
   }
 
+  private static int[][] stamps(@Nullable InstanceSlot[][] pages) {
+    return new int[pages.length][pages[0].length];
+  }
+
+  private static int stamp(int[][] stamps, int slot) {
+    return stamps[slot >>> PAGE_BITS][slot & ((1 << PAGE_BITS) - 1)];
+  }
+
   private static @Nullable InstanceSlot at(@Nullable InstanceSlot[][] pages, int slot) {
     return pages[slot >>> PAGE_BITS][slot & ((1 << PAGE_BITS) - 1)];
   }
 
-  private void set(int slot, @Nullable InstanceSlot state) {
+  private void set(int slot, @Nullable InstanceSlot state, int stamp) {
     int page = slot >>> PAGE_BITS;
     if (shared[page]) {
       pages[page] = pages[page].clone();
+      stamps[page] = stamps[page].clone();
       shared[page] = false;
     }
     pages[page][slot & ((1 << PAGE_BITS) - 1)] = state;
+    stamps[page][slot & ((1 << PAGE_BITS) - 1)] = stamp;
   }
 
   /** Returns the instances in the heap, in any order. */
@@ -179,10 +221,18 @@ public final class InstanceTable {
     };
   }
 
-  private static long sequence(InstanceSlot slot) {
+  static long sequence(InstanceSlot slot) {
     return switch (slot) {
       case InstanceState state -> state.header.sequence;
       case StoredInstance stored -> stored.sequence;
+    };
+  }
+
+  /** Returns a number that separates instances with the same sequence. */
+  static long tag(InstanceSlot slot) {
+    return switch (slot) {
+      case InstanceState state -> state.high ^ state.low;
+      case StoredInstance stored -> stored.high ^ stored.low;
     };
   }
 
@@ -193,11 +243,20 @@ public final class InstanceTable {
   /** Returns a copy, which later changes of the table do not affect. */
   Copy copy() {
     Arrays.fill(shared, true);
-    return new Copy(pages.clone(), store);
+    return new Copy(pages.clone(), stamps.clone(), ++copies, removed.copy(), store);
   }
 
-  /** The instances at one time. Immutable. Those on disk need an {@link InstanceFiles.Hold}. */
-  record Copy(@Nullable InstanceSlot[][] pages, @Nullable InstanceStore store) {
+  /**
+   * The instances at one time. Immutable. Those on disk need an {@link InstanceFiles.Hold}.
+   *
+   * @param number counts the copies of the table, from 1
+   */
+  record Copy(
+      @Nullable InstanceSlot[][] pages,
+      int[][] stamps,
+      int number,
+      RemovedInstances.Copy removed,
+      @Nullable InstanceStore store) {
 
     @Nullable InstanceState get(UUID id) {
       long high = id.getMostSignificantBits();
@@ -214,7 +273,28 @@ public final class InstanceTable {
 
     /** Returns the instances in the order of their creation. Reads each when it is needed. */
     Stream<InstanceState> inOrder() {
-      InstanceSlot[] all = slots(pages).toArray(InstanceSlot[]::new);
+      return Arrays.stream(changedSince(0)).map(reader());
+    }
+
+    /**
+     * Returns the instances that were added or changed after a copy, in the order of creation.
+     *
+     * @param copy the number of that copy; 0: returns all
+     */
+    InstanceSlot[] changedSince(long copy) {
+      List<InstanceSlot> changed = new ArrayList<>();
+      for (int page = 0; page < pages.length; page++) {
+        for (int i = 0; i < stamps[page].length; i++) {
+          InstanceSlot slot = stamps[page][i] >= copy ? pages[page][i] : null;
+          if (slot != null) {
+            changed.add(slot);
+          }
+        }
+      }
+      return sorted(changed.toArray(InstanceSlot[]::new));
+    }
+
+    private static InstanceSlot[] sorted(InstanceSlot[] all) {
       long first = Arrays.stream(all).mapToLong(InstanceTable::sequence).min().orElse(0);
       // Sorting numbers is much faster than comparing a million objects, which the processor has to
       // load from memory again and again. The lower bits of a number are the position in the array.
@@ -224,7 +304,7 @@ public final class InstanceTable {
       Arrays.sort(keys);
       return Arrays.stream(keys)
           .mapToObj(key -> all[(int) (key & ((1L << bits) - 1))])
-          .map(reader());
+          .toArray(InstanceSlot[]::new);
     }
 
     private Function<InstanceSlot, InstanceState> reader() {
@@ -254,19 +334,21 @@ public final class InstanceTable {
       int distance = (at - (hashes[at] & mask)) & mask;
       if (distance >= ((at - gap) & mask)) {
         hashes[gap] = hashes[at];
-        set(gap, at(pages, at));
+        set(gap, at(pages, at), stamp(stamps, at));
         gap = at;
       }
       at = (at + 1) & mask;
     }
     hashes[gap] = 0;
-    set(gap, null);
+    set(gap, null, 0);
   }
 
   private void grow() {
     @Nullable InstanceSlot[][] from = pages;
     int[] fromHashes = hashes;
+    int[][] fromStamps = stamps;
     pages = pages(fromHashes.length * 2);
+    stamps = stamps(pages);
     shared = new boolean[pages.length];
     hashes = new int[fromHashes.length * 2];
     int mask = hashes.length - 1;
@@ -277,7 +359,7 @@ public final class InstanceTable {
           at = (at + 1) & mask;
         }
         hashes[at] = fromHashes[i];
-        set(at, at(from, i));
+        set(at, at(from, i), stamp(fromStamps, i));
       }
     }
   }

@@ -9,7 +9,11 @@ import io.distric.command.TaggedFields;
 import io.distric.dsl.ast.Options;
 import org.jspecify.annotations.Nullable;
 
-/** Writes instances for an {@link InstanceReader}, in the form of one engine level. */
+/**
+ * Writes instances for an {@link InstanceReader}, in the form of one engine level. Records are
+ * copied between the {@link InstanceStore} and the snapshot files of level 8 and above, so these
+ * levels must have the same form.
+ */
 @SuppressWarnings("EnumOrdinal") // constants are only appended, because the format has ordinals
 final class InstanceWriter {
 

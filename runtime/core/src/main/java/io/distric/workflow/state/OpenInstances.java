@@ -144,11 +144,15 @@ public final class OpenInstances implements StatePart<OpenInstances.Change> {
 
   @Override
   public void restore(SnapshotReader snapshot) throws IOException {
-    InstanceState instance = snapshot.instance();
+    add(snapshot.instance());
+    state.waiting.makeRoom();
+  }
+
+  /** Adds an instance of a snapshot. {@link RestoredInstances} fills the same indexes. */
+  void add(InstanceState instance) {
     // 0: the snapshot already contains the last use of each definition.
     state.definitions.opened(instance.header, 0);
     state.put(instance);
     state.addTasks(instance);
-    state.waiting.makeRoom();
   }
 }

@@ -21,9 +21,16 @@ public final class OutermostLoad {
     bytes += bytesOf(next) - bytesOf(old);
   }
 
+  /** Adds an outermost instance on disk. */
+  void add(StoredInstance stored) {
+    bytes += room(stored.bytes);
+  }
+
+  private static long room(long instanceBytes) {
+    return NestedLoad.INSTANCE_BYTES + instanceBytes / NestedLoad.DISK_FACTOR;
+  }
+
   private static long bytesOf(@Nullable InstanceState instance) {
-    return instance == null || instance.header.nesting != null
-        ? 0
-        : NestedLoad.INSTANCE_BYTES + instance.bytes / NestedLoad.DISK_FACTOR;
+    return instance == null || instance.header.nesting != null ? 0 : room(instance.bytes);
   }
 }

@@ -8,6 +8,7 @@ import io.distric.workflow.plan.WorkflowPlan;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -21,6 +22,11 @@ import org.jspecify.annotations.Nullable;
  * <p>From engine level 4 on, instances have {@code TaggedFields}, and after the dedup window follow
  * the sections that have a key, and a zero. From level 5 on, instances also have the data of {@link
  * NestedCodec}, and from level 6 on their {@link KeyHistory} and {@link StoppedRuns}.
+ *
+ * <p>From level 8 on, the files of a log have another form than a backup. Their header ends with a
+ * flag, and is followed by the names of the file and of the one that it continues, see {@link
+ * SnapshotMark}. The {@link SnapshotSection#LISTS} are written by a {@link ListWriter}, also if
+ * they are empty. All other sections are complete in each file, and are read from the newest one.
  */
 public final class SnapshotFormat {
 
@@ -36,53 +42,90 @@ public final class SnapshotFormat {
   private final EngineState state;
   private final SnapshotReader in;
 
-  private SnapshotFormat(InputStream bytes, EngineState empty, int levelMax) {
+  /** All files, the newest first. */
+  private final List<SnapshotReader> files;
+
+  private boolean hasLists;
+
+  /** Set while the list of open instances is read. */
+  private @Nullable RestoredInstances restoring;
+
+  /**
+   * The place of a file among those of its log.
+   *
+   * @param since the mark of the file that it continues; null: it is complete
+   */
+  record Link(SnapshotMark mark, @Nullable SnapshotMark since) {}
+
+  private SnapshotFormat(List<InputStream> files, EngineState empty, int levelMax) {
     this.state = empty;
-    this.in = new SnapshotReader(bytes, levelMax, this::origin);
+    this.files = files.stream().map(it -> new SnapshotReader(it, levelMax, this::origin)).toList();
+    this.in = this.files.getFirst();
   }
 
+  /** Writes a snapshot. Without a link, it has the form of a backup. */
   static void write(
       SnapshotWriter out,
       Function<SnapshotSection, StatePart.Copy> parts,
-      List<SnapshotSection.Unknown> unknown)
+      List<SnapshotSection.Unknown> unknown,
+      @Nullable Link link)
       throws IOException {
     out.block.i64(MAGIC);
     out.block.u8(FORMAT);
     parts.apply(SnapshotSection.HEADER).content().write(out);
     SnapshotSection.COUNTED.forEach(section -> out.block.varint(parts.apply(section).size()));
+    if (link != null) {
+      out.block.flag(true);
+      out.divide();
+      out.block.bytes(link.mark.name);
+      out.block.bytesOrNull(link.since == null ? null : link.since.name);
+    }
     out.flush();
     for (SnapshotSection section : SnapshotSection.COUNTED) {
-      parts.apply(section).content().write(out);
-      out.flush();
+      writeContent(out, section, parts.apply(section), link);
     }
     if (!EngineFeature.TAGGED_FIELDS.isIn(out.level)) {
       return;
     }
     for (SnapshotSection section : SnapshotSection.KEYED) {
       StatePart.Copy part = parts.apply(section);
-      if (part.size() > 0) {
-        writeSection(out, section.key, part);
-        out.flush();
+      if (part.size() > 0 || (link != null && part.list() != null)) {
+        out.block.varint(section.key);
+        out.block.varint(part.size());
+        writeContent(out, section, part, link);
       }
     }
     for (SnapshotSection.Unknown section : unknown) {
-      writeSection(out, section.key(), StatePart.Copy.of(section.records()));
+      out.block.varint(section.key());
+      out.block.varint(section.records().size());
+      out.records(section.records());
     }
     out.block.varint(0);
     out.flush();
   }
 
-  private static void writeSection(SnapshotWriter out, long key, StatePart.Copy part)
+  private static void writeContent(
+      SnapshotWriter out, SnapshotSection section, StatePart.Copy part, @Nullable Link link)
       throws IOException {
-    out.block.varint(key);
-    out.block.varint(part.size());
-    part.content().write(out);
+    ListCopy list = part.list();
+    if (link == null || list == null) {
+      part.content().write(out);
+    } else {
+      list.write(out, link.since == null ? null : link.since.lists.get(section));
+    }
+    out.flush();
   }
 
-  /** Fills an empty state. {@code levelMax} is the highest supported engine level. */
-  public static void read(InputStream bytes, EngineState empty, int levelMax) throws IOException {
+  /**
+   * Fills an empty state.
+   *
+   * @param files a snapshot and those that it continues, the newest first
+   * @param levelMax the highest supported engine level
+   */
+  public static void read(List<InputStream> files, EngineState empty, int levelMax)
+      throws IOException {
     try {
-      new SnapshotFormat(bytes, empty, levelMax).readState();
+      new SnapshotFormat(files, empty, levelMax).readState();
     } catch (IllegalStateException | IllegalArgumentException | IndexOutOfBoundsException e) {
       throw new DamagedBytesException(
           "the snapshot is damaged, because its parts contradict each other: " + e);
@@ -97,7 +140,10 @@ public final class SnapshotFormat {
     for (int i = 0; i < counts.length; i++) {
       counts[i] = header.varintIn(0, Integer.MAX_VALUE);
     }
+    hasLists =
+        state.has(EngineFeature.INCREMENTAL_SNAPSHOTS) && header.remaining() > 0 && header.flag();
     header.expectEnd();
+    requireLinks();
     for (int i = 0; i < counts.length; i++) {
       restore(SnapshotSection.COUNTED.get(i), counts[i]);
     }
@@ -117,10 +163,57 @@ public final class SnapshotFormat {
     }
   }
 
+  /** Checks that each file continues the next one, and that the last one is complete. */
+  private void requireLinks() throws IOException {
+    if (!hasLists && files.size() == 1) {
+      return;
+    }
+    byte[] continued = null;
+    for (int i = 0; i < files.size(); i++) {
+      WireReader link = files.get(i).afterDivider();
+      if (!Arrays.equals(link.bytes(), continued) && i > 0) {
+        throw link.damaged("a file of the snapshot belongs to another one");
+      }
+      continued = link.bytesOrNull();
+      link.expectEnd();
+    }
+    if (continued != null) {
+      throw in.block.damaged("the first file of the snapshot is missing");
+    }
+  }
+
   private void restore(SnapshotSection section, int count) throws IOException {
     StatePart<?> part = state.part(section);
+    if (hasLists && SnapshotSection.LISTS.contains(section)) {
+      restoreList(part, count);
+      return;
+    }
     for (int i = 0; i < count; i++) {
       part.restore(in);
+    }
+  }
+
+  private void restoreList(StatePart<?> part, int count) throws IOException {
+    MergedList list = new MergedList(files);
+    RestoredInstances instances =
+        part.section() == SnapshotSection.INSTANCES
+            ? new RestoredInstances(state, count, in::instance)
+            : null;
+    restoring = instances;
+    long found = 0;
+    for (in.element = list.next(); in.element != null; in.element = list.next()) {
+      if (instances == null) {
+        part.restore(in);
+      } else {
+        instances.add(in.element);
+      }
+      found++;
+    }
+    if (found != count) {
+      throw in.block.damaged("expected " + count + " elements in a list, but found " + found);
+    }
+    if (instances != null) {
+      instances.flush();
     }
   }
 
@@ -159,6 +252,9 @@ public final class SnapshotFormat {
       UUID id, String workflow, long version, NestedCodec.@Nullable Place place) {
     if (place == null) {
       return new InstanceReader.Origin(plan(workflow, version), null);
+    }
+    if (restoring != null && state.instances.slot(place.outer()) == null) {
+      restoring.flush();
     }
     InstanceState outer = state.instances.get(place.outer());
     if (outer == null || place.ordinal() >= outer.tasks.length) {

@@ -5,6 +5,7 @@ import io.distric.codec.WireReader;
 import io.distric.command.EngineFeature;
 import java.io.IOException;
 import java.io.InputStream;
+import org.jspecify.annotations.Nullable;
 
 /** Reads the blocks of a snapshot that {@link SnapshotWriter} has written, and their elements. */
 public final class SnapshotReader {
@@ -13,6 +14,12 @@ public final class SnapshotReader {
 
   /** The current block. */
   WireReader block = new WireReader(new byte[0]);
+
+  /** The element of a {@link MergedList} that the next call reads instead of the block, or null. */
+  byte @Nullable [] element;
+
+  /** Holds the current block, unless that is large. */
+  private final byte[] buffer = new byte[96 << 10];
 
   private final InputStream in;
   private final int levelMax;
@@ -37,36 +44,56 @@ public final class SnapshotReader {
 
   /** Reads an element that {@link SnapshotWriter#record} has written. */
   byte[] record() throws IOException {
-    return next().bytes();
+    return element == null ? next().bytes() : element;
   }
 
   /** Reads one of the elements that {@link SnapshotWriter#instances} has written. */
   InstanceState instance() throws IOException {
-    next();
-    return instances.read(origins);
+    if (element == null) {
+      next();
+      return instances.read(origins);
+    }
+    return instance(element);
+  }
+
+  /** Decodes the record of an instance, see {@link InstanceList}. */
+  InstanceState instance(byte[] record) {
+    WireReader alone = new WireReader(record, 0, InstanceSummary.offset(record));
+    InstanceState instance = new InstanceReader(alone, level).read(origins);
+    alone.expectEnd();
+    return instance;
+  }
+
+  /** Returns the block after the next one that {@link SnapshotWriter#divide} has written. */
+  WireReader afterDivider() throws IOException {
+    for (int length = length(); length != 0; length = length()) {
+      read(length);
+    }
+    return read(length());
   }
 
   /** Returns the current block, or reads the next one if the current block has ended. */
   WireReader next() throws IOException {
-    if (block.remaining() > 0) {
-      return block;
-    }
-    byte[] prefix = in.readNBytes(Integer.BYTES);
-    int length = new WireReader(prefix).i32();
+    return block.remaining() > 0 ? block : read(length());
+  }
+
+  private int length() throws IOException {
+    return new WireReader(in.readNBytes(Integer.BYTES)).i32();
+  }
+
+  private WireReader read(int length) throws IOException {
     if (length <= 0 || length > BLOCK_BYTES_MAX) {
       throw new DamagedBytesException(
           "the snapshot is damaged: a block has the invalid length " + length);
     }
-    byte[] bytes = in.readNBytes(length);
-    if (bytes.length < length) {
+    // A large array grows with the bytes that exist, because its length can be damaged.
+    byte[] bytes = length > buffer.length ? in.readNBytes(length) : buffer;
+    int read = length > buffer.length ? bytes.length : in.readNBytes(bytes, 0, length);
+    if (read < length) {
       throw new DamagedBytesException(
-          "the snapshot is damaged: a block of "
-              + length
-              + " bytes ends after "
-              + bytes.length
-              + " bytes");
+          "the snapshot is damaged: a block of " + length + " bytes ends after " + read + " bytes");
     }
-    block = new WireReader(bytes);
+    block = new WireReader(bytes, 0, length);
     instances = new InstanceReader(block, level);
     return block;
   }

@@ -36,6 +36,9 @@ enum SnapshotSection {
   /** The sections that follow the header. The header ends with the numbers of their elements. */
   static final List<SnapshotSection> COUNTED = List.of(DEFINITIONS, INSTANCES, DEDUP);
 
+  /** The sections of which a snapshot file can have only the changes, see {@link ListCopy}. */
+  static final List<SnapshotSection> LISTS = List.of(INSTANCES, DEDUP, DEAD_LETTERS);
+
   /** The sections that have a key. */
   static final List<SnapshotSection> KEYED =
       Stream.of(values()).filter(section -> section.key != 0).toList();

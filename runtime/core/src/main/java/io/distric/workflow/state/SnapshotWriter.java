@@ -46,6 +46,12 @@ final class SnapshotWriter {
     }
   }
 
+  /** Ends the block, and adds an empty one, to which a reader can skip. */
+  void divide() throws IOException {
+    flush();
+    out.write(new byte[Integer.BYTES]);
+  }
+
   void flushIfFull() throws IOException {
     if (block.size() >= BLOCK_BYTES) {
       flush();

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A part of the replicated state of a partition, with everything that a replica must be able to do
@@ -43,8 +44,13 @@ public interface StatePart<C> {
    * write it.
    *
    * @param size number of elements that {@code content} writes
+   * @param list the same elements, if the section is one of {@link SnapshotSection#LISTS}
    */
-  record Copy(int size, Content content) {
+  record Copy(int size, Content content, @Nullable ListCopy list) {
+
+    Copy(int size, Content content) {
+      this(size, content, null);
+    }
 
     static Copy of(List<byte[]> records) {
       return new Copy(records.size(), snapshot -> snapshot.records(records));
@@ -63,7 +69,10 @@ public interface StatePart<C> {
     /** Returns a copy of a table. The instances are written in the order of their creation. */
     static Copy of(InstanceTable instances) {
       InstanceTable.Copy copy = instances.copy();
-      return new Copy(instances.size(), snapshot -> snapshot.instances(copy.inOrder().iterator()));
+      return new Copy(
+          instances.size(),
+          snapshot -> snapshot.instances(copy.inOrder().iterator()),
+          new InstanceList(copy));
     }
 
     /** Returns a record for each element of a map: its key, and then its value. */

@@ -1,14 +1,17 @@
 package io.distric.workflow.state;
 
 import io.distric.api.InstanceRecord;
+import io.distric.command.EngineFeature;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A read-only view of the state after one log entry. Immutable, so that any thread can use it. It
@@ -21,6 +24,8 @@ public final class StateView {
   private final List<SnapshotSection.Unknown> unknownSections;
   private final SortedMap<SnapshotSection, StatePart.Copy> parts = new TreeMap<>();
 
+  private final SortedMap<SnapshotSection, ListCopy> lists = new TreeMap<>();
+  private final SnapshotMark.Period period;
   private final LimitReasons limits;
 
   private final InstanceTable.Copy open;
@@ -33,6 +38,13 @@ public final class StateView {
         parts.put(section, state.part(section).copy());
       }
     }
+    for (SnapshotSection section : SnapshotSection.LISTS) {
+      ListCopy list = part(section).list();
+      if (list != null) {
+        lists.put(section, list);
+      }
+    }
+    this.period = SnapshotMark.Period.of(state);
     this.unknownSections = state.unknownSections;
     this.limits = state.limitReasons();
     this.open = state.instances.copy();
@@ -44,10 +56,48 @@ public final class StateView {
     return parts.getOrDefault(section, StatePart.Copy.of(List.of()));
   }
 
-  /** Writes a snapshot of the state, without a checksum. */
+  /** Writes the whole state, without a checksum. Equal states have equal bytes. */
   public void writeTo(OutputStream out) throws IOException {
+    write(out, null);
+  }
+
+  /** Returns the mark of the file that {@link #store} writes; null if none can continue it. */
+  public @Nullable SnapshotMark mark() {
+    if (!EngineFeature.INCREMENTAL_SNAPSHOTS.isIn(gauges.level())) {
+      return null;
+    }
+    SortedMap<SnapshotSection, ListCopy.Version> versions = new TreeMap<>();
+    lists.forEach((section, list) -> versions.put(section, list.version()));
+    return new SnapshotMark(period, gauges, versions);
+  }
+
+  /** Returns whether {@link #store} accepts the mark of an earlier view. */
+  public boolean knowsChangesSince(SnapshotMark earlier) {
+    return earlier.period.equals(period)
+        && earlier.lists.entrySet().stream()
+            .allMatch(
+                it ->
+                    Objects.requireNonNull(lists.get(it.getKey()))
+                        .knowsChangesSince(it.getValue()));
+  }
+
+  /**
+   * Writes a snapshot file of the log, without a checksum.
+   *
+   * @param since the mark of the file that it continues; null: it has the whole state
+   */
+  public void store(OutputStream out, @Nullable SnapshotMark since) throws IOException {
+    if (since != null && !knowsChangesSince(since)) {
+      throw new IllegalArgumentException("internal error: the changes since a mark are unknown");
+    }
+    SnapshotMark mark = mark();
+    write(out, mark == null ? null : new SnapshotFormat.Link(mark, since));
+  }
+
+  private void write(OutputStream out, SnapshotFormat.@Nullable Link link) throws IOException {
     try {
-      SnapshotFormat.write(new SnapshotWriter(out, gauges.level()), this::part, unknownSections);
+      SnapshotFormat.write(
+          new SnapshotWriter(out, gauges.level()), this::part, unknownSections, link);
     } catch (UncheckedIOException unreadable) {
       throw new IOException(unreadable.getMessage(), unreadable);
     }

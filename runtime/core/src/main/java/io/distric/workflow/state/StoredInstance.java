@@ -2,6 +2,7 @@ package io.distric.workflow.state;
 
 import io.distric.workflow.plan.WorkflowPlan;
 import java.util.Arrays;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,6 +61,26 @@ final class StoredInstance implements InstanceSlot, Timed {
     this.location = location;
     this.timerKey = state.due();
     this.ready = ready(state);
+  }
+
+  /** Creates the slot of an instance that is not decoded. */
+  StoredInstance(
+      UUID id,
+      long sequence,
+      WorkflowPlan plan,
+      InstanceSummary summary,
+      long location,
+      int length) {
+    this.high = id.getMostSignificantBits();
+    this.low = id.getLeastSignificantBits();
+    this.sequence = sequence;
+    this.plan = plan;
+    this.nested = null;
+    this.bytes = summary.bytes();
+    this.length = length;
+    this.location = location;
+    this.timerKey = summary.due();
+    this.ready = NONE_READY;
   }
 
   private static long[] ready(InstanceState state) {

@@ -43,7 +43,10 @@ final class StoredKeys {
 
   /** Adds an instance, and returns whether there was room for it. */
   boolean add(StoredInstance stored, String key) {
-    int hash = hash(stored.plan.workflow, key);
+    return add(stored, hash(stored.plan.workflow, key));
+  }
+
+  boolean add(StoredInstance stored, int hash) {
     int length = 0;
     for (StoredInstance at = chains[hash & (chains.length - 1)]; at != null; at = at.nextKey) {
       if (at.keyHash == hash || ++length == CHAIN_MAX) {

@@ -1,5 +1,6 @@
 package io.distric.workflow.state;
 
+import io.distric.codec.WireWriter;
 import io.distric.command.EngineFeature;
 import io.distric.command.Pause;
 import java.io.IOException;
@@ -9,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SequencedSet;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -35,9 +37,6 @@ public final class WaitingInstances {
 
   /** Time between attempts to write to a failing disk. */
   static final long RETRY_MILLIS = 10_000;
-
-  /** An instance with more nested ones normally stays, because the end of each changes it. */
-  static final int NESTED_MAX = 64;
 
   // The size of one write. It takes about a millisecond.
   private static final int BATCH_MAX = 128;
@@ -83,42 +82,6 @@ public final class WaitingInstances {
   private long compactionDue;
 
   private long retryAt = Long.MIN_VALUE;
-
-  /** The activity of an instance decides whether it can move to disk. */
-  private enum Activity {
-    WAITS,
-    /** It needs a worker, or has many nested instances. */
-    CHANGES_SOON,
-    BUSY;
-
-    static Activity of(InstanceState instance) {
-      Activity activity = hasManyEnded(instance) ? CHANGES_SOON : WAITS;
-      activity = instance.bytes > InstanceStore.INSTANCE_BYTES_MAX ? BUSY : activity;
-      for (TaskState task : instance.tasks) {
-        if (task == null) {
-          continue;
-        }
-        if (task.stage() == TaskState.Stage.RUNNING) {
-          return BUSY;
-        }
-        if (activity == WAITS && (task.stage() == TaskState.Stage.READY || hasManyNested(task))) {
-          activity = CHANGES_SOON;
-        }
-      }
-      return activity;
-    }
-
-    private static boolean hasManyEnded(InstanceState instance) {
-      return instance.effects != null && instance.effects.ended().runs() > NESTED_MAX;
-    }
-
-    private static boolean hasManyNested(TaskState task) {
-      NestedRuns runs = task.runs();
-      return runs != null
-          && (runs.open().size() + runs.held().size() > NESTED_MAX
-              || (task.stage() == TaskState.Stage.NESTED && runs.items().size() > NESTED_MAX));
-    }
-  }
 
   WaitingInstances(EngineState state, @Nullable InstanceDisk disk, @Nullable InstanceStore store) {
     this.state = state;
@@ -167,17 +130,19 @@ public final class WaitingInstances {
     }
     elementBytes +=
         (next == null ? 0 : next.elementBytes()) - (old == null ? 0 : old.elementBytes());
-    if (old != null && Activity.of(old) == Activity.WAITS && waiting.remove(old) != null) {
+    if (old != null
+        && InstanceActivity.of(old) == InstanceActivity.WAITS
+        && waiting.remove(old) != null) {
       waitingBytes -= old.bytes;
     } else if (old != null && !backlog.isEmpty()) {
       backlog.remove(old);
     }
-    Activity activity = next == null ? Activity.BUSY : Activity.of(next);
-    if (next != null && activity == Activity.WAITS) {
+    InstanceActivity activity = next == null ? InstanceActivity.BUSY : InstanceActivity.of(next);
+    if (next != null && activity == InstanceActivity.WAITS) {
       waiting.put(next, state.now);
       waitingBytes += next.bytes;
     } else if (next != null
-        && activity == Activity.CHANGES_SOON
+        && activity == InstanceActivity.CHANGES_SOON
         && heapBytes() > disk.heapBytesMax()) {
       backlog.add(next);
     }
@@ -207,9 +172,47 @@ public final class WaitingInstances {
     return move(Math.max(time, state.now));
   }
 
+  /** Returns the number of instances on disk for which the heap has room. */
+  long onDiskMax() {
+    return disk == null ? 0 : disk.heapBytesMax() / STORED_BYTES;
+  }
+
+  boolean canWrite() {
+    return disk != null && !disk.files().unwritable;
+  }
+
+  boolean hasMoved() {
+    return onDisk > 0;
+  }
+
+  boolean needsRoom() {
+    return disk != null && needsRoom(disk);
+  }
+
+  /** See {@link InstanceStore#copy}. */
+  long write(List<byte[]> records, WireWriter buffer) throws IOException {
+    try {
+      return Objects.requireNonNull(store).copy(records, buffer);
+    } catch (IOException failed) {
+      Objects.requireNonNull(disk).files().unwritable = true;
+      throw failed;
+    }
+  }
+
+  /**
+   * Counts an instance with an {@link InstanceSummary} that has never been in the heap.
+   *
+   * @param withKeyInHeap the instance if {@link StoredKeys} had no room for its key, else null
+   */
+  void addOnDisk(StoredInstance stored, @Nullable InstanceState withKeyInHeap) {
+    long remaining = withKeyInHeap == null ? STORED_BYTES : remainingBytes(withKeyInHeap, stored);
+    savedBytes += stored.bytes - remaining;
+    onDisk++;
+  }
+
   /** Moves instances only if the heap has no room for them, as while a snapshot is read. */
   void makeRoom() {
-    if (disk != null && (needsRoom(disk) || letterBytes() >= BATCH_BYTES_MAX)) {
+    if (needsRoom() || letterBytes() >= BATCH_BYTES_MAX) {
       move();
     }
   }
@@ -327,7 +330,7 @@ public final class WaitingInstances {
     return batch.size() == BATCH_MAX || bytes >= BATCH_BYTES_MAX;
   }
 
-  private void leaveHeap(InstanceState instance, StoredInstance stored) {
+  void leaveHeap(InstanceState instance, StoredInstance stored) {
     replace(instance, null);
     state.instances.exchange(stored);
     state.openIndex.release(instance);

@@ -116,7 +116,8 @@ final class SnapshotFormatTest {
 
   private InstanceHeader onlyInstance(byte[] snapshot) throws IOException {
     EngineState state = new EngineState(rig.language());
-    SnapshotFormat.read(new ByteArrayInputStream(snapshot), state, PartitionEngine.LEVEL_MAX);
+    SnapshotFormat.read(
+        List.of(new ByteArrayInputStream(snapshot)), state, PartitionEngine.LEVEL_MAX);
     return state.instances.inHeap().getFirst().header;
   }
 

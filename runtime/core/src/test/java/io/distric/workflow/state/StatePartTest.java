@@ -67,6 +67,7 @@ final class StatePartTest {
     others.removeAll(IN_HEADER);
     others.removeAll(FROM_INSTANCES);
     others.remove("unusedSignals"); // empty between log entries
+    others.remove("identity"); // differs between replicas
     assertEquals(Set.of("unknownSections"), others, "a new field must be a StatePart");
   }
 

@@ -364,7 +364,7 @@ final class WaitingInstancesTest {
 
   @Test
   void shouldMoveAnInstanceWithVeryManyNestedOnesOnlyIfTheHeapIsFull() throws IOException {
-    int many = WaitingInstances.NESTED_MAX + 1;
+    int many = InstanceActivity.NESTED_MAX + 1;
     assertEquals(0, inHeapAfterLoop(many - 1, ROOMY));
     assertEquals(1, inHeapAfterLoop(many, ROOMY));
     assertEquals(0, inHeapAfterLoop(many, 0));

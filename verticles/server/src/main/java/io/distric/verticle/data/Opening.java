@@ -171,8 +171,13 @@ public final class Opening {
 
     @Override
     public void restore(long index, InputStream in) throws IOException {
+      restoreFiles(index, List.of(in));
+    }
+
+    @Override
+    public void restoreFiles(long index, List<InputStream> files) throws IOException {
       note(OpeningRecord.SNAPSHOT);
-      machine.restore(index, in);
+      machine.restoreFiles(index, files);
       note(OpeningRecord.IDLE);
     }
 

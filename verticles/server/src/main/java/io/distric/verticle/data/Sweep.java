@@ -4,7 +4,6 @@ import io.distric.config.NodeConfig;
 import io.distric.job.Jobs;
 import io.distric.job.NextRound;
 import io.distric.job.RunsOn;
-import io.distric.replica.ReplicaGroup;
 import io.distric.replica.Replicas;
 import io.distric.replica.SupervisedGroup;
 import io.distric.telemetry.Metrics;
@@ -135,13 +134,16 @@ public final class Sweep {
     return running.isEmpty() ? IDLE : BUSY;
   }
 
-  private boolean isDue(ReplicaGroup group) throws IOException {
+  private boolean isDue(SupervisedGroup group) throws IOException {
     long now = InstantSource.system().millis();
     SweptFile.Swept last = swept.of(group.name()).orElse(null);
     if (last == null) {
       // The stored time keeps frequent restarts from delaying the first sweep.
       swept.store(group.name(), new SweptFile.Swept(-1, now));
       return false;
+    }
+    if (group.hasSnapshotBefore(last.index())) {
+      return true;
     }
     // A time in the future means that the clock was set back.
     if (now - last.beganAt() >= withinMillis / 2 || now < last.beganAt()) {

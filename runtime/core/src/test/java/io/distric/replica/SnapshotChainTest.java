@@ -1,0 +1,206 @@
+package io.distric.replica;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests snapshots that consist of several files. */
+final class SnapshotChainTest {
+
+  private static final String LARGE = "x".repeat(SnapshotFiles.CONTINUED_BYTES_MIN / 4);
+
+  @TempDir private Path dir;
+
+  private final int[] ports = TestReplicas.freePorts(2);
+  private final Replicas[] replicas = new Replicas[2];
+  private final Text[] machines = new Text[2];
+
+  @AfterEach
+  void close() {
+    Arrays.stream(replicas).parallel().filter(Objects::nonNull).forEach(Replicas::close);
+  }
+
+  @Test
+  void shouldKeepTwoShortChainsWithoutACommonFile() throws IOException {
+    // given
+    SnapshotFiles files = new SnapshotFiles();
+    files.open(dir);
+    String text = LARGE.repeat(4);
+    long written = 0;
+
+    // when
+    for (int index = 1; index <= 64; index++) {
+      text += "y".repeat(1000);
+      StateCopy copy = new StateCopy(1, index, new View(text));
+      written += Objects.requireNonNull(files.write(copy)).file().getFileSize();
+    }
+
+    // then
+    List<StoredSnapshot> newest = files.newestFirst().get(0).chain();
+    List<StoredSnapshot> older = files.newestFirst().get(1).chain();
+    assertTrue(Collections.disjoint(newest, older));
+    assertEquals(files.newestFirst().size(), newest.size() + older.size());
+    assertTrue(newest.size() <= 7, () -> newest.size() + " files");
+    assertTrue(written < 3L * text.length(), written + " bytes");
+  }
+
+  @Test
+  void shouldChangeNoFileWhileASnapshotIsInstalled() throws IOException {
+    // given
+    SnapshotFiles files = new SnapshotFiles();
+    files.open(dir);
+
+    // when
+    files.beforeInstallation();
+
+    // then
+    assertNull(files.write(new StateCopy(1, 7, new View("old"))));
+    assertNull(SnapshotFiles.newest(dir));
+  }
+
+  @Test
+  void shouldSendAllFilesToANewMemberAndReplaceThemInARenewal() throws Exception {
+    // given
+    start(0);
+    Waiting.untilLeads(log(0));
+    for (int i = 0; i < 5; i++) {
+      submit(LARGE);
+    }
+    long last = 0;
+    for (int i = 0; i < 6; i++) {
+      submit("y".repeat(70_000));
+      last = log(0).takeSnapshot().join();
+    }
+    submit("z");
+    Path leader = GroupFolders.stored(dir.resolve("n0")).get("text");
+    Waiting.until("the log is purged", () -> firstEntry(leader) > 0);
+
+    // when
+    start(1);
+    log(0).setMembers(List.of(member(0), member(1))).join();
+
+    // then
+    Waiting.until("the member has caught up", () -> machines[1].text.equals(machines[0].text));
+    assertEquals(3, machines[1].restoredFiles);
+    assertTrue(log(1).hasSnapshotBefore(last));
+    for (int member = 0; member < 2; member++) {
+      long index = log(member).renewFiles();
+      assertFalse(log(member).hasSnapshotBefore(index));
+    }
+  }
+
+  private static long firstEntry(Path group) {
+    try {
+      return LogSegment.firstIndex(group.resolve("current"));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private Member member(int i) {
+    return new Member("n" + i, "127.0.0.1:" + ports[i]);
+  }
+
+  private void start(int i) throws IOException {
+    machines[i] = new Text();
+    var start = i == 0 ? LocalMember.Start.FOUNDER : LocalMember.Start.JOIN;
+    replicas[i] =
+        Replicas.open(
+            TestReplicas.member(ports[i], TestReplicas.ELECTION_TIMEOUT_MAX),
+            new LocalMember(dir.resolve("n" + i), "test", "n" + i, start, null),
+            List.of(new GroupSpec("text", machines[i])),
+            TestReplicas.PROPOSAL_TIMEOUT,
+            () -> "",
+            (leader, entry) -> log(Integer.parseInt(leader.substring(1))).submitFor(entry));
+  }
+
+  private SupervisedGroup log(int member) {
+    return replicas[member].group("text");
+  }
+
+  private void submit(String text) {
+    log(0).submit(text.getBytes(ISO_8859_1)).join();
+  }
+
+  /** A text whose mark is its length. */
+  private record View(String text) implements LogMachine.Snapshot {
+
+    @Override
+    public void writeTo(OutputStream out) throws IOException {
+      store(out, null);
+    }
+
+    @Override
+    public void store(OutputStream out, @Nullable Object since) throws IOException {
+      out.write(text.substring(since == null ? 0 : (Integer) since).getBytes(ISO_8859_1));
+    }
+
+    @Override
+    public Object mark() {
+      return text.length();
+    }
+
+    @Override
+    public boolean knowsChangesSince(Object mark) {
+      return true;
+    }
+  }
+
+  /** Appends each entry to a text. */
+  private static final class Text implements LogMachine {
+    private volatile String text = "";
+    private volatile int restoredFiles;
+
+    @Override
+    public void reset() {
+      text = "";
+    }
+
+    @Override
+    public Object apply(long index, ByteBuffer entry) {
+      String before = text;
+      text = before + ISO_8859_1.decode(entry);
+      return index;
+    }
+
+    @Override
+    public Snapshot snapshot() {
+      return new View(text);
+    }
+
+    @Override
+    public void restore(long index, InputStream in) throws IOException {
+      restoreFiles(index, List.of(in));
+    }
+
+    @Override
+    public void restoreFiles(long index, List<InputStream> files) throws IOException {
+      StringBuilder all = new StringBuilder();
+      for (InputStream in : files.reversed()) {
+        all.append(new String(in.readAllBytes(), ISO_8859_1));
+      }
+      restoredFiles = files.size();
+      text = all.toString();
+    }
+
+    @Override
+    public void leading(boolean leads, long term) {}
+  }
+}
