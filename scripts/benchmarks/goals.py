@@ -96,11 +96,25 @@ GOALS = (
         lambda it: it["ratio"].median <= 2,
     ),
     Goal(
+        "large-state",
+        "start with 1 million waiting instances, compared with an empty one",
+        "{restart_ratio} times",
+        "at most twice",
+        lambda it: it["restart_ratio"].median <= 2,
+    ),
+    Goal(
         "waiting",
         "p99 of a signal to one of 5 million waiting instances, in a heap of 2 GB",
         "{signal_p99}",
         "at most 10 ms",
         lambda it: it["signal_p99"].median <= 10,
+    ),
+    Goal(
+        "waiting",
+        "the same while a snapshot is written",
+        "{snapshot_signal_p99}",
+        "at most 10 ms",
+        lambda it: it["snapshot_signal_p99"].median <= 10,
     ),
     Goal(
         "waiting",

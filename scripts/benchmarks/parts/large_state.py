@@ -1,10 +1,12 @@
 """A node without work, with a long loop, and with very many open instances."""
 
 import json
+import random
+import re
 import statistics
 import time
 
-from benchmarks import BenchmarkError, loads, web
+from benchmarks import BenchmarkError, loads, snapshots, web
 from benchmarks.nodes import Layout, Node
 from benchmarks.run import Part, Run
 
@@ -42,6 +44,7 @@ LISTS = (
     "dead-letters/instances",
 )
 SHORT = {"kind": "short"}
+ANSWER = {"name": "answer"}
 
 
 def loop_rate(node: Node, items: int) -> float:
@@ -52,13 +55,17 @@ def loop_rate(node: Node, items: int) -> float:
     return items / (time.monotonic() - began)
 
 
-def open_instances(node: Node, total: int) -> None:
+def open_instances(node: Node, total: int) -> list[str]:
+    """Returns the ids of the new instances."""
+    ids: list[str] = []
     with web.Connection(node.port) as connection:
         for first in range(round(node.metric("distric_instances_open")), total, BATCH):
             batch = [{"kind": "open", "order": n} for n in range(first, min(first + BATCH, total))]
-            connection.send("POST", "/api/v1/messages", json.dumps(batch).encode())
+            receipts = connection.send("POST", "/api/v1/messages", json.dumps(batch).encode())
+            ids += re.findall(r'"instances": ?\["([^"]+)"', receipts.decode())
     node.process.wait_until("all tasks have run", lambda: node.metric("distric_tasks_demand") == 0)
     require_open(node, total)
+    return ids
 
 
 def require_open(node: Node, total: int) -> None:
@@ -98,18 +105,23 @@ def restart_seconds(node: Node) -> float:
 def measure(run: Run) -> None:
     with run.start(Layout(CATALOG, heap="4g", settings=SETTINGS)) as cluster:
         node = cluster.first
-        run.record("start", [restart_seconds(node) for _ in run.turns(3)], "s")
+        empty = run.record("start", [restart_seconds(node) for _ in run.turns(3)], "s")
         rates = [loop_rate(node, run.size(ITEMS)) for _ in run.turns(8)]
         run.record("loop", rates[len(rates) // 2 :], "tasks/s")
         open_instances(node, run.size(FEW))
         page_millis(run, node)
         run.record("page_few", page_millis(run, node), "ms")
-        open_instances(node, run.size(MANY))
+        ids = open_instances(node, run.size(MANY))
         run.record("page_many", page_millis(run, node), "ms")
         run.record("wait", [longest_wait(node, run.seconds(20))], "ms")
         run.record("heap", [node.live_heap_megabytes()], "MB")
-        run.record("restart", [restart_seconds(node)], "s")
+        full = run.record("restart", [restart_seconds(node) for _ in run.turns(3)], "s")
+        run.record("restart_ratio", [full.median / empty.median])
         require_open(node, run.size(MANY))
+        random.Random(run.options.seed).shuffle(ids)
+        snapshots.record_signals(
+            run, node, lambda to: to.post(f"/api/v1/instances/{ids.pop()}/signals", ANSWER)
+        )
 
 
 TABLE = """
@@ -122,5 +134,8 @@ TABLE = """
 | heap in use with 1 million | {heap} |
 | longest wait of a message at 200/s, while the node writes snapshots of them | {wait} |
 | start until ready with them | {restart} |
+| p99 of a signal at 100/s, while a snapshot is written | {snapshot_signal_p99} |
+| p99 of all signals, with a snapshot every 2 s | {snapshot_all_p99} |
+| size of such a snapshot | {snapshot_size} |
 """
 PART = Part("large-state", "1 million open instances, and a long loop", measure, TABLE)

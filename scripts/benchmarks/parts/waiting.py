@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
 
-from benchmarks import BenchmarkError, loads, web
+from benchmarks import BenchmarkError, loads, snapshots, web
 from benchmarks.nodes import Cluster, Layout, Node
 from benchmarks.results import percentile
 from benchmarks.run import Part, Run
@@ -32,7 +32,6 @@ WAITING = 5_000_000
 BATCH = 2_000
 SENDERS = 2
 ATTEMPTS = 4
-SIGNAL_RATE = 100
 
 
 def start_batch(connection: web.Connection, numbers: range) -> float:
@@ -62,14 +61,15 @@ def fill(run: Run, node: Node, total: int) -> None:
         raise BenchmarkError(f"expected {total} open instances, but found {found:.0f}")
 
 
+def signal(connection: web.Connection, keys: Iterator[int]) -> None:
+    path = f"/api/v1/workflows/subscription/signals?business_key={next(keys)}"
+    connection.post(path, {"name": "cancelled"})
+
+
 def signal_millis(node: Node, keys: Iterator[int], seconds: float) -> list[float]:
     with web.Connection(node.port) as connection:
-
-        def signal() -> None:
-            path = f"/api/v1/workflows/subscription/signals?business_key={next(keys)}"
-            connection.post(path, {"name": "cancelled"})
-
-        return loads.paced(signal, SIGNAL_RATE, loads.for_seconds(seconds))
+        going_on = loads.for_seconds(seconds)
+        return loads.paced(lambda: signal(connection, keys), snapshots.SIGNAL_RATE, going_on)
 
 
 def compare(run: Run, empty: Cluster, full: Cluster) -> None:
@@ -117,6 +117,7 @@ def measure(run: Run) -> None:
             run.record(f"signal_p{percent}", (percentile(it, percent) for it in turns), "ms")
         with run.start(layout) as empty:
             compare(run, empty, full)
+        snapshots.record_signals(run, node, lambda connection: signal(connection, keys))
 
 
 TABLE = """
@@ -126,6 +127,9 @@ TABLE = """
 | heap in use | {heap}, of which {counted} count for `coordinate.openBytesMax` |
 | their files | {files} |
 | a signal to a random business key, at 100/s | p50 {signal_p50}, p99 {signal_p99} |
+| p99 of a signal at 100/s, while a snapshot is written | {snapshot_signal_p99} |
+| p99 of all signals, with a snapshot every 2 s | {snapshot_all_p99} |
+| size of such a snapshot | {snapshot_size} |
 | workflows of three tasks beside them | {short_beside} |
 | the same on a node without them | {short_without} |
 | the first rate, compared with the second | {short_ratio} |
