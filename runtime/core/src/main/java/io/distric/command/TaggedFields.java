@@ -108,6 +108,8 @@ public final class TaggedFields {
     TRIAL_START(185, true),
     /** Present if a dead letter undoes its effects instead of going on. */
     UNDO(186, true),
+    /** Present if {@code on_failure} may have sent its first keys, see {@code LegacyKeys}. */
+    FAILED_BEFORE(187),
     /** The inputs of the tasks of an ended instance, see {@code SentInputs}. */
     SENT_INPUTS(165),
     /** The effects of an instance that stand, see {@code StandingEffects}. */

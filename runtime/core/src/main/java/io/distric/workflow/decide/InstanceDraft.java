@@ -41,9 +41,11 @@ final class InstanceDraft {
   static final byte[] NOTHING = {'{', '}'};
 
   final Decision decision;
-  final InstanceHeader header;
   final WorkflowPlan plan;
   final EntryContext context;
+
+  /** Changes only by {@link LegacyKeys#beforeOnFailure}. */
+  InstanceHeader header;
 
   /** The current state of the instance, or null if the instance is new. */
   final @Nullable InstanceState before;

@@ -1,6 +1,8 @@
 package io.distric.workflow.decide;
 
 import io.distric.command.EngineFeature;
+import io.distric.command.TaggedFields;
+import io.distric.command.TaggedFields.Field;
 import io.distric.dsl.value.Scope;
 import io.distric.dsl.value.Value;
 import io.distric.workflow.plan.PlanNode;
@@ -10,6 +12,7 @@ import io.distric.workflow.state.InstanceState.Phase;
 import io.distric.workflow.state.KeyHistory;
 import io.distric.workflow.state.Lineage;
 import io.distric.workflow.state.TaskState;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -34,20 +37,44 @@ final class LegacyKeys {
     if (key != null) {
       return key;
     }
-    String place = place(instance.header, node);
-    return instance.header.history.hasChanges()
-        ? place + changes(instance, node, InstanceScope.first(instance)) + failure(instance)
-        : place;
+    String changes =
+        instance.header.history.hasChanges()
+            ? changes(instance, node, InstanceScope.first(instance))
+            : "";
+    return place(instance.header, node) + changes + failure(instance);
   }
 
   /** Returns the end of a key that tells the failures apart for which {@code on_failure} runs. */
   private static String failure(InstanceDraft instance) {
-    Long retries = instance.header.history.undone().get(RETRIES);
-    boolean handles =
-        retries != null
+    long retries = instance.header.history.undone().getOrDefault(RETRIES, 0L);
+    boolean again =
+        (retries > 0 || instance.header.fields.text(Field.FAILED_BEFORE) != null)
             && Lineage.of(instance.toState(), instance.decision.instances::get).instances().stream()
                 .anyMatch(each -> each.phase == Phase.ON_FAILURE);
-    return retries != null && handles ? ":failure" + (retries + 1) : "";
+    return again ? ":failure" + (retries + 1) : "";
+  }
+
+  /**
+   * Gives the steps of {@code on_failure} new keys if they may have run before. Earlier engine
+   * levels did not count their runs. The mark is stored, so that a task that began at such a level
+   * keeps its key.
+   */
+  static void beforeOnFailure(InstanceDraft instance) {
+    InstanceHeader header = instance.header;
+    if (instance.context.has(EngineFeature.EFFECT_RECORD)
+        && !header.history.undone().containsKey(RETRIES)
+        && Arrays.stream(instance.plan.nodes).anyMatch(it -> mayHaveHandled(instance, it))) {
+      TaggedFields mark = TaggedFields.NONE.with(Field.FAILED_BEFORE, "");
+      instance.header = header.movedTo(instance.plan, mark, header.history);
+    }
+  }
+
+  /** A loop or child that starts again has no state of its earlier run. */
+  private static boolean mayHaveHandled(InstanceDraft instance, PlanNode node) {
+    return node.part() == PlanNode.Part.ON_FAILURE
+        && (instance.tasks[node.ordinal()] != null
+            || node.work() instanceof PlanNode.RunNested
+            || (instance.header.nesting != null && instance.header.history.hasChanges()));
   }
 
   /** Returns the key that a task has in its first run. */

@@ -27,6 +27,7 @@ final class LegacyResets {
   private final boolean resumesNested;
   private final boolean keepsRounds;
   private final boolean remembersEffects;
+  private final boolean onlyRetriesRepeatUndos;
   private final InstanceState failed;
   private final InstanceHeader header;
   private final @Nullable TaskState[] tasks;
@@ -36,6 +37,7 @@ final class LegacyResets {
     this.resumesNested = context.has(EngineFeature.NESTED_RETRIES);
     this.keepsRounds = context.has(EngineFeature.ROUNDS);
     this.remembersEffects = context.has(EngineFeature.DROPPED_EFFECTS);
+    this.onlyRetriesRepeatUndos = context.has(EngineFeature.EFFECT_RECORD);
     this.failed = failed;
     this.header = failed.header;
     this.tasks = failed.tasks.clone();
@@ -166,7 +168,8 @@ final class LegacyResets {
    */
   InstanceState undos(boolean first) {
     for (PlanNode node : header.plan.nodes) {
-      if (first && node.part() == Part.ON_FAILURE) {
+      // A child that repeats its undos runs on_failure again, and only a retry gives it new keys.
+      if (first && (onlyRetriesRepeatUndos || node.part() == Part.ON_FAILURE)) {
         continue;
       }
       TaskState task = tasks[node.ordinal()];

@@ -67,8 +67,12 @@ final class LegacyRules implements EffectRules {
 
   @Override
   public boolean prepareOnFailure(InstanceDraft instance) {
-    return Arrays.stream(instance.plan.nodes)
-        .noneMatch(node -> LegacyBlocks.ranOnFailure(instance, node));
+    if (Arrays.stream(instance.plan.nodes)
+        .anyMatch(it -> LegacyBlocks.ranOnFailure(instance, it))) {
+      return false;
+    }
+    LegacyKeys.beforeOnFailure(instance);
+    return true;
   }
 
   @Override

@@ -4,8 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.command.Command;
+import io.distric.workflow.TestWorld;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Instances from engine level 7 get a record, or refuse what would need one. */
 final class LegacyRecordsTest {
@@ -24,6 +27,24 @@ final class LegacyRecordsTest {
       """;
 
   private static final String COMPENSATE = "on failure { compensate }";
+  private static final String TELL = "task tell: t.tell { code: error.code }";
+
+  private static final String CHILD_IN_BLOCK =
+      """
+      workflow main {
+        wait end: signal("stop") with { timeout: 1h, optional: true, undo_on: ["stop"] } while {
+          workflow pay: payment with { optional: true }
+          task hold: t.hold after pay undo { task release: t.release }
+        }
+        task ship: t.ship after end
+        on failure { compensate }
+      }
+      workflow payment {
+        task charge: t.charge undo { task refund: t.refund }
+        task book: t.book after charge
+        on failure { compensate  task tell: t.tell { code: error.code } }
+      }
+      """;
 
   @Test
   void shouldRefundTheOldFeeAfterAMove() {
@@ -85,6 +106,56 @@ final class LegacyRecordsTest {
     // then
     assertEquals("failed compensation_failed", rig.world.status());
     assertTrue(retry.contains("could go on from an effect that was undone"), retry);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {7, 8})
+  void shouldRepeatTheFailedUndoOfAChildInABlockOnlyWithARetry(int level) {
+    // given
+    TestWorld world = new TestWorld(CHILD_IN_BLOCK, level);
+    List.of("book", "refund", "ship").forEach(request -> world.failing.put(request, "down"));
+    world.start("{}");
+    world.run(new Command.RaiseLevel(8));
+    world.failing.remove("refund");
+
+    // when
+    world.advance(MoveRig.HOUR);
+    String beforeRetry = world.status();
+    world.retry(null);
+
+    // then
+    assertEquals("failed compensation_failed", beforeRetry);
+    assertEquals("compensated down", world.status());
+    assertEquals(
+        List.of("charge", "tell compensation_failed", "hold", "release", "refund", "tell down"),
+        world.effects);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"TELL", "foreach all: n in [1] { TELL }"})
+  void shouldGiveOnFailureNewKeysAfterARetryAtLevel7(String handler) {
+    // given
+    String flow =
+        """
+        workflow main {
+          task charge: t.charge
+          wait go: 1h after charge
+          task ship: t.ship after go
+          on failure { %s }
+        }
+        """;
+    TestWorld world = new TestWorld(flow.formatted(handler.replace("TELL", TELL)), 7);
+    world.failing.put("charge", "declined");
+    world.start("{}");
+    world.repairAndRetry(null);
+    world.run(new Command.RaiseLevel(8));
+    world.failing.put("ship", "down");
+
+    // when
+    world.advance(MoveRig.HOUR);
+
+    // then
+    assertEquals(List.of("tell declined", "charge", "tell down"), world.effects);
   }
 
   private static MoveRig upgraded(String flow) {

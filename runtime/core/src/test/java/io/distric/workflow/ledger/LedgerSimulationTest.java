@@ -22,4 +22,10 @@ final class LedgerSimulationTest {
     new Stories(7, EngineFeature.LEVEL_MAX, EnumSet.allOf(Repairing.class))
         .expectNoFault(first, Cases.of(300, 10_000));
   }
+
+  @Test
+  void shouldNotRunOnFailureOfAChildAgainWhenABlockFromLevel7IsUndone() {
+    new Stories(7, EngineFeature.LEVEL_MAX, EnumSet.allOf(Repairing.class))
+        .expectNoFault(61_012_029_006_422L, 1);
+  }
 }
