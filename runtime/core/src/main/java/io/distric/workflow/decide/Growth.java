@@ -57,6 +57,9 @@ final class Growth {
   /** The value of {@link #keptBytes} before the current command or timer. */
   private long keptBefore;
 
+  /** Size of the nested instances that have stopped in this entry. */
+  private long stoppedBytes;
+
   private record Entry(EngineState state, EntryBudget budget, Collection<FollowUp> pending) {}
 
   /** Whether a nested instance can start. */
@@ -231,6 +234,19 @@ final class Growth {
             + bytesMax(instance)
             + " bytes; keep smaller values, or raise coordinate.openBytesMax or the memory of the"
             + " namespace");
+  }
+
+  /**
+   * Counts a nested instance that stops, and returns whether the entry has room for its state. One
+   * failure can stop all instances in the room, and each outer one keeps the states again.
+   */
+  boolean keepsStopped(InstanceDraft instance) {
+    if (entry == null) {
+      return true;
+    }
+    InstanceState state = instance.toState();
+    stoppedBytes += state.bytes + state.elementBytes();
+    return stoppedBytes <= recordBytesMax(instance) / 2;
   }
 
   /** Counts the values of a decision that is applied. */

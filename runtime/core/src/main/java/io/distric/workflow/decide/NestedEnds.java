@@ -10,6 +10,7 @@ import io.distric.workflow.state.EffectLists;
 import io.distric.workflow.state.EffectRecord;
 import io.distric.workflow.state.NestedRuns;
 import io.distric.workflow.state.Nesting;
+import io.distric.workflow.state.RunPlace;
 import io.distric.workflow.state.StartedWorkflows;
 import io.distric.workflow.state.StoppedRun;
 import io.distric.workflow.state.TaskState;
@@ -62,9 +63,26 @@ final class NestedEnds {
       return null;
     }
     int effects = Compensation.leavesEffects(instance) ? StoppedRun.EFFECTS : 0;
-    return cause == null
-        ? instance.stopped(COMPLETED, null, effects + StoppedRun.COMPLETED)
-        : instance.stopped(cause.failure(), null, effects);
+    if (cause == null) {
+      return instance.stopped(COMPLETED, null, effects + StoppedRun.COMPLETED);
+    }
+    StoppedRun run = instance.stopped(cause.failure(), null, effects);
+    return instance.decision.growth.keepsStopped(instance) || !canStartAnew(instance, run)
+        ? run
+        : null;
+  }
+
+  /**
+   * Returns whether an instance was cancelled before it had done anything. Without the state of its
+   * round, a loop would begin with the first one.
+   */
+  private static boolean canStartAnew(InstanceDraft instance, StoppedRun run) {
+    RunPlace.Kind kind = Objects.requireNonNull(instance.record().place()).kind();
+    return (kind == RunPlace.Kind.ELEMENT || kind == RunPlace.Kind.CHILD)
+        && run.cause().code().equals(Compensation.CANCELLED)
+        && !run.hasEffects()
+        && !run.holdsSignals()
+        && instance.record().counts().standing() == 0;
   }
 
   /**

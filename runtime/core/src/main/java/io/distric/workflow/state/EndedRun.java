@@ -37,7 +37,7 @@ public record EndedRun(
   long bytes() {
     return OVERHEAD
         + record.bytes()
-        + (steps == null ? 0 : steps.bytes())
+        + (steps == null ? 0 : steps.bytes() + steps.elementBytes())
         + (input == null ? 0 : input.length);
   }
 }

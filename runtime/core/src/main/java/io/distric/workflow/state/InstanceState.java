@@ -162,10 +162,9 @@ public final class InstanceState implements InstanceSlot {
   public long elementBytes() {
     long elements = 0;
     for (TaskState task : tasks) {
-      NestedRuns runs = task == null ? null : task.runs();
-      elements += runs == null ? 0 : runs.items().size();
+      elements += NestedRuns.elementBytes(task);
     }
-    return NestedRuns.ELEMENT_BYTES * elements;
+    return elements;
   }
 
   public Status status() {

@@ -18,6 +18,12 @@ public final class NestedLoad {
   /** A larger record of effects counts in full, because the outer instance gets it. */
   private static final long SMALL_RECORD_BYTES = 4 << 10;
 
+  /**
+   * If a loop fails, all instances inside it come back into the heap, and the outer instance gets
+   * their states. So those of a step count in full if together they can be larger than this.
+   */
+  private static final long SMALL_STEP_BYTES = 8 << 20;
+
   private final AtomicLong bytes = new AtomicLong();
 
   NestedLoad() {}
@@ -39,7 +45,10 @@ public final class NestedLoad {
       return 0;
     }
     long record = instance.effects == null ? 0 : instance.effects.bytes();
-    long stored = (instance.bytes + instance.elementBytes()) / DISK_FACTOR;
-    return INSTANCE_BYTES + stored + (record > SMALL_RECORD_BYTES ? record : 0);
+    long data = instance.bytes + instance.elementBytes();
+    if (data > SMALL_STEP_BYTES / instance.header.nesting.parallel()) {
+      return INSTANCE_BYTES + data;
+    }
+    return INSTANCE_BYTES + data / DISK_FACTOR + (record > SMALL_RECORD_BYTES ? record : 0);
   }
 }

@@ -140,6 +140,12 @@ public final class NestedRuns {
     return undone;
   }
 
+  /** Returns the memory that the elements of the list of a step take beyond {@link #bytes}. */
+  static long elementBytes(@Nullable TaskState task) {
+    NestedRuns runs = task == null ? null : task.runs();
+    return runs == null ? 0 : ELEMENT_BYTES * runs.items.size();
+  }
+
   /** Returns the estimated memory. */
   long bytes() {
     return OVERHEAD + itemBytes + resultBytes + stopped.bytes() + undoneBytes;

@@ -77,6 +77,11 @@ public record StoppedRun(
     return steps.isEmpty() ? "" : steps.getFirst().name().split(" [A-Z_]+ '", 2)[0];
   }
 
+  /** Returns whether it holds a signal, or a run inside it does. */
+  public boolean holdsSignals() {
+    return !holders().isEmpty();
+  }
+
   /** Returns those that hold signals, of this run and the runs inside it. */
   List<StoppedRun> holders() {
     List<StoppedRun> holders = new ArrayList<>(0);
@@ -120,6 +125,15 @@ public record StoppedRun(
     TaskState.continueAttempts(header.plan, before, tasks);
     return new InstanceState(
         header, Phase.MAIN, false, cause, -1, 0, tasks, signals, attempts, null);
+  }
+
+  /** Returns the memory that the elements of its own lists take beyond {@link #bytes}. */
+  long elementBytes() {
+    long bytes = 0;
+    for (Step step : steps) {
+      bytes += NestedRuns.elementBytes(step.task());
+    }
+    return bytes;
   }
 
   /** Returns the estimated memory in bytes. */

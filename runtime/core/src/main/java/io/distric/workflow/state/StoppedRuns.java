@@ -114,7 +114,7 @@ public record StoppedRuns(
   }
 
   private static boolean holdsSignals(@Nullable StoppedRun run) {
-    return run != null && !run.holders().isEmpty();
+    return run != null && run.holdsSignals();
   }
 
   private static boolean hasFailedUndo(@Nullable StoppedRun run) {

@@ -198,7 +198,7 @@ final class GrowthTest {
 
     // then
     assertTrue(rig.engine.nestedBytes() <= 2 << 20, () -> "" + rig.engine.nestedBytes());
-    assertTrue(rig.engine.gauges().openInstances() > 500);
+    assertTrue(rig.engine.gauges().openInstances() > 100);
     assertEquals(rig.engine.nestedBytes(), rig.restored().nestedBytes());
   }
 

@@ -143,8 +143,9 @@ final class LegacyRecordsTest {
           task ship: t.ship after go
           on failure { %s }
         }
-        """;
-    TestWorld world = new TestWorld(flow.formatted(handler.replace("TELL", TELL)), 7);
+        """
+            .formatted(handler.replace("TELL", TELL));
+    TestWorld world = new TestWorld(flow, 7);
     world.failing.put("charge", "declined");
     world.start("{}");
     world.repairAndRetry(null);
