@@ -24,7 +24,13 @@ public final class BackupKey {
 
   private static final Configuration TINK = StreamingAeadConfig2026.get();
   private static final int KEY_BYTES = 32;
-  private static final int SEGMENT_BYTES = 1 << 16;
+
+  /**
+   * The JVM uses the processor's instructions for AES-GCM only after some thousand segments. With
+   * larger segments, the first hundreds of megabytes take 15 times as long.
+   */
+  private static final int SEGMENT_BYTES = 1 << 12;
+
   private static final int FILE_BYTES_MAX = 1 << 16;
 
   private final Path file;

@@ -202,7 +202,7 @@ public final class BackupTarget implements Closeable {
 
     /** Creates a buffer that need not grow for a content that cannot be compressed. */
     Buffer(int contentBytes) {
-      super(contentBytes + contentBytes / 256 + 256);
+      super(contentBytes + contentBytes / 128 + 256);
     }
 
     byte[] bytes() {

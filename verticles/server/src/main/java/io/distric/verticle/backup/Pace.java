@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 final class Pace implements Upload.Pause {
 
   /** Share of all processors that a backup gets on a busy node. */
-  private static final double SHARE = 0.05;
+  private static final double SHARE = 0.04;
 
   /** The node is busy if its other threads use this share of all processors. */
   private static final double BUSY = 0.2;

@@ -11,7 +11,7 @@ final class PaceTest {
 
   @Test
   void shouldTakeOnlyItsShareOfABusyNode() {
-    assertEquals(900, new Reading(100, 100, 100).pauseNanos(BEFORE, 2));
+    assertEquals(1150, new Reading(100, 100, 100).pauseNanos(BEFORE, 2));
   }
 
   @Test
