@@ -3,7 +3,8 @@ package io.distric.command;
 import io.distric.codec.WireReader;
 import io.distric.codec.WireWriter;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
+import java.security.InvalidKeyException;
+import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Locale;
@@ -26,6 +27,9 @@ public record Erasure(
 
   private static final String ALGORITHM = "HmacSHA256";
   private static final int HASH_BYTES = 16;
+
+  /** A search hashes a value of each record, and creating a MAC takes longer than using it. */
+  private static final ThreadLocal<Mac> MAC = ThreadLocal.withInitial(Erasure::newMac);
 
   /** The kinds of selectors. Logs, snapshots and backups contain their words. */
   public enum Kind {
@@ -73,11 +77,19 @@ public record Erasure(
 
   private static String hash(String key, String value) {
     try {
-      Mac mac = Mac.getInstance(ALGORITHM);
+      Mac mac = MAC.get();
       mac.init(new SecretKeySpec(key.getBytes(StandardCharsets.UTF_8), ALGORITHM));
       byte[] hash = mac.doFinal(value.getBytes(StandardCharsets.UTF_8));
       return HexFormat.of().formatHex(hash, 0, HASH_BYTES);
-    } catch (GeneralSecurityException e) {
+    } catch (InvalidKeyException e) {
+      throw new IllegalStateException(ALGORITHM + " takes each key", e);
+    }
+  }
+
+  private static Mac newMac() {
+    try {
+      return Mac.getInstance(ALGORITHM);
+    } catch (NoSuchAlgorithmException e) {
       throw new IllegalStateException("each Java runtime has " + ALGORITHM, e);
     }
   }
