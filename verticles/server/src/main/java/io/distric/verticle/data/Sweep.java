@@ -32,9 +32,6 @@ public final class Sweep {
   private static final NextRound BUSY = NextRound.after(Duration.ofMillis(100));
   private static final NextRound IDLE = NextRound.after(Duration.ofMillis(500));
 
-  /** Requested sweeps of a log take at most one part in so many of the time. */
-  private static final int REST_FACTOR = 10;
-
   private static final long PATIENCE_MILLIS_MIN = 5000;
   private static final long PATIENCE_MILLIS_MAX = 600_000;
 
@@ -49,7 +46,7 @@ public final class Sweep {
   /** Only the job uses these two maps. */
   private final Map<String, LogSweep> running = new HashMap<>();
 
-  private final Map<String, Long> restsUntil = new HashMap<>();
+  private final Map<String, SweepRest> rests = new HashMap<>();
 
   /** Reads how far earlier sweeps have got. */
   public Sweep(DataFolder folder, Replicas replicas, Partitions partitions, NodeConfig config)
@@ -128,7 +125,7 @@ public final class Sweep {
       if (sweep != null && sweep.advance()) {
         swept.store(log, sweep.result());
         running.remove(log);
-        restsUntil.put(log, System.nanoTime() + (REST_FACTOR - 1) * sweep.workNanos());
+        rest(log).swept(System.nanoTime(), sweep.workNanos());
       }
     }
     return running.isEmpty() ? IDLE : BUSY;
@@ -150,9 +147,12 @@ public final class Sweep {
       return true;
     }
     long wanted = requested.getOrDefault(group.name(), -1L);
-    Long restEnd = restsUntil.get(group.name());
     return wanted > last.index()
         && wanted <= group.status().applied()
-        && (restEnd == null || System.nanoTime() - restEnd >= 0);
+        && rest(group.name()).isOver(System.nanoTime());
+  }
+
+  private SweepRest rest(String log) {
+    return rests.computeIfAbsent(log, _ -> new SweepRest(System.nanoTime()));
   }
 }
