@@ -2,6 +2,10 @@
 
 import json
 import time
+from collections.abc import Callable
+from concurrent.futures import ThreadPoolExecutor
+from functools import partial
+from threading import Event
 
 from benchmarks import BenchmarkError, loads, web
 from benchmarks.nodes import Cluster, Layout, Node
@@ -19,6 +23,7 @@ FINISHED = 1_000_000
 ORDERS_OF_A_CUSTOMER = 10
 BATCH = 5000
 MESSAGE_RATE = 200
+SENDERS = 8
 POLL_SECONDS = 0.25
 ERASURE_SECONDS_MAX = 600
 
@@ -42,16 +47,13 @@ class Erasure:
 
     def __init__(self, node: Node, customer: str) -> None:
         self._port = node.port
-        self._began = self._polled = time.monotonic()
+        self._began = time.monotonic()
         action = web.post(node.port, "/api/v1/erasures", {"label": f"customer:{customer}"})
         self._id = action["bulk_action_id"]
         self.hidden = self.purged = 0.0
 
     def is_running(self) -> bool:
         now = time.monotonic()
-        if now - self._polled < POLL_SECONDS:
-            return True
-        self._polled = now
         erasure = json.loads(web.get(self._port, f"/api/v1/bulk-actions/{self._id}"))["erasure"]
         if erasure["stage"] in ("purging", "purged"):
             self.hidden = self.hidden or now - self._began
@@ -64,24 +66,43 @@ class Erasure:
         return not ended
 
 
+def longest_wait(node: Node, begin: Callable[[], Callable[[], bool]]) -> float:
+    """Sends messages during some work. `begin` starts it, and returns whether it still runs."""
+    ended = Event()
+
+    def send(number: int) -> float:
+        time.sleep(number / MESSAGE_RATE)
+        with web.Connection(node.port) as connection:
+            post = partial(connection.post, "/api/v1/messages", {"customer": "other"})
+            return max(loads.paced(post, MESSAGE_RATE / SENDERS, lambda: not ended.is_set()))
+
+    with ThreadPoolExecutor(SENDERS) as pool:
+        waits = pool.map(send, range(SENDERS))
+        try:
+            is_running = begin()
+            while is_running():
+                time.sleep(POLL_SECONDS)
+        finally:
+            ended.set()
+        return max(waits)
+
+
 def measure(run: Run) -> None:
     with run.start(Layout(CATALOG, heap="4g")) as cluster:
         finish_instances(cluster, run.size(FINISHED))
-        with web.Connection(cluster.first.port) as connection:
+        erasures: list[Erasure] = []
 
-            def send() -> None:
-                connection.post("/api/v1/messages", {"customer": "other"})
+        def erase() -> Callable[[], bool]:
+            erasures.append(Erasure(cluster.first, f"c-{len(erasures)}"))
+            return erasures[-1].is_running
 
-            loads.paced(send, MESSAGE_RATE, loads.for_seconds(run.seconds(5)))
-            without = loads.paced(send, MESSAGE_RATE, loads.for_seconds(run.seconds(10)))
-            erasures, waits = [], []
-            for turn in run.turns(3):
-                erasures.append(Erasure(cluster.first, f"c-{turn}"))
-                waits.append(max(loads.paced(send, MESSAGE_RATE, erasures[-1].is_running)))
+        longest_wait(cluster.first, partial(loads.for_seconds, run.seconds(5)))
+        without = longest_wait(cluster.first, partial(loads.for_seconds, run.seconds(10)))
+        waits = [longest_wait(cluster.first, erase) for _ in run.turns(3)]
         run.record("hidden", (erasure.hidden for erasure in erasures), "s")
         run.record("purged", (erasure.purged for erasure in erasures), "s")
         run.record("wait", waits, "ms")
-        run.record("wait_without", [max(without)], "ms")
+        run.record("wait_without", [without], "ms")
 
 
 TABLE = """
