@@ -77,6 +77,32 @@ final class LoadTest {
   }
 
   @Test
+  void shouldTellTheTimesOfAcceptedAndRefusedRequestsApart() {
+    // given: only the second request is accepted, and its response is late
+    HttpServer server =
+        serve(
+            request -> {
+              if (requests.incrementAndGet() == 2) {
+                vertx.setTimer(STALL_MILLIS, late -> request.response().end());
+              } else {
+                request.response().setStatusCode(429).end();
+              }
+            });
+    String url = "http://127.0.0.1:" + server.actualPort();
+
+    // when
+    console.run("load -o json --url " + url + " --rate 100 --for 1s --warmup 0s --connections 1");
+
+    // then: the refusals do not include the wait for the connection
+    JsonObject result = new JsonObject(console.out());
+    long accepted = result.getJsonObject("accepted_micros").getLong("p50");
+    long refused = result.getJsonObject("refused_micros").getLong("p75");
+    assertTrue(accepted >= STALL_MILLIS * 1000 * 9 / 10, result::encode);
+    assertTrue(refused > 0, result::encode);
+    assertTrue(refused < result.getJsonObject("micros").getLong("p75"), result::encode);
+  }
+
+  @Test
   void shouldCountRequestsThatWereNotSent() {
     // given: the tenth request gets no response, and there is only one connection
     HttpServer server =

@@ -19,8 +19,8 @@ final class GrpcConnection implements LoadConnection {
   private final LoadLoop loop;
   private final List<SendRequest> requests;
 
-  /** Planned times of the requests without an answer, by their id. */
-  private final Map<Long, Long> dueAt = new HashMap<>();
+  /** Times of the requests without an answer, by their id. */
+  private final Map<Long, SendTime> times = new HashMap<>();
 
   private long lastId;
   private boolean closed;
@@ -47,18 +47,18 @@ final class GrpcConnection implements LoadConnection {
   }
 
   @Override
-  public void send(long number, long due) {
+  public void send(long number, SendTime time) {
     lastId++;
-    dueAt.put(lastId, due);
+    times.put(lastId, time);
     var _ =
         stream.write(
             requests.get((int) (number % requests.size())).toBuilder().setId(lastId).build());
   }
 
   private void answered(SendResponse answer) {
-    Long due = dueAt.remove(answer.getId());
-    if (due != null) {
-      loop.answered(this, status(answer), 0, due);
+    SendTime time = times.remove(answer.getId());
+    if (time != null) {
+      loop.answered(this, status(answer), 0, time);
     }
   }
 

@@ -22,10 +22,8 @@ final class HttpConnection implements LoadConnection {
   private final LoadLoop loop;
   private final List<Buffer> requests;
 
-  /**
-   * Planned times of the requests that have no response yet. Responses arrive in the same order.
-   */
-  private final ArrayDeque<Long> dueAt = new ArrayDeque<>();
+  /** Times of the requests that have no response yet. Responses arrive in the same order. */
+  private final ArrayDeque<SendTime> times = new ArrayDeque<>();
 
   private @Nullable Buffer partial;
 
@@ -39,8 +37,8 @@ final class HttpConnection implements LoadConnection {
   }
 
   @Override
-  public void send(long number, long due) {
-    dueAt.add(due);
+  public void send(long number, SendTime time) {
+    times.add(time);
     socket.write(requests.get((int) (number % requests.size())));
   }
 
@@ -57,7 +55,7 @@ final class HttpConnection implements LoadConnection {
     int end = responseEnd(bytes, at);
     while (end > 0) {
       int status = number(bytes, at + STATUS_AT);
-      loop.answered(this, status, loop.refused(bytes, at, end), dueAt.remove());
+      loop.answered(this, status, loop.refused(bytes, at, end), times.remove());
       at = end;
       end = responseEnd(bytes, at);
     }

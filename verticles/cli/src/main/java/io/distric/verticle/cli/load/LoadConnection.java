@@ -8,9 +8,8 @@ interface LoadConnection {
    * answer with {@link LoadLoop#answered}.
    *
    * @param number number of requests that the event loop has sent before
-   * @param dueAt planned time of sending, in nanoseconds
    */
-  void send(long number, long dueAt);
+  void send(long number, SendTime time);
 
   void close();
 }

@@ -88,7 +88,7 @@ final class LoadLoop {
         return;
       }
       result.unanswered++;
-      idle.poll().send(sent++, dueAt);
+      idle.poll().send(sent++, new SendTime(dueAt, now));
     }
   }
 
@@ -114,11 +114,11 @@ final class LoadLoop {
     return refused;
   }
 
-  void answered(LoadConnection connection, int status, int refusals, long dueAt) {
+  void answered(LoadConnection connection, int status, int refusals, SendTime time) {
     result.unanswered--;
-    if (dueAt >= measureFrom) {
+    if (time.planned() >= measureFrom) {
       long now = System.nanoTime();
-      result.answered(status, refusals, now - dueAt, now - measureFrom);
+      result.answered(status, refusals, time, now, measureFrom);
     }
     idle.add(connection);
     sendDue();

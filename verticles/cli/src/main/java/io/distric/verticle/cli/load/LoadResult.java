@@ -11,9 +11,15 @@ import org.jspecify.annotations.Nullable;
 final class LoadResult {
 
   private static final double[] PERCENTILES = {50, 75, 90, 95, 99, 99.9, 99.99, 100};
+  private static final int TOO_MANY_REQUESTS = 429;
 
   private final LoadPlan plan;
-  private final Histogram micros = new Histogram(TimeUnit.MINUTES.toMicros(5), 3);
+  private final Histogram micros = histogram();
+
+  /** Times from the actual sending, of requests with a status 2xx and of those with 429. */
+  private final Histogram acceptedMicros = histogram();
+
+  private final Histogram refusedMicros = histogram();
   private final long[] statuses = new long[600];
   private long refused;
 
@@ -32,24 +38,39 @@ final class LoadResult {
     this.plan = plan;
   }
 
+  private static Histogram histogram() {
+    return new Histogram(TimeUnit.MINUTES.toMicros(5), 3);
+  }
+
   /**
    * Adds a response.
    *
    * @param status status of the response
    * @param refusals refused messages of a batch
-   * @param nanos response time
-   * @param at time since the beginning of the measurement, in nanoseconds
+   * @param now time of the response, by {@link System#nanoTime}
+   * @param begin beginning of the measurement
    */
-  void answered(int status, int refusals, long nanos, long at) {
-    long took = TimeUnit.NANOSECONDS.toMicros(nanos);
-    micros.recordValue(Math.min(took, micros.getHighestTrackableValue()));
+  void answered(int status, int refusals, SendTime sent, long now, long begin) {
+    record(micros, now - sent.planned());
+    if (status / 100 == 2) {
+      record(acceptedMicros, now - sent.actual());
+    } else if (status == TOO_MANY_REQUESTS) {
+      record(refusedMicros, now - sent.actual());
+    }
     statuses[Math.clamp(status, 0, statuses.length - 1)]++;
     refused += refusals;
-    lastAnswer = at;
+    lastAnswer = now - begin;
+  }
+
+  private static void record(Histogram times, long nanos) {
+    long took = TimeUnit.NANOSECONDS.toMicros(nanos);
+    times.recordValue(Math.min(took, times.getHighestTrackableValue()));
   }
 
   void add(LoadResult other) {
     micros.add(other.micros);
+    acceptedMicros.add(other.acceptedMicros);
+    refusedMicros.add(other.refusedMicros);
     Arrays.setAll(statuses, status -> statuses[status] + other.statuses[status]);
     refused += other.refused;
     broken += other.broken;
@@ -107,6 +128,16 @@ final class LoadResult {
               .formatted(percentile, micros.getValueAtPercentile(percentile) / 1000.0));
     }
     terminal.print("      mean    %10.3f".formatted(micros.getMean() / 1000.0));
+    if (refusedMicros.getTotalCount() > 0) {
+      terminal.print("  response time in ms, from the actual time of sending");
+      terminal.print("    accepted  " + summary(acceptedMicros));
+      terminal.print("    refused   " + summary(refusedMicros));
+    }
+  }
+
+  private static String summary(Histogram times) {
+    return "median %.3f, longest %.3f"
+        .formatted(times.getValueAtPercentile(50) / 1000.0, times.getMaxValue() / 1000.0);
   }
 
   /** Prints the throughput in relation to that of an echo server. */
@@ -146,12 +177,20 @@ final class LoadResult {
         out.name(Integer.toString(status)).number(statuses[status]);
       }
     }
-    out.endObject().name("micros").object();
+    out.endObject();
+    write(out.name("micros"), micros);
+    write(out.name("accepted_micros"), acceptedMicros);
+    write(out.name("refused_micros"), refusedMicros);
+    return out.endObject().toString();
+  }
+
+  private static void write(JsonText out, Histogram times) {
+    out.object();
     for (double percentile : PERCENTILES) {
       out.name("p" + (percentile == (long) percentile ? "" + (long) percentile : "" + percentile))
-          .number(micros.getValueAtPercentile(percentile));
+          .number(times.getValueAtPercentile(percentile));
     }
-    return out.endObject().endObject().toString();
+    out.endObject();
   }
 
   /** Returns the duration of the measurement, including late responses. */

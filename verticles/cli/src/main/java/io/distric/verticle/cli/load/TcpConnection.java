@@ -27,8 +27,8 @@ final class TcpConnection implements LoadConnection {
   private final Sender sender;
   private final Promise<TcpConnection> identified = Promise.promise();
 
-  /** Planned times of requests, by their id. */
-  private long[] dueAt = new long[2];
+  /** Times of requests, by their id. */
+  private SendTime[] times = new SendTime[2];
 
   private final ArrayDeque<Integer> freeIds = new ArrayDeque<>();
   private int lastId;
@@ -60,12 +60,12 @@ final class TcpConnection implements LoadConnection {
   }
 
   @Override
-  public void send(long number, long due) {
+  public void send(long number, SendTime time) {
     int id = freeIds.isEmpty() ? ++lastId : freeIds.pop();
-    if (id == dueAt.length) {
-      dueAt = Arrays.copyOf(dueAt, 2 * id);
+    if (id == times.length) {
+      times = Arrays.copyOf(times, 2 * id);
     }
-    dueAt[id] = due;
+    times[id] = time;
     socket.write(requests.get((int) (number % requests.size())).copy().setInt(ID_AT, id));
   }
 
@@ -96,7 +96,7 @@ final class TcpConnection implements LoadConnection {
     int id = number(bytes, at + ID_AT, 4);
     if (id > 0) {
       freeIds.push(id);
-      loop.answered(this, status, loop.refused(bytes, at, end), dueAt[id]);
+      loop.answered(this, status, loop.refused(bytes, at, end), times[id]);
       return;
     }
     // The first frame has the id 0.
