@@ -13,6 +13,7 @@ import io.distric.protocol.Question;
 import io.distric.protocol.ReplyBatch;
 import io.distric.telemetry.Metrics;
 import io.distric.tracing.Tracing;
+import io.distric.verticle.vertx.Contexts;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
@@ -198,7 +199,7 @@ public final class EvaluateVerticle extends VerticleBase implements Evaluator {
   private void prepareCounts() {
     switch (count.prepare(System.nanoTime() + sliceNanos)) {
       case DONE -> preparing = false;
-      case OUT_OF_TIME -> context.runOnContext(_ -> prepareCounts());
+      case OUT_OF_TIME -> Contexts.runAfterSockets(context, _ -> prepareCounts());
       case WAITS_FOR_LOG -> vertx.setTimer(POLL_MILLIS, _ -> prepareCounts());
     }
     sender.send();
@@ -232,7 +233,7 @@ public final class EvaluateVerticle extends VerticleBase implements Evaluator {
         return;
       }
       if (!(admit.isEmpty() && match.isEmpty()) && System.nanoTime() - deadline > 0) {
-        context.runOnContext(this::run);
+        Contexts.runAfterSockets(context, this::run);
         return;
       }
     }

@@ -2,10 +2,12 @@ package io.distric.verticle.vertx;
 
 import io.vertx.core.Closeable;
 import io.vertx.core.Context;
+import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
 import io.vertx.core.impl.VertxThread;
 import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.internal.VertxInternal;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Operations on contexts that the public API of Vert.x lacks. */
@@ -21,6 +23,18 @@ public final class Contexts {
   /** Creates a context on the next event loop, whichever thread calls this. */
   public static Context create(Vertx vertx) {
     return ((VertxInternal) vertx).createEventLoopContext();
+  }
+
+  /**
+   * Runs an action after the event loop has served its sockets. With {@link Context#runOnContext},
+   * work that continues itself would keep them waiting for up to a second.
+   */
+  public static void runAfterSockets(Context context, Handler<Void> action) {
+    ContextInternal internal = (ContextInternal) context;
+    var _ =
+        internal
+            .nettyEventLoop()
+            .schedule(() -> internal.dispatch(action), 0, TimeUnit.NANOSECONDS);
   }
 
   /** Runs a hook when the verticle of a context is undeployed, also if it has not started. */
