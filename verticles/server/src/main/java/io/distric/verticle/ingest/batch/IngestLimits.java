@@ -11,7 +11,10 @@ import io.distric.telemetry.MessageLimit;
 import io.distric.verticle.http.KeyGate;
 import io.distric.verticle.http.NamespaceRate;
 import io.distric.verticle.http.RateLimits;
+import io.vertx.core.Vertx;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,12 +26,18 @@ public final class IngestLimits {
   /** From this percentage of a limit on, the messages of all clients are refused. */
   private static final int ALL = 100;
 
+  /** So many messages can wait for any time, for example for a new leader. */
+  private static final int PATIENT_MESSAGES = 4096;
+
   private final IngestConfig config;
   private final Scope scope;
   private final ClientPriorities priorities;
   private final RateLimits rates;
   private final PendingTable pending;
   private final IngestMeters meters;
+  private final OverloadLimit limit;
+  private final RefusalPace pace;
+  private final LongSupplier clock;
 
   /**
    * Creates the limits of one server.
@@ -37,12 +46,26 @@ public final class IngestLimits {
    */
   public IngestLimits(
       IngestConfig config, RateLimits rates, PendingTable pending, IngestMeters meters) {
+    this(config, rates, pending, meters, System::nanoTime);
+  }
+
+  /** Creates limits that notice an overload with another clock, which returns nanoseconds. */
+  public IngestLimits(
+      IngestConfig config,
+      RateLimits rates,
+      PendingTable pending,
+      IngestMeters meters,
+      LongSupplier clock) {
+    this.clock = clock;
+    this.pace = new RefusalPace(clock.getAsLong());
     this.config = config;
     this.scope = config.scope();
     this.priorities = new ClientPriorities(config);
     this.rates = rates;
     this.pending = pending;
     this.meters = meters;
+    this.limit = new OverloadLimit(config.queueAgeMax(), clock.getAsLong());
+    pending.onReplies(limit::answered);
   }
 
   /** Returns true if a single message is within the limits, and counts it. */
@@ -53,14 +76,39 @@ public final class IngestLimits {
             && NamespaceRate.refusal(scope, 1) == null
             && rates.take(client, 1, System.nanoTime()) == 0;
     if (admitted) {
-      scope.rate().count(1);
+      count(1);
     }
     return admitted;
   }
 
-  /** Returns whether the server is too busy for messages of any client. */
-  public boolean areReached() {
-    return use().percent >= ALL;
+  private void count(int messages) {
+    scope.rate().count(messages);
+    limit.admitted(messages);
+  }
+
+  /**
+   * Returns for how many nanoseconds the server does not read from a connection that got status
+   * 429, see {@link RefusalPace}. This is 0 unless messages of all clients are refused.
+   */
+  public long delayAfterRefusal() {
+    return use().percent >= ALL ? pace.delayNanos(limit.answeredPerSecond(), clock.getAsLong()) : 0;
+  }
+
+  /** Returns whether a stream has to wait after a refusal. If so, an action runs afterwards. */
+  public boolean delayStream(Vertx vertx, Runnable afterwards) {
+    long millis = TimeUnit.NANOSECONDS.toMillis(delayAfterRefusal());
+    if (millis > 0) {
+      vertx.setTimer(millis, _ -> afterwards.run());
+    }
+    return millis > 0;
+  }
+
+  /**
+   * Returns how many messages of a stream can wait before the server stops reading from it. So a
+   * stream is slowed down, and does not overload the server by itself.
+   */
+  public int streamMessagesMax() {
+    return (int) (limit.messages() / 2);
   }
 
   /** How much of a limit is in use. */
@@ -68,21 +116,19 @@ public final class IngestLimits {
 
   /** Returns the limit of which most is in use. */
   private Use use() {
-    long now = System.nanoTime();
+    long now = clock.getAsLong();
     int size = pending.size();
-    int max = pending.limit().messages(now);
-    // During an overload, OverloadLimit allows fewer messages than ingest.inflightMax, so that they
-    // do not wait for too long. Errors and metrics then name ingest.queueAgeMax as the limit.
-    boolean overloaded = max < config.inflightMax();
-    Use use =
-        new Use(overloaded ? MessageLimit.QUEUE_AGE : MessageLimit.INFLIGHT, 100L * size / max);
-    // The age matters only if many messages wait: clients can send large batches.
-    if (size > OverloadLimit.MESSAGES_MIN) {
-      long age = 100 * pending.oldestNanos(now) / config.queueAgeMax().toNanos();
-      use = age > use.percent ? new Use(MessageLimit.QUEUE_AGE, age) : use;
+    long inflight = 100L * size / config.inflightMax();
+    long queue = limit.percent(size, now);
+    if (size > PATIENT_MESSAGES) {
+      queue = Math.max(queue, 100 * pending.oldestNanos(now) / config.queueAgeMax().toNanos());
     }
+    Use use =
+        queue > inflight
+            ? new Use(MessageLimit.QUEUE_AGE, queue)
+            : new Use(MessageLimit.INFLIGHT, inflight);
     if (use.percent >= ALL) {
-      pending.limit().reached();
+      limit.reached(now);
     }
     return use;
   }
@@ -97,7 +143,7 @@ public final class IngestLimits {
     if (tooFast != null) {
       meters.shed(MessageLimit.KEY_RATE, messages);
     } else {
-      scope.rate().count(messages);
+      count(messages);
     }
     return tooFast;
   }
@@ -106,7 +152,7 @@ public final class IngestLimits {
   public @Nullable Problem refusal(String client, int messages) {
     Problem refusal = refusalByName(client, messages);
     if (refusal == null) {
-      scope.rate().count(messages);
+      count(messages);
     }
     return refusal;
   }
@@ -155,8 +201,12 @@ public final class IngestLimits {
                 .formatted(client, percent)
             : "";
     return ProblemCode.OVERLOADED.retry(
-        "the node is overloaded: it uses %d %% of %s%s; try again"
-            .formatted(use.percent, use.limit.key(), reserved),
+        "the node is overloaded: it uses "
+            + use.percent
+            + " % of "
+            + use.limit.key()
+            + reserved
+            + "; try again",
         1);
   }
 

@@ -188,8 +188,12 @@ public final class GrpcIngest {
     GrpcResponses.problem(request.response(), problem);
   }
 
-  /** Processes a message. The answer is called once, possibly before this method returns. */
-  void take(GrpcServerRequest<?, ?> request, SendRequest message, PendingTable.Answer answer) {
+  /**
+   * Processes a message. The answer is called once, possibly before this method returns.
+   *
+   * @return false if the message was refused without being evaluated
+   */
+  boolean take(GrpcServerRequest<?, ?> request, SendRequest message, PendingTable.Answer answer) {
     try {
       // The server has checked the key, but it can expire while a stream is open.
       Client client = gate.requireSender(gate.identify(request));
@@ -206,9 +210,21 @@ public final class GrpcIngest {
       meters.received(1, payload.length);
       SocketAddress remote = request.connection().remoteAddress();
       body.send(batcher, answer, client, remote == null ? null : remote.hostAddress());
+      return true;
     } catch (Refused e) {
       answer.reply(0, e.problem());
+      return false;
     }
+  }
+
+  /** See {@link IngestLimits#delayStream}. */
+  boolean delay(Runnable afterwards) {
+    return limits.delayStream(vertx, afterwards);
+  }
+
+  /** See {@link IngestLimits#streamMessagesMax}. */
+  int streamMessagesMax() {
+    return limits.streamMessagesMax();
   }
 
   private static String contentType(SendRequest message) {

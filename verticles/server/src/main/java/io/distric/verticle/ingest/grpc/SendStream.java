@@ -11,8 +11,9 @@ import io.vertx.grpc.server.GrpcServerResponse;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A gRPC stream of messages. Stops reading while too many of its messages wait for their reply, or
- * while the client does not read the replies. Confined to the event loop of its connection.
+ * A gRPC stream of messages. Stops reading while too many of its messages wait for their reply,
+ * while the client does not read the replies, or after refusals in an overload. Confined to the
+ * event loop of its connection.
  */
 final class SendStream {
 
@@ -24,6 +25,7 @@ final class SendStream {
   private final GrpcIngest ingest;
   private int waiting;
   private boolean paused;
+  private boolean delayed;
   private boolean complete;
 
   /** Why the node ends the stream; null: it does not. */
@@ -57,7 +59,9 @@ final class SendStream {
 
   private void received(SendRequest message) {
     waiting++;
-    ingest.take(request, message, (item, reply) -> answer(message.getId(), reply));
+    if (!ingest.take(request, message, (item, reply) -> answer(message.getId(), reply))) {
+      delayed = ingest.delay(this::endDelay);
+    }
     if (!paused && isFull()) {
       paused = true;
       request.pause();
@@ -78,8 +82,14 @@ final class SendStream {
     endIfAnswered();
   }
 
+  private void endDelay() {
+    delayed = false;
+    resume();
+  }
+
   private boolean isFull() {
-    return waiting >= WAITING_MAX || (!closed && response.writeQueueFull());
+    int waitingMax = Math.min(WAITING_MAX, ingest.streamMessagesMax());
+    return delayed || waiting >= waitingMax || (!closed && response.writeQueueFull());
   }
 
   private void resume() {

@@ -32,21 +32,23 @@ import org.jspecify.annotations.Nullable;
  * Handles plain requests with one message before Vert.x creates its request objects, which saves
  * about a quarter of the CPU time. Passes all other requests, and those that will be refused, on to
  * Vert.x. Handles one request of a connection at a time and stops reading while further ones wait.
- * While the node is overloaded, a client that ignores {@code Retry-After} also waits. Confined to
- * the event loop of its connection.
+ * While the node is overloaded, a request that follows a refused one can also wait. Confined to the
+ * event loop of its connection.
  */
 public final class FastPath extends ChannelDuplexHandler implements PendingTable.Answer {
 
   private static final String NAME = "messages";
   private static final byte[] NONE = {};
 
+  /** Vert.x gets the rest of a longer body, and closes the connection if it does not end. */
+  private static final long DROPPED_BYTES_MAX = 4 << 20;
+
   private final MessageResource messages;
   private final MemoryBudget memory;
-  private final RetryWatch retries = new RetryWatch();
 
   /**
    * Parts of requests that wait: for the response to the current one, until the client reads its
-   * responses, or for the end of {@code Retry-After}.
+   * responses, or for the end of a delay.
    */
   private final Deque<Object> held = new ArrayDeque<>();
 
@@ -64,6 +66,12 @@ public final class FastPath extends ChannelDuplexHandler implements PendingTable
   private byte[] body = NONE;
   private int size;
   private boolean answering;
+
+  /** Whether the last request got status 429. */
+  private boolean refused;
+
+  /** Bytes that can be dropped here, because their request was refused before its body arrived. */
+  private long droppable;
 
   /** Number of requests that Vert.x handles and has not answered yet. */
   private int passed;
@@ -117,7 +125,7 @@ public final class FastPath extends ChannelDuplexHandler implements PendingTable
       hold(in, part);
       return;
     }
-    long delay = part instanceof HttpRequest request ? delayNanos(in, request) : 0;
+    long delay = part instanceof HttpRequest request ? delayNanos(request) : 0;
     if (delay > 0) {
       hold(in, part);
       var _ =
@@ -139,15 +147,11 @@ public final class FastPath extends ChannelDuplexHandler implements PendingTable
     in.channel().config().setAutoRead(false);
   }
 
-  /**
-   * Returns for how long a request has to wait, because it would be refused again: reading and
-   * refusing requests in a loop would take much of the time of the node.
-   */
-  private long delayNanos(ChannelHandlerContext in, HttpRequest request) {
-    long early = retries.earlyNanos(in.executor().ticker().nanoTime());
-    boolean delayed =
-        early > 0 && request.uri().startsWith(MessageResource.PATH) && messages.delays();
-    return delayed ? early : 0;
+  /** Returns for how long a request has to wait, because the one before it was refused. */
+  private long delayNanos(HttpRequest request) {
+    boolean repeats = refused && request.uri().startsWith(MessageResource.PATH);
+    refused = false;
+    return repeats ? messages.beginDelay() : 0;
   }
 
   @Override
@@ -168,9 +172,8 @@ public final class FastPath extends ChannelDuplexHandler implements PendingTable
     if (passed > 0 && part instanceof LastHttpContent && !interim) {
       passed--;
     }
-    if (part instanceof HttpResponse head
-        && head.status().code() == HttpResponseStatus.TOO_MANY_REQUESTS.code()) {
-      retries.refused(out.executor().ticker().nanoTime());
+    if (part instanceof HttpResponse head) {
+      refused = head.status().code() == HttpResponseStatus.TOO_MANY_REQUESTS.code();
     }
     var _ = out.write(part, promise);
   }
@@ -215,6 +218,13 @@ public final class FastPath extends ChannelDuplexHandler implements PendingTable
       begin(in, request);
       return;
     }
+    if (part instanceof HttpContent content && drops(content)) {
+      content.release();
+      if (part instanceof LastHttpContent) {
+        in.fireChannelRead(LastHttpContent.EMPTY_LAST_CONTENT);
+      }
+      return;
+    }
     PlainRequest request = collecting;
     if (request == null || !(part instanceof HttpContent content)) {
       in.fireChannelRead(part);
@@ -248,7 +258,17 @@ public final class FastPath extends ChannelDuplexHandler implements PendingTable
     }
   }
 
+  /** Vert.x would copy the body of a refused request before it drops it. */
+  private boolean drops(HttpContent content) {
+    if (droppable <= 0 || content.decoderResult().isFailure()) {
+      return false;
+    }
+    droppable -= content.content().readableBytes();
+    return true;
+  }
+
   private void begin(ChannelHandlerContext in, HttpRequest request) {
+    droppable = 0;
     PlainRequest plain = passed == 0 ? messages.plain(request, sender) : null;
     if (plain != null) {
       collecting = plain;
@@ -257,6 +277,7 @@ public final class FastPath extends ChannelDuplexHandler implements PendingTable
     }
     passed++;
     in.fireChannelRead(request);
+    droppable = refused && passed == 0 ? DROPPED_BYTES_MAX : 0;
     if (request.headers().contains(HttpHeaderNames.UPGRADE)) {
       // Other protocols can follow.
       in.pipeline().remove(this);

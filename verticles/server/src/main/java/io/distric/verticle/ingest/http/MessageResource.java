@@ -93,15 +93,15 @@ public final class MessageResource implements Upload.Receiver {
   }
 
   /**
-   * Returns whether a request that ignores {@code Retry-After} is delayed, because messages of all
-   * clients are refused. After the delay, call {@link #delayEnded}.
+   * Returns for how many nanoseconds the request after a refused one is delayed. Unless this is 0,
+   * call {@link #delayEnded} afterwards.
    */
-  boolean delays() {
-    if (closing || delayed == DELAYED_MAX || !parts.limits().areReached()) {
-      return false;
+  long beginDelay() {
+    long nanos = closing || delayed == DELAYED_MAX ? 0 : parts.limits().delayAfterRefusal();
+    if (nanos > 0) {
+      delayed++;
     }
-    delayed++;
-    return true;
+    return nanos;
   }
 
   void delayEnded() {

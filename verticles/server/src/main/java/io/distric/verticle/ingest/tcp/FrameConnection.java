@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A client that sends messages in frames over TCP. Stops reading while too many of its messages
- * wait for their reply, or while the client does not read the replies. Confined to the event loop
- * of the connection.
+ * wait for their reply, while the client does not read the replies, or after refusals in an
+ * overload. Confined to the event loop of the connection.
  */
 final class FrameConnection implements FrameReader.Receiver {
 
@@ -40,9 +40,15 @@ final class FrameConnection implements FrameReader.Receiver {
   private @Nullable String authorization;
   private @Nullable String apiKey;
   private Buffer answers = Buffer.buffer(ANSWER_BYTES);
+
+  /** Bytes that have arrived, and wait until the connection is not full. */
+  private @Nullable Buffer unread;
+
+  private int waitingMessages;
   private long waitingBytes;
   private long activeAt = System.nanoTime();
   private boolean paused;
+  private boolean delayed;
 
   /** Whether the connection was closed, or will be after an error. */
   private boolean ended;
@@ -98,6 +104,7 @@ final class FrameConnection implements FrameReader.Receiver {
     activeAt = System.nanoTime();
     // Fails if the client has disconnected, which the close handler notices too.
     var _ = socket.write(written);
+    resume();
     pauseIfFull();
     closeIfAnswered();
   }
@@ -120,28 +127,41 @@ final class FrameConnection implements FrameReader.Receiver {
 
   private void read(Buffer chunk) {
     activeAt = System.nanoTime();
-    input.read(chunk.length());
-    reader.read(chunk);
+    int used = reader.read(chunk);
+    input.read(used);
+    unread = used == chunk.length() ? null : chunk.slice(used, chunk.length());
     pauseIfFull();
     closeIfAnswered();
   }
 
   private void pauseIfFull() {
-    if (!paused && isFull()) {
+    if (!paused && (unread != null || isFull())) {
       paused = true;
       socket.pause();
     }
   }
 
-  private boolean isFull() {
-    return waitingBytes >= port.waitingBytesMax(parts) || socket.writeQueueFull();
+  @Override
+  public boolean isFull() {
+    return delayed
+        || waitingMessages >= parts.limits().streamMessagesMax()
+        || waitingBytes >= port.waitingBytesMax(parts)
+        || socket.writeQueueFull();
   }
 
   private void resume() {
-    if (paused && !isFull()) {
+    if (unread != null) {
+      read(unread);
+    }
+    if (paused && unread == null && !isFull()) {
       paused = false;
       socket.resume();
     }
+  }
+
+  private void endDelay() {
+    delayed = false;
+    resume();
   }
 
   @Override
@@ -159,6 +179,7 @@ final class FrameConnection implements FrameReader.Receiver {
       }
     } catch (Refused e) {
       refused(frame.id(), e.problem());
+      delayed = port.delay(parts, this::endDelay);
     }
   }
 
@@ -214,26 +235,29 @@ final class FrameConnection implements FrameReader.Receiver {
     KeyGate gate = parts.gate();
     Client client = gate.requireSender(gate.admit(client(), NamespaceHeader.of(headers)));
     MessageBody body = port.read(parts, client, frame.body(), headers);
-    long bytes = PendingTable.OVERHEAD * body.size() + frame.body().length;
+    int messages = body.size();
+    long bytes = PendingTable.OVERHEAD * messages + frame.body().length;
+    waitingMessages += messages;
     waitingBytes += bytes;
     PendingTable.Answer answer =
         body.items() == null
             ? (item, reply) -> {
               port.answers().reply(answer(), id, reply);
-              answered(bytes);
+              answered(messages, bytes);
             }
             : new CollectedReplies(
                 body.size(),
                 replies -> {
                   port.answers().replies(answer(), id, replies, body.lines());
-                  answered(bytes);
+                  answered(messages, bytes);
                 });
     body.send(parts.batcher(), answer, client, sender);
   }
 
-  private void answered(long bytes) {
+  /** Reading continues in {@link #flush}. */
+  private void answered(int messages, long bytes) {
+    waitingMessages -= messages;
     waitingBytes -= bytes;
-    resume();
   }
 
   /** Returns the buffer for an answer. The end of the turn sends it. */

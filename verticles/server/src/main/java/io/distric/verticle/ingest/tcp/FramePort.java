@@ -7,6 +7,7 @@ import io.distric.config.NodeConfig;
 import io.distric.telemetry.MessageLimit;
 import io.distric.verticle.http.ClientPorts;
 import io.distric.verticle.http.Refused;
+import io.distric.verticle.ingest.batch.IngestLimits;
 import io.distric.verticle.ingest.batch.IngestParts;
 import io.distric.verticle.ingest.batch.MessageBody;
 import io.distric.verticle.ingest.batch.PendingTable;
@@ -165,6 +166,8 @@ public final class FramePort {
     if (closing) {
       throw new Refused(ProblemCode.NOT_READY.retry("the node is shutting down", RETRY_SECONDS));
     }
+    // Before splitting the body, so that a refused frame takes little time.
+    Refused.ifPresent(target.limits().overload(client.name(), 1));
     MessageBody body =
         MessageBody.read(
             headers.get("content-type"),
@@ -200,6 +203,11 @@ public final class FramePort {
             target.pending().memory().bytesMax(),
             config.ingest().inflightMax() * PendingTable.OVERHEAD);
     return Math.clamp(all / 2 / Math.max(1, connections.size()), 1, WAITING_BYTES_MAX);
+  }
+
+  /** See {@link IngestLimits#delayStream}. */
+  boolean delay(IngestParts target, Runnable afterwards) {
+    return target.limits().delayStream(vertx, afterwards);
   }
 
   /** Sends the answers of a connection at the end of this turn of the event loop. */

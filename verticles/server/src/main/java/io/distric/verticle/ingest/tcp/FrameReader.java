@@ -72,6 +72,11 @@ final class FrameReader {
 
     /** The bytes are not a frame. The reader ignores all further ones. */
     void broken(Problem problem);
+
+    /** Returns whether the next frame has to wait. */
+    default boolean isFull() {
+      return false;
+    }
   }
 
   /** Sets the maximum length of a body. */
@@ -96,11 +101,16 @@ final class FrameReader {
     body = NO_BODY;
   }
 
-  void read(Buffer chunk) {
+  /** Reads frames until the receiver is full. Returns the number of bytes that were used. */
+  int read(Buffer chunk) {
     int at = 0;
     while (at < chunk.length() && !closed) {
+      if (!isWithinFrame() && receiver.isFull()) {
+        return at;
+      }
       at += readPart(chunk, at);
     }
+    return chunk.length();
   }
 
   /** Reads bytes of one part of a frame. Returns their number. */

@@ -20,22 +20,28 @@ import io.distric.verticle.ingest.batch.IngestParts;
 import io.distric.verticle.ingest.batch.PendingTable;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
 import io.netty.handler.codec.http.DefaultHttpContent;
 import io.netty.handler.codec.http.DefaultHttpRequest;
+import io.netty.handler.codec.http.DefaultLastHttpContent;
 import io.netty.handler.codec.http.HttpContent;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpVersion;
+import io.netty.handler.codec.http.LastHttpContent;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests a connection whose client ignores {@code Retry-After}. */
+/** Tests a connection whose client ignores {@code Retry-After}, as many others do. */
 final class FastPathTest {
 
   private final PendingTable pending = new PendingTable(1, new MemoryBudget(1 << 20));
@@ -48,13 +54,15 @@ final class FastPathTest {
     NodeConfig config = ConfigLoader.with(Map.of("ingest.inflightMax", "1"));
     KeyGate gate = gate(config.ingest());
     IngestMeters meters = new IngestMeters(new SimpleMeterRegistry());
-    IngestLimits limits = new IngestLimits(config.ingest(), gate.rates(), pending, meters);
+    // The clock stands still, so the refusals below use up the pace.
+    IngestLimits limits = new IngestLimits(config.ingest(), gate.rates(), pending, meters, () -> 0);
     messages =
         new MessageResource(
             null, new IngestParts(config, gate, null, pending, limits, meters, null), null, null);
     channel = new EmbeddedChannel(new FastPath(messages, pending.memory()));
     channel.freezeTime();
-    waiting = pending.add((item, reply) -> {}, 0, 2, System.nanoTime());
+    waiting = pending.add((item, reply) -> {}, 0, 2, 0);
+    IntStream.range(0, 10_000).forEach(_ -> limits.delayAfterRefusal());
     channel.writeOutbound(
         new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.TOO_MANY_REQUESTS));
   }
@@ -66,7 +74,7 @@ final class FastPathTest {
 
     // when
     channel.writeInbound(request);
-    channel.advanceTimeBy(999, TimeUnit.MILLISECONDS);
+    channel.advanceTimeBy(249, TimeUnit.MILLISECONDS);
     channel.runScheduledPendingTasks();
 
     // then
@@ -112,6 +120,37 @@ final class FastPathTest {
     assertEquals(0, body.refCnt());
     assertNull(channel.readInbound());
     assertTrue(messages.closeFastPath());
+  }
+
+  @Test
+  void shouldDropOnlyTheBodyOfARequestThatIsRefusedAtOnce() {
+    // given
+    pending.reply(waiting, ProblemCode.OVERLOADED.problem("scripted"));
+    HttpRequest first = request("/api/v1/messages");
+    HttpRequest second = request("/api/v1/messages");
+    HttpContent dropped = new DefaultLastHttpContent(Unpooled.buffer(1).writeByte(1));
+    HttpContent kept = new DefaultLastHttpContent(Unpooled.buffer(1).writeByte(2));
+    channel.pipeline().addLast(new RefusesOnce());
+
+    // when
+    channel.writeInbound(first, dropped, second, kept);
+
+    // then
+    assertEquals(0, dropped.refCnt());
+    assertEquals(
+        List.of(first, LastHttpContent.EMPTY_LAST_CONTENT, second, kept),
+        List.copyOf(channel.inboundMessages()));
+  }
+
+  private static final class RefusesOnce extends ChannelInboundHandlerAdapter {
+    @Override
+    public void channelRead(ChannelHandlerContext in, Object request) {
+      var _ =
+          in.write(
+              new DefaultFullHttpResponse(
+                  HttpVersion.HTTP_1_1, HttpResponseStatus.TOO_MANY_REQUESTS));
+      in.fireChannelRead(request).pipeline().remove(this);
+    }
   }
 
   @Test
