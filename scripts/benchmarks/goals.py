@@ -167,6 +167,20 @@ GOALS = (
         lambda it: it["large_heap"].median <= it["small_heap"].median + 4,
     ),
     Goal(
+        "overload",
+        "completed work at twice and ten times the maximum load, compared with the maximum",
+        "{work}",
+        "each at least 85 %",
+        lambda it: it["work"].low >= 85,
+    ),
+    Goal(
+        "overload",
+        "longest wait of an accepted request under these loads",
+        "{accepted}",
+        "each below 1 s",
+        lambda it: it["accepted"].high < 1000,
+    ),
+    Goal(
         "availability",
         "requests with a receipt within one second, under faults",
         "{prompt:floor}; {lost:exact} acknowledged messages lost",

@@ -46,6 +46,8 @@ class Report:
     rate: float
     millis: Mapping[str, float]
     failed: int
+    accepted_millis: Mapping[str, float]
+    refused_millis: Mapping[str, float]
 
 
 @contextmanager
@@ -66,8 +68,15 @@ def report_of(load: Process) -> Report:
         raise BenchmarkError(f"no request was answered in the measured time; see {load.log}")
     failed = sum(found[key] for key in ("refused", "broken", "unanswered", "unsent"))
     failed += sum(count for status, count in found["status"].items() if status[0] != "2")
-    millis = {name: micros / 1000 for name, micros in found["micros"].items()}
-    return Report(found["messages_per_second"], millis, failed)
+
+    def millis(key: str) -> dict[str, float]:
+        # The generator of an older release has only "micros".
+        return {name: micros / 1000 for name, micros in found.get(key, {}).items()}
+
+    rate = found["messages_per_second"]
+    return Report(
+        rate, millis("micros"), failed, millis("accepted_micros"), millis("refused_micros")
+    )
 
 
 def send(run: Run, words: Sequence[str]) -> Report:

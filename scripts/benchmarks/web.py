@@ -4,12 +4,15 @@ import http.client
 import json
 import random
 import socket
+import time
 from collections.abc import Iterator
 from contextlib import suppress
+from http import HTTPStatus
 from typing import Any
 
 JSON = "application/json"
 NDJSON = "application/x-ndjson"
+OVERLOAD_PAUSE_SECONDS = 0.1
 # Linux uses higher ports for outgoing connections.
 _PORTS = iter(random.sample(range(20_000, 32_000), 12_000))
 
@@ -41,16 +44,23 @@ class Connection:
         self._http.close()
 
     def send(self, method: str, path: str, body: bytes | None = None, kind: str = JSON) -> bytes:
+        """Repeats a request that an overloaded node refuses, as it does while it is cold."""
+        status, content = self._exchange(method, path, body, kind)
+        while status == HTTPStatus.TOO_MANY_REQUESTS and b"ingest.queueAgeMax" in content:
+            time.sleep(OVERLOAD_PAUSE_SECONDS)
+            status, content = self._exchange(method, path, body, kind)
+        if status // 100 != 2:
+            raise OSError(f"{method} {path}: {status} {content[:500]!r}")
+        return content
+
+    def _exchange(self, method: str, path: str, body: bytes | None, kind: str) -> tuple[int, bytes]:
         try:
             headers = self._headers | ({"Content-Type": kind} if body else {})
             self._http.request(method, path, body, headers)
             answer = self._http.getresponse()
-            content = answer.read()
+            return answer.status, answer.read()
         except http.client.HTTPException as broken:
             raise OSError(f"{method} {path}: {broken!r}") from broken
-        if answer.status // 100 != 2:
-            raise OSError(f"{method} {path}: {answer.status} {content[:500]!r}")
-        return content
 
     def events(self, types: str) -> Iterator[Any]:
         """Subscribes to events, and returns them as CloudEvents."""

@@ -3,6 +3,7 @@
 import random
 import time
 from collections.abc import Callable
+from dataclasses import replace
 
 from benchmarks import BenchmarkError, loads, web
 from benchmarks.nodes import Cluster, Layout
@@ -13,6 +14,8 @@ RULES = 10_000
 MANY_RULES = 100_000
 MESSAGE_RATE = 50_000
 EDIT_RATE = 20
+# A delay has to show as a wait, not as a refusal.
+PATIENT = {"ingest.queueAgeMax": "30s"}
 EDITED_RULES = 600
 LEAD_SECONDS = 3
 MESSAGE = (
@@ -102,9 +105,10 @@ def measure_waits(run: Run, cluster: Cluster) -> None:
 
 
 def measure(run: Run) -> None:
-    with run.start(Layout(catalog(run.size(RULES), 0), catalog_file="rules.yaml")) as cluster:
+    layout = Layout(catalog(run.size(RULES), 0), settings=PATIENT, catalog_file="rules.yaml")
+    with run.start(layout) as cluster:
         measure_waits(run, cluster)
-    layout = Layout(catalog(run.size(MANY_RULES), 0), heap="512m", catalog_file="rules.yaml")
+    layout = replace(layout, catalog=catalog(run.size(MANY_RULES), 0), heap="512m")
     began = time.monotonic()
     with run.start(layout) as cluster:
         run.record("many_ready", [time.monotonic() - began], "s")
