@@ -188,6 +188,8 @@ final class RatisSettings {
     GrpcConfigKeys.Server.setPort(properties, port);
     GrpcConfigKeys.Server.setHeartbeatChannel(properties, true);
     GrpcConfigKeys.Server.setLeaderOutstandingAppendsMax(properties, THREADS);
+    // Pauses after errors, and their numbers. By default, a restarted member would wait up to 7 s.
+    Log.Appender.setRetryPolicy(properties, "1ms,10, 1s,1000000000");
     GrpcConfigKeys.setFlowControlWindow(properties, SizeInBytes.valueOf("4MB"));
     GrpcConfigKeys.setMessageSizeMax(properties, RPC_BYTES_MAX);
   }
