@@ -38,6 +38,14 @@ public interface ReplicaGroup {
   }
 
   /**
+   * Whether a leader has told this node its commit index since the log was opened. A restarted
+   * follower learns who leads earlier, and the status then shows no entries that it lacks.
+   */
+  default boolean knowsCommit() {
+    return true;
+  }
+
+  /**
    * Whether a refused entry is likely to find a leader soon: the log runs, and this node is
    * connected to other members, with which it forms a majority.
    */

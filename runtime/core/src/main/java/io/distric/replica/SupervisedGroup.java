@@ -8,6 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.apache.ratis.server.RaftServer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -182,6 +183,15 @@ public final class SupervisedGroup implements ReplicaGroup {
   public boolean votes() {
     RatisGroup group = group();
     return group != null && group.votes();
+  }
+
+  @Override
+  public boolean knowsCommit() {
+    RatisGroup group = group();
+    RaftServer.Division log = group == null ? null : group.division();
+    return log != null
+        && log.getCommitInfos().stream()
+            .anyMatch(info -> !info.getServer().getId().equals(log.getId().toByteString()));
   }
 
   @Override

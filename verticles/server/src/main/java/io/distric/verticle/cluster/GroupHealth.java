@@ -70,7 +70,15 @@ public final class GroupHealth {
 
   public static void register(ReplicaGroup group, Health health) {
     GroupHealth check = new GroupHealth(System::nanoTime);
-    health.register("log-" + group.name(), () -> check.of(group.status(), group.votes()));
+    health.register(
+        "log-" + group.name(), () -> check.of(group.knowsCommit(), group.status(), group.votes()));
+  }
+
+  Health.Result of(boolean knowsCommit, ReplicaGroup.Status status, boolean votes) {
+    boolean follows = votes && !status.leader().isEmpty() && !status.elected();
+    return follows && !knowsCommit
+        ? Health.Result.down("this node is behind: it waits for the first entries of the leader")
+        : of(status, votes);
   }
 
   Health.Result of(ReplicaGroup.Status status, boolean votes) {

@@ -26,6 +26,20 @@ class GroupHealthTest {
   }
 
   @Test
+  void shouldBeDownAfterAStartUntilAFollowerKnowsWhatItLacks() {
+    assertFalse(health.of(false, follower(7, 7), true).up());
+    assertFalse(health.of(true, follower(7, 900), true).up());
+    assertTrue(health.of(true, follower(900, 900), true).up());
+  }
+
+  @Test
+  void shouldBeUpAsTheOnlyMemberWithoutNewsFromOthers() {
+    Status alone = new Status(true, true, true, "n", 1, 7, 7, List.of("n"), "");
+
+    assertTrue(health.of(false, alone, true).up());
+  }
+
+  @Test
   void shouldBeDownWhileTheElectedLeaderIsNotReady() {
     // In a new log nothing is committed, so that all entries count as applied.
     Status elected = new Status(true, true, false, "n", 1, -1, -1, List.of("n"), "");
