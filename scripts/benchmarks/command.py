@@ -57,7 +57,7 @@ def parse() -> argparse.Namespace:
         "--baseline",
         type=command,
         metavar="COMMAND",
-        help="the ./distric of another release, which the part workflows also measures",
+        help="the ./distric of another release, for the parts workflows and commands",
     )
     add = parser.add_mutually_exclusive_group().add_argument
     add("--quick", action="store_true", help="try the parts with little work; save no figures")
@@ -73,8 +73,8 @@ def parse() -> argparse.Namespace:
     for name in given.parts:
         if name not in PARTS:
             parser.error(f"there is no part '{name}'; choose from {', '.join(PARTS)}")
-    if given.baseline and given.parts and "workflows" not in given.parts:
-        parser.error("--baseline needs the part workflows")
+    if given.baseline and given.parts and not {"workflows", "commands"} & set(given.parts):
+        parser.error("--baseline needs the part workflows or commands")
     return given
 
 

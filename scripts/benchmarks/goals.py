@@ -31,6 +31,8 @@ def _p99_below(millis: float) -> Callable[[Figures], bool]:
     return lambda it: it["single_p99"].median < millis and it["single_failed"].median == 0
 
 
+_COMMAND_SECONDS_MAX = {"version": 0.5, "check": 1, "test": 1.5, "call": 1}
+
 GOALS = (
     Goal(
         "decisions",
@@ -125,10 +127,25 @@ GOALS = (
     ),
     Goal(
         "replication",
-        "start of a coordinator that was killed at 1 000 workflows/s",
-        "{ready}",
-        "each within 8 s",
-        lambda it: it["ready"].high <= 8,
+        "start of a coordinator that was killed at 1 000 workflows/s, compared with one without"
+        " load and data",
+        "{ready_ratio} times: {ready:median} and {empty_ready:median}",
+        "at most twice",
+        lambda it: it["ready_ratio"].median <= 2,
+    ),
+    Goal(
+        "replication",
+        "rate of a new cluster in its first 30 s, compared with its warm rate",
+        "{first_share}",
+        "at least 50 %",
+        lambda it: it["first_share"].median >= 50,
+    ),
+    Goal(
+        "commands",
+        "`version`, `check` and `test` of the shop, and a call to a node",
+        "{version:median}, {check:median}, {test:median} and {call:median}",
+        "at most 0.5, 1, 1.5 and 1 s",
+        lambda it: all(it[name].median <= limit for name, limit in _COMMAND_SECONDS_MAX.items()),
     ),
     Goal(
         "namespaces",

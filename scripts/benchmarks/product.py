@@ -20,11 +20,11 @@ class Product:
         return Product(os.environ.get("DISTRIC", shlex.quote(str(ROOT / "distric"))))
 
     def prepare(self) -> None:
-        """Lets the launcher build the jar and the cache of the JVM, if they are out of date."""
+        """Lets the launcher build the jar and the caches of the JVM, if they are out of date."""
         self.output("version")
         caches = Path(self.words[0]).parent / "verticles/target/aot"
         if any(caches.glob("*.making")):
-            print(f"waiting about a minute for the JVM's cache in {caches}", flush=True)
+            print(f"waiting about a minute for the JVM's caches in {caches}", flush=True)
             wait_until(f"the lock in {caches} is gone", lambda: not any(caches.glob("*.making")), 1)
 
     @property

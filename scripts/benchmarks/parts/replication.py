@@ -56,6 +56,8 @@ def until_accepted(nodes: list[Node]) -> float:
 def measure(run: Run) -> None:
     messages = catalogs.three_task_messages(run)
     with run.start(LAYOUT) as cluster:
+        follower = cluster.followers()[0]
+        run.record("empty_ready", [kill_and_start(follower) for _ in run.turns(2)], "s")
         with loads.flood(run, cluster, messages, loads.UNTIL_RESULTS) as flood:
             record(run, "first", cluster, [flood.turn(30)])
             record(run, "warm", cluster, flood.turns(warmup=45, count=4, seconds=3))
@@ -64,6 +66,9 @@ def measure(run: Run) -> None:
             record(run, "direct", cluster, flood.turns(warmup=6, count=3, seconds=2))
         with loads.flood(run, cluster, messages, STEADY):
             measure_kills(run, cluster)
+    medians = {name: figure.median for name, figure in run.result.figures.items()}
+    run.record("first_share", [100 * medians["first_rate"] / medians["warm_rate"]], "%")
+    run.record("ready_ratio", [medians["ready"] / medians["empty_ready"]])
 
 
 TABLE = """
@@ -77,5 +82,6 @@ TABLE = """
 |---|---|
 | from the kill of the leader until a message is accepted | {accepted} |
 | from the next start until the coordinator is ready | {ready} |
+| the same in the new cluster, without load and data | {empty_ready} |
 """
 PART = Part("replication", "workflows on three coordinators, and kills under load", measure, TABLE)
