@@ -3,6 +3,7 @@ package io.distric.verticle.launch;
 import io.distric.task.http.HttpConnections;
 import io.distric.verticle.bulk.RestoredErasures;
 import io.distric.verticle.cli.Cli;
+import io.distric.verticle.process.HttpSelectors;
 import io.distric.verticle.process.Logging;
 import io.distric.verticle.process.ProcessSettings;
 import io.distric.verticle.process.UnsafeWarning;
@@ -24,6 +25,7 @@ public final class Main {
     ProcessSettings.setStartedByMain();
     int exitCode = run(arguments);
     Logging.flush();
+    HttpSelectors.end();
     System.exit(exitCode);
   }
 

@@ -114,23 +114,68 @@ final class LauncherScriptTest {
 
   @ParameterizedTest
   @CsvSource({
-    "-Xmx77m, true",
-    "-Xshare:off, false",
-    "-XX:SharedArchiveFile=a.jsa, false",
-    "-XX:+UseG1GC, false"
+    "version, -Xmx77m, -XX:AOTCache=commands.aot",
+    "version, -XX:AOTMode=on, -XX:AOTCache=commands.aot",
+    "version, -Xshare:off, ''",
+    "version, -XX:SharedArchiveFile=a.jsa, ''",
+    "version, -XX:+UseG1GC, ''",
+    "version, -XX:+UseZGC, -XX:SharedArchiveFile=node.jsa",
+    "dev, -Xmx77m, -XX:SharedArchiveFile=node.jsa",
+    "dev, -Xshare:on, -XX:SharedArchiveFile=node.jsa",
+    "dev, -XX:AOTMode=off, ''",
+    "dev, -XX:+UseG1GC, ''"
   })
-  void shouldUseTheCacheOfThePackageUnlessTheJvmRefusesIt(String option, boolean uses)
+  void shouldUseACacheOfThePackageUnlessTheJvmRefusesIt(String command, String option, String cache)
       throws Exception {
     // given
     Path installed = installed();
+    String lib = installed.resolve("lib") + "/";
 
     // when
-    List<String> arguments = run(installed.resolve("bin"), dir, "", option);
+    List<String> arguments = run(installed.resolve("bin"), dir, "", option, command);
 
     // then
-    String cache = "-XX:AOTCache=" + installed.resolve("lib/distric.aot");
-    assertEquals(uses, arguments.contains(cache), arguments::toString);
+    List<String> caches =
+        arguments.stream()
+            .filter(it -> it.contains("=" + lib))
+            .map(it -> it.replace(lib, ""))
+            .toList();
+    assertEquals(cache, String.join(" ", caches));
     assertFalse(arguments.contains(""), arguments::toString);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "dev, true",
+    "coordinator --config a.yaml, true",
+    "worker, true",
+    "worker --capacity 4, true",
+    "gossip, true",
+    "run a.Verticle, true",
+    "demo, true",
+    "local-cluster start, true",
+    "load, true",
+    "bench, true",
+    "worker list, false",
+    "gossip keys, false",
+    "workflow run dev, false",
+    "check -f dev, false",
+    "--help, false"
+  })
+  void shouldUseZgcOnlyForNodesAndLongCommands(String command, boolean uses) throws Exception {
+    for (Path programs : List.of(home("printf '%s\\n' \"$@\""), installed().resolve("bin"))) {
+      // when
+      List<String> arguments = run(programs, dir, "", "", command);
+
+      // then
+      assertEquals(uses, arguments.contains("-XX:+UseZGC"), arguments::toString);
+      assertEquals(!uses, arguments.contains("-XX:-UseCompressedOops"), arguments::toString);
+    }
+  }
+
+  @Test
+  void shouldHaveTheSameListOfLongCommandsInBothLaunchers() throws IOException {
+    assertEquals(choice(script()), choice(script().resolveSibling("deploy/packages/distric")));
   }
 
   @ParameterizedTest
@@ -144,11 +189,22 @@ final class LauncherScriptTest {
   void shouldChooseTheCollectorUnlessTheUserDoes(String options, boolean chooses) throws Exception {
     for (Path programs : List.of(home("printf '%s\\n' \"$@\""), installed().resolve("bin"))) {
       // when
-      List<String> arguments = run(programs, dir, "", options);
+      List<String> arguments = run(programs, dir, "", options, "dev");
 
       // then
       assertEquals(chooses, arguments.contains("-XX:+UseZGC"), arguments::toString);
     }
+  }
+
+  /** Returns the lines of a launcher that tell short commands from long ones. */
+  private static List<String> choice(Path launcher) throws IOException {
+    List<String> lines =
+        Files.readAllLines(launcher).stream()
+            .dropWhile(line -> !line.startsWith("case \"${1:-} ${2:-}\""))
+            .takeWhile(line -> !line.equals("done"))
+            .toList();
+    assertFalse(lines.isEmpty(), launcher::toString);
+    return lines;
   }
 
   /** Creates an installed package that prints its JVM options. */
@@ -180,12 +236,13 @@ final class LauncherScriptTest {
 
   /** Runs the script, and returns its output. */
   private static List<String> run(Path home, Path caller, String pathBefore) throws Exception {
-    return run(home, caller, pathBefore, "-Xmx77m");
+    return run(home, caller, pathBefore, "-Xmx77m", "version");
   }
 
-  private static List<String> run(Path home, Path caller, String pathBefore, String options)
-      throws Exception {
-    ProcessBuilder builder = new ProcessBuilder(home.resolve("distric").toString(), "version");
+  private static List<String> run(
+      Path home, Path caller, String pathBefore, String options, String command) throws Exception {
+    ProcessBuilder builder = new ProcessBuilder(home.resolve("distric").toString());
+    builder.command().addAll(List.of(command.split(" ", -1)));
     builder.environment().put("DISTRIC_AOT", "off");
     builder.environment().put("DISTRIC_JAVA_OPTS", options);
     builder.environment().merge("PATH", pathBefore, (path, before) -> before + path);

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests the cache that {@code distric train} lets the JVM write. */
+/** Tests that {@code distric train} loads the classes that the cache of a node needs. */
 @Tag("long")
 final class NodeCacheIT {
 

@@ -34,6 +34,7 @@ import io.distric.verticle.cli.client.WorkCommand;
 import io.distric.verticle.cli.client.WorkflowCommand;
 import io.distric.verticle.cli.demo.DemoCommand;
 import io.distric.verticle.cli.demo.TrainCommand;
+import io.distric.verticle.cli.demo.TrainingNode;
 import io.distric.verticle.cli.doctor.DoctorCommand;
 import io.distric.verticle.cli.evaluate.BenchCommand;
 import io.distric.verticle.cli.evaluate.EvalCommand;
@@ -118,7 +119,9 @@ enum CommandName {
   VERSION("Other", "print the version", VersionCommand::new),
   LOCAL_CLUSTER("", "run a cluster on this machine", LocalClusterCommand::new),
   ECHO_SERVER("", "answer each request with its body", EchoCommand::new),
-  TRAIN("", "run typical work for the ahead-of-time cache of the JVM", TrainCommand::new);
+  TRAIN("", "run typical work for the start-up cache of nodes", TrainCommand::new),
+  TRAIN_COMMANDS("", "run typical commands for their start-up cache", CommandTraining::new),
+  TRAIN_NODE("", "run the node that train-commands calls", TrainingNode.Serve::new);
 
   private final String group;
   private final String description;

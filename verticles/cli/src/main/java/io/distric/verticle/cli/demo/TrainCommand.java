@@ -27,9 +27,8 @@ import java.util.Map;
 import picocli.CommandLine.Command;
 
 /**
- * {@code distric train}: compiles rules, and processes messages on one node and in a cluster. With
- * {@code -XX:AOTCacheOutput}, the JVM then writes a cache of its classes and of the methods to
- * compile. With this cache, nodes start sooner and reach their full speed sooner.
+ * {@code distric train}: compiles rules, and processes messages on one node and in a cluster. The
+ * launchers create a cache of the classes that it has loaded, with which nodes start sooner.
  */
 @Command(description = "Runs typical work of a node and a cluster.", hidden = true)
 public final class TrainCommand implements CliCommand {
@@ -45,19 +44,16 @@ public final class TrainCommand implements CliCommand {
       rules:
       """;
   private static final int RULES = 40;
-
-  /** With more rules, each start would spend seconds on optimizing the code that reads them. */
   private static final int CATALOG_RULES = 400;
-
   private static final int FIELDS_MANY = 90;
   private static final int FIELDS_FEW = 12;
   private static final int MESSAGES = 1000;
   private static final int MATCHING_EVERY = 100;
   private static final int CONNECTIONS = 16;
   private static final int BATCH = 100;
-  private static final int EDITS = 50;
-  private static final int TLS_SECONDS = 6;
-  private static final int CLUSTER_SECONDS = 20;
+  private static final int EDITS = 5;
+  private static final int TLS_SECONDS = 4;
+  private static final int CLUSTER_SECONDS = 4;
 
   @Override
   public int run(Session session) throws Exception {
@@ -100,9 +96,9 @@ public final class TrainCommand implements CliCommand {
     List<RunningNode> one = List.of(node);
     List<String> mixed = messages(MATCHING_EVERY);
     load(one, LoadRequests.of(PaymentsExample.messages(), 1), true, 1);
-    load(one, LoadRequests.of(mixed, 1), false, 3);
+    load(one, LoadRequests.of(mixed, 1), false, 1);
     load(one, LoadRequests.of(mixed, BATCH), false, 1);
-    load(one, LoadRequests.of(messages(1), 1), true, 2);
+    load(one, LoadRequests.of(messages(1), 1), true, 1);
     changeRule(node);
   }
 

@@ -1,4 +1,4 @@
-/** Commands that run the payments example: {@code distric demo} and {@code distric train}. */
+/** Commands that run the payments example: {@code distric demo} and the training. */
 @NullMarked
 package io.distric.verticle.cli.demo;
 

@@ -18,10 +18,16 @@ public final class JavaCommand {
    * @param arguments arguments of {@code distric}
    */
   public static List<String> distric(List<String> options, String... arguments) {
+    List<String> all = new ArrayList<>(options);
+    all.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
+    return withOnly(all, arguments);
+  }
+
+  /** Like {@link #distric}, but without the JVM options of this process. */
+  public static List<String> withOnly(List<String> options, String... arguments) {
     List<String> command = new ArrayList<>();
     command.add(ProcessHandle.current().info().command().orElse("java"));
     command.addAll(options);
-    command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
     command.addAll(List.of("-cp", System.getProperty("java.class.path"), MAIN));
     command.addAll(List.of(arguments));
     return command;
