@@ -1,12 +1,6 @@
 package io.distric.replica;
 
 import java.io.IOException;
-import java.nio.file.FileVisitResult;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
-import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -86,31 +80,6 @@ final class LogRenewal {
     if (hasOldSnapshot || (firstEntry >= 0 && firstEntry <= index)) {
       return false;
     }
-    deleteLeftovers(folders.getRoot().toPath(), index);
-    return true;
-  }
-
-  /** Deletes damaged snapshots, and the parts of those whose transfer was interrupted. */
-  private static void deleteLeftovers(Path folder, long index) throws IOException {
-    Files.walkFileTree(
-        folder,
-        new SimpleFileVisitor<>() {
-          @Override
-          public FileVisitResult visitFile(Path file, BasicFileAttributes attributes)
-              throws IOException {
-            if (SnapshotFiles.isBefore(file, index)) {
-              Files.deleteIfExists(file);
-            }
-            return FileVisitResult.CONTINUE;
-          }
-
-          @Override
-          public FileVisitResult visitFileFailed(Path file, IOException failed) throws IOException {
-            // The log renames and deletes files meanwhile.
-            return failed instanceof NoSuchFileException
-                ? FileVisitResult.CONTINUE
-                : super.visitFileFailed(file, failed);
-          }
-        });
+    return SnapshotLeftovers.delete(folders.getRoot().toPath(), index, group.status().applied());
   }
 }

@@ -46,7 +46,7 @@ final class ReplicatedMachine extends BaseStateMachine {
       CompletableFuture.completedFuture(Message.EMPTY);
 
   private final Object lock = new Object();
-  private final SnapshotFiles files = new SnapshotFiles();
+  private final SnapshotFiles files;
   private final LogWriterThread writer = new LogWriterThread();
   private final String group;
   private final LogMachine machine;
@@ -87,6 +87,7 @@ final class ReplicatedMachine extends BaseStateMachine {
     this.client = client;
     this.policy = policy;
     this.skipped = skipped;
+    this.files = new SnapshotFiles(new ChainCheck(policy.intervalNanos()));
     this.recovery = new SnapshotRecovery(group, files, machine, policy);
   }
 

@@ -23,6 +23,8 @@ import org.apache.ratis.statemachine.SnapshotRetentionPolicy;
 import org.apache.ratis.statemachine.StateMachineStorage;
 import org.apache.ratis.util.MD5FileUtil;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The snapshot files of a group. A complete one is named as Ratis names it: {@code
@@ -34,12 +36,15 @@ import org.jspecify.annotations.Nullable;
  */
 final class SnapshotFiles implements StateMachineStorage {
 
+  private static final Logger LOG = LoggerFactory.getLogger(SnapshotFiles.class);
   private static final Pattern NAME = Pattern.compile("snapshot\\.(\\d+)_(\\d+)(?:-after-(\\d+))?");
   private static final String PART = ".part";
   private static final String MD5 = ".md5";
 
   /** A smaller file is not continued, because writing the whole state costs hardly more. */
   static final int CONTINUED_BYTES_MIN = 1 << 20;
+
+  private final ChainCheck check;
 
   /** Guards {@link #isReplaced}, and is held while files are renamed and deleted. */
   private final Object folderLock = new Object();
@@ -55,6 +60,15 @@ final class SnapshotFiles implements StateMachineStorage {
 
   private @Nullable Path dir;
   private List<StoredSnapshot> newestFirst = List.of();
+
+  /** Creates a list that checks a chain each time before it continues it. */
+  SnapshotFiles() {
+    this(new ChainCheck(0));
+  }
+
+  SnapshotFiles(ChainCheck check) {
+    this.check = check;
+  }
 
   @Override
   public void init(RaftStorage storage) throws IOException {
@@ -130,6 +144,13 @@ final class SnapshotFiles implements StateMachineStorage {
     return name.lookingAt() && position(name).getIndex() < index;
   }
 
+  /** Whether a file that is named after a snapshot is neither this nor the digest beside it. */
+  static boolean isLeftover(Path file) {
+    String name = String.valueOf(file.getFileName());
+    String snapshot = name.endsWith(MD5) ? name.substring(0, name.length() - MD5.length()) : name;
+    return !NAME.matcher(snapshot).matches() || !Files.exists(file.resolveSibling(snapshot));
+  }
+
   private static TermIndex position(Matcher name) {
     return TermIndex.valueOf(Long.parseLong(name.group(1)), Long.parseLong(name.group(2)));
   }
@@ -143,14 +164,16 @@ final class SnapshotFiles implements StateMachineStorage {
   }
 
   /**
-   * Index up to which log entries can be deleted; -1: none. The entries after the older of the two
-   * newest snapshots are kept.
+   * Index up to which log entries can be deleted; -1: none. The entries after the newest snapshot
+   * of the other chain are kept. Ratis closes the log if it gets an index below an installed
+   * snapshot.
    */
   synchronized long purgeableIndex() {
-    int size = newestFirst.size();
-    return size < RatisSettings.SNAPSHOTS_RETAINED
-        ? -1
-        : newestFirst.get(RatisSettings.SNAPSHOTS_RETAINED - 1).getIndex();
+    return newestFirst.stream()
+        .filter(it -> !it.first().equals(newestFirst.getFirst().first()))
+        .mapToLong(StoredSnapshot::getIndex)
+        .findFirst()
+        .orElse(-1);
   }
 
   /**
@@ -160,20 +183,21 @@ final class SnapshotFiles implements StateMachineStorage {
    * @return the new snapshot; null if it is not needed, because another one is at least as new
    */
   @Nullable StoredSnapshot write(StateCopy copy) throws IOException {
-    Earlier earlier = toContinue(copy.state());
-    String suffix = earlier == null ? "" : "-after-" + earlier.index;
+    Earlier found = toContinue(copy.state());
+    Earlier earlier = found != null && isIntact(found.snapshot, copy) ? found : null;
+    String suffix = earlier == null ? "" : "-after-" + earlier.snapshot.getIndex();
     Path file = folder().resolve("snapshot." + copy.term() + "_" + copy.index() + suffix);
     Path part = file.resolveSibling(file.getFileName() + PART);
     try {
       SealedFile.write(part, out -> copy.state().store(out, earlier == null ? null : earlier.mark));
       // Ratis needs the digest to send the file to a member that lacks entries.
-      return add(copy, part, file, MD5FileUtil.computeMd5ForFile(part.toFile()));
+      return add(copy, earlier, part, file, MD5FileUtil.computeMd5ForFile(part.toFile()));
     } finally {
       Files.deleteIfExists(part);
     }
   }
 
-  private record Earlier(long index, Object mark) {}
+  private record Earlier(StoredSnapshot snapshot, Object mark) {}
 
   /** Returns the snapshot that the next one continues; null: the next one is complete. */
   private synchronized @Nullable Earlier toContinue(LogMachine.Snapshot state) {
@@ -192,15 +216,39 @@ final class SnapshotFiles implements StateMachineStorage {
     Object mark = earlier == null ? null : marks.get(earlier.path());
     return earlier == null || mark == null || !state.knowsChangesSince(mark)
         ? null
-        : new Earlier(earlier.getIndex(), mark);
+        : new Earlier(earlier, mark);
   }
 
-  private @Nullable StoredSnapshot add(StateCopy copy, Path part, Path file, MD5Hash digest)
-      throws IOException {
+  private boolean isIntact(StoredSnapshot earlier, StateCopy next) {
+    try {
+      check.requireWhole(earlier);
+      return true;
+    } catch (IOException broken) {
+      // Otherwise, an installation has replaced the files.
+      if (isNeeded(next)) {
+        LOG.error("The {}. A complete snapshot replaces it. Check the disk", broken.getMessage());
+      }
+      return false;
+    }
+  }
+
+  private boolean isNeeded(StateCopy copy) {
     synchronized (folderLock) {
       StoredSnapshot newest = getLatestSnapshot();
-      if (isReplaced || (newest != null && newest.getIndex() >= copy.index())) {
+      return !isReplaced && (newest == null || newest.getIndex() < copy.index());
+    }
+  }
+
+  private @Nullable StoredSnapshot add(
+      StateCopy copy, @Nullable Earlier earlier, Path part, Path file, MD5Hash digest)
+      throws IOException {
+    synchronized (folderLock) {
+      if (!isNeeded(copy)) {
         return null;
+      }
+      if (earlier != null) {
+        // Ratis would send the rest of the chain to a member, which could not start with it.
+        ChainCheck.requirePresent(earlier.snapshot);
       }
       MD5FileUtil.saveMD5File(file.toFile(), digest);
       Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);

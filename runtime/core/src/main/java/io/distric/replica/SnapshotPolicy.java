@@ -71,6 +71,10 @@ final class SnapshotPolicy {
     intervalNanos = config.snapshotInterval().toNanos();
   }
 
+  long intervalNanos() {
+    return intervalNanos;
+  }
+
   void onDue(Runnable task) {
     wake = task;
   }

@@ -58,7 +58,8 @@ record StoredSnapshot(
   /**
    * Returns the snapshot of this chain that the next file should continue; null: none. That file
    * replaces each one that is not larger than all later ones together. So the sizes at least halve
-   * along a chain, which keeps it short, and about twice as large as its first file at most.
+   * along a chain, which keeps it short. With its newest file, it has at most three times the size
+   * of the largest state since its first one.
    */
   @Nullable StoredSnapshot toContinue() {
     StoredSnapshot kept = this;

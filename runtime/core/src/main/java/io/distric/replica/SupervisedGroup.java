@@ -285,7 +285,7 @@ public final class SupervisedGroup implements ReplicaGroup {
         "replicated log '%s' does not run: %s".formatted(name, supervisor.stopped()));
   }
 
-  private @Nullable RatisGroup group() {
+  @Nullable RatisGroup group() {
     OpenLogs open = supervisor.logs();
     return open == null ? null : open.group(name);
   }

@@ -64,6 +64,51 @@ final class LogRenewalTest {
   }
 
   @Test
+  void shouldWaitForAnOldFileOfASnapshotThatIsBeingReceived() throws Exception {
+    // given
+    startMembers(1);
+    submit("entry");
+    long index = log(0).renewFiles();
+    Waiting.until("the old files are gone", () -> isFinished(0, index));
+    long newest = log(0).status().applied() + 20;
+    Path group = GroupFolders.stored(dir.resolve("n0")).get("last");
+    Path received = Files.createDirectories(group.resolve("tmp/snapshot-a"));
+    Path changes = Files.writeString(received.resolve("snapshot.1_" + newest + "-after-0"), "");
+    Path base = Files.writeString(received.resolve("snapshot.1_0"), MARKER);
+
+    // when
+    boolean isFinished = isFinished(0, index);
+
+    // then
+    assertFalse(isFinished);
+    assertTrue(Files.exists(base));
+    while (log(0).status().applied() < newest) {
+      submit("entry");
+    }
+    assertTrue(isFinished(0, index));
+    assertFalse(Files.exists(base) || Files.exists(changes));
+  }
+
+  @Test
+  void shouldKeepTheOldFileOfASnapshotThatWasJustInstalled() throws IOException {
+    // given
+    Path installed = Files.createDirectories(dir.resolve("sm"));
+    List<String> kept = List.of("1_2", "1_2.md5", "1_9-after-2", "1_10.part");
+    List<String> deleted = List.of("1_1.md5", "1_1.damaged", "1_3-after-1.part");
+    for (String name : Stream.concat(kept.stream(), deleted.stream()).toList()) {
+      Files.createFile(installed.resolve("snapshot." + name));
+    }
+
+    // when
+    boolean areGone = SnapshotLeftovers.delete(dir, 5, 9);
+
+    // then
+    assertFalse(areGone);
+    kept.forEach(name -> assertTrue(Files.exists(installed.resolve("snapshot." + name)), name));
+    deleted.forEach(name -> assertFalse(Files.exists(installed.resolve("snapshot." + name)), name));
+  }
+
+  @Test
   void shouldRenewEachMemberWithoutAnElectionAlsoIfOneIsDown() throws Exception {
     // given
     startMembers(3);

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -11,11 +12,15 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import org.apache.ratis.protocol.ClientId;
+import org.apache.ratis.protocol.SnapshotManagementRequest;
+import org.apache.ratis.server.RaftServer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -62,6 +67,86 @@ final class SnapshotChainTest {
   }
 
   @Test
+  void shouldWriteACompleteFileIfOneOfTheChainIsMissing() throws IOException {
+    // given
+    SnapshotFiles files = withTwoChains(new ChainCheck(Long.MAX_VALUE));
+
+    // when
+    Files.delete(dir.resolve("snapshot.1_1"));
+
+    // then
+    assertTrue(write(files, 5).isComplete());
+    assertEquals(4, files.purgeableIndex());
+  }
+
+  @Test
+  void shouldNotListASnapshotWhoseChainLosesAFileDuringTheWrite() throws IOException {
+    // given
+    SnapshotFiles files = withTwoChains(new ChainCheck(0));
+    LogMachine.Snapshot losing =
+        new LogMachine.Snapshot() {
+          @Override
+          public void writeTo(OutputStream out) throws IOException {
+            Files.delete(dir.resolve("snapshot.1_1"));
+          }
+
+          @Override
+          public boolean knowsChangesSince(Object mark) {
+            return true;
+          }
+        };
+
+    // when
+    assertThrows(IOException.class, () -> files.write(new StateCopy(1, 5, losing)));
+
+    // then
+    assertEquals(4, files.newestFirst().getFirst().getIndex());
+    assertTrue(write(files, 6).isComplete());
+  }
+
+  @Test
+  void shouldReplaceDamagedChains() throws IOException {
+    // given
+    SnapshotFiles files = withTwoChains(new ChainCheck(0));
+
+    // when
+    Files.writeString(dir.resolve("snapshot.1_1"), LARGE);
+    Files.writeString(dir.resolve("snapshot.1_4-after-2"), "x");
+
+    // then
+    assertTrue(write(files, 5).isComplete());
+    assertTrue(write(files, 6).isComplete());
+    assertEquals(2, files.newestFirst().size());
+  }
+
+  @Test
+  void shouldReadAChainOnlyOnceInAnInterval() throws IOException {
+    // given
+    SnapshotFiles files = withTwoChains(new ChainCheck(Long.MAX_VALUE));
+
+    // when
+    Files.writeString(dir.resolve("snapshot.1_1"), LARGE.repeat(5));
+
+    // then
+    assertFalse(write(files, 5).isComplete());
+  }
+
+  /** Returns the chains of the indexes 1 and 3, and 2 and 4. */
+  private SnapshotFiles withTwoChains(ChainCheck check) throws IOException {
+    SnapshotFiles files = new SnapshotFiles(check);
+    files.open(dir);
+    for (int index = 1; index <= 4; index++) {
+      assertEquals(index <= 2, write(files, index).isComplete());
+    }
+    return files;
+  }
+
+  private static StoredSnapshot write(SnapshotFiles files, int index) throws IOException {
+    View state = new View(LARGE.repeat(4) + "y".repeat(index));
+    return Objects.requireNonNull(files.write(new StateCopy(1, index, state)));
+  }
+
+  @Test
   void shouldChangeNoFileWhileASnapshotIsInstalled() throws IOException {
     // given
     SnapshotFiles files = new SnapshotFiles();
@@ -99,11 +184,22 @@ final class SnapshotChainTest {
     // then
     Waiting.until("the member has caught up", () -> machines[1].text.equals(machines[0].text));
     assertEquals(3, machines[1].restoredFiles);
+    assertEquals(-1, purge(1));
     assertTrue(log(1).hasSnapshotBefore(last));
     for (int member = 0; member < 2; member++) {
       long index = log(member).renewFiles();
       assertFalse(log(member).hasSnapshotBefore(index));
     }
+  }
+
+  /** Asks Ratis to delete old entries, and returns the index that it was given for this. */
+  private long purge(int member) throws IOException {
+    RaftServer.Division division =
+        Objects.requireNonNull(Objects.requireNonNull(log(member).group()).division());
+    var request =
+        SnapshotManagementRequest.newCreate(
+            ClientId.randomId(), division.getId(), division.getGroup().getGroupId(), 1, 30_000, 1);
+    return division.getRaftServer().snapshotManagement(request).getLogIndex();
   }
 
   private static long firstEntry(Path group) {
