@@ -21,14 +21,18 @@ record InstanceSummary(long shape, int bytes, long due, int keyHash) {
 
   private static final int BYTES = 2 * Long.BYTES + 2 * Integer.BYTES;
 
-  /** Returns null for an instance of which the heap keeps more than a summary has. */
+  /**
+   * Returns null for an instance of which the heap keeps more than a summary has, and for one that
+   * a start must decode for its nested instances.
+   */
   static @Nullable InstanceSummary of(InstanceState instance) {
     InstanceHeader header = instance.header;
     if (header.nesting != null
         || header.pause != null
         || header.labelBytes() > 0
         || instance.phase == InstanceState.Phase.HELD
-        || !InstanceActivity.waits(instance)) {
+        || !InstanceActivity.waits(instance)
+        || hasNested(instance)) {
       return null;
     }
     String workflow = header.plan.workflow;
@@ -40,6 +44,16 @@ record InstanceSummary(long shape, int bytes, long due, int keyHash) {
     shape = Mix.mix(shape, StoredKeys.hash(workflow, "key"));
     int keyHash = key == null ? 0 : StoredKeys.hash(workflow, key);
     return new InstanceSummary(shape, Math.toIntExact(instance.bytes), instance.due(), keyHash);
+  }
+
+  private static boolean hasNested(InstanceState instance) {
+    for (TaskState task : instance.tasks) {
+      NestedRuns runs = task == null ? null : task.runs();
+      if (runs != null && (!runs.open().isEmpty() || runs.hasHeld())) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Ends the record of an instance. */

@@ -29,6 +29,7 @@ final class RestoredInstances {
   private final boolean areMany;
   private final Function<byte[], InstanceState> decoder;
   private final Map<Long, Shape> shapes = new LinkedHashMap<>();
+  private boolean trustsSummaries = true;
 
   // The next batch for the disk.
   private final List<byte[]> records = new ArrayList<>();
@@ -64,13 +65,15 @@ final class RestoredInstances {
     }
     InstanceState instance = decoder.apply(record);
     state.open.add(instance);
-    // The comparison fails if the release that wrote the summary has other indexes.
-    if (summary != null
-        && shapes.size() < SHAPES_MAX
-        && summary.equals(InstanceSummary.of(instance))) {
+    // The release that wrote the summary can have other indexes. Then the record is not copied.
+    boolean isStale = summary != null && !summary.equals(InstanceSummary.of(instance));
+    if (isStale) {
+      trustsSummaries = false;
+      shapes.clear();
+    } else if (summary != null && trustsSummaries && shapes.size() < SHAPES_MAX) {
       shapes.put(summary.shape(), new Shape(instance.header, InstanceIndex.Group.of(instance)));
     }
-    if (toDisk && InstanceActivity.waits(instance)) {
+    if (toDisk && !isStale && InstanceActivity.waits(instance)) {
       collect(record, new Decoded(instance));
     } else if (state.waiting.needsRoom()) {
       flush();
