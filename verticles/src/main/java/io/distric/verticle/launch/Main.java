@@ -25,7 +25,10 @@ public final class Main {
     ProcessSettings.setStartedByMain();
     int exitCode = run(arguments);
     Logging.flush();
-    HttpSelectors.end();
+    // 'run' returns while its verticles still stop, and they may need their HTTP clients for this.
+    if (arguments.length == 0 || !arguments[0].equals("run")) {
+      HttpSelectors.end();
+    }
     System.exit(exitCode);
   }
 

@@ -47,7 +47,7 @@ final class NamespaceCopy implements Closeable {
    * Moves the states to files without names. Until then, each keeps the node from deleting instance
    * files, which must not depend on a store that can hang.
    *
-   * @param freeSpaceMin the node refuses messages below this space; twice as much must stay free
+   * @param freeSpaceMin the node refuses messages below this space, so it must stay free
    */
   void store(Path folder, long freeSpaceMin) throws IOException {
     FileStore disk = Files.getFileStore(folder);
@@ -58,7 +58,7 @@ final class NamespaceCopy implements Closeable {
         FileChannel file = FileChannel.open(name, READ, WRITE, DELETE_ON_CLOSE);
         stored.add(new Stored(next.getKey(), file));
         OutputStream out =
-            new BufferedOutputStream(new SparingOutput(file, disk, 2 * freeSpaceMin), BUFFER_BYTES);
+            new BufferedOutputStream(new SparingOutput(file, disk, freeSpaceMin), BUFFER_BYTES);
         copy.state().writeTo(out);
         out.flush();
       } catch (IOException failed) {
@@ -90,7 +90,7 @@ final class NamespaceCopy implements Closeable {
       if (disk.getUsableSpace() - count < reserve) {
         throw new IOException(
             ("the data disk has no room for a copy of the state, because %d bytes must stay free"
-                    + " (twice replica.freeSpaceMin); free some space")
+                    + " (replica.freeSpaceMin); free some space")
                 .formatted(reserve));
       }
       out.write(bytes, from, count);

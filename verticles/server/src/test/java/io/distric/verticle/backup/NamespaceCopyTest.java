@@ -62,9 +62,9 @@ final class NamespaceCopyTest {
   }
 
   @Test
-  void shouldLeaveTwiceTheMinimumOfFreeSpace(@TempDir Path dir) throws IOException {
+  void shouldLeaveTheMinimumOfFreeSpace(@TempDir Path dir) throws IOException {
     // given
-    long minimum = Files.getFileStore(dir).getUsableSpace() / 10 * 9;
+    long minimum = Files.getFileStore(dir).getUsableSpace() * 2;
     try (NamespaceCopy copy = new NamespaceCopy()) {
       copy.states.put("a", new StateCopy(1, 1, new State("one", new ArrayList<>())));
 
@@ -72,7 +72,7 @@ final class NamespaceCopyTest {
       IOException failure = assertThrows(IOException.class, () -> copy.store(dir, minimum));
 
       // then
-      assertTrue(failure.toString().contains("twice replica.freeSpaceMin"), failure::toString);
+      assertTrue(failure.toString().contains("(replica.freeSpaceMin)"), failure::toString);
     }
   }
 
