@@ -44,7 +44,7 @@ class Connection:
         self._http.close()
 
     def send(self, method: str, path: str, body: bytes | None = None, kind: str = JSON) -> bytes:
-        """Repeats a request that an overloaded node refuses, as it does while it is cold."""
+        """Repeats a request that an overloaded node refuses."""
         status, content = self._exchange(method, path, body, kind)
         while status == HTTPStatus.TOO_MANY_REQUESTS and b"ingest.queueAgeMax" in content:
             time.sleep(OVERLOAD_PAUSE_SECONDS)

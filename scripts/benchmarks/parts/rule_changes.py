@@ -3,7 +3,6 @@
 import random
 import time
 from collections.abc import Callable
-from dataclasses import replace
 
 from benchmarks import BenchmarkError, loads, web
 from benchmarks.nodes import Cluster, Layout
@@ -14,8 +13,6 @@ RULES = 10_000
 MANY_RULES = 100_000
 MESSAGE_RATE = 50_000
 EDIT_RATE = 20
-# A delay has to show as a wait, not as a refusal.
-PATIENT = {"ingest.queueAgeMax": "30s"}
 EDITED_RULES = 600
 LEAD_SECONDS = 3
 MESSAGE = (
@@ -105,10 +102,9 @@ def measure_waits(run: Run, cluster: Cluster) -> None:
 
 
 def measure(run: Run) -> None:
-    layout = Layout(catalog(run.size(RULES), 0), settings=PATIENT, catalog_file="rules.yaml")
-    with run.start(layout) as cluster:
+    with run.start(Layout(catalog(run.size(RULES), 0), catalog_file="rules.yaml")) as cluster:
         measure_waits(run, cluster)
-    layout = replace(layout, catalog=catalog(run.size(MANY_RULES), 0), heap="512m")
+    layout = Layout(catalog(run.size(MANY_RULES), 0), heap="512m", catalog_file="rules.yaml")
     began = time.monotonic()
     with run.start(layout) as cluster:
         run.record("many_ready", [time.monotonic() - began], "s")

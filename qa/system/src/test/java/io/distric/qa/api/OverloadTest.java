@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node that allows so short a wait that few messages overload it, whatever the machine. */
+/** A node that allows so short a wait that 4097 messages overload it, whatever the machine. */
 final class OverloadTest {
 
   private static final String CATALOG =
@@ -24,7 +24,7 @@ final class OverloadTest {
       rules: [{id: all, actions: [{workflow: one}]}]
       workflows: [{id: one, tasks: [{id: a, task: core.noop}]}]
       """;
-  private static final int CLIENTS = 32;
+  private static final int CLIENTS = 64;
 
   private LocalNode node;
 
@@ -39,22 +39,29 @@ final class OverloadTest {
   }
 
   @Test
-  void shouldSlowDownASingleStreamInsteadOfRefusingIt() throws Exception {
+  void shouldSlowDownStreamsInsteadOfRefusingThem() throws Exception {
     // given
-    int count = 1500;
+    int count = 1900;
     ByteArrayOutputStream frames = new ByteArrayOutputStream();
     for (int i = 1; i <= count; i++) {
       frames.writeBytes(FrameClient.frame(i, FrameClient.MESSAGES, "", "{}"));
     }
 
-    try (FrameClient client = FrameClient.open(node.node())) {
+    try (FrameClient first = FrameClient.open(node.node());
+        FrameClient second = FrameClient.open(node.node());
+        FrameClient third = FrameClient.open(node.node())) {
       // when
-      client.write(frames.toByteArray());
-      client.endOutput();
+      List<FrameClient> clients = List.of(first, second, third);
+      for (FrameClient client : clients) {
+        client.write(frames.toByteArray());
+        client.endOutput();
+      }
 
       // then
-      Map<Integer, Answer> answers = client.read(count);
-      assertEquals(count, answers.values().stream().filter(it -> it.status() == 202).count());
+      for (FrameClient client : clients) {
+        Map<Integer, Answer> answers = client.read(count);
+        assertEquals(count, answers.values().stream().filter(it -> it.status() == 202).count());
+      }
     }
   }
 

@@ -99,6 +99,7 @@ final class LoadTest {
     long refused = result.getJsonObject("refused_micros").getLong("p75");
     assertTrue(accepted >= STALL_MILLIS * 1000 * 9 / 10, result::encode);
     assertTrue(refused > 0, result::encode);
+    assertTrue(result.getLong("accepted_per_second") <= 1, result::encode);
     assertTrue(refused < result.getJsonObject("micros").getLong("p75"), result::encode);
   }
 

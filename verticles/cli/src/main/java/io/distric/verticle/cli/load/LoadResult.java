@@ -22,6 +22,7 @@ final class LoadResult {
   private final Histogram refusedMicros = histogram();
   private final long[] statuses = new long[600];
   private long refused;
+  private long accepted;
 
   /** Number of lost connections. */
   long broken;
@@ -54,6 +55,7 @@ final class LoadResult {
     record(micros, now - sent.planned());
     if (status / 100 == 2) {
       record(acceptedMicros, now - sent.actual());
+      accepted += plan.batch() - refusals;
     } else if (status == TOO_MANY_REQUESTS) {
       record(refusedMicros, now - sent.actual());
     }
@@ -73,6 +75,7 @@ final class LoadResult {
     refusedMicros.add(other.refusedMicros);
     Arrays.setAll(statuses, status -> statuses[status] + other.statuses[status]);
     refused += other.refused;
+    accepted += other.accepted;
     broken += other.broken;
     unanswered += other.unanswered;
     unsent += other.unsent;
@@ -100,6 +103,9 @@ final class LoadResult {
     terminal.print(
         "  messages  %,d  (%,.0f/s)"
             .formatted(requests() * plan.batch(), requests() * plan.batch() / secondsTaken()));
+    if (accepted < requests() * plan.batch()) {
+      terminal.print("  accepted  %,d  (%,d/s)".formatted(accepted, acceptedPerSecond()));
+    }
     StringBuilder line = new StringBuilder("  status   ");
     for (int status = 0; status < statuses.length; status++) {
       if (statuses[status] > 0) {
@@ -146,7 +152,11 @@ final class LoadResult {
   }
 
   private double ratio(LoadResult echo) {
-    return (double) messagesPerSecond() / Math.max(1, echo.messagesPerSecond());
+    return (double) acceptedPerSecond() / Math.max(1, echo.messagesPerSecond());
+  }
+
+  private long acceptedPerSecond() {
+    return (long) (accepted / secondsTaken());
   }
 
   private long messagesPerSecond() {
@@ -164,6 +174,7 @@ final class LoadResult {
     out.name("messages").number(requests() * plan.batch());
     out.name("seconds").number(plan.length().toSeconds());
     out.name("messages_per_second").number(messagesPerSecond());
+    out.name("accepted_per_second").number(acceptedPerSecond());
     if (echo != null) {
       out.name("echo_messages_per_second").number(echo.messagesPerSecond());
       out.name("percent_of_echo").number(Math.round(100 * ratio(echo)));

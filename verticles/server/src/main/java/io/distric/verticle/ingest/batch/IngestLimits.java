@@ -26,8 +26,8 @@ public final class IngestLimits {
   /** From this percentage of a limit on, the messages of all clients are refused. */
   private static final int ALL = 100;
 
-  /** So many messages can wait for any time, for example for a new leader. */
-  private static final int PATIENT_MESSAGES = 4096;
+  /** A stream is slowed down at this percentage of the use at which its client is refused. */
+  private static final int STREAM_PERCENT = 95;
 
   private final IngestConfig config;
   private final Scope scope;
@@ -35,7 +35,6 @@ public final class IngestLimits {
   private final RateLimits rates;
   private final PendingTable pending;
   private final IngestMeters meters;
-  private final OverloadLimit limit;
   private final RefusalPace pace;
   private final LongSupplier clock;
 
@@ -64,8 +63,6 @@ public final class IngestLimits {
     this.rates = rates;
     this.pending = pending;
     this.meters = meters;
-    this.limit = new OverloadLimit(config.queueAgeMax(), clock.getAsLong());
-    pending.onReplies(limit::answered);
   }
 
   /** Returns true if a single message is within the limits, and counts it. */
@@ -76,22 +73,20 @@ public final class IngestLimits {
             && NamespaceRate.refusal(scope, 1) == null
             && rates.take(client, 1, System.nanoTime()) == 0;
     if (admitted) {
-      count(1);
+      scope.rate().count(1);
     }
     return admitted;
   }
 
-  private void count(int messages) {
-    scope.rate().count(messages);
-    limit.admitted(messages);
-  }
-
   /**
    * Returns for how many nanoseconds the server does not read from a connection that got status
-   * 429, see {@link RefusalPace}. This is 0 unless messages of all clients are refused.
+   * 429, see {@link RefusalPace}. This is 0 unless clients without a priority of their own are
+   * refused.
    */
   public long delayAfterRefusal() {
-    return use().percent >= ALL ? pace.delayNanos(limit.answeredPerSecond(), clock.getAsLong()) : 0;
+    return use().percent >= priorities.percent("*")
+        ? pace.delayNanos(pending.limit().answeredPerSecond(), clock.getAsLong())
+        : 0;
   }
 
   /** Returns whether a stream has to wait after a refusal. If so, an action runs afterwards. */
@@ -104,31 +99,38 @@ public final class IngestLimits {
   }
 
   /**
-   * Returns how many messages of a stream can wait before the server stops reading from it. So a
-   * stream is slowed down, and does not overload the server by itself.
+   * Returns whether messages of a client are refused, or soon will be. A stream that has waiting
+   * messages then stops reading, so that it is slowed down instead of refused.
    */
-  public int streamMessagesMax() {
-    return (int) (limit.messages() / 2);
+  public boolean areNear(String client) {
+    return 100 * measure().percent >= (long) STREAM_PERCENT * priorities.percent(client);
   }
 
   /** How much of a limit is in use. */
   private record Use(MessageLimit limit, long percent) {}
 
-  /** Returns the limit of which most is in use. */
+  /** Returns the limit of which most is in use, and notices an overload. */
   private Use use() {
+    Use use = measure();
+    if (use.percent >= ALL) {
+      pending.limit().reached();
+    }
+    return use;
+  }
+
+  private Use measure() {
     long now = clock.getAsLong();
     int size = pending.size();
-    long inflight = 100L * size / config.inflightMax();
-    long queue = limit.percent(size, now);
-    if (size > PATIENT_MESSAGES) {
-      queue = Math.max(queue, 100 * pending.oldestNanos(now) / config.queueAgeMax().toNanos());
-    }
+    int max = pending.limit().messages(now);
+    // During an overload, OverloadLimit allows fewer messages than ingest.inflightMax, so that they
+    // do not wait for too long. Errors and metrics then name ingest.queueAgeMax as the limit.
+    boolean overloaded = max < config.inflightMax();
     Use use =
-        queue > inflight
-            ? new Use(MessageLimit.QUEUE_AGE, queue)
-            : new Use(MessageLimit.INFLIGHT, inflight);
-    if (use.percent >= ALL) {
-      limit.reached(now);
+        new Use(overloaded ? MessageLimit.QUEUE_AGE : MessageLimit.INFLIGHT, 100L * size / max);
+    // The age matters only if many messages wait: clients can send large batches.
+    if (size > OverloadLimit.MESSAGES_MIN) {
+      long age = 100 * pending.oldestNanos(now) / config.queueAgeMax().toNanos();
+      use = age > use.percent ? new Use(MessageLimit.QUEUE_AGE, age) : use;
     }
     return use;
   }
@@ -143,7 +145,7 @@ public final class IngestLimits {
     if (tooFast != null) {
       meters.shed(MessageLimit.KEY_RATE, messages);
     } else {
-      count(messages);
+      scope.rate().count(messages);
     }
     return tooFast;
   }
@@ -152,7 +154,7 @@ public final class IngestLimits {
   public @Nullable Problem refusal(String client, int messages) {
     Problem refusal = refusalByName(client, messages);
     if (refusal == null) {
-      count(messages);
+      scope.rate().count(messages);
     }
     return refusal;
   }

@@ -33,7 +33,7 @@ public final class PendingTable {
 
   private final int capacity;
   private final MemoryBudget memory;
-  private Progress progress = (_, _, _, _) -> {};
+  private final OverloadLimit limit;
   private @Nullable Answer[] answers = new Answer[64];
   private int[] items = new int[64];
   private int[] uses = new int[64];
@@ -61,6 +61,7 @@ public final class PendingTable {
   public PendingTable(int capacity, MemoryBudget memory) {
     this.capacity = capacity;
     this.memory = memory;
+    this.limit = new OverloadLimit(capacity, System.nanoTime());
   }
 
   /** Receives the replies to the messages of a request. */
@@ -76,19 +77,14 @@ public final class PendingTable {
     default void replyToNone() {}
   }
 
-  /** Is told of each batch of replies, see {@link OverloadLimit#answered}. */
-  @FunctionalInterface
-  interface Progress {
-    void answered(int messages, long oldestBefore, long oldestAfter, long nanos);
-  }
-
   /** Returns the memory limit that includes waiting messages. */
   public MemoryBudget memory() {
     return memory;
   }
 
-  void onReplies(Progress listener) {
-    progress = listener;
+  /** Returns the limit for waiting messages while the server is overloaded. */
+  OverloadLimit limit() {
+    return limit;
   }
 
   public int size() {
@@ -160,12 +156,9 @@ public final class PendingTable {
     long[] correlations = batch.correlations();
     long since = correlations.length == 0 ? 0 : since(correlations[0]);
     trace = null;
-    long now = System.nanoTime();
-    long oldest = oldestNanos(now);
     for (int i = 0; i < correlations.length; i++) {
       reply(correlations[i], batch.replies().get(i));
     }
-    progress.answered(correlations.length, oldest, oldestNanos(now), now);
     // The histogram of latencies gets this trace as an example.
     try (LogIds _ = LogIds.of(trace)) {
       meters.answered(batch.replies(), since == 0 ? 0 : System.nanoTime() - since);
@@ -196,6 +189,7 @@ public final class PendingTable {
     firstFree = slot;
     memory.giveBack(lengths[slot] + OVERHEAD);
     size--;
+    limit.answered();
     if (answer instanceof TracedAnswer traced) {
       trace = Tracing.reference(traced.span());
     }

@@ -222,11 +222,6 @@ public final class GrpcIngest {
     return limits.delayStream(vertx, afterwards);
   }
 
-  /** See {@link IngestLimits#streamMessagesMax}. */
-  int streamMessagesMax() {
-    return limits.streamMessagesMax();
-  }
-
   private static String contentType(SendRequest message) {
     if (!message.getContentType().isEmpty()) {
       return message.getContentType();

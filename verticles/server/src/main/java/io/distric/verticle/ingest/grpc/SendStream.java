@@ -88,8 +88,7 @@ final class SendStream {
   }
 
   private boolean isFull() {
-    int waitingMax = Math.min(WAITING_MAX, ingest.streamMessagesMax());
-    return delayed || waiting >= waitingMax || (!closed && response.writeQueueFull());
+    return delayed || waiting >= WAITING_MAX || (!closed && response.writeQueueFull());
   }
 
   private void resume() {

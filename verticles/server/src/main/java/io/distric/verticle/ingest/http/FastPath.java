@@ -32,8 +32,8 @@ import org.jspecify.annotations.Nullable;
  * Handles plain requests with one message before Vert.x creates its request objects, which saves
  * about a quarter of the CPU time. Passes all other requests, and those that will be refused, on to
  * Vert.x. Handles one request of a connection at a time and stops reading while further ones wait.
- * While the node is overloaded, a request that follows a refused one can also wait. Confined to the
- * event loop of its connection.
+ * While the node is overloaded, a client that ignores {@code Retry-After} can also wait. Confined
+ * to the event loop of its connection.
  */
 public final class FastPath extends ChannelDuplexHandler implements PendingTable.Answer {
 
@@ -45,6 +45,7 @@ public final class FastPath extends ChannelDuplexHandler implements PendingTable
 
   private final MessageResource messages;
   private final MemoryBudget memory;
+  private final RetryWatch retries = new RetryWatch();
 
   /**
    * Parts of requests that wait: for the response to the current one, until the client reads its
@@ -69,6 +70,9 @@ public final class FastPath extends ChannelDuplexHandler implements PendingTable
 
   /** Whether the last request got status 429. */
   private boolean refused;
+
+  /** The address of the last request that Vert.x got. */
+  private String passedUri = "";
 
   /** Bytes that can be dropped here, because their request was refused before its body arrived. */
   private long droppable;
@@ -125,7 +129,7 @@ public final class FastPath extends ChannelDuplexHandler implements PendingTable
       hold(in, part);
       return;
     }
-    long delay = part instanceof HttpRequest request ? delayNanos(request) : 0;
+    long delay = part instanceof HttpRequest request ? delayNanos(in, request) : 0;
     if (delay > 0) {
       hold(in, part);
       var _ =
@@ -148,10 +152,15 @@ public final class FastPath extends ChannelDuplexHandler implements PendingTable
   }
 
   /** Returns for how long a request has to wait, because the one before it was refused. */
-  private long delayNanos(HttpRequest request) {
-    boolean repeats = refused && request.uri().startsWith(MessageResource.PATH);
+  private long delayNanos(ChannelHandlerContext in, HttpRequest request) {
+    boolean early = refused && retries.earlyNanos(in.executor().ticker().nanoTime()) > 0;
     refused = false;
-    return repeats ? messages.beginDelay() : 0;
+    return early && sendsAgain(request) ? messages.beginDelay() : 0;
+  }
+
+  /** Endpoints and runs of workflows have many addresses, so their repetition is recognized. */
+  private boolean sendsAgain(HttpRequest request) {
+    return request.uri().startsWith(MessageResource.PATH) || request.uri().equals(passedUri);
   }
 
   @Override
@@ -174,6 +183,9 @@ public final class FastPath extends ChannelDuplexHandler implements PendingTable
     }
     if (part instanceof HttpResponse head) {
       refused = head.status().code() == HttpResponseStatus.TOO_MANY_REQUESTS.code();
+      if (refused) {
+        retries.refused(out.executor().ticker().nanoTime());
+      }
     }
     var _ = out.write(part, promise);
   }
@@ -276,6 +288,7 @@ public final class FastPath extends ChannelDuplexHandler implements PendingTable
       return;
     }
     passed++;
+    passedUri = request.uri();
     in.fireChannelRead(request);
     droppable = refused && passed == 0 ? DROPPED_BYTES_MAX : 0;
     if (request.headers().contains(HttpHeaderNames.UPGRADE)) {

@@ -44,7 +44,9 @@ final class FrameConnection implements FrameReader.Receiver {
   /** Bytes that have arrived, and wait until the connection is not full. */
   private @Nullable Buffer unread;
 
-  private int waitingMessages;
+  /** The client of the last message that was accepted. */
+  private String clientName = "";
+
   private long waitingBytes;
   private long activeAt = System.nanoTime();
   private boolean paused;
@@ -144,7 +146,7 @@ final class FrameConnection implements FrameReader.Receiver {
   @Override
   public boolean isFull() {
     return delayed
-        || waitingMessages >= parts.limits().streamMessagesMax()
+        || (waitingBytes > 0 && parts.limits().areNear(clientName))
         || waitingBytes >= port.waitingBytesMax(parts)
         || socket.writeQueueFull();
   }
@@ -235,28 +237,26 @@ final class FrameConnection implements FrameReader.Receiver {
     KeyGate gate = parts.gate();
     Client client = gate.requireSender(gate.admit(client(), NamespaceHeader.of(headers)));
     MessageBody body = port.read(parts, client, frame.body(), headers);
-    int messages = body.size();
-    long bytes = PendingTable.OVERHEAD * messages + frame.body().length;
-    waitingMessages += messages;
+    long bytes = PendingTable.OVERHEAD * body.size() + frame.body().length;
+    clientName = client.name();
     waitingBytes += bytes;
     PendingTable.Answer answer =
         body.items() == null
             ? (item, reply) -> {
               port.answers().reply(answer(), id, reply);
-              answered(messages, bytes);
+              answered(bytes);
             }
             : new CollectedReplies(
                 body.size(),
                 replies -> {
                   port.answers().replies(answer(), id, replies, body.lines());
-                  answered(messages, bytes);
+                  answered(bytes);
                 });
     body.send(parts.batcher(), answer, client, sender);
   }
 
   /** Reading continues in {@link #flush}. */
-  private void answered(int messages, long bytes) {
-    waitingMessages -= messages;
+  private void answered(long bytes) {
     waitingBytes -= bytes;
   }
 

@@ -166,8 +166,6 @@ public final class FramePort {
     if (closing) {
       throw new Refused(ProblemCode.NOT_READY.retry("the node is shutting down", RETRY_SECONDS));
     }
-    // Before splitting the body, so that a refused frame takes little time.
-    Refused.ifPresent(target.limits().overload(client.name(), 1));
     MessageBody body =
         MessageBody.read(
             headers.get("content-type"),

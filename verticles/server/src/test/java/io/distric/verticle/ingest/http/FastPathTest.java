@@ -154,6 +154,32 @@ final class FastPathTest {
   }
 
   @Test
+  void shouldNotDelayAClientThatHasObeyedRetryAfter() {
+    // given
+    HttpRequest request = request("/api/v1/messages");
+    channel.advanceTimeBy(1, TimeUnit.SECONDS);
+
+    // when
+    channel.writeInbound(request);
+
+    // then
+    assertEquals(List.of(request), List.copyOf(channel.inboundMessages()));
+  }
+
+  @Test
+  void shouldDelayTheRepetitionOfARefusedRun() {
+    // given
+    HttpRequest first = request("/api/v1/workflows/one/run");
+    channel.pipeline().addLast(new RefusesOnce());
+
+    // when
+    channel.writeInbound(first, request(first.uri()));
+
+    // then
+    assertEquals(List.of(first), List.copyOf(channel.inboundMessages()));
+  }
+
+  @Test
   void shouldNotDelayOtherRequests() {
     // given
     HttpRequest request = request("/health/ready");
