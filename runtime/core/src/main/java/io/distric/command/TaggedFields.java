@@ -110,6 +110,8 @@ public final class TaggedFields {
     UNDO(186, true),
     /** Present if {@code on_failure} may have sent its first keys, see {@code LegacyKeys}. */
     FAILED_BEFORE(187),
+    /** How many instances like a nested one can run at the same time, see {@code NestedLoad}. */
+    PARALLEL(188),
     /** The inputs of the tasks of an ended instance, see {@code SentInputs}. */
     SENT_INPUTS(165),
     /** The effects of an instance that stand, see {@code StandingEffects}. */

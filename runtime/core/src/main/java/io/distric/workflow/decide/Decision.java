@@ -75,6 +75,9 @@ final class Decision {
   /** Size of the values that {@link Growth#keep} has counted for this decision. */
   long keptBytes;
 
+  /** Size of the instances that {@link Growth#keepsStopped} has counted for this decision. */
+  long stoppedBytes;
+
   private long nextPosition;
 
   /** A change and the part of the state that it belongs to. */

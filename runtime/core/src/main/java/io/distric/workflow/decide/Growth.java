@@ -57,7 +57,7 @@ final class Growth {
   /** The value of {@link #keptBytes} before the current command or timer. */
   private long keptBefore;
 
-  /** Size of the nested instances that have stopped in this entry. */
+  /** Size of the nested instances that have stopped for the current command or timer. */
   private long stoppedBytes;
 
   private record Entry(EngineState state, EntryBudget budget, Collection<FollowUp> pending) {}
@@ -141,6 +141,7 @@ final class Growth {
   /** Begins a command or timer. The values of earlier commands do not count for it. */
   void nextCause() {
     keptBefore = keptBytes;
+    stoppedBytes = 0;
   }
 
   /** Returns whether the entry can give another task to a worker. */
@@ -237,7 +238,7 @@ final class Growth {
   }
 
   /**
-   * Counts a nested instance that stops, and returns whether the entry has room for its state. One
+   * Counts a nested instance that stops, and returns whether there is room for its state. One
    * failure can stop all instances in the room, and each outer one keeps the states again.
    */
   boolean keepsStopped(InstanceDraft instance) {
@@ -245,14 +246,15 @@ final class Growth {
       return true;
     }
     InstanceState state = instance.toState();
-    stoppedBytes += state.bytes + state.elementBytes();
-    return stoppedBytes <= recordBytesMax(instance) / 2;
+    instance.decision.stoppedBytes += state.bytes + state.elementBytes();
+    return stoppedBytes + instance.decision.stoppedBytes <= recordBytesMax(instance) / 2;
   }
 
   /** Counts the values of a decision that is applied. */
   void count(Decision decision) {
     if (entry != null) {
       keptBytes += decision.keptBytes;
+      stoppedBytes += decision.stoppedBytes;
       entry.budget.count(decision.keptBytes);
       entry.budget.count(decision.assignment == null ? 0 : decision.assignment.input().length);
     }

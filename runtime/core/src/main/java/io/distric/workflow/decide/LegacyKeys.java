@@ -70,11 +70,11 @@ final class LegacyKeys {
   }
 
   /** A loop or child that starts again has no state of its earlier run. */
-  private static boolean mayHaveHandled(InstanceDraft instance, PlanNode node) {
+  static boolean mayHaveHandled(InstanceDraft instance, PlanNode node) {
     return node.part() == PlanNode.Part.ON_FAILURE
         && (instance.tasks[node.ordinal()] != null
             || node.work() instanceof PlanNode.RunNested
-            || (instance.header.nesting != null && instance.header.history.hasChanges()));
+            || instance.header.nesting != null);
   }
 
   /** Returns the key that a task has in its first run. */

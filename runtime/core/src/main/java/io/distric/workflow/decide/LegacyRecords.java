@@ -129,7 +129,20 @@ final class LegacyRecords {
         addTask(old, draft, node);
       }
     }
+    addEarlierFailures(old, draft);
     return draft;
+  }
+
+  /** Gives new keys to the steps of {@code on_failure} that may have run and have left no state. */
+  private static void addEarlierFailures(InstanceDraft old, InstanceDraft draft) {
+    SortedMap<String, CountedEffects> all = new TreeMap<>(draft.record().counted());
+    for (PlanNode node : old.plan.nodes) {
+      if (LegacyKeys.mayHaveHandled(old, node) && draft.record().last(node.id()) == null) {
+        paths(node, draft.scope(), new TreeSet<>())
+            .forEach(path -> all.putIfAbsent(path, CountedEffects.NONE.with(0, 0, true)));
+      }
+    }
+    draft.effects = draft.record().withCounted(all);
   }
 
   private static int endOrder(TaskState task) {

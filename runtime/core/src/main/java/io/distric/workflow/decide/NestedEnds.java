@@ -17,6 +17,7 @@ import io.distric.workflow.state.TaskState;
 import io.distric.workflow.state.TaskState.Stage;
 import io.distric.workflow.state.Undoing;
 import java.util.Objects;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Reports the end of a nested instance to the step that ran it, see {@link NestedSteps}. */
@@ -73,16 +74,50 @@ final class NestedEnds {
   }
 
   /**
-   * Returns whether an instance was cancelled before it had done anything. Without the state of its
-   * round, a loop would begin with the first one.
+   * Returns whether an instance was cancelled before anything happened in it. Without the state of
+   * its round, a loop would begin with the first one.
    */
   private static boolean canStartAnew(InstanceDraft instance, StoppedRun run) {
     RunPlace.Kind kind = Objects.requireNonNull(instance.record().place()).kind();
     return (kind == RunPlace.Kind.ELEMENT || kind == RunPlace.Kind.CHILD)
-        && run.cause().code().equals(Compensation.CANCELLED)
-        && !run.hasEffects()
-        && !run.holdsSignals()
-        && instance.record().counts().standing() == 0;
+        && isUntouched(run)
+        && isUntouched(instance.record());
+  }
+
+  private static boolean isUntouched(StoppedRun run) {
+    return isCancellation(run.cause())
+        && run.flags() == 0
+        && run.signals().isEmpty()
+        && run.attempts().hasNoAnswers()
+        && run.steps().stream().allMatch(step -> step.task() == null || isUntouched(step.task()));
+  }
+
+  /** An attempt, a signal and a repair each leave their sender as the worker of the step. */
+  private static boolean isUntouched(TaskState task) {
+    Stage stage = task.stage();
+    return (stage == Stage.CANCELLED || stage == Stage.SKIPPED || stage == Stage.RESET)
+        && task.attempt() == 0
+        && task.worker() == null
+        && (task.runs() == null || isUntouched(task.runs()));
+  }
+
+  private static boolean isUntouched(NestedRuns runs) {
+    return runs.results().size() == 0
+        && (runs.failure() == null || isCancellation(runs.failure()))
+        && IntStream.range(0, runs.stopped().byNumber().size())
+            .mapToObj(runs.stopped()::get)
+            .allMatch(run -> run == null || isUntouched(run));
+  }
+
+  /** The record also has the effects of earlier runs, and those that were undone. */
+  private static boolean isUntouched(EffectRecord record) {
+    return record.own().isEmpty()
+        && record.counted().isEmpty()
+        && record.ended().list().stream().allMatch(run -> isUntouched(run.record()));
+  }
+
+  private static boolean isCancellation(Event.Failure failure) {
+    return failure.code().equals(Compensation.CANCELLED);
   }
 
   /**

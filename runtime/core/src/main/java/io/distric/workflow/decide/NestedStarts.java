@@ -16,6 +16,7 @@ import io.distric.workflow.state.EngineState;
 import io.distric.workflow.state.InstanceHeader;
 import io.distric.workflow.state.InstanceIds;
 import io.distric.workflow.state.InstanceState;
+import io.distric.workflow.state.NestedLoad;
 import io.distric.workflow.state.NestedRuns;
 import io.distric.workflow.state.Nesting;
 import io.distric.workflow.state.RunPlace;
@@ -162,6 +163,8 @@ final class NestedStarts {
             ? Long.MAX_VALUE
             : plan.deadlineMillis(
                 Options.NONE, new DeclaredKey.Start(input, message, from.receivedAt));
+    TaggedFields fields =
+        body ? inherited(from) : withKey(withViolations(outer, plan, input), outer, plan, input);
     return new InstanceHeader(
         id,
         state.nextSequence,
@@ -176,9 +179,23 @@ final class NestedStarts {
         // An instance that a retry continues has its first id, and lists rely on the time in ids.
         InstanceIds.createdAt(id),
         limit == Long.MAX_VALUE ? limit : now + limit,
-        body ? inherited(from) : withKey(withViolations(outer, plan, input), outer, plan, input),
+        withParallel(fields, outer, nesting.ordinal()),
         nesting,
         from.history);
+  }
+
+  private static TaggedFields withParallel(TaggedFields fields, InstanceDraft outer, int ordinal) {
+    if (!outer.context.has(EngineFeature.MEMORY_BUDGET)) {
+      return fields;
+    }
+    int elements = 1;
+    if (outer.plan.node(ordinal).work() instanceof PlanNode.Foreach loop) {
+      TaskState task = outer.tasks[ordinal];
+      NestedRuns runs = task == null ? null : task.runs();
+      elements =
+          runs == null ? loop.parallel() : Math.clamp(runs.items().size(), 1, loop.parallel());
+    }
+    return NestedLoad.withParallel(fields, outer.header, elements);
   }
 
   private static TaggedFields inherited(InstanceHeader outer) {

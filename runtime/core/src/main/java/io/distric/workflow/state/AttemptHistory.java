@@ -62,6 +62,11 @@ public record AttemptHistory(
     return new AttemptHistory(past, logs, approvals, inputs, faults, changed);
   }
 
+  /** Returns whether no attempt has ended, and no wait has got an answer or a signal. */
+  public boolean hasNoAnswers() {
+    return past.isEmpty() && approvals.bytes() == 0 && taken.bytes() == 0;
+  }
+
   private boolean isPast(AttemptLogs.Entry log) {
     return past.stream()
         .anyMatch(it -> it.attempt() == log.attempt() && it.step().equals(log.step()));

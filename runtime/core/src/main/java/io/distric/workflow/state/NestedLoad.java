@@ -1,5 +1,7 @@
 package io.distric.workflow.state;
 
+import io.distric.command.TaggedFields;
+import io.distric.command.TaggedFields.Field;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +35,24 @@ public final class NestedLoad {
     return bytes.get();
   }
 
+  /**
+   * Adds to the fields of a nested instance how many like it can run at the same time. The number
+   * is stored, because a move can change the list from which it comes.
+   *
+   * @param elements how many instances its step can run at the same time
+   */
+  public static TaggedFields withParallel(TaggedFields fields, InstanceHeader outer, int elements) {
+    long all = Math.min((long) parallel(outer) * elements, Integer.MAX_VALUE);
+    return all > 1
+        ? fields.with(Field.PARALLEL, Long.toString(all))
+        : fields.without(Field.PARALLEL);
+  }
+
+  private static int parallel(InstanceHeader header) {
+    String text = header.nesting == null ? null : header.fields.text(Field.PARALLEL);
+    return text == null ? 1 : Integer.parseInt(text);
+  }
+
   void replace(@Nullable InstanceState old, @Nullable InstanceState next) {
     long change = bytesOf(next) - bytesOf(old);
     if (change != 0) {
@@ -46,7 +66,7 @@ public final class NestedLoad {
     }
     long record = instance.effects == null ? 0 : instance.effects.bytes();
     long data = instance.bytes + instance.elementBytes();
-    if (data > SMALL_STEP_BYTES / instance.header.nesting.parallel()) {
+    if (data > SMALL_STEP_BYTES / parallel(instance.header)) {
       return INSTANCE_BYTES + data;
     }
     return INSTANCE_BYTES + data / DISK_FACTOR + (record > SMALL_RECORD_BYTES ? record : 0);

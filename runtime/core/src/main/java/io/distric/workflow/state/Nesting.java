@@ -17,7 +17,6 @@ import java.util.UUID;
  * @param step the step as users see it, such as {@code each_item[3]}, {@code end[while]} or {@code
  *     hotel}
  * @param depth number of instances around it, from 1
- * @param parallel how many instances of the step the loops around it can run at the same time
  */
 public record Nesting(
     UUID outer,
@@ -28,8 +27,7 @@ public record Nesting(
     long age,
     UUID workflow,
     String step,
-    int depth,
-    int parallel) {
+    int depth) {
 
   /**
    * Creates the place of an instance.
@@ -40,8 +38,6 @@ public record Nesting(
     PlanNode node = outer.plan.node(ordinal);
     boolean body = !(node.work() instanceof PlanNode.RunWorkflow);
     boolean block = node.work() instanceof PlanNode.Block;
-    long around = outer.nesting == null ? 1 : outer.nesting.parallel;
-    long parallel = around * (node.work() instanceof PlanNode.Foreach loop ? loop.parallel() : 1);
     return new Nesting(
         outer.id(),
         ordinal,
@@ -51,8 +47,7 @@ public record Nesting(
         outer.age(),
         body ? outer.workflowInstance() : nested,
         outer.stepPrefix() + step(node, number),
-        outer.depth() + 1,
-        Math.clamp(parallel, 1, Integer.MAX_VALUE));
+        outer.depth() + 1);
   }
 
   /** Names a nested instance in its outer one. */

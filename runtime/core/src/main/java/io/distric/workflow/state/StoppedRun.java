@@ -78,7 +78,7 @@ public record StoppedRun(
   }
 
   /** Returns whether it holds a signal, or a run inside it does. */
-  public boolean holdsSignals() {
+  boolean holdsSignals() {
     return !holders().isEmpty();
   }
 

@@ -5,9 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.command.Command;
 import io.distric.workflow.TestWorld;
+import io.distric.workflow.state.Outcome;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Instances from engine level 7 get a record, or refuse what would need one. */
@@ -132,8 +134,13 @@ final class LegacyRecordsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"TELL", "foreach all: n in [1] { TELL }"})
-  void shouldGiveOnFailureNewKeysAfterARetryAtLevel7(String handler) {
+  @CsvSource({
+    "TELL, false",
+    "TELL, true",
+    "foreach all: n in [1] { TELL }, false",
+    "foreach all: n in [1] { TELL }, true"
+  })
+  void shouldGiveOnFailureNewKeysAfterARetryAtLevel7(String handler, boolean moves) {
     // given
     String flow =
         """
@@ -150,6 +157,40 @@ final class LegacyRecordsTest {
     world.start("{}");
     world.repairAndRetry(null);
     world.run(new Command.RaiseLevel(8));
+    if (moves) {
+      assertEquals(Outcome.Done.DONE, world.move(flow));
+    }
+    world.failing.put("ship", "down");
+
+    // when
+    world.advance(MoveRig.HOUR);
+
+    // then
+    assertEquals(List.of("tell declined", "charge", "tell down"), world.effects);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void shouldGiveOnFailureNewKeysInAChildThatARetryAtLevel7HasStartedAgain(boolean moves) {
+    // given
+    String flow =
+        """
+        workflow main { workflow pay: payment }
+        workflow payment {
+          task charge: t.charge
+          wait go: 1h after charge
+          task ship: t.ship after go
+          on failure { task tell: t.tell { code: error.code } }
+        }
+        """;
+    TestWorld world = new TestWorld(flow, 7);
+    world.failing.put("charge", "declined");
+    world.start("{}");
+    world.repairAndRetry("pay");
+    world.run(new Command.RaiseLevel(8));
+    if (moves) {
+      assertEquals(Outcome.Done.DONE, world.move(flow));
+    }
     world.failing.put("ship", "down");
 
     // when
