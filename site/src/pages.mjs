@@ -1,5 +1,6 @@
 // Finds the pages of the site, and checks and rewrites their links.
 import { posix } from 'node:path';
+import { unescape } from 'node:querystring';
 import { documentAddress, href } from './addresses.mjs';
 import { parse } from './markdown.mjs';
 
@@ -53,7 +54,8 @@ class PageReader {
         if (attribute === 'src') report('is a picture from the network; add the file to the repository');
         continue;
       }
-      const [path, anchor] = link.split('#').map(decodeURIComponent);
+      // Unlike decodeURIComponent, this does not throw if a % begins no valid escape.
+      const [path, anchor] = link.split('#').map((part) => unescape(part));
       const folder = page.kind === 'folder' ? page.path : posix.dirname(page.path);
       const target = path ? this.find(posix.join(folder, path).replace(/\/$/, '')) : page;
       if (!target) {

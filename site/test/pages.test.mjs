@@ -38,6 +38,19 @@ test('reports each broken link with its place', () => {
   );
 });
 
+test('reports a link whose % begins no valid escape', () => {
+  const { problems } = read({ 'a.md': '# A\n\n[x](100%.md) [x](#5%) [x](50%ab.md) [x](#%e9)' });
+  assert.deepEqual(
+    problems.map((problem) => problem.replaceAll('docs/', '')),
+    [
+      "a.md:3: '100%25.md' leads to no file of the repository",
+      "a.md:3: '#5%25' leads to no heading of a.md",
+      "a.md:3: '50%ab.md' leads to no file of the repository",
+      "a.md:3: '#%e9' leads to no heading of a.md",
+    ],
+  );
+});
+
 test('gives headings the anchors of a git host', () => {
   const text = '# A\n## `http.get`, and more\n## Limits\n## Limits\n[x](#httpget-and-more) [x](#limits-1)';
   assert.deepEqual(read({ 'a.md': text }).problems, []);
