@@ -3,67 +3,104 @@ import { stemmer } from 'stemmer';
 
 const RESULTS_MAX = 20;
 const RESULTS_PER_PAGE_MAX = 2;
+const FURTHER_SECTION_WEIGHT = 0.7;
+const SAME_QUESTION_WEIGHT = 1.1;
+const TEXT_FIELDS = ['file', 'title', 'heading', 'text'];
+const FIELD_WEIGHTS = { names: 10, title: 2, heading: 1.5, file: 0.5 };
+const QUESTION_WORDS = new Set(['how', 'what', 'when', 'where', 'which', 'who', 'why']);
 const FILLERS = new Set(
-  `a an and are at be by can do does for from get how i if in is it its me much my of on or should that the this to we what
-  when where which who why with you`.split(/\s+/),
+  `a an and are at be by can did do does during for from get happen happens has have i if in is it its me much my of on or our
+  should that the this to was we were with you`.split(/\s+/),
+);
+/** The forms of verbs that the stemmer does not know. */
+const IRREGULAR = new Map(
+  `began:begin begun:begin broke:break broken:break built:build chose:choose chosen:choose found:find held:hold hidden:hide
+  kept:keep lost:lose paid:pay ran:run sent:send stolen:steal undone:undo written:write wrote:write`
+    .split(/\s+/)
+    .map((pair) => pair.split(':')),
 );
 
 export const WORD = /[\p{L}\p{N}]+/gu;
 /** A word, or a name such as `DC-7005` or `http.insecure`. */
 const NAME = /[\p{L}\p{N}]+(?:[-._][\p{L}\p{N}]+)*/gu;
 
-export const stem = (word) => stemmer(word.toLowerCase());
+export const stem = (word) => stemmer(IRREGULAR.get(word.toLowerCase()) ?? word.toLowerCase());
 
-/** Returns each name whole and in its parts, so that the whole name ranks highest. */
-function tokenize(text) {
+/** Returns each name in its parts and whole, so that the whole name ranks highest. The field `names` has no parts. */
+function tokenize(text, field) {
   return (text.match(NAME) ?? []).flatMap((name) => {
     const parts = name.match(WORD);
-    return parts.length > 1 ? [...parts, parts.join('')] : parts;
+    const whole = parts.length > 1 ? [parts.join('')] : [];
+    return field === 'names' ? whole : [...parts, ...whole];
   });
 }
 
 export const INDEX_OPTIONS = {
-  fields: ['file', 'title', 'heading', 'text'],
+  fields: [...TEXT_FIELDS, 'names'],
   storeFields: ['address', 'anchor', 'title', 'heading', 'text'],
   tokenize,
   processTerm: stem,
 };
 
 /** Guides come before the reference, and both before the pages for contributors. */
-function weight(id, term, { address }) {
+function weight({ address }) {
   if (!address.startsWith('docs/') || /^docs\/(internals\/|index\.html)/.test(address)) return 0.4;
   return address.startsWith('docs/reference/') ? 0.8 : 1;
 }
 
 /** Returns the best sections for words or a whole question. Tolerates typing errors if nothing else is found. */
 export function find(index, query) {
-  const words = tokenize(query);
-  const meaningful = words.filter((word) => !FILLERS.has(word.toLowerCase()));
-  const text = (meaningful.length > 0 ? meaningful : words).join(' ');
-  const options = {
-    boost: { heading: 2, title: 1.5, file: 0.5 },
-    boostDocument: weight,
-    prefix: (term, position, terms) => position === terms.length - 1 && term.length > 2,
-  };
-  const exact = index.search(text, options);
-  const found = exact.length > 0 ? exact : index.search(text, { ...options, fuzzy: 0.2, processTerm: possibleStems });
-  const counts = new Map();
-  return preferRareWords(found, index.documentCount)
-    .filter(({ address }) => counts.set(address, (counts.get(address) ?? 0) + 1).get(address) <= RESULTS_PER_PAGE_MAX)
-    .slice(0, RESULTS_MAX);
+  const words = tokenize(query.toLowerCase());
+  const meaningful = words.filter((word) => !FILLERS.has(word) && !QUESTION_WORDS.has(word));
+  const wanted = [...new Set(meaningful.length > 0 ? meaningful : words)];
+  const names = tokenize(query.toLowerCase(), 'names');
+  const exact = search(index, wanted, names);
+  const found = exact.length > 0 ? exact : search(index, wanted, names, { fuzzy: 0.2, processTerm: possibleStems });
+  const questionWords = words.filter((word) => QUESTION_WORDS.has(word));
+  return spreadOverPages(preferSameQuestion(found, questionWords)).slice(0, RESULTS_MAX);
 }
 
 /** A misspelt or incomplete ending is not recognized as one, so the beginning of the word is tried too. */
-const possibleStems = (word) => [stem(word), word.toLowerCase().slice(0, Math.max(4, word.length - 3))];
+const possibleStems = (word) => [stem(word), word.slice(0, Math.max(4, word.length - 3))];
 
 /**
- * Sorts by the score, and by the rarity of the words of the query that a section has. With the score alone, a common
- * word such as "workflow" in a heading would outweigh the word that the reader asks about.
+ * Returns the sections that have any of the words. Each word adds to the score by its rarity. Its repetitions count less
+ * and less, so that one word in the title, the heading and the text does not outweigh the other words of the query.
  */
-function preferRareWords(results, sectionCount) {
+function search(index, words, names, options = {}) {
+  const sections = new Map();
+  for (const word of words) {
+    const prefix = word === words.at(-1) && word.length > 2;
+    const fields = names.includes(word) ? INDEX_OPTIONS.fields : TEXT_FIELDS;
+    const results = index.search(word, { fields, boost: FIELD_WEIGHTS, prefix, ...options });
+    const rarity = Math.log(1 + index.documentCount / results.length);
+    for (const result of results) {
+      const { score, terms } = sections.get(result.id) ?? { score: 0, terms: [] };
+      const added = Math.sqrt(rarity * result.score) * weight(result);
+      sections.set(result.id, { ...result, score: score + added, terms: [...terms, ...result.terms] });
+    }
+  }
+  return [...sections.values()];
+}
+
+/** A word such as "who" says little in a text. In a title or heading, it shows that the section answers such a question. */
+function preferSameQuestion(results, questionWords) {
+  const asks = ({ title, heading }) =>
+    tokenize(`${title} ${heading}`.toLowerCase()).some((word) => questionWords.includes(word));
+  return results.map((result) => (asks(result) ? { ...result, score: result.score * SAME_QUESTION_WEIGHT } : result));
+}
+
+/** Sorts by the score. The second section of a page counts less, so that the first results offer several pages. */
+function spreadOverPages(results) {
+  const byScore = (a, b) => b.score - a.score;
   const counts = new Map();
-  for (const term of results.flatMap((result) => result.queryTerms)) counts.set(term, (counts.get(term) ?? 0) + 1);
-  const rarity = (terms) => terms.reduce((sum, term) => sum + Math.log(1 + sectionCount / counts.get(term)), 0);
-  const rank = ({ score, queryTerms }) => (score / queryTerms.length) * rarity(queryTerms) ** 2;
-  return results.toSorted((a, b) => rank(b) - rank(a));
+  return results
+    .toSorted(byScore)
+    .flatMap((result) => {
+      const earlier = counts.get(result.address) ?? 0;
+      counts.set(result.address, earlier + 1);
+      const score = result.score * FURTHER_SECTION_WEIGHT ** earlier;
+      return earlier < RESULTS_PER_PAGE_MAX ? [{ ...result, score }] : [];
+    })
+    .sort(byScore);
 }

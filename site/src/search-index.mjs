@@ -12,9 +12,12 @@ export function searchIndex(pages) {
   return JSON.stringify(index);
 }
 
-/** The text of a section has a line for each paragraph, row of a table and block of code. */
+/**
+ * The text of a section has a line for each paragraph, row of a table and block of code. Its names are the first cells of
+ * these rows: a table explains a setting or an error code, which other sections only mention.
+ */
 function sections({ tokens, title, address }) {
-  const page = { address, title, file: posix.basename(address, '.html') };
+  const page = { address, title, file: posix.basename(address, '.html'), names: '' };
   const found = [{ ...page, heading: '', anchor: '', text: '' }];
   tokens.forEach((token, index) => {
     const before = tokens[index - 1];
@@ -22,6 +25,7 @@ function sections({ tokens, title, address }) {
       if (before.tag === 'h1') return;
       found.push({ ...page, heading: plainText(token), anchor: before.attrGet('id'), text: '' });
     } else if (token.type === 'inline') {
+      if (tokens[index - 2]?.type === 'tr_open') found.at(-1).names += `${plainText(token)}\n`;
       const rowContinues = /^t[dh]_open$/.test(tokens[index + 2]?.type);
       found.at(-1).text += plainText(token) + (rowContinues ? ' · ' : '\n');
     } else if (token.type === 'fence' && token.info !== 'mermaid') {
