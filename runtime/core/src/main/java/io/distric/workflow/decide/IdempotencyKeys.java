@@ -38,6 +38,9 @@ final class IdempotencyKeys {
   /** Headers of HTTP tasks are not compared, because a new access token is no new effect. */
   private static final String HEADERS = "headers";
 
+  /** Tells the keys of {@code on_failure} from all that it can have sent without a record. */
+  private static final String UPGRADED = ":upgraded";
+
   private IdempotencyKeys() {}
 
   /** Returns the key that a task sets itself, or null. */
@@ -87,7 +90,9 @@ final class IdempotencyKeys {
         used.add(effect.request().suffix());
       }
     }
-    String suffix = superseded == 0 ? "" : ":again" + superseded;
+    String suffix =
+        (LegacyKeys.mayRepeatOnFailure(instance) ? UPGRADED : "")
+            + (superseded == 0 ? "" : ":again" + superseded);
     if (used.contains(suffix) || counted.changed() || differsFromFirstRun(instance, node)) {
       suffix += ":" + Long.toHexString(ownKey == null ? body : Mix.mix(body, ownKey));
     }

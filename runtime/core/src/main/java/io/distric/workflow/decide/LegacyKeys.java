@@ -1,7 +1,6 @@
 package io.distric.workflow.decide;
 
 import io.distric.command.EngineFeature;
-import io.distric.command.TaggedFields;
 import io.distric.command.TaggedFields.Field;
 import io.distric.dsl.value.Scope;
 import io.distric.dsl.value.Value;
@@ -47,11 +46,23 @@ final class LegacyKeys {
   /** Returns the end of a key that tells the failures apart for which {@code on_failure} runs. */
   private static String failure(InstanceDraft instance) {
     long retries = instance.header.history.undone().getOrDefault(RETRIES, 0L);
-    boolean again =
-        (retries > 0 || instance.header.fields.text(Field.FAILED_BEFORE) != null)
-            && Lineage.of(instance.toState(), instance.decision.instances::get).instances().stream()
-                .anyMatch(each -> each.phase == Phase.ON_FAILURE);
+    boolean again = retries > 0 ? isInOnFailure(instance) : mayRepeatOnFailure(instance);
     return again ? ":failure" + (retries + 1) : "";
+  }
+
+  /** Returns whether the steps that start now are in an {@code on_failure} that may have run. */
+  static boolean mayRepeatOnFailure(InstanceDraft instance) {
+    return instance.header.fields.text(Field.FAILED_BEFORE) != null && isInOnFailure(instance);
+  }
+
+  private static boolean isInOnFailure(InstanceDraft instance) {
+    return Lineage.of(instance.toState(), instance.decision.instances::get).instances().stream()
+        .anyMatch(each -> each.phase == Phase.ON_FAILURE);
+  }
+
+  /** Returns a header with the mark for {@link #mayRepeatOnFailure}. */
+  static InstanceHeader failedBefore(InstanceHeader header) {
+    return header.with(header.deadline, header.fields.with(Field.FAILED_BEFORE, ""));
   }
 
   /**
@@ -64,13 +75,12 @@ final class LegacyKeys {
     if (instance.context.has(EngineFeature.EFFECT_RECORD)
         && !header.history.undone().containsKey(RETRIES)
         && Arrays.stream(instance.plan.nodes).anyMatch(it -> mayHaveHandled(instance, it))) {
-      TaggedFields mark = TaggedFields.NONE.with(Field.FAILED_BEFORE, "");
-      instance.header = header.movedTo(instance.plan, mark, header.history);
+      instance.header = failedBefore(header);
     }
   }
 
   /** A loop or child that starts again has no state of its earlier run. */
-  static boolean mayHaveHandled(InstanceDraft instance, PlanNode node) {
+  private static boolean mayHaveHandled(InstanceDraft instance, PlanNode node) {
     return node.part() == PlanNode.Part.ON_FAILURE
         && (instance.tasks[node.ordinal()] != null
             || node.work() instanceof PlanNode.RunNested

@@ -114,7 +114,9 @@ final class LegacyRecords {
   private InstanceDraft withRecord(InstanceState instance, @Nullable RunPlace place) {
     reading.instances.put(instance);
     InstanceDraft old = new InstanceDraft(reading, instance);
-    InstanceDraft draft = new InstanceDraft(reading, instance.with(EffectRecord.EMPTY.at(place)));
+    // Earlier runs of on_failure can have left no state. Later nested instances inherit the mark.
+    InstanceState marked = instance.with(LegacyKeys.failedBefore(instance.header));
+    InstanceDraft draft = new InstanceDraft(reading, marked.with(EffectRecord.EMPTY.at(place)));
     List<PlanNode> byEnd =
         Arrays.stream(old.plan.nodes)
             .filter(node -> old.tasks[node.ordinal()] != null)
@@ -129,20 +131,7 @@ final class LegacyRecords {
         addTask(old, draft, node);
       }
     }
-    addEarlierFailures(old, draft);
     return draft;
-  }
-
-  /** Gives new keys to the steps of {@code on_failure} that may have run and have left no state. */
-  private static void addEarlierFailures(InstanceDraft old, InstanceDraft draft) {
-    SortedMap<String, CountedEffects> all = new TreeMap<>(draft.record().counted());
-    for (PlanNode node : old.plan.nodes) {
-      if (LegacyKeys.mayHaveHandled(old, node) && draft.record().last(node.id()) == null) {
-        paths(node, draft.scope(), new TreeSet<>())
-            .forEach(path -> all.putIfAbsent(path, CountedEffects.NONE.with(0, 0, true)));
-      }
-    }
-    draft.effects = draft.record().withCounted(all);
   }
 
   private static int endOrder(TaskState task) {

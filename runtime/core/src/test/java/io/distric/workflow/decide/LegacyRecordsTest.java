@@ -200,6 +200,69 @@ final class LegacyRecordsTest {
     assertEquals(List.of("tell declined", "charge", "tell down"), world.effects);
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void shouldGiveANewKeyToATaskWithAnUndoInAChildOfOnFailure(boolean moves) {
+    // given
+    String flow =
+        """
+        workflow main {
+          task charge: t.charge
+          wait go: 1h after charge
+          task ship: t.ship after go
+          on failure { workflow notify: notice }
+        }
+        workflow notice { task tell: t.tell undo { task revoke: t.revoke } }
+        """;
+    TestWorld world = new TestWorld(flow, 7);
+    world.failing.put("charge", "declined");
+    world.start("{}");
+    world.repairAndRetry(null);
+    world.run(new Command.RaiseLevel(8));
+    if (moves) {
+      assertEquals(Outcome.Done.DONE, world.move(flow));
+    }
+    world.failing.put("ship", "down");
+
+    // when
+    world.advance(MoveRig.HOUR);
+
+    // then
+    assertEquals(List.of("tell", "charge", "tell"), world.effects);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void shouldGiveOnFailureNewKeysInAChildThatStartsAgainAfterTheUpgrade(boolean moves) {
+    // given
+    String flow =
+        """
+        workflow main {
+          foreach each: n in [1] { wait go: 1h  workflow pay: payment after go }
+        }
+        workflow payment {
+          task charge: t.charge
+          on failure { task tell: t.tell { code: error.code } }
+        }
+        """;
+    TestWorld world = new TestWorld(flow, 7);
+    world.failing.put("charge", "declined");
+    world.start("{}");
+    world.advance(MoveRig.HOUR);
+    world.repairAndRetry("each");
+    world.run(new Command.RaiseLevel(8));
+    if (moves) {
+      assertEquals(Outcome.Done.DONE, world.move(flow));
+    }
+    world.failing.put("charge", "down");
+
+    // when
+    world.advance(MoveRig.HOUR);
+
+    // then
+    assertEquals(List.of("tell declined", "tell down"), world.effects);
+  }
+
   private static MoveRig upgraded(String flow) {
     MoveRig rig = new MoveRig(flow, "{}", 7);
     rig.world.run(new Command.RaiseLevel(8));
