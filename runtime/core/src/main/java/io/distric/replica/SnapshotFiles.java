@@ -253,12 +253,24 @@ final class SnapshotFiles implements StateMachineStorage {
       MD5FileUtil.saveMD5File(file.toFile(), digest);
       Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);
       DurableFile.force(folder());
+      List<StoredSnapshot> known = newestFirst();
       reload();
+      reportMissing(known);
       // Without the lock of this object, because it can take long to delete a large file.
       for (StoredSnapshot unneeded : retain(file, copy.state().mark())) {
         delete(unneeded);
       }
       return getLatestSnapshot();
+    }
+  }
+
+  /** Reports the files that the list has lost. No later check would look for them. */
+  private void reportMissing(List<StoredSnapshot> known) {
+    List<Path> found = newestFirst().stream().map(StoredSnapshot::path).toList();
+    for (StoredSnapshot snapshot : known) {
+      if (!found.contains(snapshot.path())) {
+        LOG.error("The snapshot file '{}' has vanished. Check the disk", snapshot.path());
+      }
     }
   }
 

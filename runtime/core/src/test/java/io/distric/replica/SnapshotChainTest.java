@@ -7,6 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -25,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
 
 /** Tests snapshots that consist of several files. */
 final class SnapshotChainTest {
@@ -77,6 +81,35 @@ final class SnapshotChainTest {
     // then
     assertTrue(write(files, 5).isComplete());
     assertEquals(4, files.purgeableIndex());
+  }
+
+  @Test
+  void shouldReportAMissingFileOfTheOtherChain() throws IOException {
+    // given
+    SnapshotFiles files = withTwoChains(new ChainCheck(0));
+    Path lost = dir.resolve("snapshot.1_2");
+    Files.delete(lost);
+    Logger logger = (Logger) LoggerFactory.getLogger(SnapshotFiles.class);
+    ListAppender<ILoggingEvent> errors = new ListAppender<>();
+    errors.start();
+    logger.addAppender(errors);
+
+    // when
+    try {
+      assertFalse(write(files, 5).isComplete());
+      assertTrue(write(files, 6).isComplete());
+      assertFalse(write(files, 7).isComplete());
+    } finally {
+      logger.detachAppender(errors);
+    }
+
+    // then
+    assertEquals(
+        List.of("The snapshot file '" + lost + "' has vanished. Check the disk"),
+        errors.list.stream()
+            .map(ILoggingEvent::getFormattedMessage)
+            .filter(message -> message.contains(dir.toString()))
+            .toList());
   }
 
   @Test
