@@ -52,19 +52,17 @@ final class MovedRequests {
             ? pair.continues() && (task == null || !Resets.isFinished(node, task))
             : task != null && !task.stage().ended();
     Request sent = effect.request();
-    if (!runsAgain
-        || !sent.isInDoubt()
-        || effect.is(Effect.SUPERSEDED)
-        || node.task().type().equals(MoveRefusals.READ)) {
+    // A running attempt can be sent again with its old key, also if an earlier run has a result.
+    boolean running = task != null && task.stage() == Stage.RUNNING;
+    boolean inDoubt = sent.isInDoubt() && !effect.is(Effect.SUPERSEDED);
+    if (!runsAgain || !(running || inDoubt) || node.task().type().equals(MoveRefusals.READ)) {
       return null;
     }
     Change change = Change.of(pair, sent, old, pair.old().scope(), node, pair.moved().scope());
     if (!change.body) {
-      return change.key && sent.mayHaveEffect() ? otherKey(pair, node, sent) : null;
+      return inDoubt && change.key && sent.mayHaveEffect() ? otherKey(pair, node, sent) : null;
     }
-    // A running attempt can be sent again, and then has its old key. With the old key and other
-    // parameters, an undo would not know which of them have counted.
-    boolean running = task != null && task.stage() == Stage.RUNNING;
+    // With the old key and other parameters, an undo would not know which of them have counted.
     if (running || !change.hasOwnKey || (!change.key && node.task().undo() >= 0)) {
       return MoveRefusals.mayHaveHadItsEffect(pair.old(), node)
           + ". Its key is '"

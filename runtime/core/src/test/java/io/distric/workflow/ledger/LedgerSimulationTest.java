@@ -28,4 +28,10 @@ final class LedgerSimulationTest {
     new Stories(7, EngineFeature.LEVEL_MAX, EnumSet.allOf(Repairing.class))
         .expectNoFault(61_012_029_006_422L, 1);
   }
+
+  @Test
+  void shouldNotChangeTheParametersOfARunningTaskThatRepeatsItsEffect() {
+    new Stories(EngineFeature.LEVEL_MAX, EngineFeature.LEVEL_MAX, EnumSet.allOf(Repairing.class))
+        .expectNoFault(62_012_029_005_517L, 1);
+  }
 }
