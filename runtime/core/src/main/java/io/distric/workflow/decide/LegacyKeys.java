@@ -114,9 +114,21 @@ final class LegacyKeys {
             && instance.context.has(EngineFeature.EFFECT_RECORD)
             && instance.task(node.ordinal()).attempt() > 1
             && instance.header.history.first().isEmpty()
-            && instance.header.history.inputs().isEmpty();
+            && (instance.header.history.inputs().isEmpty()
+                || (undos == 0 && !seesMovedInput(instance)));
     return (undos == 0 ? "" : ":again" + undos)
         + (same ? "" : ":" + IdempotencyKeys.hash(instance, effect));
+  }
+
+  /** Returns whether a move has changed the input of a task in an instance or an outer one. */
+  private static boolean seesMovedInput(InstanceDraft instance) {
+    SortedMap<String, String> inputs = instance.header.history.inputs();
+    return Lineage.of(instance.toState(), instance.decision.instances::get).instances().stream()
+        .map(each -> each.header)
+        .anyMatch(
+            header ->
+                Arrays.stream(header.plan.nodes)
+                    .anyMatch(node -> inputs.containsKey(place(header, node))));
   }
 
   /** Returns how often a task was undone: alone, with its instance, or with an outer one. */

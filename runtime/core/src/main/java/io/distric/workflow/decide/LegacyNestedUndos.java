@@ -162,11 +162,20 @@ final class LegacyNestedUndos {
   static boolean leavesEffects(InstanceDraft instance) {
     for (PlanNode node : instance.plan.nodes) {
       TaskState task = instance.tasks[node.ordinal()];
-      if (task != null && node.part() == Part.MAIN && hadEffect(node, task)) {
+      if (task != null
+          && node.part() == Part.MAIN
+          && (hadEffect(node, task) || hadUnknownAttempt(instance, node, task))) {
         return true;
       }
     }
     return false;
+  }
+
+  /** After a retry, only the past attempts tell that a task may have had an effect. */
+  private static boolean hadUnknownAttempt(InstanceDraft instance, PlanNode node, TaskState task) {
+    return instance.context.has(EngineFeature.EFFECT_RECORD)
+        && node.work() instanceof PlanNode.RunTask
+        && LegacyMovedEffects.isUnknown(task, node.id(), instance.attempts.past());
   }
 
   static boolean hadEffect(PlanNode node, TaskState task) {

@@ -34,4 +34,16 @@ final class LedgerSimulationTest {
     new Stories(EngineFeature.LEVEL_MAX, EngineFeature.LEVEL_MAX, EnumSet.allOf(Repairing.class))
         .expectNoFault(62_012_029_005_517L, 1);
   }
+
+  @Test
+  void shouldNotEndAsCompensatedIfATaskFromLevel7LostItsAnswerBeforeARetry() {
+    new Stories(7, EngineFeature.LEVEL_MAX, EnumSet.allOf(Repairing.class))
+        .expectNoFault(62_012_029_007_142L, 1);
+  }
+
+  @Test
+  void shouldKeepTheKeyOfAnUndoFromLevel7WhenAMoveChangesAnUnrelatedTask() {
+    new Stories(7, EngineFeature.LEVEL_MAX, EnumSet.allOf(Repairing.class))
+        .expectNoFault(62_012_029_008_834L, 1);
+  }
 }
