@@ -108,14 +108,15 @@ final class LegacyKeys {
         beforeMove == null
             ? effect.equals(IdempotencyKeys.effect(instance, node.task(), first))
             : beforeMove.equals(IdempotencyKeys.hash(instance, effect));
-    // Only a retry from a step or a move can give the repetition of an undo other values.
+    // Only a retry from a step or a move can give the repetition of an undo other values. After an
+    // earlier undo, the first attempt can have had a hash, which the others must keep.
     same |=
         node.part() == PlanNode.Part.UNDO
             && instance.context.has(EngineFeature.EFFECT_RECORD)
             && instance.task(node.ordinal()).attempt() > 1
             && instance.header.history.first().isEmpty()
-            && (instance.header.history.inputs().isEmpty()
-                || (undos == 0 && !seesMovedInput(instance)));
+            && undos == 0
+            && !seesMovedInput(instance);
     return (undos == 0 ? "" : ":again" + undos)
         + (same ? "" : ":" + IdempotencyKeys.hash(instance, effect));
   }

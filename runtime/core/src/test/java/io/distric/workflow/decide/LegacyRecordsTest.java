@@ -49,6 +49,33 @@ final class LegacyRecordsTest {
       """;
 
   @Test
+  void shouldKeepTheKeyOfAnUndoInASecondRun() {
+    // given
+    String flow =
+        """
+        workflow main { task first: t.first  workflow pay: payment after first }
+        workflow payment {
+          task charge: t.charge undo { task refund: t.refund { id: charge.result.id } }
+          task book: t.book after charge
+          on failure { compensate }
+        }
+        """;
+    TestWorld world = new TestWorld(flow, 7);
+    world.failing.put("book", "down");
+    world.start("{}");
+    world.failing.put("refund 4", "timeout");
+    world.retry(null);
+    world.run(new Command.RaiseLevel(8));
+    world.failing.remove("refund 4");
+
+    // when
+    world.retry(null);
+
+    // then
+    assertEquals(List.of("first", "charge", "refund 2", "charge", "refund 4"), world.effects);
+  }
+
+  @Test
   void shouldRefundTheOldFeeAfterAMove() {
     // given
     MoveRig rig = upgraded(FLOW.formatted(5, COMPENSATE));
