@@ -48,7 +48,7 @@ final class HelpCommand implements CliCommand {
         terminal.print(group);
       }
       if (!command.group().isEmpty()) {
-        terminal.print("  %-11s %s".formatted(command.word(), command.description()));
+        terminal.print("  %-13s %s".formatted(command.word(), command.description()));
       }
     }
     terminal.print("");
