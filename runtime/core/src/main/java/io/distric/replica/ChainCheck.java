@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Checks the files of a snapshot before a new one depends on them. Blocks. Thread-safe. */
+/** Checks the files of a snapshot before it is continued or installed. Blocks. Thread-safe. */
 final class ChainCheck {
 
   private final long intervalNanos;
@@ -44,6 +44,10 @@ final class ChainCheck {
   }
 
   static void requirePresent(StoredSnapshot snapshot) throws IOException {
+    StoredSnapshot first = snapshot.first();
+    if (!first.isComplete()) {
+      throw broken(first.path(), "continues a missing file");
+    }
     for (StoredSnapshot part : snapshot.chain()) {
       if (!Files.exists(part.path())) {
         throw broken(part.path(), "is missing");

@@ -154,13 +154,15 @@ final class ReplicatedMachine extends BaseStateMachine {
 
   /**
    * Called when a snapshot of the leader was received, before it replaces the snapshots of this
-   * node. Forces it to disk, because Ratis does not.
+   * node. Checks it and forces it to disk, because Ratis does not. After an exception, this node
+   * keeps its snapshots and its log, and the leader sends a snapshot again.
    */
   @Override
   public void pause() {
     awaitEarlierSnapshot();
     if (storage != null) {
       Path received = storage.getStorageDir().getTmpDir().toPath();
+      requireWhole(received);
       try {
         DurableFile.forceAll(received);
       } catch (IOException failed) {
@@ -175,6 +177,19 @@ final class ReplicatedMachine extends BaseStateMachine {
     getLifeCycle().transition(LifeCycle.State.PAUSED);
     files.beforeInstallation();
     reloaded = new CompletableFuture<>();
+  }
+
+  private void requireWhole(Path received) {
+    try {
+      ReceivedSnapshot.requireWhole(received);
+    } catch (IOException broken) {
+      throw new UncheckedIOException(
+          ("the snapshot of replicated log '%s' from the leader is not installed: %s. The leader"
+                  + " sends it again. If this repeats, check the disks of both nodes, and move the"
+                  + " leadership to another coordinator")
+              .formatted(group, broken.getMessage()),
+          broken);
+    }
   }
 
   /**

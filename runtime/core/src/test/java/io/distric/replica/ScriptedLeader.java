@@ -1,13 +1,24 @@
 package io.distric.replica;
 
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.FileChunkProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto.SnapshotChunkProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftGroupIdProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.StateMachineLogEntryProto;
+import org.apache.ratis.proto.RaftProtos.TermIndexProto;
 import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.RaftGroupId;
@@ -15,6 +26,7 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
 import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
+import org.apache.ratis.util.MD5FileUtil;
 
 /** Sends the requests of a leader to one follower of the log "ledger", in the order of a test. */
 final class ScriptedLeader implements AutoCloseable {
@@ -50,6 +62,39 @@ final class ScriptedLeader implements AutoCloseable {
     Replies replies = new Replies(new CompletableFuture<>(), new CompletableFuture<>());
     send(term, replies);
     return replies.entry();
+  }
+
+  /**
+   * Sends files of a snapshot of term 1, each with its right digest.
+   *
+   * @param isDone false: the transfer is interrupted after these files
+   */
+  CompletableFuture<InstallSnapshotReplyProto> sendSnapshot(
+      long index, List<Path> files, boolean isDone) throws IOException {
+    SnapshotChunkProto.Builder piece =
+        SnapshotChunkProto.newBuilder()
+            .setRequestId(UUID.randomUUID().toString())
+            .setTermIndex(TermIndexProto.newBuilder().setTerm(1).setIndex(index))
+            .setDone(isDone);
+    for (Path file : files) {
+      ByteBuffer digest = MD5FileUtil.computeMd5ForFile(file.toFile()).getDigest();
+      piece.addFileChunks(
+          FileChunkProto.newBuilder()
+              .setFilename("sm/" + file.getFileName())
+              .setData(ByteString.copyFrom(Files.readAllBytes(file)))
+              .setFileDigest(ByteString.copyFrom(digest))
+              .setDone(true));
+    }
+    SnapshotReply reply = new SnapshotReply(new CompletableFuture<>());
+    RaftServerProtocolServiceGrpc.newStub(channel)
+        .installSnapshot(reply)
+        .onNext(
+            InstallSnapshotRequestProto.newBuilder()
+                .setServerRequest(header)
+                .setLeaderTerm(1)
+                .setSnapshotChunk(piece)
+                .build());
+    return reply.first();
   }
 
   private StreamObserver<AppendEntriesRequestProto> send(long term, Replies replies) {
@@ -92,6 +137,25 @@ final class ScriptedLeader implements AutoCloseable {
     @Override
     public void onCompleted() {
       entry.cancel(false);
+    }
+  }
+
+  private record SnapshotReply(CompletableFuture<InstallSnapshotReplyProto> first)
+      implements StreamObserver<InstallSnapshotReplyProto> {
+
+    @Override
+    public void onNext(InstallSnapshotReplyProto reply) {
+      first.complete(reply);
+    }
+
+    @Override
+    public void onError(Throwable failure) {
+      first.completeExceptionally(failure);
+    }
+
+    @Override
+    public void onCompleted() {
+      first.cancel(false);
     }
   }
 
