@@ -46,6 +46,9 @@ final class MovedRecords {
   /** The places of the open instances, whose outer records have outdated copies. */
   private final Set<String> open = new TreeSet<>();
 
+  /** The instances that have opened again for their undos. */
+  private final Set<UUID> reopened = new TreeSet<>();
+
   private final MovedUndos undos = new MovedUndos();
   private final MovedRequests requests = new MovedRequests();
   private int visited;
@@ -79,6 +82,10 @@ final class MovedRecords {
   /** Replaces the moved states, each after its outer one. Returns why it cannot, or null. */
   @Nullable String move(List<OpenInstances.Moved> family) {
     family.forEach(member -> open.add(Objects.toString(member.before().header.idempotencyKey)));
+    family.stream()
+        .map(OpenInstances.Moved::before)
+        .filter(member -> Objects.requireNonNull(member.effects).isReopened())
+        .forEach(member -> reopened.add(member.header.id()));
     Map<UUID, Pair> pairs = new TreeMap<>();
     for (int i = 0; i < family.size() && obstacle == null; i++) {
       InstanceState before = family.get(i).before();
@@ -135,21 +142,25 @@ final class MovedRecords {
   }
 
   private Effect effect(Pair pair, EffectRecord record, Effect effect) {
-
     if (effect.is(Effect.START)) {
       return effect;
     }
+    checkRequest(pair, record, effect);
+    if (!effect.request().mayHaveEffect() || effect.isUndone()) {
+      return undos.withoutEffect(pair, effect);
+    }
+    Effect moved =
+        undos.of(pair, effect, task(pair.old, effect.step()), task(pair.moved, effect.step()));
+    refuse(MovedRequests.ofUndo(pair, effect, moved));
+    return moved;
+  }
+
+  private void checkRequest(Pair pair, EffectRecord record, Effect effect) {
     PlanNode old = task(pair.old, effect.step());
     PlanNode node = task(pair.moved, effect.step());
     if (old != null && node != null && effect.equals(record.last(effect.step()))) {
       refuse(requests.ofTask(pair, effect, old, node));
     }
-    if (!effect.request().mayHaveEffect() || effect.isUndone()) {
-      return undos.withoutEffect(pair, effect);
-    }
-    Effect moved = undos.of(pair, effect, old, node);
-    refuse(MovedRequests.ofUndo(pair, effect, moved));
-    return moved;
   }
 
   /** Returns the task with an id, or null. */
@@ -203,10 +214,13 @@ final class MovedRecords {
     PlanNode old = place.in(outer.old.plan);
     StoppedRun steps = run.steps();
     boolean continues = old != null && isContinued(outer.old, old, run);
-    if (obstacle != null
-        || old == null
-        || (!continues && run.counts().standing() == 0)
-        || open.contains(IdempotencyKeys.ofNested(outer.old, old.ordinal(), place.label()))) {
+    if (obstacle != null || old == null || (!continues && run.counts().standing() == 0)) {
+      return run;
+    }
+    if (open.contains(IdempotencyKeys.ofNested(outer.old, old.ordinal(), place.label()))) {
+      if (steps != null && reopened.contains(steps.id())) {
+        checkContinued(outer, run);
+      }
       return run;
     }
     if (++visited > MovedFamily.NESTED_MAX + HandOvers.RUNS_MAX) {
@@ -233,6 +247,26 @@ final class MovedRecords {
     undos.leave(outer.old.id());
     int since = run.since() == 0 && moved.counts().pending() > 0 ? run.order() : run.since();
     return new EndedRun(moved, run.order(), since, steps, run.input());
+  }
+
+  /**
+   * Checks the main tasks of an instance that is open only for undos, and of those inside it. A
+   * later retry continues them as they were when it ended.
+   */
+  private void checkContinued(Pair outer, EndedRun run) {
+    PlanNode old = run.place().in(outer.old.plan);
+    StoppedRun steps = run.steps();
+    if (old == null || steps == null || !outer.continues || !isContinued(outer.old, old, run)) {
+      return;
+    }
+    InstanceHeader before = starts.header(outer.old, run, steps.id());
+    InstanceHeader after = movedHeader(outer, run, steps.id(), true);
+    if (before != null && after != null) {
+      EffectRecord record = run.record();
+      Pair pair = pair(outer, state(before, run), state(after, run), record, true);
+      record.own().forEach(effect -> checkRequest(pair, record, effect));
+      record.ended().list().forEach(inner -> checkContinued(pair, inner));
+    }
   }
 
   /** A child workflow that a retry continues gets the input of the new version. */

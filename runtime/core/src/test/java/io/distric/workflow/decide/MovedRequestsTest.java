@@ -62,6 +62,37 @@ final class MovedRequestsTest {
     assertEquals("compensated no", rig.world.status());
   }
 
+  @ParameterizedTest
+  @CsvSource({"9, 1, true", "5, 2, true", "5, 1, false"})
+  void shouldCheckTheTasksOfAChildThatIsOpenForAnUndoInsideIt(int n, int input, boolean refused) {
+    // given
+    String flow =
+        """
+        workflow main { workflow order: ordering { m: %d } }
+        workflow ordering {
+          task send: t.send { n: %d, m: input.m }
+          workflow pay: payment
+        }
+        workflow payment {
+          task charge: t.charge undo { task refund: t.refund }
+          fail stop: "no" after charge
+          on failure { compensate }
+        }
+        """;
+    MoveRig rig = MoveRig.failing(flow.formatted(1, 5), "{}", "refund");
+    rig.world.failing.put("send 5 1", "timeout");
+    rig.world.start("{}");
+    rig.world.rig.reservations = List.of();
+    rig.world.retry(null);
+
+    // when
+    String effects = rig.move(flow.formatted(input, n));
+
+    // then
+    assertEquals(refused, effects.contains("another key makes a second effect"), effects);
+    assertEquals(refused, effects.startsWith("NOT_POSSIBLE"), effects);
+  }
+
   private static MoveRig timedOut(String flow, String request) {
     MoveRig rig = MoveRig.failing(flow, "{}");
     rig.world.effects.clear();
