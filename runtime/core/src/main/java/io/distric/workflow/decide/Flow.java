@@ -93,6 +93,17 @@ final class Flow {
   /** Continues after a task that has failed and is not retried. */
   static void failed(InstanceDraft instance, int ordinal, Event.Failure cause) {
     instance.fail(ordinal, cause);
+    continueAfterFailure(instance, ordinal, cause);
+  }
+
+  /** Continues after a step that cannot start, or that fails without a worker. */
+  static void failedBeforeAttempt(InstanceDraft instance, int ordinal, Event.Failure cause) {
+    instance.failBeforeAttempt(ordinal, cause);
+    continueAfterFailure(instance, ordinal, cause);
+  }
+
+  private static void continueAfterFailure(
+      InstanceDraft instance, int ordinal, Event.Failure cause) {
     if (instance.phase == Phase.MAIN && !isOptional(instance, ordinal)) {
       failInstance(instance, ordinal, cause);
     } else if (instance.phase == Phase.COMPENSATION) {

@@ -97,7 +97,7 @@ final class FollowUps {
         decision.currentTask = fail.ordinal();
         // The failure of another step may have cancelled this one.
         if (!instance.ended(fail.ordinal())) {
-          Flow.failed(instance, fail.ordinal(), fail.cause());
+          Flow.failedBeforeAttempt(instance, fail.ordinal(), fail.cause());
         }
       }
       case FollowUp.Queue _ -> Starts.startOrWait(instance, state.keys);

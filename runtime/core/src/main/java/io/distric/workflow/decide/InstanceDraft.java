@@ -244,6 +244,21 @@ final class InstanceDraft {
     }
   }
 
+  /**
+   * Fails a step that cannot start. The earlier attempts of a task have ended, so the event names
+   * no attempt and no worker. The state keeps their number, from which later attempts count on.
+   */
+  void failBeforeAttempt(int ordinal, Event.Failure cause) {
+    TaskState task = task(ordinal);
+    if (task.attempt() == 0 || !context.has(EngineFeature.EFFECT_RECORD)) {
+      fail(ordinal, cause);
+      return;
+    }
+    tasks[ordinal] = TaskState.NEW;
+    fail(ordinal, cause);
+    tasks[ordinal] = task.failed(ended, context.now(), cause);
+  }
+
   /** Stores whether the attempt that just ended without a result may have had an effect. */
   void mayHaveTakenEffect(int ordinal, boolean may) {
     if (context.has(EngineFeature.UNDO_OF_UNKNOWN_EFFECTS)) {

@@ -51,20 +51,11 @@ final class Undos {
       return true;
     }
     Event.Failure cause = new Event.Failure(Compensation.RESULT_MISSING, lack + BY_HAND);
-    failWithoutAttempt(instance, node.ordinal(), cause);
+    // Only a task that has a state can fail.
+    instance.tasks[node.ordinal()] = TaskState.ready(instance.tasks[node.ordinal()], 0);
+    instance.failBeforeAttempt(node.ordinal(), cause);
     failed(instance, node, cause);
     return false;
-  }
-
-  /**
-   * Fails an undo task that cannot start. Its earlier attempts have ended, so the event names no
-   * attempt and no worker. The state keeps their number, from which later attempts count on.
-   */
-  private static void failWithoutAttempt(InstanceDraft instance, int ordinal, Event.Failure cause) {
-    TaskState withAttempts = TaskState.ready(instance.tasks[ordinal], 0);
-    instance.tasks[ordinal] = TaskState.ready(null, 0);
-    instance.fail(ordinal, cause);
-    instance.tasks[ordinal] = withAttempts.failed(instance.ended, instance.context.now(), cause);
   }
 
   /** Returns what the undo of an effect needs and cannot get, or null. */
