@@ -230,20 +230,21 @@ public final class EntryProcessor {
   }
 
   private Outcome retry(Command.RetryInstance retry) {
-    deriveRecord(retry.instance());
+    prepareRepair(retry.instance());
     return retry.undo()
         ? decide(d -> DeadLetterUndos.decide(d, state, retry.instance()))
         : decide(d -> new Retries(state).decide(d, retry));
   }
 
-  private void deriveRecord(UUID instance) {
+  private void prepareRepair(UUID instance) {
     if (state.has(EngineFeature.EFFECT_RECORD)) {
       var _ = decide(d -> LegacyRecords.derive(d, state, instance));
+      var _ = decide(d -> LegacyUndoKeys.beforeRepair(d, state, instance));
     }
   }
 
   private Outcome move(Command.MoveInstance move) {
-    deriveRecord(move.instance());
+    prepareRepair(move.instance());
     if (state.has(EngineFeature.SAFE_MOVES)) {
       return new SafeMoves(state).process(move, this::decide, this::decideOrFail);
     }

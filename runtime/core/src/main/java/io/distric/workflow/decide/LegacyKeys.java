@@ -32,15 +32,36 @@ final class LegacyKeys {
 
   /** Returns the key of a task. All its attempts have the same key. */
   static String of(InstanceDraft instance, PlanNode node) {
-    String key = IdempotencyKeys.own(instance, node);
-    if (key != null) {
-      return key;
+    String stored = instance.attempts.undoKeys().get(node.id());
+    String key = stored == null ? IdempotencyKeys.own(instance, node) : stored;
+    return key == null ? ofEffect(instance, node) + failure(instance) : key;
+  }
+
+  /**
+   * Returns the key that an undo task has sent below {@link EngineFeature#EFFECT_RECORD}, see
+   * {@link LegacyUndoKeys}.
+   */
+  static String ofSentUndo(InstanceDraft instance, PlanNode node) {
+    String own = IdempotencyKeys.own(instance, node);
+    if (own != null) {
+      return own;
     }
+    // A retry at such a level has changed the history if it has reset the task since its attempt.
+    KeyHistory history = instance.header.history;
+    boolean sentInFirstRun =
+        instance.task(node.ordinal()).startedAt() == 0
+            && history.first().isEmpty()
+            && history.inputs().isEmpty()
+            && undos(instance, node) == 0;
+    return sentInFirstRun ? place(instance.header, node) : ofEffect(instance, node);
+  }
+
+  private static String ofEffect(InstanceDraft instance, PlanNode node) {
     String changes =
         instance.header.history.hasChanges()
             ? changes(instance, node, InstanceScope.first(instance))
             : "";
-    return place(instance.header, node) + changes + failure(instance);
+    return place(instance.header, node) + changes;
   }
 
   /** Returns the end of a key that tells the failures apart for which {@code on_failure} runs. */
@@ -108,28 +129,8 @@ final class LegacyKeys {
         beforeMove == null
             ? effect.equals(IdempotencyKeys.effect(instance, node.task(), first))
             : beforeMove.equals(IdempotencyKeys.hash(instance, effect));
-    // Only a retry from a step or a move can give the repetition of an undo other values. After an
-    // earlier undo, the first attempt can have had a hash, which the others must keep.
-    same |=
-        node.part() == PlanNode.Part.UNDO
-            && instance.context.has(EngineFeature.EFFECT_RECORD)
-            && instance.task(node.ordinal()).attempt() > 1
-            && instance.header.history.first().isEmpty()
-            && undos == 0
-            && !seesMovedInput(instance);
     return (undos == 0 ? "" : ":again" + undos)
         + (same ? "" : ":" + IdempotencyKeys.hash(instance, effect));
-  }
-
-  /** Returns whether a move has changed the input of a task in an instance or an outer one. */
-  private static boolean seesMovedInput(InstanceDraft instance) {
-    SortedMap<String, String> inputs = instance.header.history.inputs();
-    return Lineage.of(instance.toState(), instance.decision.instances::get).instances().stream()
-        .map(each -> each.header)
-        .anyMatch(
-            header ->
-                Arrays.stream(header.plan.nodes)
-                    .anyMatch(node -> inputs.containsKey(place(header, node))));
   }
 
   /** Returns how often a task was undone: alone, with its instance, or with an outer one. */

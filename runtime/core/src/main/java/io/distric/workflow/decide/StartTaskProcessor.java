@@ -28,11 +28,12 @@ final class StartTaskProcessor {
   static void decide(Decision decision, InstanceState state, int ordinal, WorkerRef worker) {
     InstanceDraft instance = decision.draft(state);
     decision.currentTask = ordinal;
+    PlanNode node = instance.plan.node(ordinal);
+    LegacyUndoKeys.beforeAttempt(instance, node);
     long timesOut = decision.context.now() + timeoutMillis(instance, ordinal);
     instance.tasks[ordinal] =
         instance.task(ordinal).running(worker, decision.context.now(), timesOut);
     instance.emit(ordinal, Status.RUNNING, null, null);
-    PlanNode node = instance.plan.node(ordinal);
     byte[] input = TaskInputs.of(instance, node);
     Requests.started(instance, node, input);
     decision.assignment = assignment(instance, node, input, worker);

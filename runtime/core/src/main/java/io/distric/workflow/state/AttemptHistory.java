@@ -4,7 +4,11 @@ import io.distric.api.AttemptLogs;
 import io.distric.api.ConditionFault;
 import io.distric.api.Event;
 import io.distric.api.SentInputs;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * The data that an instance keeps about its attempts, answers and conditions, also through retries
@@ -16,6 +20,8 @@ import java.util.List;
  * @param inputs the inputs of tasks that the instance cannot compute again
  * @param faults the first different faults of its conditions, and of those in its loops
  * @param taken empty unless the workflow declares a state
+ * @param undoKeys the idempotency keys of the undo tasks that have started, by step; empty if the
+ *     instance has an {@link EffectRecord}
  */
 public record AttemptHistory(
     List<PastAttempt> past,
@@ -23,7 +29,8 @@ public record AttemptHistory(
     ApprovalHistory approvals,
     SentInputs inputs,
     List<ConditionFault> faults,
-    TakenSignals taken) {
+    TakenSignals taken,
+    SortedMap<String, String> undoKeys) {
 
   public static final AttemptHistory NONE =
       new AttemptHistory(
@@ -32,34 +39,50 @@ public record AttemptHistory(
           ApprovalHistory.NONE,
           SentInputs.NONE,
           List.of(),
-          TakenSignals.NONE);
+          TakenSignals.NONE,
+          Collections.emptySortedMap());
+
+  /** Estimated memory of the key of an undo task without its texts, in bytes. */
+  private static final long KEY_OVERHEAD = 100;
 
   /** Adds the last attempt of a task, see {@link PastAttempt#add}. */
   public AttemptHistory withPast(String step, TaskState task, long now, Event.Failure error) {
     return new AttemptHistory(
-        PastAttempt.add(past, step, task, now, error), logs, approvals, inputs, faults, taken);
+        PastAttempt.add(past, step, task, now, error),
+        logs,
+        approvals,
+        inputs,
+        faults,
+        taken,
+        undoKeys);
   }
 
   public AttemptHistory withLog(AttemptLogs.Entry log) {
     return new AttemptHistory(
-        past, logs.with(log).limited(this::isPast), approvals, inputs, faults, taken);
+        past, logs.with(log).limited(this::isPast), approvals, inputs, faults, taken, undoKeys);
   }
 
   public AttemptHistory with(ApprovalHistory changed) {
-    return new AttemptHistory(past, logs, changed, inputs, faults, taken);
+    return new AttemptHistory(past, logs, changed, inputs, faults, taken, undoKeys);
   }
 
   public AttemptHistory with(SentInputs changed) {
-    return new AttemptHistory(past, logs, approvals, changed, faults, taken);
+    return new AttemptHistory(past, logs, approvals, changed, faults, taken, undoKeys);
   }
 
   public AttemptHistory withFaults(List<ConditionFault> more) {
     return new AttemptHistory(
-        past, logs, approvals, inputs, ConditionFault.joined(faults, more), taken);
+        past, logs, approvals, inputs, ConditionFault.joined(faults, more), taken, undoKeys);
   }
 
   public AttemptHistory with(TakenSignals changed) {
-    return new AttemptHistory(past, logs, approvals, inputs, faults, changed);
+    return new AttemptHistory(past, logs, approvals, inputs, faults, changed, undoKeys);
+  }
+
+  public AttemptHistory withUndoKey(String step, String key) {
+    SortedMap<String, String> more = new TreeMap<>(undoKeys);
+    more.put(step, key);
+    return new AttemptHistory(past, logs, approvals, inputs, faults, taken, more);
   }
 
   /** Returns whether no attempt has ended, and no wait has got an answer or a signal. */
@@ -80,6 +103,9 @@ public record AttemptHistory(
     }
     for (ConditionFault fault : faults) {
       bytes += fault.bytes();
+    }
+    for (Map.Entry<String, String> key : undoKeys.entrySet()) {
+      bytes += KEY_OVERHEAD + key.getKey().length() + key.getValue().length();
     }
     return bytes;
   }

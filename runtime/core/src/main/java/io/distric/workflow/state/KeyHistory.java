@@ -79,8 +79,7 @@ public record KeyHistory(
     }
   }
 
-  private static <T> void write(
-      WireWriter out, Map<String, T> map, BiConsumer<WireWriter, T> value) {
+  static <T> void write(WireWriter out, Map<String, T> map, BiConsumer<WireWriter, T> value) {
     out.varint(map.size());
     map.forEach(
         (key, each) -> {
@@ -100,7 +99,7 @@ public record KeyHistory(
         : NONE;
   }
 
-  private static <T> SortedMap<String, T> read(WireReader in, Supplier<T> value) {
+  static <T> SortedMap<String, T> read(WireReader in, Supplier<T> value) {
     SortedMap<String, T> map = new TreeMap<>();
     in.list(2, () -> Map.entry(in.text(), value.get()))
         .forEach(entry -> map.put(entry.getKey(), entry.getValue()));

@@ -8,7 +8,9 @@ import io.distric.codec.WireReader;
 import io.distric.codec.WireWriter;
 import io.distric.workflow.plan.WorkflowPlan;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.SortedMap;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -38,6 +40,9 @@ final class NestedCodec {
 
   /** Added to the number of past attempts if {@link TakenSignals} follow. */
   private static final int TAKEN = 2 * FAULTS;
+
+  /** Added to the number of past attempts if the keys of undo tasks follow. */
+  private static final int UNDO_KEYS = 2 * TAKEN;
 
   /** Precedes the id of a signal, which follows its roles. No role is empty. */
   private static final String SIGNAL_ID = "\n\n";
@@ -117,7 +122,8 @@ final class NestedCodec {
     int taken = attempts.taken().isEmpty() ? 0 : TAKEN;
     int faults = attempts.faults().isEmpty() ? 0 : FAULTS;
     int parts = (extended ? EXTENDED : 0) + (approvals ? APPROVALS : 0) + inputs + faults + taken;
-    out.varint(attempts.past().size() + parts);
+    int undoKeys = attempts.undoKeys().isEmpty() ? 0 : UNDO_KEYS;
+    out.varint(attempts.past().size() + parts + undoKeys);
     for (PastAttempt past : attempts.past()) {
       out.text(past.step());
       out.varint(past.attempt());
@@ -145,11 +151,15 @@ final class NestedCodec {
     if (taken > 0) {
       attempts.taken().writeTo(out);
     }
+    if (undoKeys > 0) {
+      KeyHistory.write(out, attempts.undoKeys(), WireWriter::text);
+    }
   }
 
   static AttemptHistory readAttempts(WireReader in) {
     int head =
-        in.varintIn(0, TAKEN + FAULTS + INPUTS + APPROVALS + EXTENDED + PastAttempt.KEPT_MAX);
+        in.varintIn(
+            0, UNDO_KEYS + TAKEN + FAULTS + INPUTS + APPROVALS + EXTENDED + PastAttempt.KEPT_MAX);
     int count = head % APPROVALS;
     List<PastAttempt> past = new ArrayList<>();
     for (int left = count % EXTENDED; left > 0; left--) {
@@ -167,10 +177,12 @@ final class NestedCodec {
         head % INPUTS < APPROVALS ? ApprovalHistory.NONE : ApprovalHistory.readFrom(in);
     SentInputs inputs = head % FAULTS < INPUTS ? SentInputs.NONE : SentInputs.readFrom(in);
     List<ConditionFault> faults = head % TAKEN < FAULTS ? List.of() : ConditionFault.read(in);
-    TakenSignals taken = head < TAKEN ? TakenSignals.NONE : TakenSignals.readFrom(in);
+    TakenSignals taken = head % UNDO_KEYS < TAKEN ? TakenSignals.NONE : TakenSignals.readFrom(in);
+    SortedMap<String, String> undoKeys =
+        head < UNDO_KEYS ? Collections.emptySortedMap() : KeyHistory.read(in, in::text);
     return head == 0
         ? AttemptHistory.NONE
-        : new AttemptHistory(List.copyOf(past), logs, approvals, inputs, faults, taken);
+        : new AttemptHistory(List.copyOf(past), logs, approvals, inputs, faults, taken, undoKeys);
   }
 
   /**

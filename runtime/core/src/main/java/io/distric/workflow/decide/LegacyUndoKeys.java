@@ -1,0 +1,145 @@
+package io.distric.workflow.decide;
+
+import io.distric.command.EngineFeature;
+import io.distric.workflow.plan.PlanNode;
+import io.distric.workflow.plan.PlanNode.Part;
+import io.distric.workflow.state.DeadLetters;
+import io.distric.workflow.state.EngineState;
+import io.distric.workflow.state.InstanceHeader;
+import io.distric.workflow.state.InstanceState;
+import io.distric.workflow.state.InstanceTable;
+import io.distric.workflow.state.NestedRuns;
+import io.distric.workflow.state.StoppedRun;
+import io.distric.workflow.state.StoppedRuns;
+import io.distric.workflow.state.TaskState;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.UUID;
+
+/**
+ * Stores the keys of the undo tasks in an instance without a record. Such an instance runs each
+ * undo task for one effect only, so all later attempts use the stored key.
+ *
+ * <p>Attempts below {@link EngineFeature#EFFECT_RECORD} have stored nothing. Their keys are
+ * computed once more, before a retry or a move can change what they follow from. Used once.
+ */
+final class LegacyUndoKeys {
+
+  private final NestedStarts starts;
+
+  /** Has the instances from which expressions read, also those that have ended. */
+  private final Decision reading;
+
+  /** Number of keys that were added. */
+  private int added;
+
+  private LegacyUndoKeys(EngineState state, EntryContext context) {
+    this.starts = new NestedStarts(state);
+    this.reading = new Decision(context, new InstanceTable(), 0);
+  }
+
+  /** Stores the key of an undo task that is about to start an attempt, unless it has one. */
+  static void beforeAttempt(InstanceDraft instance, PlanNode node) {
+    if (instance.effects == null
+        && lacksKey(instance, node)
+        && instance.context.has(EngineFeature.EFFECT_RECORD)) {
+      String key =
+          wasSent(instance.task(node.ordinal()))
+              ? LegacyKeys.ofSentUndo(instance, node)
+              : LegacyKeys.of(instance, node);
+      instance.attempts = instance.attempts.withUndoKey(node.id(), key);
+    }
+  }
+
+  /** Stores the missing keys of an instance and its nested ones, before a retry or a move. */
+  static void beforeRepair(Decision decision, EngineState state, UUID id) {
+    InstanceState open = state.instances.get(id);
+    InstanceState instance = open == null ? state.deadLetters.get(id) : open;
+    if (instance == null || instance.effects != null || instance.header.nesting != null) {
+      return;
+    }
+    LegacyUndoKeys keys = new LegacyUndoKeys(state, decision.context);
+    if (open == null) {
+      InstanceState after = keys.withKeys(instance, true);
+      if (keys.added > 0) {
+        decision.change(state.deadLetters, new DeadLetters.Replaced(after));
+      }
+      return;
+    }
+    for (InstanceState member : MovedFamily.of(open, state.instances)) {
+      int addedBefore = keys.added;
+      InstanceState after = keys.withKeys(member, false);
+      if (keys.added > addedBefore) {
+        decision.drafts.add(new InstanceDraft(decision, after, member));
+      }
+    }
+  }
+
+  private InstanceState withKeys(InstanceState instance, boolean ended) {
+    reading.instances.put(instance);
+    InstanceDraft old = new InstanceDraft(reading, instance);
+    if (ended && instance.error != null) {
+      // The undo tasks have read the failure that started the compensation.
+      old.error = LegacyResets.cause(instance);
+      old.failedTask = LegacyResets.firstFailed(instance);
+    }
+    InstanceDraft next = new InstanceDraft(reading, instance);
+    for (PlanNode node : old.plan.nodes) {
+      TaskState task = old.tasks[node.ordinal()];
+      NestedRuns runs = task == null ? null : task.runs();
+      if (task != null && runs != null) {
+        next.tasks[node.ordinal()] = task.with(runs.with(withKeys(old, node, runs.stopped())));
+      } else if (task != null
+          && lacksKey(old, node)
+          && wasSent(task)
+          && task.stage() != TaskState.Stage.COMPLETED) {
+        next.attempts = next.attempts.withUndoKey(node.id(), LegacyKeys.ofSentUndo(old, node));
+        added++;
+      }
+    }
+    return next.toState();
+  }
+
+  private StoppedRuns withKeys(InstanceDraft outer, PlanNode node, StoppedRuns before) {
+    StoppedRuns stopped = before;
+    for (int number = 0; number < before.byNumber().size(); number++) {
+      StoppedRun run = before.get(number);
+      InstanceHeader header =
+          run == null ? null : starts.header(outer, node.ordinal(), number, run.id());
+      if (run != null && header != null) {
+        int addedBefore = added;
+        InstanceState after = withKeys(run.toState(header), true);
+        stopped = added > addedBefore ? stopped.with(number, withKeysOf(after, run)) : stopped;
+      }
+    }
+    return stopped;
+  }
+
+  /** The run keeps its own list of steps, which can be that of an earlier version. */
+  private static StoppedRun withKeysOf(InstanceState instance, StoppedRun run) {
+    Map<String, StoppedRun.Step> nested = new TreeMap<>();
+    for (PlanNode node : instance.header.plan.nodes) {
+      if (node.work() instanceof PlanNode.RunNested) {
+        String name = StoppedRun.name(instance.header.plan, node);
+        nested.put(name, new StoppedRun.Step(name, instance.tasks[node.ordinal()]));
+      }
+    }
+    return new StoppedRun(
+        run.id(),
+        run.steps().stream().map(step -> nested.getOrDefault(step.name(), step)).toList(),
+        run.signals(),
+        instance.attempts,
+        run.cause(),
+        run.undoFailure(),
+        run.flags());
+  }
+
+  private static boolean lacksKey(InstanceDraft instance, PlanNode node) {
+    return node.part() == Part.UNDO && !instance.attempts.undoKeys().containsKey(node.id());
+  }
+
+  /** The number of attempts does not tell this, because a move can pass it on to another task. */
+  private static boolean wasSent(TaskState task) {
+    return task.worker() != null;
+  }
+}
