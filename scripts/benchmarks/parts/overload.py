@@ -78,9 +78,10 @@ class Sample:
 def operator_millis(port: int, seconds: float) -> float:
     """Changes a rule, and then asks for health and status. Returns the longest time."""
     rule = f'{{"id": "edited", "when": {{"expr": "amount == -{time.time_ns()}"}}}}'
+    # /health/ready would fail for a moment when a new cluster balances its leaders.
     requests = itertools.chain(
         [("PUT", "/api/v1/rules/edited", rule.encode())],
-        itertools.cycle([("GET", "/health/ready", None), ("GET", "/api/v1/cluster/status", None)]),
+        itertools.cycle([("GET", "/health/live", None), ("GET", "/api/v1/cluster/status", None)]),
     )
     going_on = loads.for_seconds(seconds - OPERATOR_PAUSE_SECONDS)
     longest = 0.0

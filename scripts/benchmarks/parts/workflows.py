@@ -2,6 +2,7 @@
 
 import time
 from collections.abc import Callable
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack
 
 from benchmarks import BenchmarkError, catalogs, loads, nodes, restate, web
@@ -40,6 +41,18 @@ def in_turns(run: Run, floods: list[loads.Flood]) -> list[list[loads.Turn]]:
     return turns
 
 
+def compare(run: Run, ours: loads.Flood, theirs: loads.Flood) -> None:
+    """Runs both at once. In turns, the machine's speed would vary more than releases differ."""
+    ours.resume()
+    theirs.resume()
+    with ThreadPoolExecutor(2) as pool:
+        pairs = [list(pool.map(lambda it: it.turn(6), (ours, theirs))) for _ in run.turns(7)]
+    rates = (100 * one.rate / other.rate for one, other in pairs)
+    costs = (100 * one.micros("n1") / other.micros("n1") for one, other in pairs)
+    print(f"  rate compared with the baseline: {Figure.of(rates, '%')}")
+    print(f"  CPU time of the server compared with the baseline: {Figure.of(costs, '%')}")
+
+
 def measure_distric(run: Run) -> None:
     messages = catalogs.three_task_messages(run)
     with ExitStack() as clusters, ExitStack() as generators:
@@ -53,17 +66,14 @@ def measure_distric(run: Run) -> None:
             return cluster, flood
 
         started = [warm(product) for product in (run.product, run.options.baseline) if product]
-        ours, *others = in_turns(run, [flood for _, flood in started])
+        floods = [flood for _, flood in started]
+        [ours] = in_turns(run, floods[:1])
+        if run.options.baseline:
+            compare(run, *floods)
         generators.close()
         run.record("rate", (turn.rate for turn in ours), "/s")
         run.record("server_cpu", (turn.micros("n1") for turn in ours), "µs")
         run.record("worker_cpu", (turn.micros("w1") for turn in ours), "µs")
-        for theirs in others:
-            ratios = (one.rate / other.rate for one, other in zip(ours, theirs, strict=True))
-            print(f"  baseline: {Figure.of((turn.rate for turn in theirs), '/s')}")
-            print(
-                f"  rate compared with the baseline: {Figure.of((100 * it for it in ratios), '%')}"
-            )
         record_times(run, "result", started[0][0].first.port, run_workflow)
 
 
