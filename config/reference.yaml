@@ -101,9 +101,9 @@ ingest:
   # What happens to messages that violate their schema. `flag`: their receipts list the violations,
   # and rules can test `is_valid()`; `strict`: they are refused; `off`: messages are not checked.
   validation: flag
-  # If more than 4096 messages of an event loop are without a reply, and the oldest one has waited
-  # for this time, further ones get status 429. Until the overload ends, the limit for messages
-  # without a reply is the number that the event loop answers in 250 ms, but never less than 4096.
+  # How long a message should wait for its reply at most. If more than 4096 messages of an event
+  # loop are without a reply, and they would wait longer, the excess gets status 429. Raise it if
+  # replies take more than 400 ms even without load.
   queueAgeMax: 1s
   # Priorities of clients, from 0 to 9. With `reports=2,*=6`, the client `reports` has priority 2,
   # and all others have 6. Empty: all have 9. A client with priority `p` gets status 429 when `10 *

@@ -30,10 +30,9 @@ import java.time.Duration;
  * @param validation what happens to messages that violate their schema. {@code flag}: their
  *     receipts list the violations, and rules can test {@code is_valid()}; {@code strict}: they are
  *     refused; {@code off}: messages are not checked
- * @param queueAgeMax if more than 4096 messages of an event loop are without a reply, and the
- *     oldest one has waited for this time, further ones get status 429. Until the overload ends,
- *     the limit for messages without a reply is the number that the event loop answers in 250 ms,
- *     but never less than 4096
+ * @param queueAgeMax how long a message should wait for its reply at most. If more than 4096
+ *     messages of an event loop are without a reply, and they would wait longer, the excess gets
+ *     status 429. Raise it if replies take more than 400 ms even without load
  * @param priorities priorities of clients, from 0 to 9. With {@code reports=2,*=6}, the client
  *     {@code reports} has priority 2, and all others have 6. Empty: all have 9. A client with
  *     priority {@code p} gets status 429 when {@code 10 * (p + 1)} percent of a limit of the node

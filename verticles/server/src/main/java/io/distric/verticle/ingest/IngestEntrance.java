@@ -11,6 +11,7 @@ import io.distric.verticle.ingest.batch.IngestParts;
 import io.distric.verticle.ingest.batch.MessageBatcher;
 import io.distric.verticle.ingest.batch.PendingTable;
 import io.distric.verticle.ingest.batch.ResultWaits;
+import io.distric.verticle.ingest.batch.WaitingRoom;
 import io.distric.verticle.ingest.http.Explanations;
 import io.distric.verticle.ingest.http.FastPath;
 import io.distric.verticle.ingest.http.MessageResource;
@@ -60,6 +61,7 @@ public final class IngestEntrance implements Entrance {
             vertx.eventBus(),
             address,
             pending,
+            new WaitingRoom(config.ingest(), pending, meters),
             setup.evaluators(),
             replies -> pending.reply(replies, meters),
             config.evaluate().slice().toNanos(),

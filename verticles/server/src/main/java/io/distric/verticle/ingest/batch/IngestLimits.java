@@ -84,8 +84,9 @@ public final class IngestLimits {
    * refused.
    */
   public long delayAfterRefusal() {
+    long now = clock.getAsLong();
     return use().percent >= priorities.percent("*")
-        ? pace.delayNanos(pending.limit().answeredPerSecond(), clock.getAsLong())
+        ? pace.delayNanos(pending.limit().answeredPerSecond(now), now)
         : 0;
   }
 
@@ -113,7 +114,7 @@ public final class IngestLimits {
   private Use use() {
     Use use = measure();
     if (use.percent >= ALL) {
-      pending.limit().reached();
+      pending.limit().reached(pending.size(), clock.getAsLong());
     }
     return use;
   }
@@ -121,14 +122,17 @@ public final class IngestLimits {
   private Use measure() {
     long now = clock.getAsLong();
     int size = pending.size();
-    int max = pending.limit().messages(now);
+    int max = config.inflightMax();
+    if (pending.limit().isOverloaded(now)) {
+      max = Math.min(max, pending.limit().messagesInOverload(config.queueAgeMax(), now));
+    }
     // During an overload, OverloadLimit allows fewer messages than ingest.inflightMax, so that they
     // do not wait for too long. Errors and metrics then name ingest.queueAgeMax as the limit.
     boolean overloaded = max < config.inflightMax();
     Use use =
         new Use(overloaded ? MessageLimit.QUEUE_AGE : MessageLimit.INFLIGHT, 100L * size / max);
     // The age matters only if many messages wait: clients can send large batches.
-    if (size > OverloadLimit.MESSAGES_MIN) {
+    if (size > OverloadLimit.BURST_MAX) {
       long age = 100 * pending.oldestNanos(now) / config.queueAgeMax().toNanos();
       use = age > use.percent ? new Use(MessageLimit.QUEUE_AGE, age) : use;
     }

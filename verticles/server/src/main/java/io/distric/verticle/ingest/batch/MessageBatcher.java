@@ -17,13 +17,15 @@ import io.vertx.core.eventbus.EventBus;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Collects the messages that arrive in one turn of the event loop, and sends them in batches to an
  * evaluator. Batches for an evaluator on the same event loop are small, so that the first clients
- * get their response before all requests are read. Confined to its context.
+ * get their response before all requests are read. While the node has enough work, batches stay in
+ * the {@link WaitingRoom}. Confined to its context.
  */
 public final class MessageBatcher {
 
@@ -42,6 +44,7 @@ public final class MessageBatcher {
   private final EventBus bus;
   private final String address;
   private final PendingTable pending;
+  private final WaitingRoom room;
   private final InstantSource clock = InstantSource.system();
   private final @Nullable Evaluator localEvaluator;
   private final Consumer<ReplyBatch> replies;
@@ -51,6 +54,9 @@ public final class MessageBatcher {
 
   /** Whether a message has arrived in this turn of the event loop. */
   private boolean turn;
+
+  /** Whether a timer is set for the first batch in the room. */
+  private boolean timed;
 
   private int bytes;
 
@@ -73,6 +79,7 @@ public final class MessageBatcher {
       EventBus bus,
       String address,
       PendingTable pending,
+      WaitingRoom room,
       List<? extends Evaluator> evaluators,
       Consumer<ReplyBatch> replies,
       long turnNanosMax,
@@ -81,10 +88,17 @@ public final class MessageBatcher {
     this.bus = bus;
     this.address = address;
     this.pending = pending;
+    this.room = room;
     this.localEvaluator = evaluators.stream().filter(Evaluator::isHere).findFirst().orElse(null);
     this.replies = replies;
     this.turnNanosMax = turnNanosMax;
     this.tracing = tracing;
+    pending.afterReplies(this::advance);
+  }
+
+  /** Returns whether further messages would have to wait, because the node has enough work. */
+  public boolean isBusy() {
+    return room.wouldKeep(0, System.nanoTime());
   }
 
   /** Adds the messages of a body. {@link InboundMessage} describes the parameters. */
@@ -194,11 +208,37 @@ public final class MessageBatcher {
         new ArrayList<>(localEvaluator == null ? Math.max(16, messages.size()) : LOCAL_MESSAGES);
     bytes = 0;
     MessageBatch batch = new MessageBatch(address, stamp, messages);
+    if (room.keeps(batch, System.nanoTime())) {
+      advance();
+    } else {
+      evaluate(batch, small ? turnNanosMax - evaluatedNanos : 0);
+    }
+  }
+
+  private void evaluate(MessageBatch batch, long nanosMax) {
     if (localEvaluator == null) {
       bus.send(Addresses.EVALUATE, batch, Delivery.LOCAL);
+    } else {
+      evaluatedNanos += localEvaluator.take(batch, replies, nanosMax);
+    }
+  }
+
+  /** Lets batches leave the room. */
+  private void advance() {
+    if (room.isEmpty()) {
       return;
     }
-    long nanosMax = small ? turnNanosMax - evaluatedNanos : 0;
-    evaluatedNanos += localEvaluator.take(batch, replies, nanosMax);
+    long now = System.nanoTime();
+    room.advance(now, batch -> evaluate(batch, 0));
+    if (!room.isEmpty() && !timed) {
+      timed = true;
+      long millis = Math.max(0, TimeUnit.NANOSECONDS.toMillis(room.due() - now)) + 1;
+      context.owner().setTimer(millis, this::onTimer);
+    }
+  }
+
+  private void onTimer(long timer) {
+    timed = false;
+    advance();
   }
 }

@@ -1,5 +1,6 @@
 package io.distric.verticle.ingest.batch;
 
+import io.distric.api.Problem;
 import io.distric.api.ProblemCode;
 import io.distric.api.Reply;
 import io.distric.protocol.ReplyBatch;
@@ -44,6 +45,7 @@ public final class PendingTable {
   /** A message for each 10 ms, oldest first, to find out how long the oldest ones wait. */
   private final ArrayDeque<Long> samples = new ArrayDeque<>();
 
+  private Runnable afterReplies = () -> {};
   private long sampledAt;
   private int firstFree = NONE;
   private int slots;
@@ -61,7 +63,7 @@ public final class PendingTable {
   public PendingTable(int capacity, MemoryBudget memory) {
     this.capacity = capacity;
     this.memory = memory;
-    this.limit = new OverloadLimit(capacity, System.nanoTime());
+    this.limit = new OverloadLimit(System.nanoTime());
   }
 
   /** Receives the replies to the messages of a request. */
@@ -85,6 +87,11 @@ public final class PendingTable {
   /** Returns the limit for waiting messages while the server is overloaded. */
   OverloadLimit limit() {
     return limit;
+  }
+
+  /** Sets an action that runs after each batch of replies. */
+  void afterReplies(Runnable action) {
+    afterReplies = action;
   }
 
   public int size() {
@@ -163,6 +170,7 @@ public final class PendingTable {
     try (LogIds _ = LogIds.of(trace)) {
       meters.answered(batch.replies(), since == 0 ? 0 : System.nanoTime() - since);
     }
+    afterReplies.run();
   }
 
   private void expireLost(long nanosMax) {
@@ -178,6 +186,18 @@ public final class PendingTable {
 
   /** Passes on a reply. Ignores it if the message does not wait. */
   public void reply(long correlation, Reply reply) {
+    if (isWaiting(correlation)) {
+      limit.answered();
+      end(correlation, reply);
+    }
+  }
+
+  /** Replies to a message that was not evaluated. It does not count for the rate of replies. */
+  void refuse(long correlation, Problem problem) {
+    end(correlation, problem);
+  }
+
+  private void end(long correlation, Reply reply) {
     int slot = (int) correlation;
     Answer answer = isWaiting(correlation) ? answers[slot] : null;
     if (answer == null) {
@@ -189,7 +209,6 @@ public final class PendingTable {
     firstFree = slot;
     memory.giveBack(lengths[slot] + OVERHEAD);
     size--;
-    limit.answered();
     if (answer instanceof TracedAnswer traced) {
       trace = Tracing.reference(traced.span());
     }

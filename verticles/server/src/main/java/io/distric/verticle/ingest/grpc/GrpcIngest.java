@@ -22,6 +22,7 @@ import io.distric.verticle.ingest.batch.IngestMeters;
 import io.distric.verticle.ingest.batch.MessageBatcher;
 import io.distric.verticle.ingest.batch.MessageBody;
 import io.distric.verticle.ingest.batch.PendingTable;
+import io.distric.verticle.ingest.batch.WaitingRoom;
 import io.distric.verticle.ingest.body.Envelope;
 import io.distric.verticle.ingest.body.MessageHeaders;
 import io.distric.verticle.refusal.GrpcResponses;
@@ -98,6 +99,7 @@ public final class GrpcIngest {
             vertx.eventBus(),
             address,
             pending,
+            new WaitingRoom(config.ingest(), pending, meters),
             // With several evaluators, the event bus distributes the messages among them.
             evaluators.size() == 1 ? evaluators : List.of(),
             replies -> pending.reply(replies, meters),

@@ -61,7 +61,7 @@ final class IngestLimitsTest {
       waiting.add(pending.add((item, reply) -> {}, 0, 2, longAgo));
     }
     Problem refused = limits.refusal("orders", 1);
-    for (long answered : waiting.subList(0, 2)) {
+    for (long answered : waiting.subList(0, 4000)) {
       pending.reply(answered, ProblemCode.OVERLOADED.problem("scripted"));
     }
 

@@ -3,6 +3,7 @@ package io.distric.verticle.ingest.batch;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.distric.access.Client;
+import io.distric.config.NodeConfig;
 import io.distric.protocol.Evaluator;
 import io.distric.protocol.MessageBatch;
 import io.distric.protocol.ReplyBatch;
@@ -12,6 +13,7 @@ import io.distric.verticle.http.Refused;
 import io.distric.verticle.ingest.body.MediaTypes;
 import io.distric.verticle.ingest.body.MessageHeaders;
 import io.distric.verticle.ingest.body.MessageSplitter;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import io.vertx.junit5.VertxExtension;
@@ -39,12 +41,17 @@ final class MessageBatcherTest {
   @BeforeEach
   void open(Vertx vertx) {
     context = vertx.getOrCreateContext();
+    PendingTable pending = new PendingTable(10_000, new MemoryBudget(1 << 20));
     batcher =
         new MessageBatcher(
             context,
             vertx.eventBus(),
             "ingest",
-            new PendingTable(10_000, new MemoryBudget(1 << 20)),
+            pending,
+            new WaitingRoom(
+                NodeConfig.defaults().ingest(),
+                pending,
+                new IngestMeters(new SimpleMeterRegistry())),
             List.of(evaluator),
             replies -> {},
             TURN_NANOS,

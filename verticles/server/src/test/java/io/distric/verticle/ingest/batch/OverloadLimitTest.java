@@ -1,83 +1,66 @@
 package io.distric.verticle.ingest.batch;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 final class OverloadLimitTest {
 
-  private static final long PERIOD = OverloadLimit.PERIOD_NANOS;
-  private static final int MAX = 65_536;
+  private static final long MILLI = 1_000_000;
+  private static final Duration SECOND = Duration.ofSeconds(1);
 
-  private final OverloadLimit limit = new OverloadLimit(MAX, 0);
+  private final OverloadLimit limit = new OverloadLimit(0);
 
   @Test
-  void shouldAllowAllMessagesWithoutOverload() {
+  void shouldAllowTheMessagesThatItAnswersSoon() {
     // given
-    answer(100);
+    for (int milli = 1; milli <= 3_000; milli++) {
+      answer(40);
+      limit.messages(SECOND, milli * MILLI);
+    }
 
     // then
-    assertEquals(MAX, limit.messages(PERIOD));
-    assertEquals(MAX, limit.messages(10 * PERIOD));
+    assertEquals(16_000, limit.messages(SECOND, 3_000 * MILLI), 100);
+    assertEquals(OverloadLimit.BURST_MAX, limit.messagesInOverload(SECOND, 3_000 * MILLI));
+    assertEquals(64_000, limit.messages(Duration.ofSeconds(4), 3_000 * MILLI), 400);
+    assertEquals(OverloadLimit.MESSAGES_MIN, limit.messages(SECOND, 4_000 * MILLI));
   }
 
   @Test
-  void shouldAllowAsManyMessagesAsWereAnsweredWhileItIsReached() {
-    // given
-    answer(10_000);
-    limit.reached();
+  void shouldNotTakeABurstForAnOverload() {
+    // when
+    limit.reached(OverloadLimit.BURST_MAX, 0);
 
     // then
-    assertEquals(MAX, limit.messages(PERIOD - 1));
-    assertEquals(10_000, limit.messages(PERIOD));
+    assertFalse(limit.isOverloaded(0));
+  }
+
+  @Test
+  void shouldEndAnOverloadAfterItsLastRefusal() {
+    // when
+    limit.reached(OverloadLimit.BURST_MAX + 1, 0);
+    limit.reached(OverloadLimit.MESSAGES_MIN, 400 * MILLI);
+
+    // then
+    assertTrue(limit.isOverloaded(899 * MILLI));
+    assertFalse(limit.isOverloaded(900 * MILLI));
+  }
+
+  @Test
+  void shouldEndAnOverloadThatOnlyItsOwnLimitProlongs() {
+    // given
+    limit.reached(OverloadLimit.BURST_MAX + 1, 0);
 
     // when
-    answer(24_000);
-    limit.reached();
+    for (long nanos = 0; nanos <= OverloadLimit.OVERLOAD_NANOS_MAX; nanos += 100 * MILLI) {
+      limit.reached(OverloadLimit.MESSAGES_MIN, nanos);
+    }
 
     // then
-    assertEquals(12_000, limit.messages(3 * PERIOD));
-  }
-
-  @Test
-  void shouldAllowSomeMessagesIfNoneWasAnswered() {
-    // given
-    limit.reached();
-
-    // then
-    assertEquals(OverloadLimit.MESSAGES_MIN, limit.messages(PERIOD));
-  }
-
-  @Test
-  void shouldRiseAfterTheOverload() {
-    // given
-    answer(10_000);
-    limit.reached();
-    limit.messages(PERIOD);
-
-    // then
-    assertEquals(20_000, limit.messages(2 * PERIOD));
-    assertEquals(40_000, limit.messages(3 * PERIOD));
-    assertEquals(MAX, limit.messages(4 * PERIOD));
-  }
-
-  @Test
-  void shouldForgetTheOverloadWhenNoRequestsArrive() {
-    // given
-    answer(10_000);
-    limit.reached();
-
-    // then
-    assertEquals(MAX, limit.messages(4 * PERIOD));
-  }
-
-  @Test
-  void shouldKeepTheHighestLimit() {
-    // given
-    OverloadLimit highest = new OverloadLimit(Integer.MAX_VALUE, 0);
-
-    // then
-    assertEquals(Integer.MAX_VALUE, highest.messages(PERIOD));
+    assertFalse(limit.isOverloaded(OverloadLimit.OVERLOAD_NANOS_MAX));
   }
 
   private void answer(int messages) {
