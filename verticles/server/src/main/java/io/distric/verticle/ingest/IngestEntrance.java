@@ -61,7 +61,7 @@ public final class IngestEntrance implements Entrance {
             vertx.eventBus(),
             address,
             pending,
-            new WaitingRoom(config.ingest(), pending, meters),
+            new WaitingRoom(config, pending, meters),
             setup.evaluators(),
             replies -> pending.reply(replies, meters),
             config.evaluate().slice().toNanos(),

@@ -8,6 +8,7 @@ import io.distric.protocol.InboundMessage;
 import io.distric.protocol.MessageBatch;
 import io.distric.protocol.ReplyBatch;
 import io.distric.tracing.Tracing;
+import io.distric.verticle.ingest.body.EnvelopedMessage;
 import io.distric.verticle.ingest.body.MessageHeaders;
 import io.distric.verticle.ingest.body.MessageSplitter;
 import io.distric.verticle.vertx.Delivery;
@@ -93,7 +94,7 @@ public final class MessageBatcher {
     this.replies = replies;
     this.turnNanosMax = turnNanosMax;
     this.tracing = tracing;
-    pending.afterReplies(this::advance);
+    pending.afterReplies(this::onReplies);
   }
 
   /** Returns whether further messages would have to wait, because the node has enough work. */
@@ -115,6 +116,26 @@ public final class MessageBatcher {
       String id = key == null ? null : key + '#' + item;
       add(answer, item, client, sender, id, headers, bytes, in.offset(item), in.length(item));
     }
+    endRequest();
+  }
+
+  /**
+   * Adds one of the messages of a request. They all stay in one batch, so that an overloaded node
+   * refuses all or none. {@link #endRequest} must follow.
+   */
+  void takePart(
+      PendingTable.Answer answer,
+      int item,
+      Client client,
+      @Nullable String sender,
+      EnvelopedMessage part) {
+    begin();
+    MessageHeaders headers = part.headers();
+    String id = headers.idempotencyKey();
+    add(answer, item, client, sender, id, headers, part.bytes(), part.offset(), part.length());
+  }
+
+  void endRequest() {
     if (localEvaluator != null
         && (arrived.size() >= TURN_MESSAGES_MAX || this.bytes > TURN_BYTES_MAX)) {
       send();
@@ -223,11 +244,15 @@ public final class MessageBatcher {
     }
   }
 
+  private void onReplies() {
+    if (!room.isEmpty()) {
+      room.onReplies(System.nanoTime());
+      advance();
+    }
+  }
+
   /** Lets batches leave the room. */
   private void advance() {
-    if (room.isEmpty()) {
-      return;
-    }
     long now = System.nanoTime();
     room.advance(now, batch -> evaluate(batch, 0));
     if (!room.isEmpty() && !timed) {

@@ -188,19 +188,13 @@ public record MessageBody(
       PendingTable.Answer answer,
       Client client,
       @Nullable String sender) {
-    for (int i = 0; i < events.size(); i++) {
-      int item = i;
+    for (int item = 0; item < events.size(); item++) {
       try {
-        EnvelopedMessage event = CloudEvent.read(bytes, events.offset(i), events.length(i));
+        EnvelopedMessage event = CloudEvent.read(bytes, events.offset(item), events.length(item));
         Refused.ifPresent(event.headers().problem());
-        batcher.take(
-            (only, reply) -> answer.reply(item, reply),
-            client,
-            sender,
-            event.headers().withDefaultTrace(headers.trace()),
-            event.bytes(),
-            event.offset(),
-            event.length());
+        MessageHeaders own = event.headers().withDefaultTrace(headers.trace());
+        var traced = new EnvelopedMessage(own, event.bytes(), event.offset(), event.length());
+        batcher.takePart(answer, item, client, sender, traced);
       } catch (Refused e) {
         answer.reply(item, e.problem());
       } catch (IOException e) {
@@ -210,6 +204,7 @@ public record MessageBody(
                 "the event is not valid JSON: " + Envelope.fault(e)));
       }
     }
+    batcher.endRequest();
   }
 
   private static MessageBody several(

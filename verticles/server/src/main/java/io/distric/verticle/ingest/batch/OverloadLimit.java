@@ -60,7 +60,7 @@ final class OverloadLimit {
     return rate;
   }
 
-  /** Returns how many messages may be in work: as many as the server can answer soon. */
+  /** Returns how many messages the server can answer soon. */
   int messages(Duration queueAgeMax, long nanos) {
     double seconds = WORK_SHARE * queueAgeMax.toMillis() / 1000;
     return Math.max(MESSAGES_MIN, (int) (answeredPerSecond(nanos) * seconds));

@@ -2,14 +2,14 @@ package io.distric.verticle.ingest.batch;
 
 import io.distric.api.Problem;
 import io.distric.api.ProblemCode;
-import io.distric.config.IngestConfig;
+import io.distric.config.ClientPriorities;
+import io.distric.config.NodeConfig;
 import io.distric.protocol.InboundMessage;
 import io.distric.protocol.MessageBatch;
 import io.distric.telemetry.MessageLimit;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.List;
 import java.util.function.Consumer;
 
 /**
@@ -23,10 +23,15 @@ public final class WaitingRoom {
       ProblemCode.OVERLOADED.retry(
           "the node is overloaded: it could not answer within ingest.queueAgeMax; try again", 1);
 
-  /** A batch stays for at most {@code ingest.queueAgeMax} divided by this number. */
+  /** While replies arrive, a batch stays for {@code ingest.queueAgeMax} divided by this number. */
   private static final int STAY_DIVISOR = 3;
 
   private final Duration queueAgeMax;
+  private final long stayNanosMax;
+
+  /** If clients have priorities, only these decide who is refused. */
+  private final boolean isUsed;
+
   private final PendingTable pending;
   private final IngestMeters meters;
   private final Deque<Waiting> queue = new ArrayDeque<>();
@@ -36,14 +41,26 @@ public final class WaitingRoom {
   private int lastPassed;
 
   /** A batch, and the time at which it has to leave. */
-  private record Waiting(MessageBatch batch, long due) {
+  private static final class Waiting {
+    private final MessageBatch batch;
+    private long due;
+    private boolean sawReplies;
+
+    Waiting(MessageBatch batch, long due) {
+      this.batch = batch;
+      this.due = due;
+    }
+
     int size() {
       return batch.messages().size();
     }
   }
 
-  public WaitingRoom(IngestConfig config, PendingTable pending, IngestMeters meters) {
-    this.queueAgeMax = config.queueAgeMax();
+  public WaitingRoom(NodeConfig config, PendingTable pending, IngestMeters meters) {
+    this.queueAgeMax = config.ingest().queueAgeMax();
+    this.stayNanosMax =
+        Math.min(queueAgeMax.toNanos(), config.coordinate().proposalTimeout().toNanos());
+    this.isUsed = new ClientPriorities(config.ingest()).areEqual();
     this.pending = pending;
     this.meters = meters;
   }
@@ -63,7 +80,7 @@ public final class WaitingRoom {
    * @param counted number of its messages that are already in the {@link PendingTable}
    */
   boolean wouldKeep(int counted, long nanos) {
-    return !isEmpty() || hasEnoughWork(pending.size() - counted, nanos);
+    return isUsed && (!isEmpty() || hasEnoughWork(pending.size() - counted, nanos));
   }
 
   /** Returns true if a batch stays in this room, and false if it can go to the evaluator. */
@@ -73,61 +90,59 @@ public final class WaitingRoom {
       lastPassed = size;
       return false;
     }
-    queue.add(new Waiting(batch, nanos + queueAgeMax.toNanos() / STAY_DIVISOR));
+    queue.add(new Waiting(batch, nanos + stayNanosMax));
     messages += size;
     return true;
   }
 
-  /** Passes on batches until the node has enough work. Empties the room if its time is over. */
+  /** The short stay of a batch begins with the next replies, because a pause is no overload. */
+  void onReplies(long nanos) {
+    long due = nanos + queueAgeMax.toNanos() / STAY_DIVISOR;
+    for (Waiting waiting : queue.reversed()) {
+      if (waiting.sawReplies) {
+        return;
+      }
+      waiting.sawReplies = true;
+      waiting.due += Math.min(0, due - waiting.due);
+    }
+  }
+
+  /**
+   * Passes on batches until the node has enough work. A batch whose time is over is refused, unless
+   * only a few messages wait behind it.
+   */
   void advance(long nanos, Consumer<MessageBatch> evaluator) {
-    while (!isEmpty() && !hasEnoughWork(pending.size() - messages, nanos)) {
-      pass(evaluator);
-    }
-    if (isEmpty() || nanos - due() < 0) {
-      return;
-    }
-    if (isOverload(nanos)) {
-      refuseAll(nanos);
-    } else {
-      while (!isEmpty()) {
-        pass(evaluator);
+    while (!isEmpty()) {
+      boolean isBusy = hasEnoughWork(pending.size() - messages, nanos);
+      if (isBusy && nanos - due() < 0) {
+        return;
+      }
+      Waiting first = queue.remove();
+      messages -= first.size();
+      if (isBusy && (messages > OverloadLimit.MESSAGES_MIN || limit().isOverloaded(nanos))) {
+        refuse(first, nanos);
+      } else {
+        lastPassed = first.size();
+        evaluator.accept(first.batch);
       }
     }
   }
 
   /** One large batch is not enough, because it uses the stages of the node one after the other. */
   private boolean hasEnoughWork(int inWork, long nanos) {
-    return inWork >= limit(nanos) && inWork > lastPassed;
+    return inWork >= Math.max(OverloadLimit.BURST_MAX, limit().messages(queueAgeMax, nanos))
+        && inWork > lastPassed;
   }
 
-  /** Few messages that wait for a large batch, or one batch that waits alone, are no overload. */
-  private boolean isOverload(long nanos) {
-    int behindFirst = messages - queue.element().size();
-    return pending.size() > OverloadLimit.BURST_MAX && behindFirst > limit(nanos);
+  private OverloadLimit limit() {
+    return pending.limit();
   }
 
-  private int limit(long nanos) {
-    return pending.limit().messages(queueAgeMax, nanos);
-  }
-
-  private void pass(Consumer<MessageBatch> evaluator) {
-    Waiting first = queue.remove();
-    messages -= first.size();
-    lastPassed = first.size();
-    evaluator.accept(first.batch);
-  }
-
-  private void refuseAll(long nanos) {
-    pending.limit().reached(pending.size(), nanos);
-    meters.shed(MessageLimit.QUEUE_AGE, messages);
-    // A reply can make its client send the next messages.
-    List<Waiting> refused = List.copyOf(queue);
-    queue.clear();
-    messages = 0;
-    for (Waiting waiting : refused) {
-      for (InboundMessage message : waiting.batch.messages()) {
-        pending.refuse(message.correlation(), WAITED_TOO_LONG);
-      }
+  private void refuse(Waiting waiting, long nanos) {
+    limit().reached(pending.size(), nanos);
+    meters.shed(MessageLimit.QUEUE_AGE, waiting.size());
+    for (InboundMessage message : waiting.batch.messages()) {
+      pending.refuse(message.correlation(), WAITED_TOO_LONG);
     }
   }
 }

@@ -99,7 +99,7 @@ public final class GrpcIngest {
             vertx.eventBus(),
             address,
             pending,
-            new WaitingRoom(config.ingest(), pending, meters),
+            new WaitingRoom(config, pending, meters),
             // With several evaluators, the event bus distributes the messages among them.
             evaluators.size() == 1 ? evaluators : List.of(),
             replies -> pending.reply(replies, meters),

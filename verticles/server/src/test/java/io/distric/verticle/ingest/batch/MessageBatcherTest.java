@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -35,13 +36,13 @@ final class MessageBatcherTest {
   private static final MessageHeaders NO_HEADERS = MessageHeaders.of(null, null, null, null);
 
   private final Slow evaluator = new Slow();
+  private final PendingTable pending = new PendingTable(100_000, new MemoryBudget(1 << 30));
   private Context context;
   private MessageBatcher batcher;
 
   @BeforeEach
   void open(Vertx vertx) {
     context = vertx.getOrCreateContext();
-    PendingTable pending = new PendingTable(10_000, new MemoryBudget(1 << 20));
     batcher =
         new MessageBatcher(
             context,
@@ -49,9 +50,7 @@ final class MessageBatcherTest {
             "ingest",
             pending,
             new WaitingRoom(
-                NodeConfig.defaults().ingest(),
-                pending,
-                new IngestMeters(new SimpleMeterRegistry())),
+                NodeConfig.defaults(), pending, new IngestMeters(new SimpleMeterRegistry())),
             List.of(evaluator),
             replies -> {},
             TURN_NANOS,
@@ -104,6 +103,48 @@ final class MessageBatcherTest {
   void shouldEvaluateManyBytesInLaterTurns(VertxTestContext test) {
     List<Taken> expected = List.of(new Taken(2, 0));
     inOneTurn(test, () -> lines(2, 9000), expected, expected);
+  }
+
+  @Test
+  void shouldKeepTheEventsOfARequestInOneBatch(VertxTestContext test) throws Refused {
+    // given
+    String event =
+        "{\"specversion\":\"1.0\",\"id\":\"1\",\"source\":\"s\",\"type\":\"t\",\"data\":{}}";
+    byte[] bytes = ("[" + event + ("," + event).repeat(39) + "]").getBytes(StandardCharsets.UTF_8);
+    MessageBody body =
+        MessageBody.read(
+            "application/cloudevents-batch+json",
+            null,
+            NO_HEADERS,
+            bytes,
+            bytes.length,
+            NodeConfig.defaults().ingest());
+
+    // then
+    List<Taken> expected = List.of(new Taken(40, 0));
+    Client client = new Client("client", Set.of());
+    inOneTurn(test, () -> body.send(batcher, (_, _) -> {}, client, null), expected, expected);
+  }
+
+  @Test
+  void shouldEmptyTheRoomAlthoughNoReplyArrives(VertxTestContext test) {
+    context.runOnContext(
+        _ -> {
+          // when
+          IntStream.range(0, 4).forEach(_ -> lines(3_000, 1));
+          test.verify(() -> assertEquals(2, evaluator.taken.size()));
+
+          // then: the other two are refused
+          context
+              .owner()
+              .setPeriodic(
+                  10,
+                  _ -> {
+                    if (pending.size() == 6_000) {
+                      test.completeNow();
+                    }
+                  });
+        });
   }
 
   /** Runs an action in one turn, and checks the batches during the turn and at its end. */

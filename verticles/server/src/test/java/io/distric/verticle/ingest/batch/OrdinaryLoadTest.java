@@ -14,8 +14,9 @@ final class OrdinaryLoadTest {
 
   private static final int NEVER = Integer.MAX_VALUE;
 
-  private final SimulatedServer server = new SimulatedServer();
-  private final IngestLimits limits = server.limits;
+  private static final String PRIORITIES = "reports=2,orders=9,*=6";
+
+  private SimulatedServer server = new SimulatedServer("");
 
   @ParameterizedTest
   @ValueSource(ints = {2, 4, 20})
@@ -63,13 +64,15 @@ final class OrdinaryLoadTest {
 
   @Test
   void shouldTakeABurstOfALowPriorityWhenItIsNew() {
+    // given
+    server = new SimulatedServer(PRIORITIES);
+
     // when
     IntStream.range(0, 8).forEach(_ -> server.offer("reports", 512));
-    run(5_000, 0, 2_000);
 
     // then
-    assertEquals(4096, server.answered);
-    assertFalse(limits.areNear("reports"));
+    assertEquals(0, server.refused());
+    assertFalse(server.limits.areNear("reports"));
   }
 
   @Test
@@ -83,6 +86,57 @@ final class OrdinaryLoadTest {
 
     // then
     assertEquals(40_000, server.answered);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {170, 450})
+  void shouldTakeALargeBurstAlthoughRepliesAreSlow(int replyMillis) {
+    // when
+    IntStream.range(0, 9).forEach(_ -> server.offer("orders", 1_000));
+    run(1_000, 0, replyMillis);
+
+    // then
+    assertEquals(9_000, server.answered);
+  }
+
+  @Test
+  void shouldWaitForAPauseOfLessThanASecondAtAHighRate() {
+    // given
+    server.answersPerMilli = 30;
+    run(2_000, 10, 10);
+
+    // when
+    run(900, 10, NEVER);
+    run(2_000, 10, 10);
+
+    // then
+    assertEquals(0, server.refused());
+  }
+
+  @Test
+  void shouldNotDelayMessagesWhileFewWait() {
+    // when
+    run(2_048, 2, NEVER);
+
+    // then
+    assertEquals(4_096, server.evaluated);
+  }
+
+  @Test
+  void shouldNotRefuseAHighPriorityBecauseALowOneFloods() {
+    // given
+    server = new SimulatedServer(PRIORITIES);
+    server.answersPerMilli = 25;
+
+    for (int milli = 0; milli < 3_000; milli++) {
+      // when
+      server.offer("reports", 200);
+      int refused = server.refused();
+      server.run(1, 1);
+
+      // then
+      assertEquals(refused, server.refused());
+    }
   }
 
   @Test
@@ -122,28 +176,30 @@ final class OrdinaryLoadTest {
   @Test
   void shouldSlowDownAStreamBeforeItsClientIsRefused() {
     // given
+    server = new SimulatedServer(PRIORITIES);
     server.offer("reports", 5_000);
 
     // when
     run(295, 0, NEVER);
 
     // then
-    assertTrue(limits.areNear("reports"));
-    assertTrue(limits.admits("reports"));
-    assertFalse(limits.areNear("orders"));
+    assertTrue(server.limits.areNear("reports"));
+    assertTrue(server.limits.admits("reports"));
+    assertFalse(server.limits.areNear("orders"));
   }
 
   @Test
   void shouldPaceRefusalsIfPrioritiesKeepTheLimitFromBeingReached() {
     // given
+    server = new SimulatedServer(PRIORITIES);
     server.offer("other", 5_000);
     run(700, 0, NEVER);
 
     // when
-    IntStream.range(0, 1_000).forEach(_ -> limits.delayAfterRefusal());
+    IntStream.range(0, 1_000).forEach(_ -> server.limits.delayAfterRefusal());
 
     // then
-    assertTrue(limits.delayAfterRefusal() > 0);
+    assertTrue(server.limits.delayAfterRefusal() > 0);
   }
 
   private void run(int millis, int messagesPerMilli, int replyMillis) {

@@ -4,7 +4,7 @@ import io.distric.api.ProblemCode;
 import io.distric.api.Reply;
 import io.distric.command.TaggedFields;
 import io.distric.config.ConfigLoader;
-import io.distric.config.IngestConfig;
+import io.distric.config.NodeConfig;
 import io.distric.protocol.InboundMessage;
 import io.distric.protocol.MessageBatch;
 import io.distric.verticle.http.MemoryBudget;
@@ -23,17 +23,12 @@ final class SimulatedServer {
   private static final Reply RECEIPT = ProblemCode.NOT_READY.problem("stands for a receipt");
   private static final long MILLI = TimeUnit.MILLISECONDS.toNanos(1);
 
-  private final IngestConfig config =
-      ConfigLoader.with(Map.of("ingest.priorities", "reports=2,orders=9,*=6")).ingest();
-  private final PendingTable pending =
-      new PendingTable(config.inflightMax(), new MemoryBudget(1 << 30));
-  private final IngestMeters meters = new IngestMeters(new SimpleMeterRegistry());
-  private final WaitingRoom room = new WaitingRoom(config, pending, meters);
+  private final PendingTable pending = new PendingTable(65_536, new MemoryBudget(1 << 30));
+  private final WaitingRoom room;
   private final Deque<InWork> work = new ArrayDeque<>();
   private long now = System.nanoTime();
 
-  final IngestLimits limits =
-      new IngestLimits(config, new RateLimits(0, 1), pending, meters, () -> now);
+  final IngestLimits limits;
 
   /** The node answers at most so many messages in a millisecond. */
   int answersPerMilli = Integer.MAX_VALUE;
@@ -50,6 +45,13 @@ final class SimulatedServer {
 
   private record InWork(long correlation, long since) {}
 
+  SimulatedServer(String priorities) {
+    NodeConfig config = ConfigLoader.with(Map.of("ingest.priorities", priorities));
+    IngestMeters meters = new IngestMeters(new SimpleMeterRegistry());
+    room = new WaitingRoom(config, pending, meters);
+    limits = new IngestLimits(config.ingest(), new RateLimits(0, 1), pending, meters, () -> now);
+  }
+
   int refused() {
     return refusedAtOnce + refusedLater;
   }
@@ -60,6 +62,7 @@ final class SimulatedServer {
       now += MILLI;
       for (int i = 0; i < answersPerMilli && isReplyDue(); i++) {
         pending.reply(work.remove().correlation, RECEIPT);
+        room.onReplies(now);
       }
       room.advance(now, this::evaluate);
       if (messagesPerMilli > 0) {

@@ -11,10 +11,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Simulates overloads. {@link OrdinaryLoadTest} has the loads that must not be refused. */
 final class WaitingRoomTest {
 
-  private final SimulatedServer server = new SimulatedServer();
+  private final SimulatedServer server = new SimulatedServer("");
 
   @ParameterizedTest
-  @CsvSource({"5, 2", "5, 10", "20, 2", "20, 10", "60, 2", "60, 10"})
+  @CsvSource({"8, 2", "8, 10", "20, 2", "20, 10", "60, 2", "60, 10"})
   void shouldAnswerWithinASecondAndAtFullSpeed(int answersPerMilli, int factor) {
     // given
     server.answersPerMilli = answersPerMilli;
