@@ -2,6 +2,7 @@
 
 import time
 from collections.abc import Sequence
+from pathlib import Path
 
 from benchmarks import ROOT, catalogs
 from benchmarks.nodes import Layout
@@ -9,12 +10,15 @@ from benchmarks.product import Product
 from benchmarks.results import Figure
 from benchmarks.run import Part, Run
 
-SHOP = str(ROOT / "examples/shop/catalog")
+SHOP = "examples/shop/catalog"
 
 
 def seconds(product: Product, arguments: Sequence[str]) -> float:
+    """Another release gets its own shop, because it may not know the words of this one."""
+    own = Path(product.words[0]).parent / SHOP
+    shop = own if own.is_dir() else ROOT / SHOP
     began = time.monotonic()
-    product.output(*arguments)
+    product.output(*(shop if it == SHOP else it for it in arguments))
     return time.monotonic() - began
 
 

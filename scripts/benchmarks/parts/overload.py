@@ -131,9 +131,10 @@ def record(run: Run, name: str, peaks: Sequence[Sample], flood: Sample) -> None:
 
 def measure_warm(run: Run, name: str, layout: Layout, warmup: float) -> None:
     with run.start(layout) as cluster:
-        term = cluster.workflow_log()["term"]
         for load in LOADS.values():
             sample(run, cluster, load, 0, warmup)
+        # A new cluster balances its leaders during the warm-up.
+        term = cluster.workflow_log()["term"]
         if len(cluster.nodes) == 1:
             # Otherwise the load generator would take more and more CPU time from the node.
             cluster.first.process.pin(min(os.sched_getaffinity(0)))
