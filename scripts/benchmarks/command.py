@@ -22,7 +22,7 @@ WORK = ROOT / "target/benchmark"
 DESCRIPTION = """\
 Measures DistriC on this machine, and writes the figures into README.md and
 docs/internals/benchmarks.md.
-Without a name, all parts except availability run, which takes about 85 minutes.
+Without a name, all parts except availability run, which takes about 95 minutes.
 Exits with 1 if a part fails or a goal is missed; the other parts still run.
 
 Run it on a quiet machine with Linux, Maven and Node.js. Logs are in target/benchmark,
