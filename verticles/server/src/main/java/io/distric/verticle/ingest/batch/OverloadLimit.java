@@ -20,8 +20,8 @@ final class OverloadLimit {
   static final long QUIET_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
   /**
-   * An overload has to begin anew after this time. If replies are slow for another reason, the
-   * limit lowers their rate, and its own refusals would otherwise keep it in force.
+   * An overload lasts at most this long. If replies are slow for another reason, the limit lowers
+   * their rate, and its own refusals would otherwise keep it in force.
    */
   static final long OVERLOAD_NANOS_MAX = TimeUnit.SECONDS.toNanos(10);
 
