@@ -35,6 +35,7 @@ public final class BatchRefusal {
   public static @Nullable Problem of(@Nullable Reply[] replies) {
     Problem first = null;
     Problem again = null;
+    boolean hasBadEvent = false;
     for (Reply reply : replies) {
       switch (reply) {
         case Receipt _ -> {
@@ -45,6 +46,8 @@ public final class BatchRefusal {
           if (problem.retryAfterSeconds() > 0) {
             // Prefers a message that may have been accepted, because the client has to know that.
             again = again == null || problem.outcomeUnknown() ? problem : again;
+          } else if (problem.code().equals(ProblemCode.BAD_ENVELOPE.code())) {
+            hasBadEvent = true;
           } else if (!UNREADABLE.contains(problem.code())) {
             return null;
           }
@@ -54,7 +57,8 @@ public final class BatchRefusal {
         }
       }
     }
-    Problem whole = again == null ? first : again;
+    // Invalid CloudEvents get their own results, unless the request has to be sent again.
+    Problem whole = again == null && !hasBadEvent ? first : again;
     return whole == null ? null : ofAll(whole, replies.length);
   }
 

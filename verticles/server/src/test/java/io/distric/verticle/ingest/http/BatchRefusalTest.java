@@ -42,6 +42,20 @@ final class BatchRefusalTest {
   }
 
   @Test
+  void shouldRefuseInvalidEventsOnlyWithOthersThatMustBeSentAgain() {
+    // given
+    Problem invalid = ProblemCode.BAD_ENVELOPE.problem("it has no id");
+    Problem overloaded = ProblemCode.OVERLOADED.retry("it has waited too long", 1);
+
+    // when
+    Problem whole = BatchRefusal.of(new Reply[] {invalid, overloaded});
+
+    // then
+    assertEquals(429, Objects.requireNonNull(whole).status());
+    assertNull(BatchRefusal.of(new Reply[] {invalid, invalid}));
+  }
+
+  @Test
   void shouldRefuseABatchOfInvalidMessages() {
     // given
     Reply unread = ProblemCode.MESSAGE_TOO_LARGE.problem("it is too long");
