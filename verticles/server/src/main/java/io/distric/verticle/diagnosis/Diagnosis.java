@@ -415,7 +415,8 @@ public final class Diagnosis {
           "clients with a low priority are refused first; increase their priority, or add"
               + " coordinators";
       case "ingest.queueAgeMax" ->
-          "the node gets more messages than it can process; send fewer, or add coordinators";
+          "the node gets more messages than it can process, and a refused batch can count as one;"
+              + " send fewer, or see docs/operate/sizing.md";
       case "coordinate.deadLetterBytesMax" ->
           "retry or discard failed instances, see %s, or raise %s"
               .formatted(report.command("dead-letter list"), report.toRaise(limit));
