@@ -151,6 +151,10 @@ final class Flow {
       NestedSteps.failAfterInternalError(instance, ordinal, cause);
       return;
     }
+    if (result == null && task != null && task.stage().status == Status.PENDING) {
+      failedBeforeAttempt(instance, ordinal, cause);
+      return;
+    }
     if (result == null) {
       failed(instance, ordinal, cause);
       return;

@@ -40,6 +40,30 @@ final class FailureBeforeAttemptTest {
   }
 
   @Test
+  void shouldNameNoAttemptIfTheInputIsTooLargeInASecondRun() {
+    // given
+    String flow =
+        """
+        workflow main {
+          task read: t.read
+          task send: t.send { text: "%s" } after read
+          fail stop: "no" after send
+        }
+        """;
+    TestWorld world = new TestWorld(flow.formatted("${read.result.id}".repeat(900)));
+    world.reads.put("read", "{'id':'x'}");
+    world.start("{}");
+    Applied retried = world.rig.apply(new Command.RetryInstance(world.instance(), "read"));
+
+    // when
+    Applied applied =
+        world.rig.complete(EngineRig.only(retried), "{\"id\":\"" + "x".repeat(10_000) + "\"}");
+
+    // then
+    assertEquals(List.of("0 false"), failures(applied, "send"));
+  }
+
+  @Test
   void shouldNameNoAttemptIfTheSecondUndoOfAStepLacksAResult() {
     // given
     String flow =
