@@ -1,6 +1,7 @@
 package io.distric.workflow.decide;
 
 import io.distric.command.EngineFeature;
+import io.distric.command.TaggedFields;
 import io.distric.command.TaggedFields.Field;
 import io.distric.dsl.value.Scope;
 import io.distric.dsl.value.Value;
@@ -8,11 +9,13 @@ import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.state.InstanceHeader;
 import io.distric.workflow.state.InstanceState;
 import io.distric.workflow.state.InstanceState.Phase;
+import io.distric.workflow.state.InstanceTable;
 import io.distric.workflow.state.KeyHistory;
 import io.distric.workflow.state.Lineage;
 import io.distric.workflow.state.TaskState;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -40,20 +43,40 @@ final class LegacyKeys {
   /**
    * Returns the key that an undo task has sent below {@link EngineFeature#EFFECT_RECORD}, see
    * {@link LegacyUndoKeys}.
+   *
+   * @param waits whether its instance has not been opened again since the last retry
    */
-  static String ofSentUndo(InstanceDraft instance, PlanNode node) {
+  static String ofSentUndo(InstanceDraft instance, PlanNode node, boolean waits) {
     String own = IdempotencyKeys.own(instance, node);
     if (own != null) {
       return own;
     }
-    // A retry at such a level has changed the history if it has reset the task since its attempt.
-    KeyHistory history = instance.header.history;
-    boolean sentInFirstRun =
-        instance.task(node.ordinal()).startedAt() == 0
-            && history.first().isEmpty()
-            && history.inputs().isEmpty()
-            && undos(instance, node) == 0;
-    return sentInFirstRun ? place(instance.header, node) : ofEffect(instance, node);
+    boolean retriedSince = waits || instance.task(node.ordinal()).startedAt() == 0;
+    return ofEffect(retriedSince ? withoutLastRetry(instance) : instance, node);
+  }
+
+  /**
+   * Returns a copy for reading, with the history from before the last retry of its undos. That
+   * retry has counted each completed undo of the instance and its outer ones once more.
+   */
+  private static InstanceDraft withoutLastRetry(InstanceDraft instance) {
+    Lineage lineage = Lineage.of(instance.toState(), instance.decision.instances::get);
+    KeyHistory now = instance.header.history;
+    SortedMap<String, Long> undone = new TreeMap<>(now.undone());
+    for (InstanceState each : lineage.instances()) {
+      InstanceDraft draft = new InstanceDraft(instance.decision, each);
+      for (String key : LegacyNestedUndos.keysOfCompletedUndos(draft)) {
+        undone.computeIfPresent(key, (_, count) -> count == 1 ? null : count - 1);
+      }
+    }
+    KeyHistory before =
+        new KeyHistory(now.moved(), undone, now.first(), now.inputs(), now.effects());
+    Decision reading = new Decision(instance.context, new InstanceTable(), 0);
+    for (InstanceState each : lineage.instances().reversed()) {
+      reading.instances.put(
+          each.with(each.header.movedTo(each.header.plan, TaggedFields.NONE, before)));
+    }
+    return new InstanceDraft(reading, Objects.requireNonNull(reading.instances.get(instance.id())));
   }
 
   private static String ofEffect(InstanceDraft instance, PlanNode node) {

@@ -84,13 +84,22 @@ final class LegacyNestedUndos {
    * counts, because its worker can still finish it.
    */
   private static List<String> keysOfUndoneTasks(InstanceDraft ending) {
+    return keysOfUndos(ending, true);
+  }
+
+  /** Returns the keys of the tasks whose undo has completed, and those of their undo tasks. */
+  static List<String> keysOfCompletedUndos(InstanceDraft instance) {
+    return keysOfUndos(instance, false);
+  }
+
+  private static List<String> keysOfUndos(InstanceDraft ending, boolean alsoRunning) {
     List<String> keys = new ArrayList<>(0);
     for (PlanNode node : ending.plan.nodes) {
       if (node.work() instanceof PlanNode.RunTask task && task.undo() >= 0) {
         TaskState undo = ending.tasks[task.undo()];
         if (undo != null
             && (undo.stage() == TaskState.Stage.COMPLETED
-                || undo.stage() == TaskState.Stage.RUNNING)) {
+                || (alsoRunning && undo.stage() == TaskState.Stage.RUNNING))) {
           keys.add(LegacyKeys.place(ending.header, node));
           keys.add(LegacyKeys.place(ending.header, ending.plan.node(task.undo())));
         }

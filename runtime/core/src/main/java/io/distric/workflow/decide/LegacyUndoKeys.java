@@ -45,7 +45,7 @@ final class LegacyUndoKeys {
         && instance.context.has(EngineFeature.EFFECT_RECORD)) {
       String key =
           wasSent(instance.task(node.ordinal()))
-              ? LegacyKeys.ofSentUndo(instance, node)
+              ? LegacyKeys.ofSentUndo(instance, node, false)
               : LegacyKeys.of(instance, node);
       instance.attempts = instance.attempts.withUndoKey(node.id(), key);
     }
@@ -60,7 +60,7 @@ final class LegacyUndoKeys {
     }
     LegacyUndoKeys keys = new LegacyUndoKeys(state, decision.context);
     if (open == null) {
-      InstanceState after = keys.withKeys(instance, true);
+      InstanceState after = keys.withKeys(instance, true, false);
       if (keys.added > 0) {
         decision.change(state.deadLetters, new DeadLetters.Replaced(after));
       }
@@ -68,14 +68,14 @@ final class LegacyUndoKeys {
     }
     for (InstanceState member : MovedFamily.of(open, state.instances)) {
       int addedBefore = keys.added;
-      InstanceState after = keys.withKeys(member, false);
+      InstanceState after = keys.withKeys(member, false, false);
       if (keys.added > addedBefore) {
         decision.drafts.add(new InstanceDraft(decision, after, member));
       }
     }
   }
 
-  private InstanceState withKeys(InstanceState instance, boolean ended) {
+  private InstanceState withKeys(InstanceState instance, boolean ended, boolean waits) {
     reading.instances.put(instance);
     InstanceDraft old = new InstanceDraft(reading, instance);
     if (ended && instance.error != null) {
@@ -88,19 +88,22 @@ final class LegacyUndoKeys {
       TaskState task = old.tasks[node.ordinal()];
       NestedRuns runs = task == null ? null : task.runs();
       if (task != null && runs != null) {
-        next.tasks[node.ordinal()] = task.with(runs.with(withKeys(old, node, runs.stopped())));
+        next.tasks[node.ordinal()] = task.with(runs.with(withKeys(old, node, runs, waits)));
       } else if (task != null
           && lacksKey(old, node)
           && wasSent(task)
           && task.stage() != TaskState.Stage.COMPLETED) {
-        next.attempts = next.attempts.withUndoKey(node.id(), LegacyKeys.ofSentUndo(old, node));
+        String key = LegacyKeys.ofSentUndo(old, node, waits);
+        next.attempts = next.attempts.withUndoKey(node.id(), key);
         added++;
       }
     }
     return next.toState();
   }
 
-  private StoppedRuns withKeys(InstanceDraft outer, PlanNode node, StoppedRuns before) {
+  private StoppedRuns withKeys(
+      InstanceDraft outer, PlanNode node, NestedRuns runs, boolean outerWaits) {
+    StoppedRuns before = runs.stopped();
     StoppedRuns stopped = before;
     for (int number = 0; number < before.byNumber().size(); number++) {
       StoppedRun run = before.get(number);
@@ -108,11 +111,17 @@ final class LegacyUndoKeys {
           run == null ? null : starts.header(outer, node.ordinal(), number, run.id());
       if (run != null && header != null) {
         int addedBefore = added;
-        InstanceState after = withKeys(run.toState(header), true);
+        boolean waits = outerWaits || waitsForItsTurn(runs, number, run);
+        InstanceState after = withKeys(run.toState(header), true, waits);
         stopped = added > addedBefore ? stopped.with(number, withKeysOf(after, run)) : stopped;
       }
     }
     return stopped;
+  }
+
+  /** Returns whether a retry has not reached a run yet, to repeat its undos or to continue it. */
+  private static boolean waitsForItsTurn(NestedRuns runs, int number, StoppedRun run) {
+    return run.undoFailure() == null ? number >= runs.next() : number <= runs.stopped().nextUndo();
   }
 
   /** The run keeps its own list of steps, which can be that of an earlier version. */
