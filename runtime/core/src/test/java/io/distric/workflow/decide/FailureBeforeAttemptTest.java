@@ -49,8 +49,9 @@ final class FailureBeforeAttemptTest {
           task send: t.send { text: "%s" } after read
           fail stop: "no" after send
         }
-        """;
-    TestWorld world = new TestWorld(flow.formatted("${read.result.id}".repeat(900)));
+        """
+            .formatted("${read.result.id}".repeat(900));
+    TestWorld world = new TestWorld(flow);
     world.reads.put("read", "{'id':'x'}");
     world.start("{}");
     Applied retried = world.rig.apply(new Command.RetryInstance(world.instance(), "read"));

@@ -116,8 +116,10 @@ final class LegacyUndoKeysTest {
   @CsvSource({"payment, 0", "middle, 0", "payment, 1", "middle, 1"})
   void shouldKeepTheKeyOfAnUndoThatWaitsForItsTurn(String child, int earlierRetries) {
     // given
-    String loop = "foreach each: n in [1, 2] after first with { parallel: 2 } { workflow pay: %s }";
-    String flow = FLOW.formatted(loop.formatted(child), "");
+    String loop =
+        "foreach each: n in [1, 2] after first with { parallel: 2 } { workflow pay: %s }"
+            .formatted(child);
+    String flow = FLOW.formatted(loop, "");
     TestWorld world = waiting(flow);
     world.failing.put("refund 3", "timeout");
     world.advance(1000);
