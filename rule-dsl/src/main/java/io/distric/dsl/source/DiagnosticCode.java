@@ -112,11 +112,11 @@ public enum DiagnosticCode {
   BAD_SELECTION("R377", "labels cannot be combined with key or keep"),
   CONSTANT_KEY("R378", "a key or label is the same for all messages"),
   SHARED_IDEMPOTENCY_KEY("R379", "several effects have one idempotency key"),
-  BAD_DECISION("R365", "invalid columns or rows of a decision"),
-  BAD_CELL("R366", "a cell of a decision is invalid or in doubt"),
-  DECISION_FILE("R367", "the file of a decision cannot be used"),
-  NOT_UNIQUE("R368", "rows of a decision with hit unique overlap"),
-  DECISION_READ("R369", "a decision or model cannot be read in this way"),
+  BAD_DECISION("R365", "invalid columns or rows of a decision table"),
+  BAD_CELL("R366", "a cell of a decision table is invalid or in doubt"),
+  DECISION_FILE("R367", "the file of a decision table cannot be used"),
+  NOT_UNIQUE("R368", "rows of a decision table with hit unique overlap"),
+  DECISION_READ("R369", "a decision table or model cannot be read in this way"),
   BAD_WINDOW("R350", "invalid window"),
   UNKNOWN_WINDOW_VALUE("R351", "the window has no such value"),
   WRONG_WINDOW_KEY("R352", "the key does not fit the window"),
@@ -222,10 +222,10 @@ public enum DiagnosticCode {
   MIXED_TYPES("R709", "rules compare the same field with values of different types"),
   LINT_BUDGET("R710", "not all rules were compared"),
   VALIDITY_UNTESTED("R711", "no rule uses is_valid()"),
-  DECISION_GAP("R712", "a decision has no row for some messages"),
-  ROWS_OVERLAP("R713", "two rows of a decision match the same messages"),
-  ROW_UNREACHED("R714", "a row of a decision is never used"),
-  DECISION_LINT_LIMIT("R715", "not all gaps and overlaps of a decision are shown");
+  DECISION_GAP("R712", "a decision table has no row for some messages"),
+  ROWS_OVERLAP("R713", "two rows of a decision table match the same messages"),
+  ROW_UNREACHED("R714", "a row of a decision table is never used"),
+  DECISION_LINT_LIMIT("R715", "not all gaps and overlaps of a decision table are shown");
 
   private final String code;
   private final String title;

@@ -88,13 +88,13 @@ public final class TaskDescriptions {
     return TaskDescription.of(
             DECISION_EVALUATE,
             TaskDescription.Origin.COORDINATOR,
-            "Evaluates a decision of the catalog.")
-        .required("decision", TEXT, "name of the decision")
+            "Evaluates a decision table of the catalog.")
+        .required("decision", TEXT, "name of the decision table")
         .required(
             "inputs",
             TaskDescription.Shape.MAP,
-            "the fields that the decision reads, in place of a message")
-        .result("value", ANY, "what a rule reads by the name of the decision; can be missing")
+            "the fields that the decision table reads, in place of a message")
+        .result("value", ANY, "what a rule reads by the name of the decision table; can be missing")
         .result("catalog_version", NUMBER, "the version of the catalog that was used");
   }
 
