@@ -20,8 +20,9 @@ import java.util.UUID;
  * Stores the keys of the undo tasks in an instance without a record. Such an instance runs each
  * undo task for one effect only, so all later attempts use the stored key.
  *
- * <p>Attempts below {@link EngineFeature#EFFECT_RECORD} have stored nothing. Their keys are
- * computed once more, before a retry or a move can change what they follow from. Used once.
+ * <p>Attempts below {@link EngineFeature#EFFECT_RECORD} have not stored their keys. This class
+ * computes these keys again from the history and the steps of the instance, before a retry or a
+ * move changes either. An object of this class serves one retry or move.
  */
 final class LegacyUndoKeys {
 
