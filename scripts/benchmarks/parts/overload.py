@@ -52,7 +52,7 @@ LOADS = {
         ("--connections=16", "--pipelined=256"),
     ),
     "decisions": Load(
-        "decisions over HTTP",
+        "replies over HTTP",
         "http",
         ("--connections=9", "--batch=500"),
         ("--connections=256", "--batch=500"),
