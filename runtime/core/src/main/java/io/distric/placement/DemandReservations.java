@@ -2,7 +2,6 @@ package io.distric.placement;
 
 import io.distric.api.TaskDemand;
 import io.distric.command.Entry;
-import io.distric.task.api.PlacementStrategy;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -54,10 +53,10 @@ final class DemandReservations {
    * @param slots maximum number of slots
    * @param shared whether tasks that run on every worker wait too. They can then use the last slots
    *     of a worker, so that the priority decides which task gets them
-   * @param turn number of the call, see {@link PlacementStrategy#distribute}
+   * @param inFlight see {@link Placement#reservations}
    */
   List<Entry.SlotReservation> reserve(
-      SequencedMap<TaskDemand, Integer> demands, int slots, boolean shared, long turn) {
+      SequencedMap<TaskDemand, Integer> demands, int slots, boolean shared, int inFlight) {
     othersBusySince.keySet().retainAll(demands.keySet());
     List<Entry.SlotReservation> reservations = new ArrayList<>();
     int left = slots;
@@ -77,7 +76,7 @@ final class DemandReservations {
       List<Entry.SlotReservation> chosen =
           demand.affinity() && candidates.size() <= left
               ? everyWorker(candidates, tasks, left / candidates.size())
-              : placement.reservations(candidates, tasks, turn);
+              : placement.reservations(candidates, tasks, inFlight);
       for (Entry.SlotReservation reservation : chosen) {
         WorkerSession session = Objects.requireNonNull(sessions.get(reservation.session()));
         List<String> types = session.typesWithRoom(reservation.slots());
@@ -121,7 +120,7 @@ final class DemandReservations {
     List<String> types = List.of(demand.key());
     for (WorkerSession session : candidates(demand)) {
       int free = Math.min(session.capacity, session.room(demand));
-      loads.add(new WorkerLoad(session.load(free), session.session, types));
+      loads.add(session.load(free, types));
     }
     return loads;
   }

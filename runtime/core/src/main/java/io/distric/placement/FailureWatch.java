@@ -78,7 +78,7 @@ final class FailureWatch {
   private boolean othersOffer(String name, String worker) {
     return sessions.stream()
         .filter(other -> !other.worker.equals(worker) && !other.paused() && !other.trial)
-        .anyMatch(other -> !other.silent && other.offers(name));
+        .anyMatch(other -> !other.silent && !other.failed && other.offers(name));
   }
 
   /** Returns the reasons of all pauses by worker. */

@@ -22,7 +22,7 @@ record LoadLeveling(String name, TasksForLevel tasks) implements PlacementStrate
     long of(Worker worker, long level);
   }
 
-  /** Finds the highest level that all workers can reach, and distributes the rest one by one. */
+  /** Finds the highest level that all workers can reach, and raises some to the next one. */
   @Override
   public int[] distribute(List<Worker> workers, int wanted, long turn) {
     long low = 0;
@@ -41,25 +41,14 @@ record LoadLeveling(String name, TasksForLevel tasks) implements PlacementStrate
       slots[i] = Math.min(remaining, slots(workers.get(i), low));
       remaining -= slots[i];
     }
-    addRest(workers, slots, remaining, turn);
-    return slots;
-  }
-
-  /** Distributes the remaining tasks one by one. Each call begins with another worker. */
-  private static void addRest(List<Worker> workers, int[] slots, int rest, long turn) {
-    int remaining = rest;
-    boolean more = true;
-    while (remaining > 0 && more) {
-      more = false;
-      for (int i = 0; i < slots.length && remaining > 0; i++) {
-        int at = (int) Long.remainderUnsigned(turn + i, slots.length);
-        if (slots[at] < workers.get(at).free()) {
-          slots[at]++;
-          remaining--;
-          more = true;
-        }
-      }
+    // The rest is too small for the next level. The turn decides which workers reach it.
+    for (int i = 0; i < slots.length && remaining > 0; i++) {
+      int at = (int) Long.remainderUnsigned(turn + i, slots.length);
+      int more = Math.min(remaining, slots(workers.get(at), low + 1) - slots[at]);
+      slots[at] += more;
+      remaining -= more;
     }
+    return slots;
   }
 
   private long total(List<Worker> workers, long level) {

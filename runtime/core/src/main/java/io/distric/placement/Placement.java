@@ -18,6 +18,9 @@ final class Placement {
 
   private static final Logger LOG = LoggerFactory.getLogger(Placement.class);
 
+  /** The first round has a task for this many workers, because each round looks at all of them. */
+  private static final int WORKERS_PER_FIRST_TASK = 4;
+
   private final PlacementStrategy strategy;
   private boolean faultLogged;
 
@@ -25,13 +28,47 @@ final class Placement {
     this.strategy = strategy;
   }
 
-  /** Returns a reservation for each worker that gets a task. {@code turn} is for the strategy. */
-  List<Entry.SlotReservation> reservations(List<WorkerLoad> loads, int tasks, long turn) {
+  /**
+   * Returns a reservation for each worker that gets a task.
+   *
+   * @param inFlight number of entries with reservations whose tasks have not started yet
+   */
+  List<Entry.SlotReservation> reservations(List<WorkerLoad> loads, int tasks, int inFlight) {
+    return round(new ArrayList<>(loads), tasks, inFlight);
+  }
+
+  /**
+   * Returns reservations for a number of tasks that can be far too high. The engine fills them in
+   * their order. So the strategy distributes a few tasks first, and each further round doubles the
+   * total. However many tasks start, only those of the last round are not spread as it has decided.
+   */
+  List<Entry.SlotReservation> inRounds(List<WorkerLoad> loads, int tasksMax, int inFlight) {
+    List<WorkerLoad> growing = new ArrayList<>(loads);
+    List<Entry.SlotReservation> reservations = new ArrayList<>();
+    int distributed = 0;
+    int firstMin = Math.min(tasksMax, Math.ceilDiv(loads.size(), WORKERS_PER_FIRST_TASK));
+    for (int share = Integer.highestOneBit(tasksMax / firstMin); share > 0; share /= 2) {
+      if (!reservations.addAll(round(growing, tasksMax / share - distributed, inFlight))) {
+        break;
+      }
+      distributed = tasksMax / share;
+    }
+    return reservations;
+  }
+
+  /** Distributes tasks, and adds them to the loads in the list. */
+  private List<Entry.SlotReservation> round(List<WorkerLoad> loads, int tasks, int inFlight) {
+    // Many entries start no task. If they counted, every single task could get the same turn.
+    long turn = inFlight + loads.stream().mapToLong(WorkerLoad::started).sum();
     int[] slots = distribute(loads.stream().map(WorkerLoad::worker).toList(), tasks, turn);
-    List<Entry.SlotReservation> reservations = new ArrayList<>(slots.length);
+    // The strategy of a plugin can prefer the first workers, so their order is kept.
+    long first = strategy instanceof LoadLeveling ? turn : 0;
+    List<Entry.SlotReservation> reservations = new ArrayList<>();
     for (int i = 0; i < slots.length; i++) {
-      if (slots[i] > 0) {
-        reservations.add(loads.get(i).reservation(slots[i]));
+      int at = Math.floorMod(first + i, slots.length);
+      if (slots[at] > 0) {
+        reservations.add(loads.get(at).reservation(slots[at]));
+        loads.set(at, loads.get(at).plus(slots[at]));
       }
     }
     return reservations;

@@ -15,6 +15,7 @@ import java.util.SequencedMap;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,7 +38,9 @@ public final class WorkerLoads {
   private final Map<UUID, Running> running = new HashMap<>();
   private final HiddenTypes hidden = new HiddenTypes();
   private SilentWorkers silent = SilentWorkers.NONE;
-  private long turn;
+
+  /** Number of entries whose reservations were not released yet. */
+  private int inFlight;
 
   /** Creates an instance without workers. */
   public WorkerLoads(PlacementStrategy strategy) {
@@ -65,7 +68,8 @@ public final class WorkerLoads {
     known.silent = silent.contains(worker);
     known.capacity = capacity;
     known.labels = Map.copyOf(labels);
-    boolean more = false;
+    boolean more = known.failed;
+    known.failed = false;
     for (Slots slots : offered) {
       WorkerSession.Type type = known.type(slots.type());
       if (!type.offered) {
@@ -99,6 +103,14 @@ public final class WorkerLoads {
       session.silent = latest.contains(session.worker);
     }
     return resumed;
+  }
+
+  /** Gives no tasks to a session that has probably failed, until its next {@link #offer}. */
+  public void failed(String session) {
+    WorkerSession known = sessions.get(session);
+    if (known != null) {
+      known.failed = true;
+    }
   }
 
   /** Returns the names of built-in types that workers have offered as types of their own. */
@@ -159,41 +171,50 @@ public final class WorkerLoads {
     if (!demands.isEmpty()) {
       // Neither kind of task may take all slots from the other.
       int share = plain > 0 ? (slots + 1) / 2 : slots;
-      reservations.addAll(special.reserve(demands, share, plain > 0, turn));
-      turn++;
+      reservations.addAll(special.reserve(demands, share, plain > 0, inFlight));
     }
     int reserved = reservations.stream().mapToInt(Entry.SlotReservation::slots).sum();
-    reservations.addAll(reserve(Math.min(plain, slots - reserved)));
+    reservations.addAll(reservePlain(Math.min(plain, slots - reserved), plain > slotsMax));
+    inFlight++;
     return reservations;
   }
 
   /**
-   * Reserves slots for tasks that run on every worker. Each worker gets a reservation for the types
+   * Reserves slots for tasks that run on every worker. A worker gets reservations for the types
    * with similar room, and a reservation of its own for each type that is nearly full.
+   *
+   * @param rationed whether the number limits the tasks of all workers together. Otherwise it is an
+   *     estimate, and each group of workers may get that many tasks
    */
-  List<Entry.SlotReservation> reserve(int slots) {
+  private List<Entry.SlotReservation> reservePlain(int slots, boolean rationed) {
     if (slots <= 0) {
       return List.of();
     }
     List<WorkerLoad> loads = new ArrayList<>(sessions.size());
     List<Entry.SlotReservation> scarce = new ArrayList<>();
     sessions.forEach((name, session) -> loads.add(load(name, session, slots, scarce)));
-    List<Entry.SlotReservation> reservations = reservations(loads, slots);
+    WorkerGroups groups = rationed ? new WorkerGroups(List.of(), loads) : WorkerGroups.of(loads);
+    List<Entry.SlotReservation> reservations =
+        forAllTypes(groups.others(), some -> placement.reservations(some, slots, inFlight));
+    for (List<WorkerLoad> group : groups.competing()) {
+      reservations.addAll(forAllTypes(group, some -> placement.inRounds(some, slots, inFlight)));
+    }
     reservations.addAll(scarce);
     withSession(reservations, WorkerSession::reserve);
     return reservations;
   }
 
   /**
-   * Lets the strategy choose among all workers, and then among those that run types which none of
-   * the chosen workers runs. Otherwise a small worker with types of its own might never be chosen.
+   * Chooses among all workers, and then among those that run types which none of the chosen workers
+   * runs. Otherwise a small worker with types of its own might never be chosen.
    */
-  private List<Entry.SlotReservation> reservations(List<WorkerLoad> loads, int slots) {
+  private static List<Entry.SlotReservation> forAllTypes(
+      List<WorkerLoad> loads, Function<List<WorkerLoad>, List<Entry.SlotReservation>> choice) {
     List<Entry.SlotReservation> reservations = new ArrayList<>();
     Set<String> types = new HashSet<>();
     List<WorkerLoad> candidates = loads;
     while (!candidates.isEmpty()) {
-      List<Entry.SlotReservation> chosen = placement.reservations(candidates, slots, turn);
+      List<Entry.SlotReservation> chosen = choice.apply(candidates);
       if (chosen.isEmpty()) {
         break;
       }
@@ -202,7 +223,6 @@ public final class WorkerLoads {
       candidates =
           candidates.stream().filter(worker -> !types.containsAll(worker.types())).toList();
     }
-    turn++;
     return reservations;
   }
 
@@ -231,7 +251,7 @@ public final class WorkerLoads {
             new Entry.SlotReservation(session.worker, name, List.of(offered.getKey()), room));
       }
     }
-    return new WorkerLoad(session.load(free), name, types);
+    return session.load(free, types);
   }
 
   /**
@@ -239,6 +259,7 @@ public final class WorkerLoads {
    * entry started.
    */
   public void release(List<Entry.SlotReservation> reservations) {
+    inFlight--;
     withSession(reservations, WorkerSession::release);
   }
 
@@ -258,9 +279,11 @@ public final class WorkerLoads {
    * one also takes a slot for those.
    */
   public void started(UUID task, int attempt, String session, String type, boolean isolated) {
-    if (!sessions.containsKey(session)) {
+    WorkerSession known = sessions.get(session);
+    if (known == null) {
       return;
     }
+    known.started++;
     cancelled(task);
     Running started = new Running(attempt, session, type, isolated);
     running.put(task, started);

@@ -24,6 +24,12 @@ final class WorkerSession {
   /** Whether the worker is one of the {@link SilentWorkers}. */
   boolean silent;
 
+  /** Whether gossip has declared the worker failed since its last heartbeat. */
+  boolean failed;
+
+  /** Number of attempts that the session has got. */
+  long started;
+
   /** Why {@link FailureWatch} has paused the worker; empty if it has not. */
   String pauseReason = "";
 
@@ -144,7 +150,7 @@ final class WorkerSession {
 
   /** Returns the number of attempts of a type that could start. */
   int room(@Nullable Type type) {
-    if (type == null || type.hidden || silent) {
+    if (type == null || type.hidden || silent || failed) {
       return 0;
     }
     int free = Math.max(0, type.capacity - type.strays - type.running - type.reserved);
@@ -172,9 +178,13 @@ final class WorkerSession {
     return types.keySet().stream().filter(type -> room(type) >= attempts).toList();
   }
 
-  /** Returns the load as strategies see it, if a number of slots is free. */
-  PlacementStrategy.Worker load(int free) {
-    return new PlacementStrategy.Worker(worker, labels, capacity, capacity - free);
+  /** Returns the load if a number of slots is free for some task types, or keys of demands. */
+  WorkerLoad load(int free, List<String> keys) {
+    return new WorkerLoad(
+        new PlacementStrategy.Worker(worker, labels, capacity, capacity - free),
+        session,
+        keys,
+        started);
   }
 
   Type type(String name) {

@@ -46,12 +46,38 @@ final class StrategyTest {
   }
 
   @Test
+  void shouldGiveTheRestOnlyToTheLeastLoadedWorkers() {
+    // given
+    List<Worker> workers = List.of(load(100, 50), load(100, 0), load(100, 0));
+
+    // when, then
+    assertArrayEquals(new int[] {0, 1, 0}, LEAST.distribute(workers, 1, 0));
+    assertArrayEquals(new int[] {0, 1, 2}, LEAST.distribute(workers, 3, 2));
+  }
+
+  @Test
+  void shouldKeepTheOrderOfTheWorkersForTheStrategyOfAPlugin() {
+    // given
+    List<WorkerLoad> workers =
+        List.of(
+            new WorkerLoad(load(4, 0), "s1", List.of("a"), 1),
+            new WorkerLoad(load(4, 0), "s2", List.of("a"), 0));
+
+    // when
+    List<Entry.SlotReservation> reservations =
+        new Placement(new Fixed(new int[] {1, 1})).reservations(workers, 2, 0);
+
+    // then
+    assertEquals("s1", reservations.getFirst().session());
+  }
+
+  @Test
   void shouldReserveSlotsOnlyOnWorkersThatGetTasks() {
     // given
     List<WorkerLoad> workers =
         List.of(
-            new WorkerLoad(new Worker("w1", Map.of(), 4, 4), "s1", List.of("a")),
-            new WorkerLoad(new Worker("w2", Map.of(), 4, 1), "s2", List.of("b")));
+            new WorkerLoad(new Worker("w1", Map.of(), 4, 4), "s1", List.of("a"), 0),
+            new WorkerLoad(new Worker("w2", Map.of(), 4, 1), "s2", List.of("b"), 0));
 
     // when
     List<Entry.SlotReservation> reservations = new Placement(EVENLY).reservations(workers, 5, 0);
@@ -66,7 +92,7 @@ final class StrategyTest {
   void shouldUseLeastLoadedIfTheResultOfAStrategyIsInvalid() {
     // given
     List<WorkerLoad> workers =
-        List.of(new WorkerLoad(new Worker("w1", Map.of(), 4, 1), "s1", List.of("a")));
+        List.of(new WorkerLoad(new Worker("w1", Map.of(), 4, 1), "s1", List.of("a"), 0));
     List<int[]> invalid =
         List.of(
             new int[0],

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -31,8 +32,8 @@ final class WorkerLoadsTest {
     offer("1", 2, "a");
 
     // when
-    List<Entry.SlotReservation> first = loads.reserve(5);
-    List<Entry.SlotReservation> second = loads.reserve(5);
+    List<Entry.SlotReservation> first = reserve(5);
+    List<Entry.SlotReservation> second = reserve(5);
     loads.release(first);
     loads.started(TASK, 1, "s1", "a", false);
     int running = free();
@@ -61,7 +62,7 @@ final class WorkerLoadsTest {
 
     // when
     (ownFirst ? builtIn : own).run();
-    List<Entry.SlotReservation> both = loads.reserve(5);
+    List<Entry.SlotReservation> both = reserve(5);
     loads.clear();
     builtIn.run();
 
@@ -79,10 +80,10 @@ final class WorkerLoadsTest {
     }
 
     // when
-    List<Entry.SlotReservation> full = loads.reserve(10);
+    List<Entry.SlotReservation> full = reserve(10);
     loads.release(full);
     loads.ended(new UUID(7, 0), 1, false, 0);
-    List<Entry.SlotReservation> scarce = loads.reserve(10);
+    List<Entry.SlotReservation> scarce = reserve(10);
 
     // then
     List<String> others = List.of("core.noop", "core.echo");
@@ -99,12 +100,12 @@ final class WorkerLoadsTest {
     // given: the first entry has reserved all slots of the first type
     loads.offer(
         "w1", "s1", 10, labels, List.of(new Slots("core.noop", 10, 0), new Slots("wait", 100, 0)));
-    List<Entry.SlotReservation> first = loads.reserve(10);
-    List<Entry.SlotReservation> second = loads.reserve(10);
+    List<Entry.SlotReservation> first = reserve(10);
+    List<Entry.SlotReservation> second = reserve(10);
 
     // when
     loads.release(first);
-    List<Entry.SlotReservation> third = loads.reserve(10);
+    List<Entry.SlotReservation> third = reserve(10);
 
     // then
     assertEquals(List.of(new Entry.SlotReservation("w1", "s1", List.of("wait"), 10)), second);
@@ -120,7 +121,7 @@ final class WorkerLoadsTest {
     leastLoaded.offer("w2", "s2", 10, Map.of(), List.of(new Slots("text.reverse", 10, 0)));
 
     // when
-    List<Entry.SlotReservation> reservations = leastLoaded.reserve(1);
+    List<Entry.SlotReservation> reservations = leastLoaded.reserve(1, new LinkedHashMap<>(), 1);
 
     // then
     assertEquals(
@@ -160,7 +161,11 @@ final class WorkerLoadsTest {
 
     // then
     assertEquals(
-        List.of(5, 4), loads.reserve(100).stream().map(Entry.SlotReservation::slots).toList());
+        Map.of("w1", 5, "w2", 4),
+        reserve(100).stream()
+            .collect(
+                Collectors.toMap(
+                    Entry.SlotReservation::worker, Entry.SlotReservation::slots, Integer::sum)));
     assertEquals("s2", loads.cancelled(TASK));
     assertNull(loads.cancelled(TASK));
   }
@@ -171,7 +176,7 @@ final class WorkerLoadsTest {
     offer("1", 5, "a");
     loads.started(TASK, 1, "s1", "a", false);
     loads.started(new UUID(3, 4), 1, "unknown", "a", false);
-    List<Entry.SlotReservation> reservations = loads.reserve(2);
+    List<Entry.SlotReservation> reservations = reserve(2);
 
     // when
     loads.leave("s1");
@@ -181,7 +186,7 @@ final class WorkerLoadsTest {
     assertFalse(loads.hasRoom());
     assertNull(loads.cancelled(TASK));
     loads.clear();
-    assertEquals(List.of(), loads.reserve(1));
+    assertEquals(List.of(), reserve(1));
   }
 
   @Test
@@ -336,8 +341,12 @@ final class WorkerLoadsTest {
     loads.offer("w" + number, "s" + number, capacity, labels, slots);
   }
 
+  private List<Entry.SlotReservation> reserve(int slots) {
+    return loads.reserve(slots, new LinkedHashMap<>(), slots);
+  }
+
   private int free() {
-    List<Entry.SlotReservation> all = loads.reserve(1000);
+    List<Entry.SlotReservation> all = reserve(1000);
     loads.release(all);
     return all.stream().mapToInt(Entry.SlotReservation::slots).sum();
   }

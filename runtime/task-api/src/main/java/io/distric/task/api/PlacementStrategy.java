@@ -20,10 +20,14 @@ public interface PlacementStrategy {
    * microseconds. If the result is invalid, or after an exception, the node logs this and uses
    * {@code least-loaded} instead.
    *
+   * <p>The node does not know in advance how many tasks will start. It distributes an upper
+   * estimate in several calls, and uses the results of the first calls first.
+   *
    * @param workers the workers that can run the tasks, in an order that does not change between
    *     calls
    * @param tasks number of tasks
-   * @param turn number of this call; use it to give single tasks to a different worker each time
+   * @param turn grows with the number of tasks that these workers have got; use it to give single
+   *     tasks to a different worker each time
    * @return for each worker, in the same order, the number of tasks that it gets: from 0 to {@link
    *     Worker#free}, in total at most {@code tasks}, and at least 1 if a worker has a free slot
    */

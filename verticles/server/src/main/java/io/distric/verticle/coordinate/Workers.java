@@ -207,8 +207,8 @@ final class Workers {
   }
 
   /**
-   * Gossip declares the node of a worker failed. Its lease ends earlier if no more heartbeats
-   * arrive, and at once if this node has never received one.
+   * Gossip declares the node of a worker failed. It gets no tasks until its next heartbeat. Its
+   * lease ends earlier if none arrives, and at once if this node has never received one.
    *
    * @param silenceNanos length of the lease after the last heartbeat
    */
@@ -218,6 +218,7 @@ final class Workers {
         long end = session.heardAt + (session.heartbeat == null ? 0 : silenceNanos);
         session.leaseUntil = Math.min(session.leaseUntil, end);
         session.suspected = true;
+        loads.failed(session.name);
       }
     }
   }

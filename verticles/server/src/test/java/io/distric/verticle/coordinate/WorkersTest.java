@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 final class WorkersTest {
@@ -48,7 +49,7 @@ final class WorkersTest {
     hello("b", "1", 10, 0);
 
     // then
-    assertEquals(List.of(1, 7), reserve(8).stream().map(SlotReservation::slots).toList());
+    assertEquals(Map.of("a", 1, "b", 7), slotsByWorker(8));
   }
 
   @Test
@@ -314,7 +315,29 @@ final class WorkersTest {
 
     // then
     assertEquals(List.of(), ended);
-    assertEquals(List.of("b"), reserve(4).stream().map(SlotReservation::worker).toList());
+    assertEquals(Map.of("b", 1), slotsByWorker(4));
+  }
+
+  @Test
+  void shouldGiveAWorkerThatGossipHasDeclaredFailedNoTasksUntilItsNextHeartbeat() {
+    // given
+    hello("a", "1", 3, 0);
+    assertTrue(workers.gainedFreeSlots());
+
+    // when
+    workers.failed("a", 50);
+    workers.setSilent(SilentWorkers.NONE);
+
+    // then
+    assertEquals(0, free());
+    hello("a", "1", 3, 10);
+    assertTrue(workers.gainedFreeSlots());
+    assertEquals(3, free());
+  }
+
+  private Map<String, Integer> slotsByWorker(int slots) {
+    return reserve(slots).stream()
+        .collect(Collectors.toMap(SlotReservation::worker, SlotReservation::slots, Integer::sum));
   }
 
   private List<SlotReservation> reserve(int slots) {
