@@ -3864,6 +3864,8 @@ export interface components {
             slots: number;
             /** @description running tasks, without those that only wait */
             running: number;
+            /** @description whether the worker gets no new tasks, because this coordinator receives nothing from it */
+            silent?: boolean;
             /** @description tasks that ignore their cancellation or time limit, as the worker reports them; absent if there are none */
             stuck?: number;
             task_types: string[];

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param labels labels by which tasks choose workers, sorted by name; the label {@code zone} is the
  *     zone of the worker
  * @param resources CPU and memory of the worker; null if it does not report them
+ * @param origin the machine and the software of the worker
  */
 public record WorkerHello(
     String worker,
@@ -31,7 +32,8 @@ public record WorkerHello(
     int capacity,
     @Nullable Integer instances,
     Map<String, String> labels,
-    @Nullable NodeResources resources) {
+    @Nullable NodeResources resources,
+    Origin origin) {
 
   /** Name of the label that contains the zone. */
   public static final String ZONE = "zone";
@@ -39,6 +41,31 @@ public record WorkerHello(
   public WorkerHello {
     tasks = List.copyOf(tasks);
     labels = Collections.unmodifiableMap(new TreeMap<>(labels));
+  }
+
+  /** Creates a heartbeat that has not come over a connection. */
+  public WorkerHello(
+      String worker,
+      String session,
+      String address,
+      List<Slots> tasks,
+      int capacity,
+      @Nullable Integer instances,
+      Map<String, String> labels,
+      @Nullable NodeResources resources) {
+    this(worker, session, address, tasks, capacity, instances, labels, resources, Origin.UNKNOWN);
+  }
+
+  /**
+   * Where a heartbeat comes from. An unknown value is empty.
+   *
+   * @param host IP address from which the worker has connected
+   * @param version version of the worker's software, as it reports it
+   */
+  public record Origin(String host, String version) {
+
+    /** Has neither a host nor a version. */
+    public static final Origin UNKNOWN = new Origin("", "");
   }
 
   /** Adds the zone to the labels of a worker, unless it is empty. */

@@ -1,6 +1,7 @@
 package io.distric.qa.workers;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.qa.fixtures.EventPage;
@@ -61,15 +62,18 @@ final class SilentWorkerTest {
     // given
     node.send("{}");
     calls.awaitRunning(1);
-    String joined = awaitEvent("node.joined", "");
+    JsonObject joined = awaitEvent("node.joined", "");
 
     // when
     NodeProcess.signal(worker.pid(), "STOP");
-    String silent = awaitEvent("node.silent", joined);
+    JsonObject silent = awaitEvent("node.silent", joined.getString("id"));
     LocalCluster.await("the worker is suspected", () -> status().equals("suspected"));
     JsonObject receipt = LocalNode.object(node.send("{}"));
 
     // then
+    assertTrue(isListedAsSilent());
+    assertEquals("127.0.0.1", silent.getJsonObject("data").getString("address"));
+    assertFalse(silent.getJsonObject("data").getString("version").isEmpty());
     JsonObject waits = node.instance(receipt.getJsonArray("instances").getValue(0));
     JsonObject task = waits.getJsonArray("tasks").getJsonObject(0);
     assertEquals("pending", task.getString("status"));
@@ -77,7 +81,7 @@ final class SilentWorkerTest {
 
     // when
     NodeProcess.signal(worker.pid(), "CONT");
-    awaitEvent("node.resumed", silent);
+    awaitEvent("node.resumed", silent.getString("id"));
     calls.awaitRunning(2);
     calls.answer();
 
@@ -85,6 +89,7 @@ final class SilentWorkerTest {
     LocalCluster.await("both instances complete", () -> node.count("completed") == 2);
     assertEquals(2, calls.received(), "the first task has kept its lease");
     LocalCluster.await("the worker is active", () -> status().equals("active"));
+    assertFalse(isListedAsSilent());
   }
 
   private Process startWorker() throws IOException {
@@ -102,11 +107,16 @@ final class SilentWorkerTest {
         .start();
   }
 
-  /** Returns the id of the first event of the worker with a type after another event. */
-  private String awaitEvent(String type, String after) throws Exception {
+  /** Returns the first event of the worker with a type after another event. */
+  private JsonObject awaitEvent(String type, String after) throws Exception {
     return EventPage.read(node, "type=" + type, after, it -> "w1".equals(it.getString("subject")))
-        .getLast()
-        .getString("id");
+        .getLast();
+  }
+
+  private boolean isListedAsSilent() {
+    return node.json("/api/v1/workers").getJsonArray("workers").stream()
+        .map(JsonObject.class::cast)
+        .anyMatch(each -> each.getString("worker").equals("w1") && each.getBoolean("silent"));
   }
 
   private String status() {

@@ -20,12 +20,14 @@ import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.EventBus;
 import io.vertx.core.eventbus.MessageConsumer;
 import io.vertx.core.json.JsonArray;
+import io.vertx.core.net.SocketAddress;
 import io.vertx.grpc.common.GrpcStatus;
 import io.vertx.grpc.server.GrpcServerRequest;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
@@ -58,6 +60,7 @@ final class WorkerServer {
   private final WorkerScope scope;
   private final BooleanSupplier revoked;
   private final ServerStream<WorkerMessage, CoordinatorMessage> stream;
+  private final String host;
   private final String connection = UUID.randomUUID().toString();
   private final SecretChecks secretChecks = new SecretChecks();
   private final StreamSignatures signatures = new StreamSignatures();
@@ -101,6 +104,8 @@ final class WorkerServer {
     this.refusal = refusal;
     this.scope = scope;
     this.revoked = revoked;
+    SocketAddress remote = request.connection().remoteAddress();
+    this.host = remote == null ? "" : Objects.requireNonNullElse(remote.hostAddress(), "");
     this.stream =
         new ServerStream<>(
             request,
@@ -178,7 +183,9 @@ final class WorkerServer {
     vertx
         .eventBus()
         .publish(
-            Addresses.WORKERS, WorkerMessages.decode(hello, address(), signatures), Delivery.LOCAL);
+            Addresses.WORKERS,
+            WorkerMessages.decode(hello, address(), host, signatures),
+            Delivery.LOCAL);
   }
 
   private String address() {

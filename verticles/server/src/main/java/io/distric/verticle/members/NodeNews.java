@@ -8,6 +8,7 @@ import io.distric.membership.MemberEvent;
 import io.distric.membership.MemberNews;
 import io.distric.placement.SilentWorkers;
 import io.distric.protocol.WorkerHello;
+import io.distric.protocol.WorkerHello.Origin;
 import io.distric.verticle.gossip.MemberEventJson;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -169,12 +170,13 @@ final class NodeNews {
             // A coordinator can send heartbeats too. It keeps its type if its connection breaks.
             Timed<Node> before = lastPresent.get(id);
             String type = before == null ? "worker" : before.value.type();
-            present.put(id, node(id, type, last.value.capacity(), zone));
+            present.put(id, node(id, type, zone, last.value.origin()));
           }
         });
-    connected.forEach(id -> present.put(id, node(id, "coordinator", 0, "")));
+    connected.forEach(id -> present.put(id, node(id, "coordinator", "", Origin.UNKNOWN)));
     for (Node member : members) {
-      if (!member.status().equals("failed")) {
+      // A failed member is present while its heartbeats count. It keeps its address of gossip.
+      if (!member.status().equals("failed") || present.containsKey(member.id())) {
         present.put(member.id(), member);
       }
     }
@@ -191,9 +193,10 @@ final class NodeNews {
     return gone ? Math.min(failedSilenceNanos, silenceNanos) : silenceNanos;
   }
 
-  /** Describes a node without the data that only gossip has, such as its address and load. */
-  private static Node node(String id, String type, int capacity, String zone) {
-    return new Node(id, type, "", "active", 0, capacity, -1, zone, "", 0, Map.of(), null);
+  /** Describes a node without the data that only gossip has, such as its load. */
+  private static Node node(String id, String type, String zone, Origin origin) {
+    return new Node(
+        id, type, origin.host(), "active", 0, 0, -1, zone, origin.version(), 0, Map.of(), null);
   }
 
   /** Returns the event of a node that is not there; null while it can still come back. */
@@ -246,7 +249,7 @@ final class NodeNews {
     if (last != null && MemberEventJson.type(last.value).equals(event)) {
       MemberEventJson.fields(out, last.value);
     } else {
-      Node node = there == null ? node(id, "", 0, "") : there.value;
+      Node node = there == null ? node(id, "", "", Origin.UNKNOWN) : there.value;
       out.name("node_id").text(id);
       out.name("node_type").text(node.type());
       out.name("address").text(node.address());

@@ -58,6 +58,10 @@ public final class ConnectedWorkers {
     silent = latest;
   }
 
+  boolean isSilent(String worker) {
+    return silent.contains(worker);
+  }
+
   private void removeExpired(long nanos) {
     byName.values().removeIf(heartbeat -> nanos - heartbeat.nanos > leaseNanos);
   }

@@ -112,7 +112,7 @@ record WorkerRoutes(ConnectedWorkers workers) implements Routes {
                         : "connected are " + String.join(", ", names))));
   }
 
-  private static void write(JsonText out, WorkerHello worker) {
+  private void write(JsonText out, WorkerHello worker) {
     out.object();
     out.name("worker").text(worker.worker());
     out.name("instances");
@@ -123,6 +123,7 @@ record WorkerRoutes(ConnectedWorkers workers) implements Routes {
     }
     out.name("slots").number(worker.capacity());
     out.name("running").number(worker.running());
+    out.name("silent").bool(workers.isSilent(worker.worker()));
     if (worker.stuck() > 0) {
       out.name("stuck").number(worker.stuck());
     }

@@ -58,7 +58,7 @@ final class ReportedResourcesTest {
   void shouldHaveNoValueIfANodeLeavesThemOut() {
     // when, then
     assertNull(
-        WorkerMessages.decode(Hello.getDefaultInstance(), "address", new StreamSignatures())
+        WorkerMessages.decode(Hello.getDefaultInstance(), "address", "", new StreamSignatures())
             .resources());
     assertNull(PeerStatus.decode(Status.getDefaultInstance()).resources());
   }

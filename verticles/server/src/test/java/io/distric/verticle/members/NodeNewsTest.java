@@ -12,6 +12,8 @@ import io.distric.membership.MemberRole;
 import io.distric.placement.SilentWorkers;
 import io.distric.protocol.WorkerHello;
 import io.distric.verticle.gossip.GossipParts;
+import io.vertx.core.json.JsonObject;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -126,6 +128,26 @@ final class NodeNewsTest {
     // then
     assertEquals(List.of(), store(news, 4));
     assertEquals(List.of(), store(restarted, 4));
+  }
+
+  @Test
+  void shouldNameTheAddressAndVersionOfASilentWorkerThatGossipHasDeclaredFailed() {
+    // given
+    heartbeat(4, 0);
+    store(news, 0);
+    Node failed =
+        new Node("w1", "worker", "10.0.0.7:7946", "failed", 0, 4, -1, "", "1", 1, Map.of(), null);
+
+    // when
+    news.setSilent(new SilentWorkers(Set.of("w1")));
+    List<SetValue> changes = news.changes(List.of(failed), List.of(), "n1", stored, "", nanos(4));
+
+    // then
+    assertEquals(List.of("node.silent w1"), texts(changes));
+    byte[] data = Objects.requireNonNull(changes.getFirst().notice()).data();
+    JsonObject fields = new JsonObject(new String(data, StandardCharsets.UTF_8));
+    assertEquals("10.0.0.7:7946", fields.getString("address"));
+    assertEquals("1", fields.getString("version"));
   }
 
   /** Returns the events of a leader, and stores their values. */

@@ -29,6 +29,11 @@ public record Worker(JsonMap json) implements View {
     return json.number("running");
   }
 
+  /** Whether the worker gets no new tasks, because the coordinator receives nothing from it. */
+  public boolean silent() {
+    return json.flag("silent");
+  }
+
   /** How many of the running tasks ignore their cancellation or time limit. */
   public long stuck() {
     return json.findNumber("stuck").orElse(0);

@@ -18,6 +18,7 @@ import io.distric.protocol.Assignment;
 import io.distric.protocol.AssignmentBatch;
 import io.distric.protocol.ReportBatch;
 import io.distric.protocol.WorkerHello;
+import io.distric.verticle.node.ProductVersion;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,6 +41,7 @@ public final class WorkerMessages {
             // A session id is the name of the worker, a slash, and the id of its start.
             .setBoot(hello.session().substring(hello.worker().length() + 1))
             .setSlots(hello.capacity())
+            .setVersion(ProductVersion.text())
             .putAllLabels(hello.labels())
             .setZone(hello.labels().getOrDefault(WorkerHello.ZONE, ""));
     if (hello.instances() != null) {
@@ -71,9 +73,11 @@ public final class WorkerMessages {
    * Decodes a heartbeat.
    *
    * @param address event-bus address that takes the orders for the worker
+   * @param host IP address from which the worker has connected
    * @param signatures of the stream on which the heartbeat has arrived
    */
-  public static WorkerHello decode(Hello hello, String address, StreamSignatures signatures) {
+  public static WorkerHello decode(
+      Hello hello, String address, String host, StreamSignatures signatures) {
     signatures.update(hello);
     List<WorkerHello.Slots> slots = new ArrayList<>(hello.getTaskTypesCount());
     for (TaskType type : hello.getTaskTypesList()) {
@@ -96,7 +100,8 @@ public final class WorkerMessages {
         hello.getSlots(),
         hello.hasInstances() ? hello.getInstances() : null,
         WorkerHello.withZone(hello.getLabelsMap(), hello.getZone()),
-        hello.hasResources() ? decode(hello.getResources()) : null);
+        hello.hasResources() ? decode(hello.getResources()) : null,
+        new WorkerHello.Origin(host, hello.getVersion()));
   }
 
   public static Resources encode(NodeResources resources) {
