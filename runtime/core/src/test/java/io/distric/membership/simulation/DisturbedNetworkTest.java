@@ -180,6 +180,26 @@ final class DisturbedNetworkTest {
   }
 
   @Test
+  void shouldNotDeclareMembersFailedIfAllArePausedTogetherWhilePacketsAreLost() {
+    // given
+    SplittableRandom chance = new SplittableRandom(seed);
+    cluster.network().quality(Plans.losing(0.2));
+    cluster.addAcquainted(12);
+    cluster.network().cut(3, 7);
+
+    // when: suspicions are open at the beginning of some pauses
+    for (int i = 0; i < 100; i++) {
+      cluster.runUntil(cluster.now() + chance.nextInt(10, 3_000));
+      int pause = chance.nextInt(10, 8_000);
+      IntStream.range(0, 12).forEach(member -> cluster.pause(member, pause));
+      cluster.runUntil(cluster.now() + pause);
+    }
+
+    // then
+    assertEquals(List.of(), log.of(MemberEvent.Failed.class));
+  }
+
+  @Test
   void shouldAgreeAfterManyCrashesAndRestarts() {
     // given
     SplittableRandom chance = new SplittableRandom(seed);

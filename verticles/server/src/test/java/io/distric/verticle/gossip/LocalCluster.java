@@ -10,6 +10,7 @@ import io.distric.membership.packet.KeyRing;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.vertx.core.Vertx;
+import io.vertx.core.VertxOptions;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -38,7 +39,14 @@ final class LocalCluster implements AutoCloseable {
   Consumer<MemberNews> listener = news -> {};
 
   final List<Member> members = new ArrayList<>();
-  private final Vertx vertx = Vertx.vertx();
+
+  /**
+   * All members share one event loop. A busy machine then pauses all of them together, which they
+   * notice. If it paused only some of them for 2.5 rounds, the others would rightly declare them
+   * failed.
+   */
+  private final Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1));
+
   private final Map<String, String> config = new HashMap<>();
   private final long seed;
 
