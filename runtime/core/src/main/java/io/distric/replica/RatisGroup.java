@@ -408,11 +408,14 @@ final class RatisGroup {
   /**
    * Deletes log entries that the last snapshot covers, see {@link ReplicatedMachine#takeSnapshot}.
    * Ratis can only do this after another entry was applied, so it is tried again later.
+   *
+   * <p>The request is also repeated after a time-out, which is no fault: Ratis reads it only
+   * between two batches of entries, and the timer of an earlier request can end it. Ratis itself
+   * logs a file that it cannot delete.
    */
   private synchronized void purge() {
     SnapshotInfo latest = machine.getLatestSnapshot();
-    purgeWanted =
-        latest == null || machine.getLastAppliedTermIndex().getIndex() <= latest.getIndex();
+    purgeWanted = latest == null || status().applied() <= latest.getIndex();
     if (purgeWanted) {
       return;
     }
@@ -425,12 +428,9 @@ final class RatisGroup {
             .snapshotManagementAsync(request)
             .whenComplete(
                 (reply, failed) -> {
-                  if (failed != null) {
-                    LOG.warn(
-                        "Deleting old entries of replicated log '{}' failed, and is tried again."
-                            + " Until then, the log uses more disk space: {}",
-                        name,
-                        failed.toString());
+                  if (failed != null || !reply.isSuccess()) {
+                    LOG.debug("Replicated log '{}' deletes its old entries later", name, failed);
+                    purgeWanted = true;
                   }
                 });
   }
