@@ -26,11 +26,13 @@ final class InstalledSnapshot {
   private InstalledSnapshot() {}
 
   /**
-   * Completes or undoes an installation that a crash interrupted.
+   * Completes or undoes an installation that a crash interrupted, and deletes the files of
+   * unfinished transfers.
    *
    * @param group folder of a group that is not open
    */
   static void recover(Path group) throws IOException {
+    DurableFile.deleteAll(group.resolve("tmp"));
     Path snapshots = group.resolve(SNAPSHOTS);
     List<Path> old = new ArrayList<>();
     try (DirectoryStream<Path> found = Files.newDirectoryStream(group, SNAPSHOTS + ".tmp*")) {

@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A gRPC filter for the requests of other members. It refuses them while the logs open or close,
  * because Ratis would log an error for each. It refuses votes that {@link Peers} does not allow,
- * and passes all replies through {@link DurableReplies}. Thread-safe.
+ * and passes all replies through {@link DurableReplies}. When a call with a snapshot ends, it
+ * deletes the files that were not installed. Thread-safe.
  */
 final class PeerGuard implements ServerInterceptor {
 
@@ -57,6 +58,7 @@ final class PeerGuard implements ServerInterceptor {
     }
     return new SimpleForwardingServerCallListener<>(next.startCall(replies, headers)) {
       private boolean refused;
+      private Runnable cleanUp = () -> {};
 
       @Override
       public void onMessage(Q request) {
@@ -69,9 +71,15 @@ final class PeerGuard implements ServerInterceptor {
           return;
         }
         refused = refused || (header != null && !admit(request, served, replies));
-        if (!refused) {
-          super.onMessage(request);
+        if (refused) {
+          return;
         }
+        if (served != null && request instanceof InstallSnapshotRequestProto snapshot) {
+          // The leader opens a call for each transfer.
+          String transfer = snapshot.getSnapshotChunk().getRequestId();
+          cleanUp = () -> SnapshotLeftovers.deleteTransfer(served.group(), transfer);
+        }
+        super.onMessage(request);
       }
 
       @Override
@@ -79,6 +87,18 @@ final class PeerGuard implements ServerInterceptor {
         if (!refused) {
           super.onHalfClose();
         }
+      }
+
+      @Override
+      public void onComplete() {
+        super.onComplete();
+        cleanUp.run();
+      }
+
+      @Override
+      public void onCancel() {
+        super.onCancel();
+        cleanUp.run();
       }
     };
   }

@@ -2,7 +2,9 @@ package io.distric.replica;
 
 import static java.util.stream.Collectors.groupingBy;
 
+import io.distric.storage.DurableFile;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -11,6 +13,9 @@ import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.List;
+import org.apache.ratis.server.RaftServer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Deletes damaged snapshots, and the parts of those whose transfer was interrupted. The leader can
@@ -18,7 +23,38 @@ import java.util.List;
  */
 final class SnapshotLeftovers {
 
+  private static final Logger LOG = LoggerFactory.getLogger(SnapshotLeftovers.class);
+
   private SnapshotLeftovers() {}
+
+  /**
+   * Deletes the files of a transfer that has ended. Ratis keeps them unless it has installed them,
+   * and uses a new folder for each attempt. Blocks.
+   *
+   * @param transfer the id that the leader has given to the transfer
+   */
+  static void deleteTransfer(RatisGroup group, String transfer) {
+    RaftServer.Division log = group.division();
+    if (log == null) {
+      return;
+    }
+    // Ratis holds this lock while ReceivedSnapshot looks for the folder of another transfer.
+    synchronized (log) {
+      Path transfers = log.getRaftStorage().getStorageDir().getTmpDir().toPath();
+      Path folder = transfers.resolve("snapshot-" + transfer);
+      try {
+        if (log.getInfo().isAlive() && transfers.equals(folder.getParent())) {
+          DurableFile.deleteAll(folder);
+        }
+      } catch (IOException | UncheckedIOException failed) {
+        LOG.warn(
+            "Deleting '{}', a part of a snapshot from the leader, failed: {}. Check the disk. The"
+                + " next start deletes the folder",
+            folder,
+            failed.toString());
+      }
+    }
+  }
 
   /**
    * Returns whether no file of a snapshot from before an index is left.

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a follower with a snapshot at index 5 does with the files that a leader sends. */
+/** Sends snapshots to a follower. Each test begins with an installed snapshot at index 5. */
 final class ReceivedSnapshotTest {
 
   @TempDir private Path dir;
@@ -33,18 +33,24 @@ final class ReceivedSnapshotTest {
 
   @BeforeEach
   void start() throws Exception {
-    LocalMember local = new LocalMember(dir, "test", "scripted", LocalMember.Start.JOIN, null);
-    follower =
-        Replicas.open(
-            TestReplicas.member(TestReplicas.freePorts(1)[0], TestReplicas.ELECTION_TIMEOUT_MAX),
-            local,
-            List.of(new GroupSpec("ledger", machine)),
-            TestReplicas.PROPOSAL_TIMEOUT,
-            () -> "",
-            TestReplicas.NO_RELAY);
-    leader = new ScriptedLeader(local, follower.address());
+    follower = openFollower();
+    leader = new ScriptedLeader(local(), follower.address());
     group = GroupFolders.stored(dir).get("ledger");
     assertInstalls(5);
+  }
+
+  private Replicas openFollower() throws IOException {
+    return Replicas.open(
+        TestReplicas.member(TestReplicas.freePorts(1)[0], TestReplicas.ELECTION_TIMEOUT_MAX),
+        local(),
+        List.of(new GroupSpec("ledger", machine)),
+        TestReplicas.PROPOSAL_TIMEOUT,
+        () -> "",
+        TestReplicas.NO_RELAY);
+  }
+
+  private LocalMember local() {
+    return new LocalMember(dir, "test", "scripted", LocalMember.Start.JOIN, null);
   }
 
   @AfterEach
@@ -93,6 +99,56 @@ final class ReceivedSnapshotTest {
 
     // when, then
     assertInstalls(30);
+  }
+
+  @Test
+  void shouldDeleteTheFilesOfEachTransferWithAWrongDigest() throws Exception {
+    // given
+    List<Path> chain = List.of(file("snapshot.1_20-after-10"), file("snapshot.1_10"));
+
+    // when
+    for (int attempt = 0; attempt < 3; attempt++) {
+      var reply = leader.sendChangedSnapshot(20, chain);
+      String refusal =
+          assertThrows(ExecutionException.class, () -> reply.get(30, TimeUnit.SECONDS)).toString();
+      assertTrue(refusal.contains("MD5 mismatch"), refusal);
+    }
+
+    // then
+    Waiting.until("the received files are deleted", () -> transfers() == 0);
+    assertInstalls(30);
+  }
+
+  @Test
+  void shouldDeleteTheFilesOfATransferWhenTheLeaderDisconnects() throws Exception {
+    // given
+    leader.sendSnapshot(20, List.of(file("snapshot.1_10")), false).get(30, TimeUnit.SECONDS);
+    assertEquals(1, transfers());
+
+    // when
+    leader.close();
+
+    // then
+    Waiting.until("the received files are deleted", () -> transfers() == 0);
+  }
+
+  @Test
+  void shouldDeleteTheFilesOfATransferThatACrashHasInterrupted() throws Exception {
+    // given
+    follower.close();
+    Path transfer = Files.createDirectories(group.resolve("tmp/snapshot-a"));
+    Files.copy(file("snapshot.1_10"), transfer.resolve("snapshot.1_10"));
+
+    // when
+    follower = openFollower();
+
+    // then
+    assertEquals(0, transfers());
+  }
+
+  private int transfers() {
+    String[] folders = group.resolve("tmp").toFile().list();
+    return folders == null ? 0 : folders.length;
   }
 
   private void assertRefuses(List<Path> chain, String reason) throws Exception {

@@ -71,11 +71,22 @@ final class ScriptedLeader implements AutoCloseable {
    */
   CompletableFuture<InstallSnapshotReplyProto> sendSnapshot(
       long index, List<Path> files, boolean isDone) throws IOException {
+    return send(piece(index, files).setDone(isDone));
+  }
+
+  /** Sends a snapshot of term 1 whose last file has changed after its digest was computed. */
+  CompletableFuture<InstallSnapshotReplyProto> sendChangedSnapshot(long index, List<Path> files)
+      throws IOException {
+    SnapshotChunkProto.Builder piece = piece(index, files).setDone(true);
+    piece.getFileChunksBuilder(files.size() - 1).setData(ByteString.copyFromUtf8("changed"));
+    return send(piece);
+  }
+
+  private static SnapshotChunkProto.Builder piece(long index, List<Path> files) throws IOException {
     SnapshotChunkProto.Builder piece =
         SnapshotChunkProto.newBuilder()
             .setRequestId(UUID.randomUUID().toString())
-            .setTermIndex(TermIndexProto.newBuilder().setTerm(1).setIndex(index))
-            .setDone(isDone);
+            .setTermIndex(TermIndexProto.newBuilder().setTerm(1).setIndex(index));
     for (Path file : files) {
       ByteBuffer digest = MD5FileUtil.computeMd5ForFile(file.toFile()).getDigest();
       piece.addFileChunks(
@@ -85,6 +96,10 @@ final class ScriptedLeader implements AutoCloseable {
               .setFileDigest(ByteString.copyFrom(digest))
               .setDone(true));
     }
+    return piece;
+  }
+
+  private CompletableFuture<InstallSnapshotReplyProto> send(SnapshotChunkProto.Builder piece) {
     SnapshotReply reply = new SnapshotReply(new CompletableFuture<>());
     RaftServerProtocolServiceGrpc.newStub(channel)
         .installSnapshot(reply)
