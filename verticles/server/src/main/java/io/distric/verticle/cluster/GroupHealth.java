@@ -6,6 +6,7 @@ import io.distric.verticle.coordinate.CoordinateVerticle;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -70,8 +71,23 @@ public final class GroupHealth {
 
   public static void register(ReplicaGroup group, Health health) {
     GroupHealth check = new GroupHealth(System::nanoTime);
+    LeaderChange change = new LeaderChange(System::nanoTime);
     health.register(
-        "log-" + group.name(), () -> check.of(group.knowsCommit(), group.status(), group.votes()));
+        "log-" + group.name(),
+        () -> {
+          boolean knowsCommit = group.knowsCommit();
+          ReplicaGroup.Status status = group.status();
+          boolean awaitsLeader = status.leader().isEmpty() || (status.elected() && !status.leads());
+          return change.tolerate(
+              check.of(knowsCommit, status, group.votes()), awaitsLeader && group.expectsLeader());
+        });
+  }
+
+  /** Returns the check of a partition, which fails while its new leader accepts no messages. */
+  public static Supplier<Health.Result> ofPartition(
+      CoordinateVerticle coordinator, ReplicaGroup group) {
+    LeaderChange change = new LeaderChange(System::nanoTime);
+    return () -> change.tolerate(of(coordinator), group.expectsLeader());
   }
 
   Health.Result of(boolean knowsCommit, ReplicaGroup.Status status, boolean votes) {
@@ -99,7 +115,12 @@ public final class GroupHealth {
       return Health.Result.down(
           "this node was elected, but has not applied all entries of the log yet");
     }
-    return status.leads() || follows(status.applied(), status.commit())
+    if (status.leads()) {
+      // When this node becomes a follower, it does not have to catch up as after a start.
+      progress.set(new Progress(true, 0, status.commit(), nanoTime.getAsLong()));
+      return Health.Result.ok();
+    }
+    return follows(status.applied(), status.commit())
         ? Health.Result.ok()
         : Health.Result.down(
             "this node is behind: it has applied %d of %d entries"
@@ -117,7 +138,7 @@ public final class GroupHealth {
     return latest != null && latest.inTime();
   }
 
-  public static Health.Result of(CoordinateVerticle coordinator) {
+  private static Health.Result of(CoordinateVerticle coordinator) {
     return coordinator.isReady()
         ? Health.Result.ok()
         : Health.Result.down("this node was elected, but does not accept messages yet");

@@ -7,6 +7,7 @@ import io.distric.command.Erasure;
 import io.distric.config.NodeConfig;
 import io.distric.facts.FactsLog;
 import io.distric.protocol.Evaluator;
+import io.distric.replica.ReplicaGroup;
 import io.distric.task.HideableTask;
 import io.distric.task.PlacementPlugins;
 import io.distric.tracing.Tracing;
@@ -84,12 +85,13 @@ final class Verticles {
 
   void deployPartitions() throws IOException, InterruptedException {
     for (int p = 0; p < partitions.size(); p++) {
+      ReplicaGroup log = namespace.replicas.group(Partitions.group(p));
       CoordinateVerticle coordinator =
           new CoordinateVerticle(
               config,
               p,
               partitions.machine(p),
-              namespace.replicas.group(Partitions.group(p)),
+              log,
               namespace.catalog.reference(),
               namespace.shared.disk(),
               namespace.cluster::clockIsWrong,
@@ -100,7 +102,7 @@ final class Verticles {
               tracing);
       deploy("coordinate", coordinator);
       namespace.cluster.addPartition(coordinator::pausedWorkers);
-      namespace.health.register("partition-" + p, () -> GroupHealth.of(coordinator));
+      namespace.health.register("partition-" + p, GroupHealth.ofPartition(coordinator, log));
     }
   }
 

@@ -63,6 +63,13 @@ class GroupHealthTest {
   }
 
   @Test
+  void shouldStayUpWhenTheLeaderBecomesAFollower() {
+    assertTrue(health.of(new Status(true, true, true, "n", 1, 7, 7, MEMBERS, "")).up());
+    now += 10 * GroupHealth.DELAY_NANOS_MAX;
+    assertTrue(health.of(follower(61, 62)).up());
+  }
+
+  @Test
   void shouldStayUpWhileAFollowerIsAFewEntriesBehind() {
     assertTrue(health.of(follower(7, 7)).up());
     for (int i = 8; i < 50; i++) {
