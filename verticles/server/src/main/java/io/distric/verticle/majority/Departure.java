@@ -29,8 +29,13 @@ public record Departure(
       return placeFirst(
           "'%s' is the only coordinator of the namespaces %s".formatted(node, only), only);
     }
+    // The logs have two members for a moment while a coordinator with a new disk joins again.
+    List<String> larger = names(namespace -> namespace.coordinators().size() > 2);
     List<String> pairs =
-        endangered().stream().filter(it -> it.members().size() <= 2).map(Survival::name).toList();
+        endangered().stream()
+            .filter(it -> it.members().size() <= 2 && !larger.contains(it.name()))
+            .map(Survival::name)
+            .toList();
     return pairs.isEmpty()
         ? null
         : refused(
@@ -56,11 +61,17 @@ public record Departure(
             .map(
                 it ->
                     "namespace '%s' would have no majority without '%s', because %s"
-                        .formatted(
-                            it.name(), node, String.join(", and ", it.unsteadyBesides(node))))
+                        .formatted(it.name(), node, weakness(it)))
             .collect(Collectors.joining("; "))
         + "; start or restart them, or accept the outage with "
         + confirmation(endangered.stream().map(Survival::name).toList());
+  }
+
+  private String weakness(Survival namespace) {
+    List<String> unsteady = namespace.unsteadyBesides(node);
+    return unsteady.isEmpty()
+        ? "a third coordinator has not joined it yet"
+        : String.join(", and ", unsteady);
   }
 
   private List<Survival> endangered() {
