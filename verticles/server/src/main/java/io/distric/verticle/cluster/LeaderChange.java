@@ -20,7 +20,7 @@ final class LeaderChange {
   private final AtomicReference<State> state = new AtomicReference<>(new State(false, null));
 
   /**
-   * What the earlier checks have found.
+   * The result of the earlier checks.
    *
    * @param wasUp whether the check was up before the change; a node that starts needs a leader
    * @param since time of the first check during the change; null outside of a change
