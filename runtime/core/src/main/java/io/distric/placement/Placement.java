@@ -42,12 +42,14 @@ final class Placement {
    * their order. So the strategy distributes a few tasks first, and each further round doubles the
    * total. However many tasks start, only those of the last round are not spread as it has decided.
    */
-  List<Entry.SlotReservation> inRounds(List<WorkerLoad> loads, int tasksMax, int inFlight) {
+  List<Entry.SlotReservation> inRounds(
+      List<WorkerLoad> loads, int tasksMax, int roundsMax, int inFlight) {
     List<WorkerLoad> growing = new ArrayList<>(loads);
     List<Entry.SlotReservation> reservations = new ArrayList<>();
     int distributed = 0;
     int firstMin = Math.min(tasksMax, Math.ceilDiv(loads.size(), WORKERS_PER_FIRST_TASK));
-    for (int share = Integer.highestOneBit(tasksMax / firstMin); share > 0; share /= 2) {
+    int firstShare = Math.min(Integer.highestOneBit(tasksMax / firstMin), 1 << (roundsMax - 1));
+    for (int share = firstShare; share > 0; share /= 2) {
       if (!reservations.addAll(round(growing, tasksMax / share - distributed, inFlight))) {
         break;
       }

@@ -1,11 +1,10 @@
 package io.distric.placement;
 
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.HashSet;
-import java.util.Iterator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 
 /**
  * Workers, divided by their task types. Each list keeps the order of the workers.
@@ -15,39 +14,72 @@ import java.util.Set;
  */
 record WorkerGroups(List<List<WorkerLoad>> competing, List<WorkerLoad> others) {
 
+  /** Maximum number of values that the rounds after the first one add to a log entry. */
+  private static final int VALUES_MAX = 16_384;
+
+  /** Values of a reservation besides its types: the worker, the session, and two numbers. */
+  private static final int FIXED_VALUES = 4;
+
+  /** With this many rounds, the first one has a single task. */
+  private static final int ROUNDS_MAX = 13;
+
   static WorkerGroups of(List<WorkerLoad> loads) {
+    int[] links = links(loads);
+    Map<Integer, List<WorkerLoad>> groups = new LinkedHashMap<>();
+    for (int i = 0; i < links.length; i++) {
+      groups.computeIfAbsent(root(links, i), any -> new ArrayList<>()).add(loads.get(i));
+    }
     List<List<WorkerLoad>> competing = new ArrayList<>();
-    List<WorkerLoad> others = new ArrayList<>(loads);
-    for (Set<String> types : typesOfGroups(loads)) {
-      List<WorkerLoad> group = others.stream().filter(load -> belongs(load, types)).toList();
+    List<WorkerLoad> others = new ArrayList<>();
+    for (List<WorkerLoad> group : groups.values()) {
       if (group.size() > 1) {
         competing.add(group);
-        others.removeIf(load -> belongs(load, types));
+      } else {
+        others.addAll(group);
       }
     }
     return new WorkerGroups(competing, others);
   }
 
-  private static List<Set<String>> typesOfGroups(List<WorkerLoad> loads) {
-    List<Set<String>> groups = new ArrayList<>();
-    for (WorkerLoad load : loads) {
-      if (groups.stream().anyMatch(types -> types.containsAll(load.types()))) {
-        continue;
+  /** Returns the number of rounds that fit into a log entry. Each repeats the workers' types. */
+  int roundsMax() {
+    int values = 1;
+    for (List<WorkerLoad> group : competing) {
+      for (WorkerLoad load : group) {
+        values += FIXED_VALUES + load.types().size();
       }
-      Set<String> joined = new HashSet<>(load.types());
-      for (Iterator<Set<String>> each = groups.iterator(); each.hasNext(); ) {
-        Set<String> types = each.next();
-        if (!Collections.disjoint(types, load.types())) {
-          joined.addAll(types);
-          each.remove();
-        }
-      }
-      groups.add(joined);
     }
-    return groups;
+    return Math.min(ROUNDS_MAX, 1 + VALUES_MAX / values);
   }
 
-  private static boolean belongs(WorkerLoad load, Set<String> types) {
-    return !load.types().isEmpty() && types.contains(load.types().getFirst());
+  /** Links each worker to an earlier one of its group, and the first one of a group to itself. */
+  private static int[] links(List<WorkerLoad> loads) {
+    int[] links = new int[loads.size()];
+    Map<String, Integer> firstWithType = new HashMap<>();
+    for (int i = 0; i < links.length; i++) {
+      links[i] = i;
+      List<String> types = loads.get(i).types();
+      if (i > 0 && !types.isEmpty() && types.equals(loads.get(i - 1).types())) {
+        links[i] = root(links, i - 1);
+        continue;
+      }
+      for (String type : types) {
+        Integer first = firstWithType.putIfAbsent(type, i);
+        if (first != null) {
+          int own = root(links, i);
+          int other = root(links, first);
+          links[Math.max(own, other)] = Math.min(own, other);
+        }
+      }
+    }
+    return links;
+  }
+
+  private static int root(int[] links, int worker) {
+    int at = worker;
+    while (links[at] != at) {
+      at = links[at];
+    }
+    return at;
   }
 }

@@ -190,18 +190,38 @@ public final class WorkerLoads {
     if (slots <= 0) {
       return List.of();
     }
+    List<Entry.SlotReservation> trials = reserveTrials();
     List<WorkerLoad> loads = new ArrayList<>(sessions.size());
     List<Entry.SlotReservation> scarce = new ArrayList<>();
     sessions.forEach((name, session) -> loads.add(load(name, session, slots, scarce)));
     WorkerGroups groups = rationed ? new WorkerGroups(List.of(), loads) : WorkerGroups.of(loads);
     List<Entry.SlotReservation> reservations =
         forAllTypes(groups.others(), some -> placement.reservations(some, slots, inFlight));
+    int roundsMax = groups.roundsMax();
     for (List<WorkerLoad> group : groups.competing()) {
-      reservations.addAll(forAllTypes(group, some -> placement.inRounds(some, slots, inFlight)));
+      reservations.addAll(
+          forAllTypes(group, some -> placement.inRounds(some, slots, roundsMax, inFlight)));
     }
     reservations.addAll(scarce);
     withSession(reservations, WorkerSession::reserve);
+    reservations.addAll(0, trials);
     return reservations;
+  }
+
+  /**
+   * Reserves the one slot of each worker whose pause is over. To a strategy, such a worker looks
+   * nearly full, so it would get no task with which it can show that it works again.
+   */
+  private List<Entry.SlotReservation> reserveTrials() {
+    List<Entry.SlotReservation> trials = new ArrayList<>();
+    for (WorkerSession session : sessions.values()) {
+      List<String> types = session.typesOnTrial();
+      if (!types.isEmpty()) {
+        trials.add(new Entry.SlotReservation(session.worker, session.session, types, 1));
+        session.reserve(trials.getLast());
+      }
+    }
+    return trials;
   }
 
   /**
@@ -219,9 +239,16 @@ public final class WorkerLoads {
         break;
       }
       reservations.addAll(chosen);
-      chosen.forEach(reservation -> types.addAll(reservation.types()));
+      Set<String> served = new HashSet<>();
+      for (Entry.SlotReservation reservation : chosen) {
+        if (served.add(reservation.session())) {
+          types.addAll(reservation.types());
+        }
+      }
       candidates =
-          candidates.stream().filter(worker -> !types.containsAll(worker.types())).toList();
+          candidates.stream()
+              .filter(load -> !served.contains(load.session()) && !types.containsAll(load.types()))
+              .toList();
     }
     return reservations;
   }
@@ -266,12 +293,29 @@ public final class WorkerLoads {
   private void withSession(
       List<Entry.SlotReservation> reservations,
       BiConsumer<WorkerSession, Entry.SlotReservation> action) {
-    for (Entry.SlotReservation reservation : reservations) {
+    for (Entry.SlotReservation reservation : withoutRounds(reservations)) {
       WorkerSession session = sessions.get(reservation.session());
       if (session != null) {
         action.accept(session, reservation);
       }
     }
+  }
+
+  /** Adds up the rounds of each session, because counting a reservation visits all its types. */
+  private static List<Entry.SlotReservation> withoutRounds(List<Entry.SlotReservation> all) {
+    List<Entry.SlotReservation> sums = new ArrayList<>();
+    Map<String, Integer> lastOfSession = new HashMap<>();
+    for (Entry.SlotReservation next : all) {
+      Integer at = lastOfSession.get(next.session());
+      if (at != null && sums.get(at).types().equals(next.types())) {
+        int slots = sums.get(at).slots() + next.slots();
+        sums.set(at, new Entry.SlotReservation(next.worker(), next.session(), next.types(), slots));
+      } else {
+        lastOfSession.put(next.session(), sums.size());
+        sums.add(next);
+      }
+    }
+    return sums;
   }
 
   /**

@@ -108,12 +108,13 @@ final class WorkerSession {
   private void addReserved(Entry.SlotReservation reservation, int slots) {
     String first = "";
     for (String key : reservation.types()) {
-      String name = TaskDemand.typeOf(key);
-      Type type = types.get(name);
+      Type plain = types.get(key);
+      String name = plain == null ? TaskDemand.typeOf(key) : key;
+      Type type = plain == null ? types.get(name) : plain;
       // After a key with labels, the list can contain the same type without them. It counts once.
       if (type != null && !name.equals(first)) {
         type.reserved = Math.max(0, type.reserved + slots);
-        if (TaskDemand.isIsolated(key)) {
+        if (plain == null && TaskDemand.isIsolated(key)) {
           type.isolatedReserved = Math.max(0, type.isolatedReserved + slots);
         }
       }
@@ -178,6 +179,13 @@ final class WorkerSession {
     return types.keySet().stream().filter(type -> room(type) >= attempts).toList();
   }
 
+  /** Returns the types of which the first attempt after a pause could start. */
+  List<String> typesOnTrial() {
+    return trial && capacity > 0
+        ? typesWithRoom(1).stream().filter(this::avoids).toList()
+        : List.of();
+  }
+
   /** Returns the load if a number of slots is free for some task types, or keys of demands. */
   WorkerLoad load(int free, List<String> keys) {
     return new WorkerLoad(
@@ -188,6 +196,8 @@ final class WorkerSession {
   }
 
   Type type(String name) {
-    return types.computeIfAbsent(name, t -> new Type());
+    Type known = types.get(name);
+    // Each entry compares the names of all workers, which is fast if they are the same objects.
+    return known != null ? known : types.computeIfAbsent(name.intern(), any -> new Type());
   }
 }

@@ -13,8 +13,11 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -184,7 +187,72 @@ final class SpreadingTest {
     List<SlotReservation> reservations = loads.reserve(1000, new LinkedHashMap<>(), 100);
 
     // then
-    assertEquals(100, reservations.stream().mapToInt(SlotReservation::slots).sum());
+    assertEquals(100, slots(reservations));
+  }
+
+  @ParameterizedTest
+  @MethodSource("strategies")
+  void shouldGiveAWorkerOneTaskAfterItsPauseAlthoughOthersAreIdle(PlacementStrategy strategy) {
+    // given
+    loads = new WorkerLoads(strategy);
+    offerWorkers(3);
+    for (int i = 0; i < 20; i++) {
+      loads.started(new UUID(1, i), 1, "w2", "a", false);
+      loads.ended(new UUID(1, i), 1, true, 0);
+    }
+    assertEquals(Set.of("w2"), loads.checkPauses(0).keySet());
+
+    // when
+    assertEquals(Map.of(), loads.checkPauses(TimeUnit.SECONDS.toNanos(31)));
+    List<SlotReservation> first = reserve(20);
+    List<SlotReservation> second = reserve(20);
+    apply(first, "a", 10);
+    apply(second, "a", 20);
+    apply(reserve(20), "a", 20);
+
+    // then
+    assertEquals(1, received.getOrDefault("w2", 0), received::toString);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 10, 100})
+  void shouldLimitWhatRoundsAddToAnEntry(int groups) {
+    // given
+    for (int i = 0; i < 200; i++) {
+      String prefix = i % groups + ".";
+      offer(
+          "w" + i,
+          CAPACITY,
+          IntStream.range(0, 100).mapToObj(it -> prefix + it).toArray(String[]::new));
+    }
+
+    // when
+    List<SlotReservation> reservations = reserve(4096);
+
+    // then
+    assertEquals(200, reservations.size());
+  }
+
+  @Test
+  void shouldReserveEachSlotOnceAndReleaseAll() {
+    // given
+    offer("w1", 100, "a", "b");
+    offer("w2", 100, "b", "a");
+
+    // when
+    List<SlotReservation> first = reserve(150);
+    List<SlotReservation> second = reserve(150);
+    loads.release(first);
+    loads.release(second);
+
+    // then
+    assertEquals(
+        List.of(150, 50, 200),
+        Stream.of(first, second, reserve(1000)).map(SpreadingTest::slots).toList());
+  }
+
+  private static int slots(List<SlotReservation> reservations) {
+    return reservations.stream().mapToInt(SlotReservation::slots).sum();
   }
 
   private static Stream<PlacementStrategy> strategies() {
