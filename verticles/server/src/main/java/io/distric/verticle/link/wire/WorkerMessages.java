@@ -2,6 +2,7 @@ package io.distric.verticle.link.wire;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
+import io.distric.access.VisibleText;
 import io.distric.api.NodeResources;
 import io.distric.api.WorkerFeature;
 import io.distric.command.Command;
@@ -30,6 +31,7 @@ public final class WorkerMessages {
   public static final int PROTOCOL = 1;
 
   private static final int ID_BYTES = 16;
+  private static final int VERSION_CHARS_MAX = 64;
 
   private WorkerMessages() {}
 
@@ -101,7 +103,13 @@ public final class WorkerMessages {
         hello.hasInstances() ? hello.getInstances() : null,
         WorkerHello.withZone(hello.getLabelsMap(), hello.getZone()),
         hello.hasResources() ? decode(hello.getResources()) : null,
-        new WorkerHello.Origin(host, hello.getVersion()));
+        new WorkerHello.Origin(host, version(hello)));
+  }
+
+  /** The version goes into log entries and events, so a worker must not decide their size. */
+  private static String version(Hello hello) {
+    int[] start = hello.getVersion().codePoints().limit(VERSION_CHARS_MAX).toArray();
+    return VisibleText.of(new String(start, 0, start.length));
   }
 
   public static Resources encode(NodeResources resources) {
