@@ -140,6 +140,13 @@ public final class WireReader {
     return take(count(1));
   }
 
+  /** Reads an array of bytes without copying it. */
+  public Slice slice() {
+    int length = count(1);
+    position += length;
+    return new Slice(bytes, position - length, length);
+  }
+
   /** Skips an array of bytes or a text. */
   public void skipBytes() {
     int length = count(1);

@@ -1,5 +1,6 @@
 package io.distric.message;
 
+import io.distric.codec.Slice;
 import io.distric.codec.WireReader;
 import java.io.IOException;
 import java.lang.invoke.MethodHandles;
@@ -57,6 +58,12 @@ public final class DedupLog {
 
   /** Adds a record and returns its position, a number from 0 to 2^39 - 1. */
   public long append(byte[] packed, int length) {
+    return append(new Slice(packed, 0, length));
+  }
+
+  /** Does the same with a part of an array. */
+  public long append(Slice packed) {
+    int length = packed.length();
     int needed = LENGTH_BYTES + length;
     Chunk chunk = chunks.isEmpty() ? null : chunks.getLast();
     if (chunk == null || needed > chunk.bytes.length - chunk.used) {
@@ -66,7 +73,7 @@ public final class DedupLog {
     }
     int offset = chunk.used;
     I32.set(chunk.bytes, offset, length);
-    System.arraycopy(packed, 0, chunk.bytes, offset + LENGTH_BYTES, length);
+    System.arraycopy(packed.array(), packed.offset(), chunk.bytes, offset + LENGTH_BYTES, length);
     chunk.used += needed;
     size += needed;
     int number = (firstChunk + chunks.size() - 1) % CHUNKS;
@@ -89,6 +96,15 @@ public final class DedupLog {
   /** Returns the position of the oldest record. */
   public long head() {
     return (long) firstChunk << CHUNK_BITS | headOffset;
+  }
+
+  /** Returns the position of the record after one. It is invalid if there is none. */
+  public long next(long position) {
+    Chunk chunk = chunk(position);
+    int bytes = LENGTH_BYTES + length(chunk.bytes, offset(position));
+    return offset(position) + bytes < chunk.used
+        ? position + bytes
+        : (((position >>> CHUNK_BITS) + 1) % CHUNKS) << CHUNK_BITS;
   }
 
   public void dropHead() {

@@ -1,5 +1,6 @@
 package io.distric.workflow.state;
 
+import io.distric.codec.Slice;
 import io.distric.codec.WireReader;
 import io.distric.codec.WireWriter;
 import io.distric.message.DedupIndex;
@@ -15,6 +16,8 @@ final class DedupQueue {
   /** Each key begins with no bytes, so a search for them finds a record by its hash alone. */
   private static final byte[] NO_KEY = {};
 
+  private static final int UNINDEXED_MAX = 1024;
+
   private final DedupLog log = new DedupLog();
   private final DedupIndex index = new DedupIndex(log);
 
@@ -22,6 +25,10 @@ final class DedupQueue {
   private long bytes;
   private long added;
   private long erased;
+
+  // The number of restored records that the index lacks, and the position of the first.
+  private int unindexed;
+  private long firstUnindexed;
 
   int keys() {
     return keys;
@@ -42,11 +49,34 @@ final class DedupQueue {
     return at < 0 ? null : log.reader(at);
   }
 
-  void append(long hash, byte[] packed, int length) {
-    index.put(hash, log.append(packed, length));
+  void append(long hash, Slice packed) {
+    index.put(hash, store(packed));
+  }
+
+  /** Adds a record of a snapshot. It may not be found before {@link #indexRestored} is called. */
+  void restore(Slice packed) {
+    long position = store(packed);
+    if (unindexed++ == 0) {
+      firstUnindexed = position;
+    }
+    if (unindexed == UNINDEXED_MAX) {
+      indexRestored();
+    }
+  }
+
+  /** In this short loop, the processor loads several slots of a large index at the same time. */
+  void indexRestored() {
+    for (long at = firstUnindexed; unindexed > 0; at = log.next(at)) {
+      index.put(log.hash(at), at);
+      unindexed--;
+    }
+  }
+
+  private long store(Slice packed) {
     keys++;
     added++;
-    bytes += length + DedupWindow.OVERHEAD;
+    bytes += packed.length() + DedupWindow.OVERHEAD;
+    return log.append(packed);
   }
 
   /** Removes the values of the record with a time and a hash, if there is one. */

@@ -3,6 +3,7 @@ package io.distric.workflow.state;
 import io.distric.api.InputViolation;
 import io.distric.api.SignalReceipt;
 import io.distric.api.StartReceipt;
+import io.distric.codec.Slice;
 import io.distric.codec.WireReader;
 import io.distric.codec.WireWriter;
 import java.util.List;
@@ -81,6 +82,35 @@ public record DedupRecord(
   static void writeKey(WireWriter out, String client, String messageId) {
     out.text(client);
     out.text(messageId);
+  }
+
+  /** Throws an exception if a record is damaged. */
+  static void requireValid(Slice packed) {
+    if (endsAfterInstances(packed.reader())) {
+      return;
+    }
+    WireReader in = packed.reader();
+    // An erased record is filled up with zeros.
+    if (!readFrom(in).isErased()) {
+      in.expectEnd();
+    }
+  }
+
+  /** Checks the same as {@link #readFrom} without creating objects. Most records have no more. */
+  private static boolean endsAfterInstances(WireReader in) {
+    in.i64(); // the hash of the key
+    in.i64(); // the time
+    in.skipBytes(); // the client
+    in.skipBytes(); // the id of the message
+    in.i64(); // the hash of the body
+    in.varint(); // the version of the catalog
+    in.varint(); // the index
+    in.varintIn(0, Integer.MAX_VALUE); // the ordinal
+    for (int rules = in.count(1); rules > 0; rules--) {
+      in.skipBytes();
+    }
+    int instances = in.count(16);
+    return in.remaining() == 16 * instances;
   }
 
   static DedupRecord readFrom(WireReader in) {

@@ -1,6 +1,7 @@
 package io.distric.workflow.state;
 
 import io.distric.access.Sha256;
+import io.distric.codec.Slice;
 import io.distric.codec.WireReader;
 import io.distric.codec.WireWriter;
 import io.distric.message.DedupIndex;
@@ -140,7 +141,8 @@ public final class DedupWindow implements StatePart<DedupWindow.Change> {
     long hash = key(added.client(), added.messageId());
     scratch.clear();
     added.writeTo(scratch, hash);
-    append(days, hash, scratch.buffer(), scratch.size());
+    queue(days).append(hash, new Slice(scratch.buffer(), 0, scratch.size()));
+    count(scratch.size());
   }
 
   /** Removes old records until all limits are met. */
@@ -192,26 +194,30 @@ public final class DedupWindow implements StatePart<DedupWindow.Change> {
 
   @Override
   public void restore(SnapshotReader snapshot) throws IOException {
-    restore(0, snapshot.record());
+    restore(0, snapshot.slice());
   }
 
-  void restore(int days, byte[] packed) {
+  void restore(int days, Slice packed) {
     if (keys == KEYS_MAX) {
       throw new IllegalStateException("there are more than " + KEYS_MAX + " message ids");
     }
-    // Throws an exception if the record is damaged.
-    WireReader in = new WireReader(packed);
-    // An erased record is filled up with zeros.
-    if (!DedupRecord.readFrom(in).isErased()) {
-      in.expectEnd();
-    }
-    append(days, new WireReader(packed).i64(), packed, packed.length);
+    DedupRecord.requireValid(packed);
+    queue(days).restore(packed);
+    count(packed.length());
   }
 
-  private void append(int days, long hash, byte[] packed, int length) {
-    queues.computeIfAbsent(days, _ -> new DedupQueue()).append(hash, packed, length);
+  /** Call it after the last record of a snapshot, so that all are found. */
+  void indexRestored() {
+    queues.values().forEach(DedupQueue::indexRestored);
+  }
+
+  private DedupQueue queue(int days) {
+    return days == 0 ? ordinary : queues.computeIfAbsent(days, _ -> new DedupQueue());
+  }
+
+  private void count(int recordBytes) {
     keys++;
-    bytes += length + OVERHEAD;
+    bytes += recordBytes + OVERHEAD;
   }
 
   /** Writes the key of a message to {@link #scratch}, and returns its hash. */

@@ -191,12 +191,18 @@ public final class DefinitionTable implements StatePart<DefinitionTable.Use> {
    * @param index log index of the current entry; 0: does not count as a new use
    */
   void opened(InstanceHeader instance, long index) {
+    opened(instance, index, 1);
+  }
+
+  /** Does the same for a positive number of instances that need the same definitions. */
+  void opened(InstanceHeader instance, long index, int count) {
     for (Key key : needed(instance)) {
       Use use = use(key);
       use.lastUsed = Math.max(use.lastUsed, index);
-      if (use.open++ == 0) {
+      if (use.open == 0) {
         idle--;
       }
+      use.open += count;
     }
   }
 

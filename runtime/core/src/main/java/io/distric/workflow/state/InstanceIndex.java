@@ -167,15 +167,22 @@ public final class InstanceIndex {
 
   private void enterGroup(InstanceState state) {
     if (isListed(state)) {
-      enterGroup(state.header.plan.workflow, Group.of(state), state.high, state.low);
+      ids(state.header.plan.workflow, Group.of(state)).add(state.high, state.low);
     }
   }
 
-  void enterGroup(String workflow, Group group, long high, long low) {
-    workflows
+  /** Adds one or more instances on disk to a group. */
+  void enterGroup(String workflow, Group group, List<StoredInstance> instances) {
+    SortedIds ids = ids(workflow, group);
+    for (StoredInstance stored : instances) {
+      ids.add(stored.high, stored.low);
+    }
+  }
+
+  private SortedIds ids(String workflow, Group group) {
+    return workflows
         .computeIfAbsent(workflow, _ -> new TreeMap<>(Group.ORDER))
-        .computeIfAbsent(group, _ -> new SortedIds())
-        .add(high, low);
+        .computeIfAbsent(group, _ -> new SortedIds());
   }
 
   private void leaveGroup(InstanceState state) {

@@ -1,6 +1,7 @@
 package io.distric.workflow.state;
 
 import io.distric.codec.DamagedBytesException;
+import io.distric.codec.Slice;
 import io.distric.codec.WireReader;
 import io.distric.codec.WireWriter;
 import io.distric.command.EngineFeature;
@@ -107,26 +108,18 @@ final class InstanceStore {
     return stored;
   }
 
-  /**
-   * Writes the records of a snapshot one after the other, and returns the location of the first. If
-   * this fails, nothing has changed.
-   *
-   * @param out a buffer, which is overwritten
-   */
-  long copy(List<byte[]> records, WireWriter out) throws IOException {
-    out.clear();
-    for (byte[] record : records) {
-      int start = out.size();
-      out.i64(0);
-      out.raw(record, 0, record.length);
-      seal(out, start);
-    }
-    return append(out);
+  /** Adds a record of a snapshot to a batch for {@link #append}, and returns its size there. */
+  static int addTo(WireWriter batch, Slice record) {
+    int start = batch.size();
+    batch.i64(0);
+    batch.raw(record.array(), record.offset(), record.length());
+    seal(batch, start);
+    return batch.size() - start;
   }
 
-  /** Returns the size that a record of a snapshot has in these files. */
-  static int length(byte[] record) {
-    return HEAD_BYTES + record.length;
+  /** Returns a record that {@link #addTo} has added at an offset, with a size. */
+  static Slice recordIn(WireWriter batch, int start, int length) {
+    return new Slice(batch.buffer(), start + HEAD_BYTES, length - HEAD_BYTES);
   }
 
   /** Fills in the head of the last record. */
@@ -143,7 +136,8 @@ final class InstanceStore {
     return (int) checksum.getValue();
   }
 
-  private long append(WireWriter records) throws IOException {
+  /** Writes records, and returns the location of the first. If this fails, nothing has changed. */
+  long append(WireWriter records) throws IOException {
     Segment segment = current == null ? files.create(state) : current;
     segments.put(segment.number, segment);
     current = null;

@@ -1,6 +1,7 @@
 package io.distric.workflow.state;
 
 import io.distric.codec.DamagedBytesException;
+import io.distric.codec.Slice;
 import io.distric.codec.WireReader;
 import io.distric.codec.WireWriter;
 import io.distric.command.TaggedFields.Field;
@@ -69,20 +70,21 @@ record InstanceSummary(long shape, int bytes, long due, int keyHash) {
   }
 
   /** Returns the summary of a record, or null. */
-  static @Nullable InstanceSummary read(byte[] record) {
+  static @Nullable InstanceSummary read(Slice record) {
     int offset = offset(record);
-    if (offset == record.length - 1) {
+    if (offset == record.length() - 1) {
       return null;
     }
-    WireReader in = new WireReader(record, offset, BYTES);
+    WireReader in = new WireReader(record.array(), record.offset() + offset, BYTES);
     return new InstanceSummary(in.i64(), in.i32(), in.i64(), in.i32());
   }
 
   /** Returns the number of bytes before the end that {@link #append} has written. */
-  static int offset(byte[] record) {
-    if (record.length <= BYTES) {
+  static int offset(Slice record) {
+    if (record.length() <= BYTES) {
       throw new DamagedBytesException("the snapshot is damaged: an instance is too short");
     }
-    return record.length - 1 - (new WireReader(record, record.length - 1, 1).flag() ? BYTES : 0);
+    int last = record.length() - 1;
+    return last - (new WireReader(record.array(), record.offset() + last, 1).flag() ? BYTES : 0);
   }
 }

@@ -64,7 +64,7 @@ public final class LastingIds implements StatePart<LastingIds.Added> {
   @Override
   public void restore(SnapshotReader snapshot) throws IOException {
     WireReader in = new WireReader(snapshot.record());
-    window.restore(in.varintIn(1, Endpoint.ID_DAYS_MAX), in.bytes());
+    window.restore(in.varintIn(1, Endpoint.ID_DAYS_MAX), in.slice());
     in.expectEnd();
   }
 }

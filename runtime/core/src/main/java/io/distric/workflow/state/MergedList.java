@@ -1,5 +1,6 @@
 package io.distric.workflow.state;
 
+import io.distric.codec.Slice;
 import io.distric.codec.WireReader;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -17,6 +18,9 @@ final class MergedList {
 
   private long numberMin;
 
+  /** The cursor at the entry that was read last, or null. */
+  private @Nullable Cursor current;
+
   /** Goes to the next list of each file. The newest file comes first. */
   MergedList(List<SnapshotReader> files) throws IOException {
     for (SnapshotReader file : files) {
@@ -28,18 +32,20 @@ final class MergedList {
     }
   }
 
-  /** Returns the next element, or null at the end. */
-  byte @Nullable [] next() throws IOException {
-    while (!cursors.isEmpty()) {
-      Cursor first = first();
-      long number = first.number;
-      byte[] element = first.element;
-      pass(number, first.tag);
-      if (element != null && number >= numberMin) {
-        return element;
+  /** Returns the next element, or null at the end. The next call overwrites its bytes. */
+  @Nullable Slice next() throws IOException {
+    while (true) {
+      if (current != null) {
+        pass(current.number, current.tag);
+      }
+      current = cursors.isEmpty() ? null : first();
+      if (current == null) {
+        return null;
+      }
+      if (current.element != null && current.number >= numberMin) {
+        return current.element;
       }
     }
-    return null;
   }
 
   private Cursor first() {
@@ -68,7 +74,7 @@ final class MergedList {
     long tag;
 
     /** Null for a removal. */
-    byte @Nullable [] element;
+    @Nullable Slice element;
 
     Cursor(SnapshotReader file) {
       this.file = file;
@@ -84,7 +90,7 @@ final class MergedList {
       }
       number += in.varint();
       tag = in.varint();
-      element = kind == ListWriter.ELEMENT ? in.bytes() : null;
+      element = kind == ListWriter.ELEMENT ? in.slice() : null;
       return true;
     }
   }

@@ -1,9 +1,11 @@
 package io.distric.workflow.state;
 
+import io.distric.codec.Slice;
 import io.distric.codec.WireReader;
 import io.distric.codec.WireWriter;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,40 +29,50 @@ final class RestoredInstances {
 
   private final EngineState state;
   private final boolean areMany;
-  private final Function<byte[], InstanceState> decoder;
+  private final Function<Slice, InstanceState> decoder;
   private final Map<Long, Shape> shapes = new LinkedHashMap<>();
   private boolean trustsSummaries = true;
 
   // The next batch for the disk.
-  private final List<byte[]> records = new ArrayList<>();
-  private final List<Pending> pending = new ArrayList<>();
-  private final WireWriter buffer = new WireWriter(1024);
-  private int batchBytes;
+  private final WireWriter records = new WireWriter(1024);
+  private final List<Decoded> decoded = new ArrayList<>();
+  private final List<Summarized> summarized = new ArrayList<>();
 
-  /** The first instance with a shape. */
-  private record Shape(InstanceHeader header, InstanceIndex.Group group) {}
+  /** The properties of the first instance with a shape. */
+  private static final class Shape {
+    final InstanceHeader header;
+    final InstanceIndex.Group group;
 
-  private sealed interface Pending {}
+    /** The instances of the batch that is being added. They enter their group together. */
+    final List<StoredInstance> added = new ArrayList<>();
 
-  /** An instance that is in the state already. */
-  private record Decoded(InstanceState instance) implements Pending {}
+    Shape(InstanceState first) {
+      this.header = first.header;
+      this.group = InstanceIndex.Group.of(first);
+    }
+  }
+
+  /** An instance that is in the state already, and the place of its record in the batch. */
+  private record Decoded(InstanceState instance, int start, int length) {}
 
   /** An instance that enters the state when its record is written. */
-  private record Summarized(InstanceSummary summary, Shape shape) implements Pending {}
+  private record Summarized(InstanceSummary summary, Shape shape, int start, int length) {}
 
-  RestoredInstances(EngineState state, int count, Function<byte[], InstanceState> decoder) {
+  RestoredInstances(EngineState state, int count, Function<Slice, InstanceState> decoder) {
     this.state = state;
     this.areMany = count >= MANY;
     this.decoder = decoder;
     state.instances.reserve(Math.min(count, state.waiting.onDiskMax()));
   }
 
-  void add(byte[] record) {
+  void add(Slice record) {
     boolean toDisk = state.waiting.canWrite() && (areMany || state.waiting.hasMoved());
     InstanceSummary summary = toDisk ? InstanceSummary.read(record) : null;
     Shape shape = summary == null ? null : shapes.get(summary.shape());
     if (summary != null && shape != null) {
-      collect(record, new Summarized(summary, shape));
+      int start = records.size();
+      summarized.add(new Summarized(summary, shape, start, InstanceStore.addTo(records, record)));
+      flushIfFull();
       return;
     }
     InstanceState instance = decoder.apply(record);
@@ -71,20 +83,19 @@ final class RestoredInstances {
       trustsSummaries = false;
       shapes.clear();
     } else if (summary != null && trustsSummaries && shapes.size() < SHAPES_MAX) {
-      shapes.put(summary.shape(), new Shape(instance.header, InstanceIndex.Group.of(instance)));
+      shapes.put(summary.shape(), new Shape(instance));
     }
     if (toDisk && !isStale && InstanceActivity.waits(instance)) {
-      collect(record, new Decoded(instance));
+      int start = records.size();
+      decoded.add(new Decoded(instance, start, InstanceStore.addTo(records, record)));
+      flushIfFull();
     } else if (state.waiting.needsRoom()) {
       flush();
     }
   }
 
-  private void collect(byte[] record, Pending next) {
-    records.add(record);
-    pending.add(next);
-    batchBytes += record.length;
-    if (batchBytes >= BATCH_BYTES_MAX) {
+  private void flushIfFull() {
+    if (records.size() >= BATCH_BYTES_MAX) {
       flush();
     }
   }
@@ -92,42 +103,65 @@ final class RestoredInstances {
   /** Afterwards, all instances so far are in the state. Call it after the last one. */
   void flush() {
     try {
-      long location = records.isEmpty() ? 0 : state.waiting.write(records, buffer);
-      for (int i = 0; i < records.size(); i++) {
-        int length = InstanceStore.length(records.get(i));
-        switch (pending.get(i)) {
-          case Decoded(InstanceState instance) ->
-              state.waiting.leaveHeap(instance, new StoredInstance(instance, location, length));
-          case Summarized known -> addOnDisk(records.get(i), known, location, length);
-        }
-        location += length;
+      if (records.size() > 0) {
+        addWritten(state.waiting.write(records));
       }
     } catch (IOException _) {
       // The instances stay in the heap. The next move tries again, and reports the failure.
-      for (int i = 0; i < records.size(); i++) {
-        if (pending.get(i) instanceof Summarized) {
-          state.open.add(decoder.apply(records.get(i)));
-        }
-      }
+      summarized.forEach(next -> state.open.add(decoder.apply(record(next))));
     }
     records.clear();
-    pending.clear();
-    batchBytes = 0;
+    decoded.clear();
+    summarized.clear();
     state.waiting.makeRoom();
   }
 
   /** Has the effect of {@link OpenInstances#add} and a move to the disk. */
-  private void addOnDisk(byte[] record, Summarized known, long location, int length) {
-    InstanceHeader like = known.shape.header;
-    WireReader in = new WireReader(record);
-    StoredInstance stored =
-        new StoredInstance(in.uuid(), in.varint(), like.plan, known.summary, location, length);
-    state.definitions.opened(like, 0);
-    state.instances.add(stored);
-    state.openIndex.enterGroup(like.plan.workflow, known.shape.group, stored.high, stored.low);
+  private void addWritten(long location) {
+    for (Decoded next : decoded) {
+      state.waiting.leaveHeap(
+          next.instance, new StoredInstance(next.instance, location + next.start, next.length));
+    }
+    StoredInstance[] slots = new StoredInstance[summarized.size()];
+    Arrays.setAll(slots, i -> slot(summarized.get(i), location));
+    // In this short loop, the processor loads several parts of the large table at the same time.
+    for (StoredInstance stored : slots) {
+      state.instances.add(stored);
+    }
+    List<Shape> found = new ArrayList<>();
+    for (int i = 0; i < slots.length; i++) {
+      Summarized next = summarized.get(i);
+      addOnDisk(slots[i], next.summary.keyHash());
+      if (next.shape.added.isEmpty()) {
+        found.add(next.shape);
+      }
+      next.shape.added.add(slots[i]);
+    }
+    for (Shape shape : found) {
+      state.definitions.opened(shape.header, 0, shape.added.size());
+      state.openIndex.enterGroup(shape.header.plan.workflow, shape.group, shape.added);
+      shape.added.clear();
+    }
+  }
+
+  private Slice record(Summarized known) {
+    return InstanceStore.recordIn(records, known.start, known.length);
+  }
+
+  private StoredInstance slot(Summarized known, long batchLocation) {
+    WireReader in = record(known).reader();
+    return new StoredInstance(
+        in.uuid(),
+        in.varint(),
+        known.shape.header.plan,
+        known.summary,
+        batchLocation + known.start,
+        known.length);
+  }
+
+  private void addOnDisk(StoredInstance stored, int keyHash) {
     state.outermost.add(stored);
     state.timers.add(stored);
-    int keyHash = known.summary.keyHash();
     InstanceState withKeyInHeap =
         keyHash == 0 || state.keys.addOnDisk(stored, keyHash)
             ? null

@@ -151,6 +151,7 @@ public final class SnapshotFormat {
       readKeyedSections();
     }
     in.block.expectEnd();
+    state.dedup.indexRestored();
   }
 
   private static void requireKnownFormat(WireReader header) {

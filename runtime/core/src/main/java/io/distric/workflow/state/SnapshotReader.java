@@ -1,6 +1,7 @@
 package io.distric.workflow.state;
 
 import io.distric.codec.DamagedBytesException;
+import io.distric.codec.Slice;
 import io.distric.codec.WireReader;
 import io.distric.command.EngineFeature;
 import java.io.IOException;
@@ -16,7 +17,7 @@ public final class SnapshotReader {
   WireReader block = new WireReader(new byte[0]);
 
   /** The element of a {@link MergedList} that the next call reads instead of the block, or null. */
-  byte @Nullable [] element;
+  @Nullable Slice element;
 
   /** Holds the current block, unless that is large. */
   private final byte[] buffer = new byte[96 << 10];
@@ -44,7 +45,12 @@ public final class SnapshotReader {
 
   /** Reads an element that {@link SnapshotWriter#record} has written. */
   byte[] record() throws IOException {
-    return element == null ? next().bytes() : element;
+    return slice().toByteArray();
+  }
+
+  /** Does the same without a copy. Reading on overwrites the bytes. */
+  Slice slice() throws IOException {
+    return element == null ? next().slice() : element;
   }
 
   /** Reads one of the elements that {@link SnapshotWriter#instances} has written. */
@@ -57,8 +63,9 @@ public final class SnapshotReader {
   }
 
   /** Decodes the record of an instance, see {@link InstanceList}. */
-  InstanceState instance(byte[] record) {
-    WireReader alone = new WireReader(record, 0, InstanceSummary.offset(record));
+  InstanceState instance(Slice record) {
+    WireReader alone =
+        new WireReader(record.array(), record.offset(), InstanceSummary.offset(record));
     InstanceState instance = new InstanceReader(alone, level).read(origins);
     alone.expectEnd();
     return instance;

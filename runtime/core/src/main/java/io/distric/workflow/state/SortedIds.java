@@ -166,12 +166,13 @@ final class SortedIds {
       System.arraycopy(halves, 2 * position + 2, halves, 2 * position, 2 * (size - position));
     }
 
-    /** Moves the higher half of the ids to a new chunk. */
+    /** Moves the higher half of the ids to a new chunk. It gets the free room, for the next ids. */
     Chunk split() {
       int kept = size / 2;
-      Chunk higher = new Chunk(Arrays.copyOfRange(halves, 2 * kept, 2 * size), size - kept);
+      Chunk higher = new Chunk(halves, size - kept);
       halves = Arrays.copyOf(halves, 2 * kept);
       size = kept;
+      System.arraycopy(higher.halves, 2 * kept, higher.halves, 0, 2 * higher.size);
       return higher;
     }
 

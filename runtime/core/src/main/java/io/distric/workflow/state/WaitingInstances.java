@@ -189,10 +189,10 @@ public final class WaitingInstances {
     return disk != null && needsRoom(disk);
   }
 
-  /** See {@link InstanceStore#copy}. */
-  long write(List<byte[]> records, WireWriter buffer) throws IOException {
+  /** See {@link InstanceStore#append}. */
+  long write(WireWriter records) throws IOException {
     try {
-      return Objects.requireNonNull(store).copy(records, buffer);
+      return Objects.requireNonNull(store).append(records);
     } catch (IOException failed) {
       Objects.requireNonNull(disk).files().unwritable = true;
       throw failed;

@@ -7,8 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.distric.codec.DamagedBytesException;
+import io.distric.codec.Slice;
+import io.distric.codec.WireWriter;
 import io.distric.command.Command;
 import io.distric.command.EngineLimits;
 import io.distric.dsl.ast.Options;
@@ -185,6 +189,48 @@ final class DedupTest {
     assertEquals(2, window.keys());
     assertNull(window.find("c", "long-2"));
     assertNotNull(window.find("c", "short-3"));
+  }
+
+  @Test
+  void shouldFindAllRestoredRecords() throws IOException {
+    // given
+    DedupWindow stored = new DedupWindow();
+    List<String> ids = new ArrayList<>();
+    for (int i = 0; i < 5000; i++) {
+      ids.add(i + "x".repeat(i % 2000 == 1 ? 1 << DedupLog.CHUNK_BITS : i % 50));
+      stored.apply(dedupRecord("c", ids.get(i), i));
+    }
+
+    // when
+    DedupWindow window = new DedupWindow();
+    stored.records().forEach(record -> window.restore(0, Slice.of(record)));
+    window.indexRestored();
+
+    // then
+    assertEquals(stored.bytes(), window.bytes());
+    for (int i = 0; i < ids.size(); i++) {
+      assertEquals(i, window.find("c", ids.get(i)).bodyHash());
+    }
+    window.trim(ids.size(), 0, 0);
+    assertEquals(0, window.keys());
+  }
+
+  @Test
+  void shouldRefuseARecordThatIsTooShortOrTooLong() {
+    // given
+    WireWriter out = new WireWriter(64);
+    dedupRecord("c", "id", 7).writeTo(out, 1);
+    int length = out.size();
+    out.u8(1);
+
+    // when, then
+    DedupRecord.requireValid(new Slice(out.buffer(), 0, length));
+    for (int other = 0; other <= length + 1; other++) {
+      Slice damaged = new Slice(out.buffer(), 0, other);
+      if (other != length) {
+        assertThrows(DamagedBytesException.class, () -> DedupRecord.requireValid(damaged));
+      }
+    }
   }
 
   private static DedupRecord dedupRecord(String client, String id, long number) {

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.distric.codec.Slice;
 import io.distric.codec.WireWriter;
 import io.distric.command.ChildWorkflows;
 import io.distric.command.Command;
@@ -176,7 +177,8 @@ final class RestoredInstancesTest {
       for (InstanceState instance : all) {
         byte[] record = record(instance);
         // A release can compute other summaries.
-        assertTrue(files.contains(text(record).substring(0, InstanceSummary.offset(record))));
+        assertTrue(
+            files.contains(text(record).substring(0, InstanceSummary.offset(Slice.of(record)))));
       }
     }
   }
@@ -199,7 +201,7 @@ final class RestoredInstancesTest {
   private String changeSummary(InstanceState instance) {
     byte[] record = record(instance);
     String before = text(record);
-    record[InstanceSummary.offset(record) + Long.BYTES + 2] ^= 1;
+    record[InstanceSummary.offset(Slice.of(record)) + Long.BYTES + 2] ^= 1;
     String file = text(stored.files.getFirst());
     String changed = file.replace(before, text(record));
     assertNotEquals(file, changed);
