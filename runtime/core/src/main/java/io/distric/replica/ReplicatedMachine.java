@@ -408,11 +408,11 @@ final class ReplicatedMachine extends BaseStateMachine {
 
   /** Writes a snapshot before the log closes, if this saves time at the next start. */
   void writeLastSnapshot() {
-    if (!policy.dueBeforeClose()) {
+    if (!policy.dueBeforeClose(true)) {
       return;
     }
     try (StateCopy copy = copy()) {
-      files.write(copy);
+      files.writeLast(copy, policy::dueBeforeClose);
     } catch (IOException | RuntimeException failed) {
       LOG.info(
           "No snapshot of replicated log '{}' was written before the log closed, so that the next"

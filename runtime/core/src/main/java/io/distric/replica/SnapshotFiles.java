@@ -13,6 +13,8 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.ratis.io.MD5Hash;
@@ -183,7 +185,11 @@ final class SnapshotFiles implements StateMachineStorage {
    * @return the new snapshot; null if it is not needed, because another one is at least as new
    */
   @Nullable StoredSnapshot write(StateCopy copy) throws IOException {
-    Earlier found = toContinue(copy.state());
+    return write(copy, toContinue(copy.state(), StoredSnapshot::toContinue));
+  }
+
+  private @Nullable StoredSnapshot write(StateCopy copy, @Nullable Earlier found)
+      throws IOException {
     Earlier earlier = found != null && isIntact(found.snapshot, copy) ? found : null;
     String suffix = earlier == null ? "" : "-after-" + earlier.snapshot.getIndex();
     Path file = folder().resolve("snapshot." + copy.term() + "_" + copy.index() + suffix);
@@ -197,10 +203,23 @@ final class SnapshotFiles implements StateMachineStorage {
     }
   }
 
+  /**
+   * Does the same before the log closes, with a file that is as small as possible.
+   *
+   * @param isDue gets whether the file would have only changes, and decides whether to write it
+   */
+  void writeLast(StateCopy copy, Predicate<Boolean> isDue) throws IOException {
+    Earlier found = toContinue(copy.state(), StoredSnapshot::toContinueOnce);
+    if (isDue.test(found != null)) {
+      var _ = write(copy, found);
+    }
+  }
+
   private record Earlier(StoredSnapshot snapshot, Object mark) {}
 
   /** Returns the snapshot that the next one continues; null: the next one is complete. */
-  private synchronized @Nullable Earlier toContinue(LogMachine.Snapshot state) {
+  private synchronized @Nullable Earlier toContinue(
+      LogMachine.Snapshot state, Function<StoredSnapshot, @Nullable StoredSnapshot> inChain) {
     if (newestFirst.size() < RatisSettings.SNAPSHOTS_RETAINED) {
       return null;
     }
@@ -212,7 +231,7 @@ final class SnapshotFiles implements StateMachineStorage {
         || first.equals(newestFirst.getFirst().first())) {
       return null;
     }
-    StoredSnapshot earlier = replaced.toContinue();
+    StoredSnapshot earlier = inChain.apply(replaced);
     Object mark = earlier == null ? null : marks.get(earlier.path());
     return earlier == null || mark == null || !state.knowsChangesSince(mark)
         ? null

@@ -43,11 +43,17 @@ final class SnapshotPolicy {
   /** Before a log closes, a snapshot is due after {@code logBytes} divided by this number. */
   private static final int DIVISOR_BEFORE_CLOSE = 16;
 
+  /** Or after so many entries if it has only changes. A new JVM needs 0.1 s to apply them. */
+  static final int ENTRIES_BEFORE_CLOSE = 200;
+
   private final long logBytesMax;
   private final long intervalNanos;
 
   /** Size of the log entries since the last snapshot. */
   private final AtomicLong bytes = new AtomicLong();
+
+  /** Number of these entries. */
+  private final AtomicLong entries = new AtomicLong();
 
   /** CPU time that applying these entries took, in nanoseconds. */
   private final AtomicLong work = new AtomicLong();
@@ -58,9 +64,6 @@ final class SnapshotPolicy {
 
   /** Size of the log entries after which the next snapshot is due. */
   private volatile long logBytes;
-
-  /** Whether snapshots of this log have had only the changes since an earlier one. */
-  private volatile boolean isIncremental;
 
   private volatile boolean failed;
   private volatile Runnable wake = () -> {};
@@ -80,6 +83,7 @@ final class SnapshotPolicy {
   }
 
   void applied(int entryBytes) {
+    entries.incrementAndGet();
     // Empty entries count too, so that a snapshot covers them after the interval.
     long before = bytes.getAndAdd(entryBytes + 1L);
     if (before < logBytes && before + entryBytes + 1 >= logBytes) {
@@ -105,10 +109,13 @@ final class SnapshotPolicy {
   /**
    * Whether the log should write a snapshot before it closes, because the next start would need
    * longer to apply the entries since the last one.
+   *
+   * @param onlyChanges whether the snapshot would have only the changes since an earlier one
    */
-  boolean dueBeforeClose() {
-    long worthwhile = isIncremental ? Math.min(logBytes, LOG_BYTES_MIN) : logBytes;
-    return !failed && bytes.get() >= worthwhile / DIVISOR_BEFORE_CLOSE;
+  boolean dueBeforeClose(boolean onlyChanges) {
+    long worthwhile = onlyChanges ? Math.min(logBytes, LOG_BYTES_MIN) : logBytes;
+    boolean hasManyEntries = onlyChanges && entries.get() >= ENTRIES_BEFORE_CLOSE;
+    return !failed && (hasManyEntries || bytes.get() >= worthwhile / DIVISOR_BEFORE_CLOSE);
   }
 
   /** A snapshot begins. Entries that are applied from now on count for the next one. */
@@ -116,6 +123,7 @@ final class SnapshotPolicy {
     last = System.nanoTime();
     failed = false;
     work.set(0);
+    entries.set(0);
     return bytes.getAndSet(0);
   }
 
@@ -129,7 +137,6 @@ final class SnapshotPolicy {
       written(snapshot.bytes());
       cost(nanos);
     } else {
-      isIncremental = true;
       restored(snapshot.bytes());
     }
   }

@@ -72,6 +72,15 @@ record StoredSnapshot(
   }
 
   /**
+   * Does the same for a file that nothing will continue. It replaces no files, as long as the chain
+   * keeps its limit of size.
+   */
+  @Nullable StoredSnapshot toContinueOnce() {
+    long largest = chain().stream().mapToLong(it -> it.file.getFileSize()).max().orElseThrow();
+    return bytes() <= 2 * largest ? this : toContinue();
+  }
+
+  /**
    * Replaces the state of a machine.
    *
    * @param watch wraps the content of each file

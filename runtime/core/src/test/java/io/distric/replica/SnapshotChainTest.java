@@ -21,6 +21,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.IntStream;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.SnapshotManagementRequest;
 import org.apache.ratis.server.RaftServer;
@@ -68,6 +69,36 @@ final class SnapshotChainTest {
     assertEquals(files.newestFirst().size(), newest.size() + older.size());
     assertTrue(newest.size() <= 7, () -> newest.size() + " files");
     assertTrue(written < 3L * text.length(), written + " bytes");
+  }
+
+  @Test
+  void shouldLetTheLastSnapshotReplaceOnlyAChainThatIsTooLarge() throws IOException {
+    // given
+    SnapshotFiles grown = withTexts(dir.resolve("grown"), 4, 4, 12, 12);
+    SnapshotFiles tooLarge = withTexts(dir.resolve("large"), 5, 5, 9, 9, 12, 12);
+    StateCopy last = new StateCopy(1, 7, new View(LARGE.repeat(13)));
+
+    // when
+    grown.writeLast(last, onlyChanges -> onlyChanges);
+    tooLarge.writeLast(last, onlyChanges -> onlyChanges);
+
+    // then
+    assertEquals(List.of(7L, 3L, 1L), newestChain(grown));
+    assertEquals(List.of(6L, 4L, 2L), newestChain(tooLarge));
+  }
+
+  /** Writes a snapshot for each size of the text, which is a multiple of {@link #LARGE}. */
+  private static SnapshotFiles withTexts(Path folder, int... sizes) throws IOException {
+    SnapshotFiles files = new SnapshotFiles();
+    files.open(folder);
+    for (int i = 0; i < sizes.length; i++) {
+      files.write(new StateCopy(1, i + 1, new View(LARGE.repeat(sizes[i]))));
+    }
+    return files;
+  }
+
+  private static List<Long> newestChain(SnapshotFiles files) {
+    return files.newestFirst().getFirst().chain().stream().map(StoredSnapshot::getIndex).toList();
   }
 
   @Test
@@ -223,6 +254,30 @@ final class SnapshotChainTest {
       long index = log(member).renewFiles();
       assertFalse(log(member).hasSnapshotBefore(index));
     }
+  }
+
+  @Test
+  void shouldWriteTheChangesOfManySmallEntriesBeforeItCloses() throws IOException {
+    // given
+    start(0);
+    Waiting.untilLeads(log(0));
+    for (int i = 0; i < 5; i++) {
+      submit(LARGE);
+    }
+    for (int i = 0; i < 2; i++) {
+      submit("y");
+      log(0).takeSnapshot().join();
+    }
+    IntStream.range(0, SnapshotPolicy.ENTRIES_BEFORE_CLOSE).forEach(_ -> submit("z"));
+    String text = machines[0].text;
+
+    // when
+    replicas[0].close();
+    start(0);
+
+    // then
+    assertEquals(2, machines[0].restoredFiles);
+    assertEquals(text, machines[0].text);
   }
 
   /** Asks Ratis to delete old entries, and returns the index that it was given for this. */

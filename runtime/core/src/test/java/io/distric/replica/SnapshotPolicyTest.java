@@ -116,6 +116,28 @@ class SnapshotPolicyTest {
   }
 
   @Test
+  void shouldWriteOnlyChangesForManySmallEntriesBeforeTheLogCloses() {
+    // given
+    SnapshotPolicy large = new SnapshotPolicy(TestReplicas.config(256 << 20, 1 << 20, 0));
+    for (int i = 1; i < SnapshotPolicy.ENTRIES_BEFORE_CLOSE; i++) {
+      large.applied(10);
+    }
+
+    // when
+    boolean early = large.dueBeforeClose(true);
+    large.applied(10);
+    boolean changes = large.dueBeforeClose(true);
+    boolean complete = large.dueBeforeClose(false);
+    large.began();
+
+    // then
+    assertFalse(early);
+    assertTrue(changes);
+    assertFalse(complete);
+    assertFalse(large.dueBeforeClose(true));
+  }
+
+  @Test
   void shouldDelayTheNextSnapshotAfterAFailure() {
     // given
     policy.applied(2000);
