@@ -4,6 +4,7 @@ import io.distric.qa.fixtures.JavaCommand;
 import io.distric.qa.fixtures.LocalCluster;
 import io.distric.qa.fixtures.NodeCache;
 import io.distric.qa.fixtures.NodeProcess;
+import io.distric.verticle.cluster.LeaderChange;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.URI;
@@ -299,7 +300,7 @@ final class ClusterProcesses implements AutoCloseable {
   private void awaitReady(int i, String path) throws InterruptedException {
     long deadline = System.nanoTime() + READY_MAX.toNanos();
     HttpResponse<String> response = get(url(i) + path);
-    while (response == null || response.statusCode() != 200) {
+    while (response == null || !isReadyWithLeaders(response)) {
       String last = response == null ? "no answer" : response.body();
       if (System.nanoTime() - deadline > 0 || !processes.get(i).isAlive()) {
         throw new AssertionError("coordinator " + i + " is not ready: " + last + log(i));
@@ -307,6 +308,11 @@ final class ClusterProcesses implements AutoCloseable {
       LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(50));
       response = get(url(i) + path);
     }
+  }
+
+  /** The status alone is also 200 while a leader changes. */
+  private static boolean isReadyWithLeaders(HttpResponse<String> health) {
+    return health.statusCode() == 200 && !health.body().contains(LeaderChange.TOLERATED.detail());
   }
 
   /** The client for requests to the coordinators. */

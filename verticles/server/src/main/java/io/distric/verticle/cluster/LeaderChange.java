@@ -1,6 +1,8 @@
 package io.distric.verticle.cluster;
 
+import io.distric.job.Jobs;
 import io.distric.telemetry.Health;
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
@@ -11,10 +13,16 @@ import org.jspecify.annotations.Nullable;
  * leader. All coordinators see the change at the same time, so a load balancer would otherwise
  * remove all of them. Thread-safe.
  */
-final class LeaderChange {
+public final class LeaderChange {
+
+  /** The result of a check that is up although no leader accepts entries. */
+  public static final Health.Result TOLERATED =
+      Health.Result.ok("the leader changes; requests wait for the new one");
 
   /** Maximum duration of a change, from the first check that finds it. */
   static final long NANOS_MAX = TimeUnit.SECONDS.toNanos(5);
+
+  private static final Duration CHECK_PAUSE = Duration.ofSeconds(1);
 
   private final LongSupplier nanoTime;
   private final AtomicReference<State> state = new AtomicReference<>(new State(false, null));
@@ -46,6 +54,14 @@ final class LeaderChange {
   }
 
   /**
+   * Runs the checks regularly. Otherwise the first request after a long pause would take a log that
+   * has had no leader for hours for one whose change has just begun.
+   */
+  public static void watch(Health health, Jobs jobs) {
+    jobs.every("health-checks", CHECK_PAUSE, health::report);
+  }
+
+  /**
    * Returns the result to report.
    *
    * @param found result of the check
@@ -57,8 +73,6 @@ final class LeaderChange {
       return found;
     }
     long now = nanoTime.getAsLong();
-    return state.updateAndGet(last -> last.changing(now)).isTolerated(now)
-        ? Health.Result.ok("the leader changes; requests wait for the new one")
-        : found;
+    return state.updateAndGet(last -> last.changing(now)).isTolerated(now) ? TOLERATED : found;
   }
 }

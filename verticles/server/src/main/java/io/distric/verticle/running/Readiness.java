@@ -4,6 +4,7 @@ import io.distric.catalog.folder.CatalogFolder;
 import io.distric.replica.HeapRoom;
 import io.distric.replica.ReplicaGroup;
 import io.distric.telemetry.Health;
+import io.distric.verticle.cluster.LeaderChange;
 import io.distric.verticle.data.DataFolder;
 import io.distric.verticle.data.DiskWatch;
 import java.io.IOException;
@@ -102,7 +103,7 @@ public final class Readiness {
       throws IOException, InterruptedException {
     long lastWithoutFault = System.nanoTime();
     while (!health.report().checks().stream()
-        .allMatch(check -> check.result().up() || ignored.test(check.name()))) {
+        .allMatch(check -> isUpWithLeader(check.result()) || ignored.test(check.name()))) {
       if (folder.identity().membership() == DataFolder.Membership.REMOVED) {
         throw new RemovedException();
       }
@@ -114,6 +115,11 @@ public final class Readiness {
       }
       TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
     }
+  }
+
+  /** Commands that follow a start expect that each log has a leader. */
+  private static boolean isUpWithLeader(Health.Result result) {
+    return result.up() && !result.equals(LeaderChange.TOLERATED);
   }
 
   private Optional<String> stoppedLog() {

@@ -20,6 +20,7 @@ import io.distric.verticle.cluster.Cluster;
 import io.distric.verticle.cluster.ClusterUpgrade;
 import io.distric.verticle.cluster.Coordinators;
 import io.distric.verticle.cluster.GroupHealth;
+import io.distric.verticle.cluster.LeaderChange;
 import io.distric.verticle.cluster.NodeStatus;
 import io.distric.verticle.data.DataFolder;
 import io.distric.verticle.data.Partitions;
@@ -148,6 +149,7 @@ public final class RunningNamespace {
       GroupHealth.register(group, health);
       NodeWatch.measure(group, registry);
     }
+    LeaderChange.watch(health, jobs);
   }
 
   private NodeAccess openAccess() throws IOException {

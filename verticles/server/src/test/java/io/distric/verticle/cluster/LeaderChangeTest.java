@@ -1,9 +1,14 @@
 package io.distric.verticle.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.distric.job.Jobs;
+import io.distric.telemetry.Health;
 import io.distric.telemetry.Health.Result;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 final class LeaderChangeTest {
@@ -34,6 +39,31 @@ final class LeaderChangeTest {
 
     // then
     assertEquals(NO_LEADER, change.tolerate(NO_LEADER, true));
+  }
+
+  @Test
+  void shouldBeDownAtTheFirstRequestAfterALongTimeWithoutALeader() throws InterruptedException {
+    // given: the leader is lost after the last request
+    change.tolerate(Result.ok(), false);
+    CountDownLatch checked = new CountDownLatch(1);
+    Health health = new Health();
+    health.register(
+        "log",
+        () -> {
+          Result result = change.tolerate(NO_LEADER, true);
+          checked.countDown();
+          return result;
+        });
+    try (Jobs jobs = new Jobs()) {
+      LeaderChange.watch(health, jobs);
+      assertTrue(checked.await(1, TimeUnit.MINUTES));
+    }
+
+    // when
+    now += LeaderChange.NANOS_MAX;
+
+    // then
+    assertFalse(health.report().up());
   }
 
   @Test
