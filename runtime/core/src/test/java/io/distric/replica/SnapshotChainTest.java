@@ -87,6 +87,37 @@ final class SnapshotChainTest {
     assertEquals(List.of(6L, 4L, 2L), newestChain(tooLarge));
   }
 
+  @Test
+  void shouldNotTakeTheEndOfItsTimeForDamage() throws IOException {
+    // given
+    SnapshotFiles files = withTwoChains(new ChainCheck(0));
+    StateCopy last = new StateCopy(1, 5, new View(LARGE.repeat(9)));
+    Logger logger = (Logger) LoggerFactory.getLogger(SnapshotFiles.class);
+    ListAppender<ILoggingEvent> errors = new ListAppender<>();
+    errors.start();
+    logger.addAppender(errors);
+
+    // when
+    Thread.currentThread().interrupt();
+    try {
+      assertThrows(IOException.class, () -> files.writeLast(last, onlyChanges -> onlyChanges));
+    } finally {
+      var _ = Thread.interrupted();
+      logger.detachAppender(errors);
+    }
+
+    // then
+    assertEquals(List.of(), messagesAboutFolder(errors));
+    assertEquals(4, files.newestFirst().getFirst().getIndex());
+  }
+
+  private List<String> messagesAboutFolder(ListAppender<ILoggingEvent> events) {
+    return events.list.stream()
+        .map(ILoggingEvent::getFormattedMessage)
+        .filter(message -> message.contains(dir.toString()))
+        .toList();
+  }
+
   /** Writes a snapshot for each size of the text, which is a multiple of {@link #LARGE}. */
   private static SnapshotFiles withTexts(Path folder, int... sizes) throws IOException {
     SnapshotFiles files = new SnapshotFiles();
@@ -137,10 +168,7 @@ final class SnapshotChainTest {
     // then
     assertEquals(
         List.of("The snapshot file '" + lost + "' has vanished. Check the disk"),
-        errors.list.stream()
-            .map(ILoggingEvent::getFormattedMessage)
-            .filter(message -> message.contains(dir.toString()))
-            .toList());
+        messagesAboutFolder(errors));
   }
 
   @Test

@@ -86,6 +86,7 @@ final class SnapshotHistoryTest {
       case 3, 4 -> node.damage();
       case 5 -> node.install(other);
       case 6 -> node.sweep(erases ? erase() : "nothing");
+      case 7, 8 -> node.stopAndStart();
       default -> node.snapshot();
     }
   }
@@ -177,6 +178,16 @@ final class SnapshotHistoryTest {
         longestChain = Math.max(longestChain, written.chain().size());
         return written;
       }
+    }
+
+    void stopAndStart() throws IOException {
+      rig.advance(1);
+      catchUp();
+      try (StateCopy copy = new StateCopy(1, applied, machine.snapshot())) {
+        files.writeLast(copy, onlyChanges -> onlyChanges);
+      }
+      logFrom = Math.max(logFrom, files.purgeableIndex() + 1);
+      restart();
     }
 
     void restart() throws IOException {

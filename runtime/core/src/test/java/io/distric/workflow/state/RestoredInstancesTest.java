@@ -1,6 +1,7 @@
 package io.distric.workflow.state;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -23,11 +24,13 @@ import io.distric.workflow.TestWorld;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -157,6 +160,33 @@ final class RestoredInstancesTest {
       StoredFiles again = new StoredFiles();
       again.add(next.rig.engine);
       stale.forEach(record -> assertFalse(text(again.files.getFirst()).contains(record)));
+    }
+  }
+
+  @Test
+  void shouldKeepABatchInTheHeapIfTheDiskFails() throws IOException {
+    try (DiskRig it = new DiskRig(dir.resolve("old"), 0)) {
+      // given: a chain whose files have several blocks and batches
+      List<UUID> ids = it.start(700);
+      stored.add(it.rig.engine);
+      ids.subList(300, 320).forEach(id -> it.rig.apply(DiskRig.answer(id)));
+      it.start(300);
+      stored.add(it.rig.engine);
+      assertEquals(2, stored.files.size());
+
+      for (int failing = 0; failing < 6; failing++) {
+        try (DiskRig next = new DiskRig(dir.resolve("new" + failing), 4 << 20)) {
+          Files.createDirectories(next.files.folder.resolve(failing + ".instances/occupied"));
+
+          // when
+          stored.restore(next.rig.engine);
+
+          // then
+          assertTrue(next.onDisk() < it.onDisk());
+          assertEquals(it.rig.engine.gauges(), next.rig.engine.gauges());
+          assertArrayEquals(EngineRig.snapshot(it.rig.engine), EngineRig.snapshot(next.rig.engine));
+        }
+      }
     }
   }
 
