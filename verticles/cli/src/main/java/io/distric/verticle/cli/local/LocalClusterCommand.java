@@ -91,6 +91,9 @@ public final class LocalClusterCommand implements CliCommand {
     switch (action) {
       case up -> {
         String rules = catalog == null ? "" : catalog.toAbsolutePath().normalize().toString();
+        if (terminal.interactive()) {
+          terminal.printError("Starting the nodes in " + data + ". This can take a minute.");
+        }
         cluster.start(new LocalCluster.Plan(coordinators, workers, rules, insecure), settings);
         print(terminal, cluster);
       }
