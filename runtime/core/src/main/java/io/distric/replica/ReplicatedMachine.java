@@ -238,11 +238,11 @@ final class ReplicatedMachine extends BaseStateMachine {
       result = apply(entry, data.getLogData().asReadOnlyByteBuffer());
     }
     policy.worked(THREADS.getCurrentThreadCpuTime() - cpuBefore);
+    policy.applied(data.getLogData().size());
     if ((result != null || data.getLogData().isEmpty()) && data.getClientId().equals(client)) {
       // An empty entry has no result of its own, see RatisGroup.catchUp.
       proposals.applied(data.getCallId(), result == null ? entry.getIndex() : result);
     }
-    policy.applied(data.getLogData().size());
     if (!data.getLogData().isEmpty()) {
       onApplied.run();
       onChange.run();
