@@ -61,8 +61,8 @@ final class ClusterCommandsTest {
           CompletableFuture.runAsync(() -> succeed(1, "add n2"), Thread.ofVirtual()::start);
       LocalCluster.await("the leader connects to n2", port::wasCalled);
 
-      // then
-      assertRunsWorkflows(0, 1);
+      // then: the workers take turns, so n2 runs tasks while its logs know no leader
+      assertRunsWorkflows(0, 1, 0, 1, 0, 1);
       assertFalse(added.isDone());
       cluster.awaitMembers(0, 2);
 

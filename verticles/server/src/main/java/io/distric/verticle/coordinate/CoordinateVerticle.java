@@ -76,7 +76,6 @@ public final class CoordinateVerticle extends VerticleBase {
   private final Workers workers;
   private final ScheduledRuns schedules;
   private PartitionLeader leader;
-  private PartitionLeaders leaders;
   private LeaderRoute route;
   private boolean draining;
 
@@ -177,7 +176,7 @@ public final class CoordinateVerticle extends VerticleBase {
             meters,
             engineLevel);
     ForwardedMessages forwarded = new ForwardedMessages(bus, partition, catalogs, machine, replies);
-    leaders = new PartitionLeaders(bus, log, leader, forwarded, this::onMessages);
+    PartitionLeaders leaders = new PartitionLeaders(bus, log, leader, forwarded, this::onMessages);
     HeldRequests held = new HeldRequests(config.coordinate(), meters);
     route =
         new LeaderRoute(
@@ -268,8 +267,9 @@ public final class CoordinateVerticle extends VerticleBase {
       case OperatorCommands batch when batch.engineLevel() > machine.gauges().level() ->
           message.reply(new CommandResult.Refused(whyLevelIsLow()), Delivery.LOCAL);
       case OperatorCommands batch when !isRelayed(message) -> route.submit(batch, message);
-      // Workers keep their reports, and repeat them until they are stored.
-      case ReportBatch batch when !isRelayed(message) && leaders.current().isOtherNode() ->
+      // Workers keep their reports, and repeat them until they are stored. The worker of this node
+      // knows the leader from its own connections, also while the log here knows none.
+      case ReportBatch batch when !isRelayed(message) && !leader.leads() ->
           vertx
               .eventBus()
               .request(Addresses.leader(partition), batch, Delivery.LOCAL)
