@@ -9,6 +9,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * An engine with its clock and its worker. Stories use it one after the other, because compiling
@@ -22,16 +23,20 @@ final class Partition {
   /** The number of the worker's session. */
   int session;
 
+  private final Consumer<Applied> observer;
   private long index;
 
-  Partition(Catalog catalog) {
+  Partition(Catalog catalog, Consumer<Applied> observer) {
+    this.observer = observer;
     this.engine = new PartitionEngine(0, catalog);
   }
 
   Applied apply(Command command, List<Entry.Definition> definitions, long seed) {
     var slots = new Entry.SlotReservation("w", "s" + session, List.of(), 100);
     Entry entry = new Entry(now, seed, List.of(slots), definitions, List.of(command));
-    return engine.apply(++index, entry);
+    Applied applied = engine.apply(++index, entry);
+    observer.accept(applied);
+    return applied;
   }
 
   void load(byte[] snapshot) {

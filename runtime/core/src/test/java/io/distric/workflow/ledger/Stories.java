@@ -3,12 +3,15 @@ package io.distric.workflow.ledger;
 import static org.junit.jupiter.api.Assertions.fail;
 
 import io.distric.workflow.EngineRig;
+import io.distric.workflow.Fingerprint;
+import io.distric.workflow.decide.Applied;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +29,7 @@ final class Stories {
   private @Nullable Catalog catalog;
   private @Nullable Partition partition;
   private long catalogNumber;
+  private Consumer<Applied> observer = _ -> {};
 
   private record Told(long number, Journal journal) {}
 
@@ -86,6 +90,14 @@ final class Stories {
     return hash;
   }
 
+  /** Returns a hash of everything that the engine returns in some stories, and of its snapshots. */
+  long fingerprint(int count) {
+    Fingerprint fingerprint = new Fingerprint();
+    observer = fingerprint::add;
+    fingerprint.add(hash(count));
+    return fingerprint.value();
+  }
+
   /** Runs the earlier stories of a catalog, on whose engine the ids and times of a story depend. */
   private void prepare(long story) {
     for (long number = story - Math.floorMod(story, STORIES_PER_CATALOG);
@@ -98,7 +110,7 @@ final class Stories {
   private Journal run(long number) {
     Catalog workflows = catalog(number);
     if (partition == null || Math.floorMod(number, STORIES_PER_CATALOG) == 0) {
-      partition = new Partition(workflows);
+      partition = new Partition(workflows, observer);
     }
     SplittableRandom random = new SplittableRandom(number);
     Journal journal = new Story(workflows, partition, random, firstLevel, lastLevel).run();

@@ -1,0 +1,56 @@
+package io.distric.workflow.pinned;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests that logs up to engine level 8 have the results that commit c7aca5c92 has computed. */
+final class Level8Test {
+
+  private static final int LEVEL = 8;
+
+  @ParameterizedTest
+  @CsvSource({
+    "8, 1, -3647597862547384372",
+    "8, 2, -3888393677110770029",
+    "8, 3, 5661914945183053973",
+    "7, 4, 7251660889259139694",
+    "7, 5, -6558293579991243911",
+    "6, 6, 1463926428598551422",
+    "5, 7, -5684169356255703278"
+  })
+  void shouldDecideAsTheReleaseOfLevel8(int firstLevel, long seed, long hash) {
+    // given
+    ShopStory story = new ShopStory(seed);
+
+    // when
+    story.tell(firstLevel, 1000);
+    story.tell(LEVEL, 1000);
+
+    // then
+    assertEquals(hash, story.fingerprint.value());
+  }
+
+  @Test
+  void shouldUseEachCommandOfLevel8() {
+    // given
+    ShopStory story = new ShopStory(1);
+    String commands =
+        """
+        AcceptMessage Advance AdvanceSource CancelInstance CompleteTask Configure
+        DiscardDeadLetter Erase FailTask ForgetErased ForgetLogs LimitConnection LimitDeadLetters
+        LimitTasks LoseWorkers MoveInstance PauseWork RaiseLevel ReleaseTask ResumeWork
+        RetryInstance SendSignal SetValue
+        """;
+
+    // when
+    story.tell(LEVEL, 1000);
+    story.tell(LEVEL, 1000);
+
+    // then
+    assertEquals(Set.of(commands.split("\\s")), story.accepted);
+  }
+}

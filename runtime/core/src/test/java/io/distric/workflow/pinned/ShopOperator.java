@@ -1,0 +1,112 @@
+package io.distric.workflow.pinned;
+
+import io.distric.api.InstanceRecord;
+import io.distric.command.AgeLimits;
+import io.distric.command.Command;
+import io.distric.command.EngineLimits;
+import io.distric.command.Erasure;
+import io.distric.command.ErasureTarget;
+import io.distric.command.MoveOptions;
+import io.distric.command.Pause;
+import io.distric.command.RefusedRecord;
+import io.distric.command.Repair;
+import io.distric.command.Requester;
+import io.distric.command.TaskLimit;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Random;
+import java.util.UUID;
+
+/** Makes the random commands of clients and operators. */
+final class ShopOperator {
+
+  private final Random random;
+  private final ShopMessages messages;
+  private final ShopWorkflows workflows;
+  private final ArrayDeque<Pause.Target> paused = new ArrayDeque<>();
+
+  ShopOperator(Random random, ShopMessages messages, ShopWorkflows workflows) {
+    this.random = random;
+    this.messages = messages;
+    this.workflows = workflows;
+  }
+
+  Command forOpen(InstanceRecord open) {
+    Requester sender = messages.sender();
+    return switch (random.nextInt(16)) {
+      case 0 -> new Command.CancelInstance(open.id(), "by chance", random.nextBoolean(), sender);
+      case 1, 2 -> move(open, false);
+      case 3 -> pause(Pause.Target.of(open.id()));
+      case 4 -> erase(ErasureTarget.Kind.OPEN_INSTANCE, open.id());
+      default ->
+          new Command.SendSignal(
+              open.id(),
+              messages.any(ShopWorkflows.SIGNALS),
+              messages.payload(),
+              sender.name(),
+              random.nextBoolean() ? "s" + random.nextInt(9) : null,
+              null,
+              sender.roles());
+    };
+  }
+
+  Command forFailed(InstanceRecord failed) {
+    UUID id = failed.id();
+    Requester sender = messages.sender();
+    String step = messages.any(workflows.find(failed.workflow(), 1).allSteps()).id();
+    return switch (random.nextInt(14)) {
+      case 0 -> new Command.DiscardDeadLetter(id);
+      case 1 -> erase(ErasureTarget.Kind.INSTANCE, id);
+      case 2, 3 -> move(failed, random.nextBoolean());
+      case 4, 5 -> new Command.RetryInstance(id, step, sender);
+      case 6, 7, 8 -> new Command.RetryInstance(id, null, sender, new Repair(step, null));
+      case 9, 10 -> new Command.RetryInstance(id, null, sender, new Repair(step, "{\"n\":1}"));
+      case 11 -> new Command.RetryInstance(id, null, sender, null, true);
+      default -> new Command.RetryInstance(id, null, sender);
+    };
+  }
+
+  Command forCluster() {
+    TaskLimit limit = new TaskLimit(random.nextInt(2) * 3, 5000, random.nextInt(3));
+    if (!paused.isEmpty() && random.nextInt(3) > 0) {
+      return new Command.ResumeWork(paused.remove());
+    }
+    return switch (random.nextInt(10)) {
+      case 0 -> pause(new Pause.Target(Pause.Kind.TASK_TYPE, "stock.pick"));
+      case 1 -> pause(new Pause.Target(Pause.Kind.WORKFLOW, messages.any(ShopWorkflows.STARTED)));
+      case 2 -> new Command.LimitTasks("mail.send", limit, 1);
+      case 3 -> new Command.LimitConnection("bank", limit, 1);
+      case 4 -> new Command.LimitDeadLetters(random.nextInt(200_000));
+      case 5 -> new Command.ForgetErased("e" + random.nextInt(3));
+      case 6 -> new Command.ForgetLogs(List.of(new UUID(1, 1)));
+      case 7 -> new AgeLimits(300_000 + random.nextInt(600_000), 300_000).toCommand();
+      case 8 ->
+          new Command.AdvanceSource(
+              "in#0", 1, List.of(new RefusedRecord("in#0", 1, 0, "bad_json", "no object")));
+      default ->
+          new Command.Configure(
+              new EngineLimits(60_000, 3, random.nextInt(3), 1 << 20, 120_000, 1 << 20, 8, 100));
+    };
+  }
+
+  private Command move(InstanceRecord instance, boolean retry) {
+    long version = random.nextInt(ShopWorkflows.VERSIONS) + 1;
+    return new Command.MoveInstance(
+        instance.id(),
+        version,
+        ShopWorkflows.definitions(instance.workflow(), version),
+        messages.sender(),
+        new MoveOptions(List.of(), retry));
+  }
+
+  private Command pause(Pause.Target target) {
+    paused.add(target);
+    return new Command.PauseWork(target, "by chance", "otto");
+  }
+
+  private Command erase(ErasureTarget.Kind kind, UUID id) {
+    Erasure erasure =
+        new Erasure("e" + random.nextInt(3), Erasure.Kind.LABEL, "customer", "k", "h", 1, "");
+    return new Command.Erase(erasure, List.of(new ErasureTarget(kind, id)));
+  }
+}

@@ -1,0 +1,138 @@
+package io.distric.workflow.pinned;
+
+import io.distric.api.InstanceRecord;
+import io.distric.api.Status;
+import io.distric.command.Command;
+import io.distric.command.Entry;
+import io.distric.command.EntryCodec;
+import io.distric.command.LogLines;
+import io.distric.protocol.Assignment;
+import io.distric.task.api.TaskLog.Level;
+import io.distric.workflow.EngineRig;
+import io.distric.workflow.Fingerprint;
+import io.distric.workflow.PartitionEngine;
+import io.distric.workflow.decide.Applied;
+import io.distric.workflow.state.Outcome;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Applies random commands of all kinds to an engine, and hashes everything that it returns. */
+final class ShopStory {
+
+  private static final ShopWorkflows WORKFLOWS = new ShopWorkflows();
+  private static final List<String> ERRORS = List.of("timeout", "http_503", "declined");
+  private static final int ENTRIES_PER_SNAPSHOT = 50;
+
+  final Fingerprint fingerprint = new Fingerprint();
+
+  /** The names of the commands that the engine has not rejected. */
+  final Set<String> accepted = new TreeSet<>();
+
+  private final PartitionEngine engine = new PartitionEngine(0, WORKFLOWS);
+  private final Random random;
+  private final ShopMessages messages;
+  private final ShopOperator operator;
+  private final List<Assignment> running = new ArrayList<>();
+  private final List<InstanceRecord> failed = new ArrayList<>();
+  private final List<InstanceRecord> undone = new ArrayList<>();
+  private long now = EngineRig.START;
+  private long index;
+
+  ShopStory(long seed) {
+    this.random = new Random(seed);
+    this.messages = new ShopMessages(random);
+    this.operator = new ShopOperator(random, messages, WORKFLOWS);
+  }
+
+  /** Raises the engine level, and then applies some entries. */
+  void tell(int level, int entries) {
+    apply(new Command.RaiseLevel(level));
+    for (int i = 1; i <= entries; i++) {
+      now += random.nextInt(700);
+      Command command = next();
+      preview(command);
+      apply(command);
+      if (i % ENTRIES_PER_SNAPSHOT == 0) {
+        fingerprint.add(EngineRig.snapshot(engine));
+        fingerprint.add(EngineRig.open(engine));
+      }
+    }
+  }
+
+  private Command next() {
+    int chance = random.nextInt(100);
+    List<InstanceRecord> open = EngineRig.open(engine);
+    if (chance < 42 && !running.isEmpty()) {
+      return report(running.remove(random.nextInt(running.size())));
+    }
+    if (chance < 56 && !open.isEmpty()) {
+      return operator.forOpen(messages.any(open));
+    }
+    if (chance < 66 && !failed.isEmpty()) {
+      InstanceRecord recent =
+          failed.get(failed.size() - 1 - random.nextInt(Math.min(3, failed.size())));
+      return operator.forFailed(recent);
+    }
+    if (chance < 68 && !undone.isEmpty()) {
+      return messages.restart(undone.removeLast(), now);
+    }
+    if (chance < 76) {
+      return messages.start(now);
+    }
+    if (chance < 82) {
+      return messages.signal(now);
+    }
+    if (chance < 83) {
+      return new Command.LoseWorkers(List.of("s" + random.nextInt(2)), 3000);
+    }
+    return chance < 88 ? operator.forCluster() : new Command.Advance();
+  }
+
+  private Command report(Assignment task) {
+    LogLines log = new LogLines.Builder().add(now, Level.INFO, "at " + task.step()).build();
+    return switch (random.nextInt(12)) {
+      case 0 -> new Command.ReleaseTask(task.task(), task.attempt());
+      case 1, 2 ->
+          new Command.FailTask(
+                  task.task(), task.attempt(), messages.any(ERRORS), "no", random.nextBoolean())
+              .withLog(log);
+      default -> new Command.CompleteTask(task.task(), task.attempt(), messages.payload());
+    };
+  }
+
+  private void preview(Command command) {
+    if (command instanceof Command.MoveInstance move) {
+      fingerprint.add(engine.previewMoves(List.of(move), now));
+    } else if (command instanceof Command.RetryInstance retry) {
+      fingerprint.add(engine.previewRepair(retry, now));
+      fingerprint.add(engine.forNewStart(retry.instance()));
+    }
+  }
+
+  private void apply(Command command) {
+    List<Entry.Definition> definitions =
+        ShopWorkflows.STARTED.stream()
+            .flatMap(it -> ShopWorkflows.definitions(it, 1).stream())
+            .filter(it -> !engine.hasDefinition(it.workflow(), 1))
+            .toList();
+    var slots = new Entry.SlotReservation("w", "s" + index % 2, List.of(), random.nextInt(4));
+    Entry entry = new Entry(now, random.nextLong(), List.of(slots), definitions, List.of(command));
+    byte[] bytes = EntryCodec.encode(entry, EntryCodec.FORMAT_2);
+    Applied applied = engine.apply(++index, EntryCodec.decode(ByteBuffer.wrap(bytes)));
+    fingerprint.add(bytes);
+    fingerprint.add(applied);
+    if (!(applied.outcomes().getFirst() instanceof Outcome.Rejection)) {
+      accepted.add(command.getClass().getSimpleName());
+    }
+    running.addAll(applied.assignments());
+    for (InstanceRecord ended : applied.finished()) {
+      if (ended.parent() == null && ended.status() != Status.COMPLETED) {
+        (ended.status() == Status.FAILED ? failed : undone).add(ended);
+      }
+    }
+  }
+}
