@@ -279,35 +279,12 @@ public sealed interface Command {
   /**
    * Continues a workflow instance that has failed. Its completed steps keep their results. Needs
    * engine level 5.
-   *
-   * @param from id of a step that runs again with all steps after it; null: only the steps that did
-   *     not complete
-   * @param repair replaces the failure of a step first, or null
-   * @param undo whether no step runs again: the instance undoes its effects and ends as cancelled,
-   *     see {@link EngineFeature#RESTARTS_AFTER_UNDO}
    */
-  record RetryInstance(
-      UUID instance,
-      @Nullable String from,
-      Requester requester,
-      @Nullable Repair repair,
-      boolean undo)
-      implements Command {
-
-    /** Creates the command that continues an instance. */
-    public RetryInstance(
-        UUID instance, @Nullable String from, Requester requester, @Nullable Repair repair) {
-      this(instance, from, requester, repair, false);
-    }
-
-    /** Creates the command without a repair. */
-    public RetryInstance(UUID instance, @Nullable String from, Requester requester) {
-      this(instance, from, requester, null);
-    }
+  record RetryInstance(UUID instance, Requester requester, Retry way) implements Command {
 
     /** Creates the command without its requester. */
-    public RetryInstance(UUID instance, @Nullable String from) {
-      this(instance, from, Requester.UNKNOWN);
+    public RetryInstance(UUID instance, Retry way) {
+      this(instance, Requester.UNKNOWN, way);
     }
   }
 

@@ -108,8 +108,17 @@ final class CommandReader {
   }
 
   private static Command retry(UUID instance, @Nullable String from, TaggedFields fields) {
-    boolean undo = fields.text(TaggedFields.Field.UNDO) != null;
-    return new Command.RetryInstance(instance, from, Requester.of(fields), Repair.of(fields), undo);
+    return new Command.RetryInstance(instance, Requester.of(fields), way(from, fields));
+  }
+
+  private static Retry way(@Nullable String from, TaggedFields fields) {
+    if (fields.text(TaggedFields.Field.UNDO) != null) {
+      return new Retry.UndoOnly();
+    }
+    String repaired = fields.text(TaggedFields.Field.REPAIRED_STEP);
+    return repaired == null
+        ? Retry.from(from)
+        : new Retry.Repair(repaired, fields.text(TaggedFields.Field.SUPPLIED_RESULT));
   }
 
   private static Command move(

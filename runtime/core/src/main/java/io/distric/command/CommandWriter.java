@@ -107,17 +107,23 @@ final class CommandWriter {
       return cancel.requester().fields();
     }
     if (command instanceof Command.RetryInstance retry) {
-      Repair repair = retry.repair();
-      return retry
-          .requester()
-          .fields()
-          .with(repair == null ? TaggedFields.NONE : repair.fields())
-          .with(TaggedFields.Field.UNDO, retry.undo() ? "" : null);
+      return retry.requester().fields().with(fieldsOf(retry.way()));
     }
     if (command instanceof Command.MoveInstance move) {
       return move.requester().fields().with(move.options().fields());
     }
     return command instanceof Command.AcceptMessage accept ? accept.fields() : TaggedFields.NONE;
+  }
+
+  private static TaggedFields fieldsOf(Retry way) {
+    return switch (way) {
+      case Retry.Continue _, Retry.From _ -> TaggedFields.NONE;
+      case Retry.Repair repair ->
+          TaggedFields.NONE
+              .with(TaggedFields.Field.REPAIRED_STEP, repair.step())
+              .with(TaggedFields.Field.SUPPLIED_RESULT, repair.result());
+      case Retry.UndoOnly _ -> TaggedFields.NONE.with(TaggedFields.Field.UNDO, "");
+    };
   }
 
   private static TaggedFields logOf(Command.EndAttempt report) {
@@ -146,7 +152,7 @@ final class CommandWriter {
       case Command.RetryInstance retry -> {
         out.u8(RETRY);
         out.uuid(retry.instance());
-        out.textOrNull(retry.from());
+        out.textOrNull(retry.way() instanceof Retry.From(String step) ? step : null);
       }
       case Command.MoveInstance move -> {
         out.u8(MOVE);

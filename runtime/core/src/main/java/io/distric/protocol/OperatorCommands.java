@@ -3,6 +3,7 @@ package io.distric.protocol;
 import io.distric.command.Command;
 import io.distric.command.EngineFeature;
 import io.distric.command.MoveOptions;
+import io.distric.command.Retry;
 import java.util.List;
 
 /**
@@ -23,7 +24,10 @@ public record OperatorCommands(int partition, List<Command> commands) {
    */
   public int engineLevel() {
     if (commands.stream()
-        .anyMatch(it -> it instanceof Command.RetryInstance retry && retry.undo())) {
+        .anyMatch(
+            it ->
+                it instanceof Command.RetryInstance retry
+                    && retry.way() instanceof Retry.UndoOnly)) {
       return EngineFeature.RESTARTS_AFTER_UNDO.level();
     }
     if (commands.stream().anyMatch(OperatorCommands::hasRepairOptions)) {
@@ -39,7 +43,7 @@ public record OperatorCommands(int partition, List<Command> commands) {
   }
 
   private static boolean hasRepairOptions(Command command) {
-    return (command instanceof Command.RetryInstance retry && retry.repair() != null)
+    return (command instanceof Command.RetryInstance retry && retry.way() instanceof Retry.Repair)
         || (command instanceof Command.MoveInstance move
             && !move.options().equals(MoveOptions.NONE));
   }

@@ -18,6 +18,7 @@ import io.distric.command.Labels;
 import io.distric.command.LogLines;
 import io.distric.command.MessageSignals;
 import io.distric.command.Reach;
+import io.distric.command.Retry;
 import io.distric.command.TaggedFields;
 import io.distric.command.TaggedFields.Field;
 import io.distric.task.api.TaskLog;
@@ -267,7 +268,7 @@ final class EraserTest {
     rig.apply(1, signal(loan, "end"));
     Eraser eraser = rig.eraser(LABEL, "customer", "MARK");
     Findings found = eraser.search(false);
-    rig.apply(1, new Command.RetryInstance(loan, "end"));
+    rig.apply(1, new Command.RetryInstance(loan, new Retry.From("end")));
 
     // when
     IOException refusal = assertThrows(IOException.class, () -> eraser.erase(found));

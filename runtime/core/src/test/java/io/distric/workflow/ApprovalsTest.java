@@ -15,6 +15,7 @@ import io.distric.api.InstanceRecord;
 import io.distric.api.Status;
 import io.distric.command.Command;
 import io.distric.command.Labels;
+import io.distric.command.Retry;
 import io.distric.command.TaggedFields;
 import io.distric.dsl.ast.Options;
 import io.distric.dsl.expand.WorkflowConstants;
@@ -241,7 +242,8 @@ final class ApprovalsTest {
 
     // when
     Applied started = rig.start("f", "{\"code\":\"compensation_failed\"}");
-    Applied retried = rig.apply(new Command.RetryInstance(EngineRig.instance(started), null));
+    Applied retried =
+        rig.apply(new Command.RetryInstance(EngineRig.instance(started), new Retry.Continue()));
 
     // then
     for (Applied applied : List.of(started, retried)) {

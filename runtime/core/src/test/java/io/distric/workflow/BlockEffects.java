@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import io.distric.api.Event;
 import io.distric.api.Status;
 import io.distric.command.Command;
+import io.distric.command.Retry;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Workflow;
 import io.distric.protocol.Assignment;
@@ -83,7 +84,7 @@ public final class BlockEffects {
   private static boolean dropsState(Command command) {
     return (command instanceof Command.CancelInstance cancel && cancel.now())
         || (command instanceof Command.RetryInstance retry
-            && (retry.from() != null || retry.repair() != null));
+            && !(retry.way() instanceof Retry.Continue));
   }
 
   private static boolean startsLoopAgain(Event event) {

@@ -19,6 +19,7 @@ import io.distric.command.Command;
 import io.distric.command.KeyLimit;
 import io.distric.command.KeyLimit.OnRunning;
 import io.distric.command.Requester;
+import io.distric.command.Retry;
 import io.distric.command.TaggedFields;
 import io.distric.command.TaggedFields.Field;
 import io.distric.dsl.ast.Expr;
@@ -156,7 +157,7 @@ final class BusinessKeyTest {
     Applied first = start("k", OnRunning.WAIT, 1);
     Applied second = start("k", OnRunning.WAIT, 1);
     UUID failed = EngineRig.finished(rig.fail(only(first), "no_luck", false)).id();
-    Command retry = new Command.RetryInstance(failed, null);
+    Command retry = new Command.RetryInstance(failed, new Retry.Continue());
 
     // when
     Applied queued = rig.apply(retry);

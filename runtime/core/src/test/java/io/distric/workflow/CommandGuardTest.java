@@ -8,6 +8,7 @@ import io.distric.codec.WireWriter;
 import io.distric.command.Command;
 import io.distric.command.Entry;
 import io.distric.command.RefusedRecord;
+import io.distric.command.Retry;
 import io.distric.command.TaskLimit;
 import io.distric.workflow.decide.Applied;
 import io.distric.workflow.plan.BadDefinitionException;
@@ -67,7 +68,7 @@ final class CommandGuardTest {
     assertRejectedWithoutEffect(new Command.Configure(null));
     assertRejectedWithoutEffect(new Command.SetValue(null, bytes("1"), null));
     assertRejectedWithoutEffect(new Command.CancelInstance(null, "test"));
-    assertRejectedWithoutEffect(new Command.RetryInstance(null, null));
+    assertRejectedWithoutEffect(new Command.RetryInstance(null, new Retry.Continue()));
   }
 
   @Test

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.api.Status;
 import io.distric.command.Command;
+import io.distric.command.Retry;
 import io.distric.protocol.Assignment;
 import io.distric.workflow.decide.Applied;
 import java.util.List;
@@ -74,7 +75,8 @@ final class ExclusiveTaskTest {
     rig.fail(EngineRig.of(started, "free"), "refused", false);
 
     // when
-    Applied retried = rig.apply(new Command.RetryInstance(EngineRig.instance(started), null));
+    Applied retried =
+        rig.apply(new Command.RetryInstance(EngineRig.instance(started), new Retry.Continue()));
     Applied early = rig.advance(1999);
     Applied later = rig.advance(1);
 
@@ -89,7 +91,7 @@ final class ExclusiveTaskTest {
     // given
     Applied started = rig.start("once", "{}");
     Applied lost = rig.apply(new Command.LoseWorkers(List.of("s1"), LEASE));
-    Command retry = new Command.RetryInstance(EngineRig.instance(started), null);
+    Command retry = new Command.RetryInstance(EngineRig.instance(started), new Retry.Continue());
     rig.fail(EngineRig.only(rig.apply(retry)), "refused", false);
 
     // when

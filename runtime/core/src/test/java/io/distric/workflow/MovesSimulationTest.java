@@ -10,8 +10,9 @@ import io.distric.command.ChildWorkflows;
 import io.distric.command.Command;
 import io.distric.command.Entry;
 import io.distric.command.MoveOptions;
-import io.distric.command.Repair;
 import io.distric.command.Requester;
+import io.distric.command.Retry;
+import io.distric.command.Retry.Repair;
 import io.distric.command.TaggedFields;
 import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.Workflow;
@@ -151,10 +152,10 @@ final class MovesSimulationTest {
     }
     String step = RandomVersions.TASKS.get(random.nextInt(RandomVersions.TASKS.size()));
     return switch (chance % 4) {
-      case 0 -> new Command.RetryInstance(id, null);
+      case 0 -> new Command.RetryInstance(id, new Retry.Continue());
       case 1 ->
           new Command.RetryInstance(
-              id, null, Requester.UNKNOWN, new Repair(step, random.nextBoolean() ? null : "{}"));
+              id, Requester.UNKNOWN, new Repair(step, random.nextBoolean() ? null : "{}"));
       default -> move(last, random.nextBoolean());
     };
   }

@@ -13,6 +13,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.distric.api.InstanceRecord;
 import io.distric.api.Status;
 import io.distric.command.Command;
+import io.distric.command.Retry;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.source.Span;
@@ -102,7 +103,7 @@ final class NestedFailuresTest {
     UUID failed = EngineRig.finished(rig.start("f", "{}")).id();
 
     // when
-    Applied again = rig.apply(new Command.RetryInstance(failed, null));
+    Applied again = rig.apply(new Command.RetryInstance(failed, new Retry.Continue()));
 
     // then
     InstanceRecord record = EngineRig.finished(again);

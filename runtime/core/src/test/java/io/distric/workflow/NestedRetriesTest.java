@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.distric.command.Command;
 import io.distric.command.EngineFeature;
 import io.distric.command.Requester;
+import io.distric.command.Retry;
 import io.distric.workflow.decide.Applied;
 import io.distric.workflow.state.Outcome;
 import java.util.List;
@@ -89,7 +90,8 @@ final class NestedRetriesTest {
     world.start("{}");
 
     // when
-    Applied refused = world.run(new Command.RetryInstance(world.instance(), "letter"));
+    Applied refused =
+        world.run(new Command.RetryInstance(world.instance(), new Retry.From("letter")));
 
     // then
     String outcome = refused.outcomes().toString();
@@ -182,7 +184,7 @@ final class NestedRetriesTest {
     TestWorld world = new TestWorld("workflow main { " + BOOKINGS + " }");
     world.failing.putAll(Map.of("pay", "declined", "cancel ann 1", "down"));
     world.start("{'items':['ann']}");
-    world.rig.apply(new Command.RetryInstance(world.instance(), null));
+    world.rig.apply(new Command.RetryInstance(world.instance(), new Retry.Continue()));
 
     // when
     world.run(new Command.CancelInstance(world.instance(), "stop", true, Requester.UNKNOWN));
@@ -204,7 +206,7 @@ final class NestedRetriesTest {
     world.run(new Command.RaiseLevel(EngineFeature.LEVEL_MAX));
 
     // when
-    Applied retried = world.run(new Command.RetryInstance(world.instance(), null));
+    Applied retried = world.run(new Command.RetryInstance(world.instance(), new Retry.Continue()));
 
     // then
     assertEquals(Outcome.Reason.NOT_POSSIBLE, EngineRig.refusal(retried));

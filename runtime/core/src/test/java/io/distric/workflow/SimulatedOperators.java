@@ -5,6 +5,7 @@ import io.distric.api.Status;
 import io.distric.command.Command;
 import io.distric.command.Entry;
 import io.distric.command.Requester;
+import io.distric.command.Retry;
 import io.distric.command.Room;
 import io.distric.dsl.value.ValueBudget;
 import java.util.ArrayList;
@@ -75,9 +76,9 @@ final class SimulatedOperators {
       case 4, 5 -> {
         var steps = cluster.workflow(last.workflow()).steps();
         String step = steps.isEmpty() ? "none" : steps.get(random.nextInt(steps.size())).id();
-        yield new Command.RetryInstance(id, step);
+        yield new Command.RetryInstance(id, new Retry.From(step));
       }
-      default -> new Command.RetryInstance(id, null);
+      default -> new Command.RetryInstance(id, new Retry.Continue());
     };
   }
 

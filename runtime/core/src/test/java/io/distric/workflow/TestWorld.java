@@ -11,6 +11,7 @@ import io.distric.command.Entry;
 import io.distric.command.EntryCodec;
 import io.distric.command.MoveOptions;
 import io.distric.command.Requester;
+import io.distric.command.Retry;
 import io.distric.command.TaggedFields;
 import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.Workflow;
@@ -130,7 +131,7 @@ public final class TestWorld {
 
   public void retry(@Nullable String from) {
     ended.remove(instance());
-    Applied applied = run(new Command.RetryInstance(instance(), from));
+    Applied applied = run(new Command.RetryInstance(instance(), Retry.from(from)));
     assertEquals(List.of(Outcome.Done.DONE), applied.outcomes());
   }
 

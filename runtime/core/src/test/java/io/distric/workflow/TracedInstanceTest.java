@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.distric.command.Command;
+import io.distric.command.Retry;
 import io.distric.command.TaggedFields;
 import io.distric.command.TaggedFields.Field;
 import io.distric.command.TraceParent;
@@ -38,7 +39,7 @@ final class TracedInstanceTest {
     // when
     List<Assignment> afterFailover = rig.restored().running(Set.of(first.session()));
     String failed = finished(rig.fail(first, "no_luck", false)).fields().text(Field.TRACE);
-    Assignment second = only(rig.apply(new Command.RetryInstance(instance, null)));
+    Assignment second = only(rig.apply(new Command.RetryInstance(instance, new Retry.Continue())));
     String completed = finished(rig.complete(second, "1")).fields().text(Field.TRACE);
 
     // then

@@ -6,6 +6,7 @@ import io.distric.api.TaskDemand;
 import io.distric.command.Command;
 import io.distric.command.EngineFeature;
 import io.distric.command.Entry;
+import io.distric.command.Retry;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.plan.WorkflowLanguage;
 import io.distric.workflow.state.Cooldowns;
@@ -231,7 +232,7 @@ public final class EntryProcessor {
 
   private Outcome retry(Command.RetryInstance retry) {
     prepareRepair(retry.instance());
-    return retry.undo()
+    return retry.way() instanceof Retry.UndoOnly
         ? decide(d -> DeadLetterUndos.decide(d, state, retry.instance()))
         : decide(d -> new Retries(state).decide(d, retry));
   }

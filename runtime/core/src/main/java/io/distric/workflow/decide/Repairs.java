@@ -1,8 +1,8 @@
 package io.distric.workflow.decide;
 
 import io.distric.command.EngineFeature;
-import io.distric.command.Repair;
 import io.distric.command.Requester;
+import io.distric.command.Retry.Repair;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.plan.PlanNode.Part;
 import io.distric.workflow.state.ClusterValues;

@@ -2,7 +2,8 @@ package io.distric.workflow.decide;
 
 import io.distric.command.Command;
 import io.distric.command.EngineFeature;
-import io.distric.command.Repair;
+import io.distric.command.Retry;
+import io.distric.command.Retry.Repair;
 import io.distric.command.TaggedFields;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.plan.PlanNode.Part;
@@ -42,13 +43,14 @@ final class Retries {
   void decide(Decision decision, InstanceState failed, Command.RetryInstance retry) {
     EffectRules rules = EffectRules.of(failed.effects);
     boolean undoes = rules.retriesOnlyUndos(failed);
-    PlanNode from = retry.from() == null ? null : failed.header.plan.named(retry.from());
-    if (retry.from() != null && (undoes || from == null || from.part() != Part.MAIN)) {
+    String step = retry.way() instanceof Retry.From named ? named.step() : null;
+    PlanNode from = step == null ? null : failed.header.plan.named(step);
+    if (step != null && (undoes || from == null || from.part() != Part.MAIN)) {
       String why =
           undoes
               ? "its tasks were undone; retry it without a step to repeat the failed undo tasks"
-              : whyNoStart(failed.header.plan, retry.from());
-      refuse(decision, retry.instance(), " from step '" + retry.from() + "': " + why);
+              : whyNoStart(failed.header.plan, step);
+      refuse(decision, retry.instance(), " from step '" + step + "': " + why);
       return;
     }
     Outcome refusal = keyInUse(failed);
@@ -60,8 +62,8 @@ final class Retries {
     InstanceDraft ended = new InstanceDraft(decision, failed);
     String obstacle = rules.retryObstacle(ended, anew);
     if (obstacle != null) {
-      String step = from == null ? "" : " from step '" + retry.from() + "'";
-      refuse(decision, retry.instance(), step + ": " + obstacle);
+      String place = from == null ? "" : " from step '" + step + "'";
+      refuse(decision, retry.instance(), place + ": " + obstacle);
       return;
     }
     Guards guards = new Guards(decision.context, decision.context.definitions());
@@ -76,8 +78,7 @@ final class Retries {
     InstanceHeader header = failed.header.retriedAt(decision.context.now(), history);
     InstanceState next = failed.with(header).with(failed.attempts.with(verdict.approvals()));
     next = HeldAnswers.dropped(decision, next, anew);
-    Repair repair = retry.repair();
-    if (repair != null && state.has(EngineFeature.REPAIRS)) {
+    if (retry.way() instanceof Repair repair && state.has(EngineFeature.REPAIRS)) {
       next = new Repairs(decision, repair, retry.requester()).apply(next, guards, state.values);
     }
     if (next != null) {

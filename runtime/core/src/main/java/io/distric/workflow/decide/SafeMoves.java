@@ -3,6 +3,7 @@ package io.distric.workflow.decide;
 import io.distric.command.ChildWorkflows;
 import io.distric.command.Command;
 import io.distric.command.Requester;
+import io.distric.command.Retry;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.plan.StepReads;
 import io.distric.workflow.plan.WorkflowPlan;
@@ -149,7 +150,9 @@ final class SafeMoves {
     if (move.options().retry()) {
       new Retries(state)
           .decide(
-              decision, moved, new Command.RetryInstance(move.instance(), null, move.requester()));
+              decision,
+              moved,
+              new Command.RetryInstance(move.instance(), move.requester(), new Retry.Continue()));
     }
     if (decision.outcome == Outcome.Done.DONE) {
       decision.change(state.deadLetters, new DeadLetters.Replaced(moved));

@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import io.distric.command.Command;
 import io.distric.command.Pause;
+import io.distric.command.Retry;
 import io.distric.qa.random.Cases;
 import io.distric.qa.random.Seed;
 import io.distric.workflow.TestWorld;
@@ -136,7 +137,9 @@ final class AnswerReadersTest {
     MoveRig rig = refused(text, "no");
     rig.world.run(
         new Command.PauseWork(new Pause.Target(Pause.Kind.TASK_TYPE, "core.fail"), "", "otto"));
-    assertEquals(DONE, rig.apply(new Command.RetryInstance(rig.world.instance(), null, OTTO)));
+    assertEquals(
+        DONE,
+        rig.apply(new Command.RetryInstance(rig.world.instance(), OTTO, new Retry.Continue())));
 
     // when
     String moved = rig.move(text.replace("task pay:", "task new: t.pay after ok  task pay:"));
@@ -153,7 +156,8 @@ final class AnswerReadersTest {
     assertEquals("", rig.move(text.formatted(ASK, "")));
 
     // when
-    String retried = rig.apply(new Command.RetryInstance(rig.world.instance(), "pay", OTTO));
+    String retried =
+        rig.apply(new Command.RetryInstance(rig.world.instance(), OTTO, new Retry.From("pay")));
 
     // then
     assertRefused(APPROVAL_AVOIDED, "a step that reads the answer", retried);

@@ -13,8 +13,9 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.command.Command;
-import io.distric.command.Repair;
 import io.distric.command.Requester;
+import io.distric.command.Retry;
+import io.distric.command.Retry.Repair;
 import io.distric.workflow.state.MovePreview;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -336,12 +337,12 @@ final class ApprovedValuesTest {
   }
 
   private static String retry(MoveRig rig, @Nullable String from, Requester sender) {
-    return rig.apply(new Command.RetryInstance(rig.world.instance(), from, sender));
+    return rig.apply(new Command.RetryInstance(rig.world.instance(), sender, Retry.from(from)));
   }
 
   private static String preview(MoveRig rig, Repair repair) {
     Command.RetryInstance retry =
-        new Command.RetryInstance(rig.world.instance(), null, rig.sender, repair);
+        new Command.RetryInstance(rig.world.instance(), rig.sender, repair);
     MovePreview preview = rig.world.rig.engine.previewRepair(retry, rig.world.rig.now + 1);
     assertEquals(DONE, GuardRig.text(preview.outcome()));
     return MoveRig.text(preview.effects());

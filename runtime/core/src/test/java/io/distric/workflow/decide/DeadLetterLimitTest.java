@@ -7,6 +7,7 @@ import io.distric.api.Event;
 import io.distric.command.AgeLimits;
 import io.distric.command.Command;
 import io.distric.command.EngineFeature;
+import io.distric.command.Retry;
 import io.distric.workflow.EngineRig;
 import io.distric.workflow.TestWorld;
 import io.distric.workflow.state.Outcome;
@@ -130,7 +131,9 @@ final class DeadLetterLimitTest {
     Command[] retries =
         IntStream.range(0, 20)
             .mapToObj(
-                _ -> new Command.RetryInstance(EngineRig.instance(rig.start("main", input)), null))
+                _ ->
+                    new Command.RetryInstance(
+                        EngineRig.instance(rig.start("main", input)), new Retry.Continue()))
             .toArray(Command[]::new);
 
     // when

@@ -13,6 +13,7 @@ import io.distric.api.Status;
 import io.distric.command.Command;
 import io.distric.command.EngineFeature;
 import io.distric.command.Requester;
+import io.distric.command.Retry;
 import io.distric.command.Starter;
 import io.distric.command.TaggedFields;
 import io.distric.workflow.TestWorld;
@@ -122,7 +123,8 @@ final class DeadLetterUndosTest {
   }
 
   private static String undo(MoveRig rig) {
-    return rig.apply(new Command.RetryInstance(rig.world.instance(), null, rig.sender, null, true));
+    return rig.apply(
+        new Command.RetryInstance(rig.world.instance(), rig.sender, new Retry.UndoOnly()));
   }
 
   private static List<String> undos(MoveRig rig) {

@@ -11,8 +11,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.distric.api.InstanceRecord;
 import io.distric.command.Command;
 import io.distric.command.Labels;
-import io.distric.command.Repair;
 import io.distric.command.Requester;
+import io.distric.command.Retry.Repair;
 import io.distric.command.Room;
 import io.distric.command.TaggedFields;
 import io.distric.dsl.value.ValueBudget;
@@ -307,7 +307,7 @@ final class DetachedStartsTest {
 
   private static String supplyScore(GuardRig rig, Requester sender) {
     Repair repair = new Repair("score", "{\"risk\":0}");
-    Command retry = new Command.RetryInstance(rig.world.instance(), null, sender, repair);
+    Command retry = new Command.RetryInstance(rig.world.instance(), sender, repair);
     return GuardRig.text(rig.world.run(retry).outcomes().getFirst());
   }
 

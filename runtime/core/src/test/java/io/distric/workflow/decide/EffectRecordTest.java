@@ -8,6 +8,7 @@ import io.distric.api.InstanceRecord;
 import io.distric.api.StandingEffects;
 import io.distric.command.ChildWorkflows;
 import io.distric.command.Command;
+import io.distric.command.Retry;
 import io.distric.command.TaggedFields;
 import io.distric.dsl.ast.Options;
 import io.distric.protocol.Assignment;
@@ -112,7 +113,8 @@ final class EffectRecordTest {
     var _ = rig.signal("paid");
 
     // when
-    String refusal = rig.apply(new Command.RetryInstance(rig.world.instance(), "end"));
+    String refusal =
+        rig.apply(new Command.RetryInstance(rig.world.instance(), new Retry.From("end")));
 
     // then
     assertTrue(refusal.contains("the undo tasks of a wait have failed"), refusal);
@@ -322,7 +324,10 @@ final class EffectRecordTest {
     UUID instance = runAll(rig, startWithChild(rig), list.toString());
 
     // when
-    runAll(rig, rig.apply(new Command.RetryInstance(instance, "all")), list.reversed().toString());
+    runAll(
+        rig,
+        rig.apply(new Command.RetryInstance(instance, new Retry.From("all"))),
+        list.reversed().toString());
 
     // then
     assertEquals("foreach_other_list", rig.engine.find(instance).orElseThrow().error().code());

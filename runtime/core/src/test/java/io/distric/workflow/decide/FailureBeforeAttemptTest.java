@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.distric.api.Event;
 import io.distric.api.Status;
 import io.distric.command.Command;
+import io.distric.command.Retry;
 import io.distric.workflow.EngineRig;
 import io.distric.workflow.TestWorld;
 import java.util.List;
@@ -30,7 +31,8 @@ final class FailureBeforeAttemptTest {
     TestWorld world = new TestWorld(flow, level);
     world.reads.put("read", "{'id':'x'}");
     world.start("{}");
-    Applied retried = world.rig.apply(new Command.RetryInstance(world.instance(), "read"));
+    Applied retried =
+        world.rig.apply(new Command.RetryInstance(world.instance(), new Retry.From("read")));
 
     // when
     Applied applied = world.rig.complete(EngineRig.only(retried), "{\"id\":\"..\"}");
@@ -54,7 +56,8 @@ final class FailureBeforeAttemptTest {
     TestWorld world = new TestWorld(flow);
     world.reads.put("read", "{'id':'x'}");
     world.start("{}");
-    Applied retried = world.rig.apply(new Command.RetryInstance(world.instance(), "read"));
+    Applied retried =
+        world.rig.apply(new Command.RetryInstance(world.instance(), new Retry.From("read")));
 
     // when
     Applied applied =

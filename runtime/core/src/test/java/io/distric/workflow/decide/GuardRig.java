@@ -12,6 +12,7 @@ import io.distric.command.FieldChanges;
 import io.distric.command.Labels;
 import io.distric.command.MoveOptions;
 import io.distric.command.Requester;
+import io.distric.command.Retry;
 import io.distric.command.SenderRoles;
 import io.distric.command.Starter;
 import io.distric.command.TaggedFields;
@@ -128,7 +129,7 @@ final class GuardRig {
   }
 
   String retry(@Nullable String from, Requester sender) {
-    return apply(new Command.RetryInstance(world.instance(), from, sender));
+    return apply(new Command.RetryInstance(world.instance(), sender, Retry.from(from)));
   }
 
   String cancel(UUID instance, Requester sender) {

@@ -7,6 +7,7 @@ import io.distric.command.Command;
 import io.distric.command.Entry;
 import io.distric.command.MoveOptions;
 import io.distric.command.Pause;
+import io.distric.command.Retry;
 import io.distric.workflow.EngineRig;
 import java.util.List;
 import java.util.UUID;
@@ -38,8 +39,8 @@ final class KeyQueueTest {
     rig.world.effects.clear();
 
     // when
-    rig.world.run(new Command.RetryInstance(two, null));
-    rig.world.run(new Command.RetryInstance(one, null));
+    rig.world.run(new Command.RetryInstance(two, new Retry.Continue()));
+    rig.world.run(new Command.RetryInstance(one, new Retry.Continue()));
     rig.world.rig.engine = rig.world.rig.restored();
     List<String> queued = List.copyOf(rig.world.effects);
     minutes(3);
@@ -55,7 +56,7 @@ final class KeyQueueTest {
     UUID one = failed(1);
     rig.send("{'n':2}");
     rig.send("{'n':3}");
-    rig.world.run(new Command.RetryInstance(one, null));
+    rig.world.run(new Command.RetryInstance(one, new Retry.Continue()));
     rig.world.effects.clear();
 
     // when
@@ -88,7 +89,7 @@ final class KeyQueueTest {
     queue.world.run(
         new Command.MoveInstance(
             one, next.getFirst().version(), next, GuardRig.OTTO, MoveOptions.NONE));
-    queue.world.run(new Command.RetryInstance(one, "each"));
+    queue.world.run(new Command.RetryInstance(one, new Retry.From("each")));
 
     // when
     queue.world.run(new Command.CancelInstance(one, "stop", false, GuardRig.OTTO));

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.command.Command;
+import io.distric.command.Retry;
 import io.distric.workflow.TestWorld;
 import io.distric.workflow.state.Outcome;
 import java.util.List;
@@ -100,7 +101,8 @@ final class LegacyRecordsTest {
 
     // when
     String move = rig.move(FLOW.formatted(5, COMPENSATE));
-    String from = rig.apply(new Command.RetryInstance(rig.world.instance(), "each"));
+    String from =
+        rig.apply(new Command.RetryInstance(rig.world.instance(), new Retry.From("each")));
     rig.world.repairAndRetry(null);
 
     // then
@@ -130,7 +132,7 @@ final class LegacyRecordsTest {
     rig.world.run(new Command.RaiseLevel(8));
 
     // when
-    String retry = rig.apply(new Command.RetryInstance(rig.world.instance(), null));
+    String retry = rig.apply(new Command.RetryInstance(rig.world.instance(), new Retry.Continue()));
 
     // then
     assertEquals("failed compensation_failed", rig.world.status());

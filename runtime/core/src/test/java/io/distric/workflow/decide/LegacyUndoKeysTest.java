@@ -3,6 +3,7 @@ package io.distric.workflow.decide;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.distric.command.Command;
+import io.distric.command.Retry;
 import io.distric.protocol.Assignment;
 import io.distric.workflow.EngineRig;
 import io.distric.workflow.TestWorld;
@@ -101,7 +102,7 @@ final class LegacyUndoKeysTest {
     TestWorld world = waiting(FLOW.formatted(CHILD, ""));
     world.advance(1000);
     world.rig.reservations = List.of();
-    world.rig.apply(new Command.RetryInstance(world.instance(), null));
+    world.rig.apply(new Command.RetryInstance(world.instance(), new Retry.Continue()));
     world.rig.apply(new Command.RaiseLevel(8));
     world.rig.reservations = List.of(EngineRig.WORKER);
 

@@ -8,8 +8,8 @@ import io.distric.command.Command;
 import io.distric.command.EngineFeature;
 import io.distric.command.Entry;
 import io.distric.command.MoveOptions;
-import io.distric.command.Repair;
 import io.distric.command.Requester;
+import io.distric.command.Retry.Repair;
 import io.distric.workflow.EngineRig;
 import io.distric.workflow.TestWorld;
 import io.distric.workflow.state.MoveEffect;
@@ -103,7 +103,7 @@ final class MoveRig {
   }
 
   private String repair(Repair repair) {
-    return apply(new Command.RetryInstance(world.instance(), null, sender, repair));
+    return apply(new Command.RetryInstance(world.instance(), sender, repair));
   }
 
   String signal(String name) {

@@ -14,6 +14,7 @@ import io.distric.api.InstanceRecord;
 import io.distric.api.Status;
 import io.distric.command.Command;
 import io.distric.command.Entry;
+import io.distric.command.Retry;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.source.Span;
 import io.distric.protocol.Assignment;
@@ -42,7 +43,7 @@ final class MovesTest {
     Applied missing = move(rig, 3, id, flow("f", task("b").type("old")));
     Applied moved =
         move(rig, 4, id, flow("f", task("first"), task("a"), task("b").type("old").after("a")));
-    Applied retried = rig.apply(new Command.RetryInstance(id, null));
+    Applied retried = rig.apply(new Command.RetryInstance(id, new Retry.Continue()));
 
     // then
     assertEquals(Outcome.Reason.NOT_POSSIBLE, EngineRig.refusal(wrongType));
@@ -69,7 +70,7 @@ final class MovesTest {
     // when
     Applied moved = move(rig, 2, id, flow("f", task("a")).onFailure(false, task("mail")));
     assertArrayEquals(EngineRig.snapshot(rig.engine), EngineRig.snapshot(rig.restored()));
-    Applied retried = rig.apply(new Command.RetryInstance(id, null));
+    Applied retried = rig.apply(new Command.RetryInstance(id, new Retry.Continue()));
     InstanceRecord record = finished(rig.complete(only(retried), "{}"));
 
     // then

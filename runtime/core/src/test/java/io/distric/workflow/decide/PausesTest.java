@@ -9,6 +9,7 @@ import io.distric.api.InstanceRecord;
 import io.distric.command.Command;
 import io.distric.command.Pause;
 import io.distric.command.PauseMark;
+import io.distric.command.Retry;
 import io.distric.command.TaskLimit;
 import io.distric.dsl.ast.Options;
 import io.distric.workflow.EngineRig;
@@ -283,7 +284,8 @@ final class PausesTest {
     assertEquals(Outcome.Reason.NOT_FOUND, EngineRig.refusal(world.rig.apply(pause(instance))));
     assertEquals(
         List.of("a"),
-        EngineRig.steps(world.rig.apply(new Command.RetryInstance(failed.id(), null))));
+        EngineRig.steps(
+            world.rig.apply(new Command.RetryInstance(failed.id(), new Retry.Continue()))));
   }
 
   @Test

@@ -15,6 +15,7 @@ import io.distric.command.Labels;
 import io.distric.command.MessageSignals.RuleSignal;
 import io.distric.command.Pause;
 import io.distric.command.Reach;
+import io.distric.command.Retry;
 import io.distric.command.Starter;
 import io.distric.workflow.SignalRig;
 import io.distric.workflow.TestWorld;
@@ -179,7 +180,7 @@ final class PendingStartsTest {
     rig.send(SECOND);
 
     // when
-    rig.world.run(new Command.RetryInstance(id, null, GuardRig.OTTO));
+    rig.world.run(new Command.RetryInstance(id, GuardRig.OTTO, new Retry.Continue()));
     rig.send("{'c':'a','g':'x','n':3}");
     rig.world.advance(5 * MINUTE);
 

@@ -7,6 +7,7 @@ import io.distric.api.Status;
 import io.distric.command.Command;
 import io.distric.command.Pause;
 import io.distric.command.PauseMark;
+import io.distric.command.Retry;
 import io.distric.qa.random.Cases;
 import io.distric.qa.random.Seed;
 import java.util.ArrayList;
@@ -69,7 +70,7 @@ final class RandomKeyQueuesTest {
       case 0 ->
           rig.world.run(
               new Command.CancelInstance(id, "stop", random.nextBoolean(), GuardRig.OTTO));
-      case 1, 2 -> rig.world.run(new Command.RetryInstance(id, null));
+      case 1, 2 -> rig.world.run(new Command.RetryInstance(id, new Retry.Continue()));
       case 3, 4 -> rig.world.run(new Command.PauseWork(target, "", "ann"));
       case 5, 6, 7 -> rig.world.run(new Command.ResumeWork(target));
       default -> rig.world.advance(StartRig.MINUTE);

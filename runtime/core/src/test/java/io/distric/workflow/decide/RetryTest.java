@@ -13,6 +13,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.distric.api.InstanceRecord;
 import io.distric.api.Status;
 import io.distric.command.Command;
+import io.distric.command.Retry;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.source.Span;
 import io.distric.protocol.Assignment;
@@ -245,6 +246,6 @@ final class RetryTest {
   }
 
   private static Applied retry(EngineRig rig, UUID instance, String from) {
-    return rig.apply(new Command.RetryInstance(instance, from));
+    return rig.apply(new Command.RetryInstance(instance, Retry.from(from)));
   }
 }

@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.distric.api.Event;
 import io.distric.command.Command;
 import io.distric.command.MessageSignals.RuleSignal;
+import io.distric.command.Retry;
 import io.distric.workflow.EngineRig;
 import io.distric.workflow.SignalRig;
 import io.distric.workflow.state.Outcome;
@@ -156,7 +157,7 @@ final class RuleSignalsTest {
     rig.world.failing.clear();
 
     // when
-    rig.world.run(new Command.RetryInstance(order, null));
+    rig.world.run(new Command.RetryInstance(order, new Retry.Continue()));
 
     // then
     assertEquals(List.of("pay", "mail 7 client"), rig.world.effects);

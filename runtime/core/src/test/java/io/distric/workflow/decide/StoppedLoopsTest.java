@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.distric.api.Status;
 import io.distric.command.Command;
 import io.distric.command.EngineFeature;
-import io.distric.command.Repair;
+import io.distric.command.Retry.Repair;
 import io.distric.command.Room;
 import io.distric.dsl.value.ValueBudget;
 import io.distric.protocol.Assignment;
@@ -106,7 +106,7 @@ final class StoppedLoopsTest {
     world.start(LARGE_INPUT);
     world.run(
         new Command.RetryInstance(
-            world.instance(), null, GuardRig.OTTO, new Repair("each[5].pay", result)));
+            world.instance(), GuardRig.OTTO, new Repair("each[5].pay", result)));
     world.advance(60_000);
     assertEquals("failed down", world.status());
 

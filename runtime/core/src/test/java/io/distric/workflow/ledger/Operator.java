@@ -4,8 +4,9 @@ import io.distric.api.Status;
 import io.distric.command.Command;
 import io.distric.command.MoveOptions;
 import io.distric.command.Pause;
-import io.distric.command.Repair;
 import io.distric.command.Requester;
+import io.distric.command.Retry;
+import io.distric.command.Retry.Repair;
 import io.distric.workflow.EngineRig;
 import java.util.ArrayList;
 import java.util.List;
@@ -101,7 +102,7 @@ final class Operator {
 
   boolean retry(@Nullable String from) {
     String name = from == null ? "retry" : "retry --from " + from;
-    Command retry = new Command.RetryInstance(world.instance(), from, OTTO);
+    Command retry = new Command.RetryInstance(world.instance(), OTTO, Retry.from(from));
     return world.apply(name, retry, () -> retried(name));
   }
 
@@ -111,7 +112,7 @@ final class Operator {
     Repair repair = new Repair(step, withResult ? "{\"n\":99}" : null);
     return world.apply(
         name,
-        new Command.RetryInstance(world.instance(), null, OTTO, repair),
+        new Command.RetryInstance(world.instance(), OTTO, repair),
         () -> {
           retried(name);
           if (step.startsWith("undo_")) {

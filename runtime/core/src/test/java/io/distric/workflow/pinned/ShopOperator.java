@@ -9,8 +9,9 @@ import io.distric.command.ErasureTarget;
 import io.distric.command.MoveOptions;
 import io.distric.command.Pause;
 import io.distric.command.RefusedRecord;
-import io.distric.command.Repair;
 import io.distric.command.Requester;
+import io.distric.command.Retry;
+import io.distric.command.Retry.Repair;
 import io.distric.command.TaskLimit;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -58,11 +59,11 @@ final class ShopOperator {
       case 0 -> new Command.DiscardDeadLetter(id);
       case 1 -> erase(ErasureTarget.Kind.INSTANCE, id);
       case 2, 3 -> move(failed, random.nextBoolean());
-      case 4, 5 -> new Command.RetryInstance(id, step, sender);
-      case 6, 7, 8 -> new Command.RetryInstance(id, null, sender, new Repair(step, null));
-      case 9, 10 -> new Command.RetryInstance(id, null, sender, new Repair(step, "{\"n\":1}"));
-      case 11 -> new Command.RetryInstance(id, null, sender, null, true);
-      default -> new Command.RetryInstance(id, null, sender);
+      case 4, 5 -> new Command.RetryInstance(id, sender, new Retry.From(step));
+      case 6, 7, 8 -> new Command.RetryInstance(id, sender, new Repair(step, null));
+      case 9, 10 -> new Command.RetryInstance(id, sender, new Repair(step, "{\"n\":1}"));
+      case 11 -> new Command.RetryInstance(id, sender, new Retry.UndoOnly());
+      default -> new Command.RetryInstance(id, sender, new Retry.Continue());
     };
   }
 

@@ -13,6 +13,7 @@ import io.distric.command.Command;
 import io.distric.command.EngineFeature;
 import io.distric.command.LogLines;
 import io.distric.command.Requester;
+import io.distric.command.Retry;
 import io.distric.dsl.read.ReadResult;
 import io.distric.dsl.read.SourceReader;
 import io.distric.dsl.source.SourceText;
@@ -91,7 +92,7 @@ final class AttemptLogsTest {
     // when
     rig.apply(failure(first, log("hangs")));
     rig.engine = rig.restored();
-    Assignment again = only(rig.apply(new Command.RetryInstance(instance, null)));
+    Assignment again = only(rig.apply(new Command.RetryInstance(instance, new Retry.Continue())));
 
     // then
     assertEquals(log("hangs"), AttemptLogs.of(finished(rig.complete(again, "{}"))).find("a", 1));

@@ -10,6 +10,7 @@ import io.distric.command.ChildWorkflows;
 import io.distric.command.Command;
 import io.distric.command.Entry;
 import io.distric.command.Requester;
+import io.distric.command.Retry;
 import io.distric.command.TaggedFields;
 import io.distric.command.TaggedFields.Field;
 import io.distric.dsl.ast.Options;
@@ -173,7 +174,7 @@ final class InstanceListsTest {
         case 0 ->
             new Command.CancelInstance(
                 recentId(), "by chance", random.nextBoolean(), Requester.UNKNOWN);
-        case 1 -> new Command.RetryInstance(recentId(), null);
+        case 1 -> new Command.RetryInstance(recentId(), new Retry.Continue());
         case 2 -> new Command.DiscardDeadLetter(recentId());
         case 3 -> move();
         case 4, 5, 6, 7, 8 -> start();

@@ -13,6 +13,7 @@ import io.distric.command.Command;
 import io.distric.command.Entry;
 import io.distric.command.EntryCodec;
 import io.distric.command.Requester;
+import io.distric.command.Retry;
 import io.distric.command.TaggedFields;
 import io.distric.dsl.ast.Options;
 import io.distric.protocol.Assignment;
@@ -221,7 +222,7 @@ final class NestingTest {
         end =
             end == null
                 ? ended(next(instance), instance)
-                : retried(end, new Command.RetryInstance(instance, from(end)));
+                : retried(end, new Command.RetryInstance(instance, Retry.from(from(end))));
       }
       assertEquals(0, rig.engine.gauges().openInstances(), name);
       assertEquals(Map.of(), running, name);

@@ -5,6 +5,7 @@ import io.distric.access.NamePatterns;
 import io.distric.api.Problem;
 import io.distric.api.ProblemCode;
 import io.distric.command.Command;
+import io.distric.command.Retry;
 import io.distric.protocol.CommandResult;
 import io.distric.verticle.gateway.Changed;
 import io.distric.verticle.gateway.PartitionGateway;
@@ -102,7 +103,7 @@ public final class DeadLetters {
         ids,
         allowed,
         () -> RetryOrder.groups(ids, queries),
-        id -> new Command.RetryInstance(id, null, client.requester()));
+        id -> new Command.RetryInstance(id, client.requester(), new Retry.Continue()));
   }
 
   /** Removes instances from the dead letters. */

@@ -9,6 +9,7 @@ import io.distric.api.StandingEffects;
 import io.distric.api.Status;
 import io.distric.command.Command;
 import io.distric.command.EngineFeature;
+import io.distric.command.Retry;
 import io.distric.command.TaggedFields;
 import io.distric.command.TaggedFields.Field;
 import io.distric.verticle.gateway.Changed;
@@ -135,7 +136,7 @@ final class InstanceRestarts {
     try {
       gateway.submit(
           failed.partition,
-          new Command.RetryInstance(instance.id(), null, client.requester(), null, true));
+          new Command.RetryInstance(instance.id(), client.requester(), new Retry.UndoOnly()));
     } catch (RefusedException e) {
       throw explained(e, NOT_STARTED);
     }

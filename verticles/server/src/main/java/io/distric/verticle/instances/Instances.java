@@ -15,7 +15,8 @@ import io.distric.command.EngineFeature;
 import io.distric.command.Entry;
 import io.distric.command.MoveOptions;
 import io.distric.command.Pause;
-import io.distric.command.Repair;
+import io.distric.command.Retry;
+import io.distric.command.Retry.Repair;
 import io.distric.command.Starter;
 import io.distric.command.TaggedFields;
 import io.distric.command.TaggedFields.Field;
@@ -225,12 +226,14 @@ public final class Instances {
               : "cannot be retried, because it is not in the list of dead letters");
     }
     return submit(
-        partition.getAsInt(), new Command.RetryInstance(id, from, client.requester()), id);
+        partition.getAsInt(),
+        new Command.RetryInstance(id, client.requester(), Retry.from(from)),
+        id);
   }
 
   /** Skips a failed step of a dead letter or supplies its result, and continues the instance. */
   public Changed<InstanceRecord> repair(UUID id, Repair repair, Client client) throws IOException {
-    Command retry = new Command.RetryInstance(id, null, client.requester(), repair);
+    Command retry = new Command.RetryInstance(id, client.requester(), repair);
     return gateway.confirmed(() -> submit(repairable(id), retry, id));
   }
 
@@ -240,7 +243,7 @@ public final class Instances {
    * @throws RefusedException if the repair would be refused
    */
   List<MoveEffect> previewRepair(UUID id, Repair repair, Client client) throws IOException {
-    Command.RetryInstance retry = new Command.RetryInstance(id, null, client.requester(), repair);
+    Command.RetryInstance retry = new Command.RetryInstance(id, client.requester(), repair);
     return gateway.confirmed(
         () -> effects(queries.previewRepair(repairable(id), retry, clock.millis())));
   }

@@ -3,7 +3,7 @@ package io.distric.verticle.instances;
 import io.distric.api.InstanceRecord;
 import io.distric.codec.JsonText;
 import io.distric.command.MoveOptions;
-import io.distric.command.Repair;
+import io.distric.command.Retry.Repair;
 import io.distric.dsl.value.Value;
 import io.distric.verticle.gateway.Changed;
 import io.distric.verticle.refusal.RefusedException;

@@ -2,7 +2,7 @@ package io.distric.verticle.instances;
 
 import io.distric.api.InstanceRecord;
 import io.distric.api.Status;
-import io.distric.command.Repair;
+import io.distric.command.Retry.Repair;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Workflow;
 import java.util.ArrayList;
