@@ -16,6 +16,7 @@ import io.distric.workflow.state.InstanceIds;
 import io.distric.workflow.state.InstanceRecords;
 import io.distric.workflow.state.InstanceState;
 import io.distric.workflow.state.Lineage;
+import io.distric.workflow.state.Phase;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -77,7 +78,7 @@ final class InstanceRound {
           header.fields,
           header.nesting == null ? null : header.nesting.outer(),
           header.plan.body != null,
-          instance.phase == InstanceState.Phase.DELAYED);
+          instance.phase == Phase.DELAYED);
     }
 
     static Candidate of(InstanceRecord record) {

@@ -121,7 +121,7 @@ final class InstanceGraph {
 
   private GraphStep.@Nullable Progress progress(PlanNode node) {
     TaskState task = instance == null ? null : instance.tasks[node.ordinal()];
-    NestedRuns runs = task == null ? null : task.runs();
+    NestedRuns runs = NestedRuns.of(task);
     if (runs == null || !(node.work() instanceof PlanNode.Foreach) || runs.items().size() == 0) {
       return null;
     }

@@ -6,8 +6,8 @@ import io.distric.workflow.state.Effect;
 import io.distric.workflow.state.EffectCounts;
 import io.distric.workflow.state.EndedRun;
 import io.distric.workflow.state.InstanceState;
-import io.distric.workflow.state.InstanceState.Phase;
 import io.distric.workflow.state.Nesting;
+import io.distric.workflow.state.Phase;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -23,15 +23,15 @@ final class Aborts {
   /** Completes the record. Returns the steps that should have been undone. */
   static List<String> prepare(InstanceDraft instance, Event.Failure cause) {
     boolean undoes =
-        instance.compensates()
-            || instance.header.isInBlock()
+        Causes.compensates(instance)
+            || instance.header().isInBlock()
             || instance.record().undoing().isUnfinished();
     collect(instance, cause);
-    if (instance.phase == Phase.COMPENSATION) {
+    if (instance.phase() == Phase.COMPENSATION) {
       // An instance that has opened again for its undos runs although its step has ended.
-      for (InstanceState nested : instance.toState().openNested(instance.decision.instances::get)) {
-        instance.decision.followUps.add(
-            new FollowUp.Cancel(nested.header.id(), NestedEnds.OUTER_END, true));
+      for (InstanceState nested :
+          instance.toState().openNested(instance.decision().instances::get)) {
+        instance.follow(new FollowUp.Abort(nested.header.id(), FollowUp.OUTER_END));
       }
     }
     return undoes ? notUndone(instance) : List.of();
@@ -39,30 +39,31 @@ final class Aborts {
 
   /** The open nested instances end later, when nobody can receive their reports. */
   private static void collect(InstanceDraft instance, Event.Failure cause) {
-    for (InstanceState open : instance.toState().openNested(instance.decision.instances::get)) {
-      InstanceDraft nested = new InstanceDraft(instance.decision, open);
-      nested.aborted = nested.phase != Phase.ON_FAILURE;
+    for (InstanceState open : instance.toState().openNested(instance.decision().instances::get)) {
+      InstanceDraft nested = instance.decision().view(open);
+      nested.abort();
       collect(nested, cause);
       Successors.supersede(nested);
       UndoValues.keepAll(nested);
       HandOvers.add(instance, HandOvers.of(nested, null), nested.id());
     }
     if (instance.record().cause() == null) {
-      Compensation.noteCause(instance, Objects.requireNonNullElse(instance.error, cause));
+      Causes.record(instance, Objects.requireNonNullElse(instance.error(), cause));
     }
     EffectCounts counts = instance.record().counts();
-    if (instance.aborted
+    if (instance.isAborted()
         && isExpectedToUndo(instance)
         && counts.pending() + counts.repeated() > 0) {
       String why = "its instance has ended at once: " + cause.message();
-      instance.effects = FailedUndos.abandoned(instance.record(), why);
+      instance.keep(FailedUndos.abandoned(instance.record(), why));
     }
   }
 
   /** An outer instance must not undo what an operator has left on purpose, nor overtake a task. */
   private static boolean isExpectedToUndo(InstanceDraft instance) {
-    Nesting nesting = instance.header.nesting;
-    return nesting != null && (nesting.compensates() || nesting.inBlock() || instance.compensating);
+    Nesting nesting = instance.header().nesting;
+    return nesting != null
+        && (nesting.compensates() || nesting.inBlock() || instance.isCompensating());
   }
 
   private static List<String> notUndone(InstanceDraft instance) {
@@ -77,7 +78,7 @@ final class Aborts {
         steps.add(run.place().step());
       }
     }
-    return Stream.concat(Arrays.stream(instance.plan.nodes).map(PlanNode::id), steps.stream())
+    return Stream.concat(Arrays.stream(instance.plan().nodes).map(PlanNode::id), steps.stream())
         .filter(steps::contains)
         .distinct()
         .toList();

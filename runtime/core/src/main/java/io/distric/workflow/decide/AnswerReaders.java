@@ -204,7 +204,7 @@ final class AnswerReaders {
       if (node.part() == PlanNode.Part.MAIN
           && all.contains(key)
           && (task == null
-              || !(beginsOnly ? StepOrder.isBehind(node, task) : Resets.isFinished(node, task)))) {
+              || !(beginsOnly ? StepOrder.isBehind(node, task) : task.isFinished(node)))) {
         return false;
       }
     }

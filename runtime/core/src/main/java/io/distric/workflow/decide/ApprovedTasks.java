@@ -105,7 +105,7 @@ final class ApprovedTasks {
       SortedSet<String> approvals = new TreeSet<>(outer);
       approvals.addAll(before.getOrDefault(node.ordinal(), outer));
       TaskState task = run.task(node);
-      boolean runs = continues && (task == null || !Resets.isFinished(node, task));
+      boolean runs = continues && (task == null || !task.isFinished(node));
       places.putIfAbsent(run.key(node), prefix + node.id());
       if (runs) {
         unfinished.add(run.key(node));
@@ -126,7 +126,7 @@ final class ApprovedTasks {
 
   private void addNested(
       Run run, PlanNode node, String prefix, SortedSet<String> approvals, boolean runs) {
-    WorkflowPlan inner = StepSet.innerPlan(node, children);
+    WorkflowPlan inner = node.innerPlan(children);
     if (inner == null) {
       return;
     }
@@ -152,11 +152,11 @@ final class ApprovedTasks {
   /** Returns the answered approvals that a step is or contains. */
   private Set<String> answered(Run run, PlanNode node) {
     TaskState task = run.task(node);
-    boolean finished = task != null && Resets.isFinished(node, task);
-    NestedRuns runs = task == null ? null : task.runs();
+    boolean finished = task != null && task.isFinished(node);
+    NestedRuns runs = NestedRuns.of(task);
     // A wait has the sender as its worker, and so has a step that was repaired.
     boolean hasSender = task != null && finished && task.worker() != null;
-    WorkflowPlan inner = StepSet.innerPlan(node, children);
+    WorkflowPlan inner = node.innerPlan(children);
     // Elements, rounds and children that have completed keep no states of their steps.
     boolean someCompleted =
         inner != null
@@ -184,7 +184,7 @@ final class ApprovedTasks {
   /** Returns the open and the stopped instances of a step. */
   private List<Run> begun(Run run, PlanNode node, WorkflowPlan inner) {
     TaskState task = run.task(node);
-    NestedRuns runs = task == null ? null : task.runs();
+    NestedRuns runs = NestedRuns.of(task);
     if (runs == null) {
       return List.of();
     }

@@ -40,7 +40,7 @@ final class ApprovedValues {
   private final Decision decision;
   private final InstanceState instance;
   private final Requester sender;
-  private final Guards.Verdict earlier;
+  private final Verdict earlier;
   private final Guards guards;
   private final Protections protections;
 
@@ -56,13 +56,12 @@ final class ApprovedValues {
    * @param instance the outermost instance
    * @param earlier the verdict of the other checks
    */
-  ApprovedValues(
-      Decision decision, InstanceState instance, Requester sender, Guards.Verdict earlier) {
+  ApprovedValues(Decision decision, InstanceState instance, Requester sender, Verdict earlier) {
     this.decision = decision;
     this.instance = instance;
     this.sender = sender;
     this.earlier = earlier;
-    this.guards = new Guards(decision.context, decision.context.definitions());
+    this.guards = new Guards(decision.context());
     this.protections = guards.protections(instance.header);
   }
 
@@ -72,8 +71,8 @@ final class ApprovedValues {
    * @param repaired the {@link Protection#key}s of the steps
    * @param supplies whether the sender has chosen a result
    */
-  Guards.Verdict repair(Set<String> repaired, boolean supplies) {
-    Guards.Verdict verdict = earlier;
+  Verdict repair(Set<String> repaired, boolean supplies) {
+    Verdict verdict = earlier;
     if (applies()) {
       ValueFlow flow = protections.flow();
       ParameterChanges changes = new ParameterChanges(flow, flow.withInner(repaired));
@@ -81,9 +80,7 @@ final class ApprovedValues {
       covered(tasks).forEach((task, all) -> note(tasks.place(task), changes.of(task), all, true));
       verdict = verdict("this repair");
     }
-    return supplies
-            && verdict.refusal() == null
-            && decision.context.has(EngineFeature.APPROVED_VALUES)
+    return supplies && verdict.refusal() == null && decision.has(EngineFeature.APPROVED_VALUES)
         ? verdict.with(verdict.approvals().withSupplier(sender.name(), sender.isUnidentified()))
         : verdict;
   }
@@ -92,20 +89,16 @@ final class ApprovedValues {
    * Decides about a retry from a step. An approver may have seen the results of the steps that are
    * not behind the approval. The others were always unknown, so each operator may repeat them.
    */
-  static Guards.Verdict ofRetry(
-      Decision decision,
-      InstanceState failed,
-      BitSet anew,
-      Requester sender,
-      Guards.Verdict earlier) {
-    if (anew.isEmpty() || !decision.context.has(EngineFeature.APPROVED_VALUES)) {
+  static Verdict ofRetry(
+      Decision decision, InstanceState failed, BitSet anew, Requester sender, Verdict earlier) {
+    if (anew.isEmpty() || !decision.has(EngineFeature.APPROVED_VALUES)) {
       return earlier;
     }
     InstanceState next = HeldAnswers.dropped(decision, failed, anew);
     return new ApprovedValues(decision, next, sender, earlier).retry(anew);
   }
 
-  private Guards.Verdict retry(BitSet anew) {
+  private Verdict retry(BitSet anew) {
     if (!applies()) {
       return earlier;
     }
@@ -165,7 +158,7 @@ final class ApprovedValues {
    *
    * @param family the instance first, and then its nested ones
    */
-  Guards.Verdict move(List<OpenInstances.Moved> family) {
+  Verdict move(List<OpenInstances.Moved> family) {
     if (!applies()) {
       return earlier;
     }
@@ -204,9 +197,9 @@ final class ApprovedValues {
   }
 
   private List<String> inputs(InstanceState moved) {
-    WorkflowLanguage language = decision.context.language();
+    WorkflowLanguage language = decision.context().language();
     String input = Protection.key(moved.header.plan.workflow, ValueFlow.INPUT);
-    return Interventions.differences(
+    return InputChecks.differences(
             language.parse(instance.header.input), language.parse(moved.header.input))
         .stream()
         .flatMap(field -> Stream.of(input, input + "." + field))
@@ -310,7 +303,7 @@ final class ApprovedValues {
   }
 
   private boolean applies() {
-    return decision.context.has(EngineFeature.APPROVED_VALUES)
+    return decision.has(EngineFeature.APPROVED_VALUES)
         && earlier.refusal() == null
         && !instance.compensating
         && (protections.hasApproval() || !earlier.approvals().passed().isEmpty());
@@ -375,17 +368,17 @@ final class ApprovedValues {
     }
   }
 
-  private Guards.Verdict verdict(String subject) {
+  private Verdict verdict(String subject) {
     ApprovalHistory approvals = earlier.approvals().withPassed(remembered);
     List<Loss> own =
         lost.stream()
             .map(it -> new Loss(approvals.asAnsweredBy(sender.name(), it.guard()), it.change()))
             .toList();
-    Guards.Verdict verdict = Guards.avoid(instance.header, approvals, own, sender, subject);
+    Verdict verdict = Guards.avoid(instance.header, approvals, own, sender, subject);
     if (verdict.refusal() != null) {
       return verdict;
     }
-    Guards.Changes changes = listed.isEmpty() ? null : new Guards.Changes(sender.name(), listed);
-    return new Guards.Verdict(null, verdict.approvals(), earlier.weakening(), changes);
+    Verdict.Changes changes = listed.isEmpty() ? null : new Verdict.Changes(sender.name(), listed);
+    return new Verdict(null, verdict.approvals(), earlier.weakening(), changes);
   }
 }

@@ -1,21 +1,17 @@
 package io.distric.workflow.decide;
 
 import io.distric.api.Event;
-import io.distric.api.Status;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.plan.PlanNode.Block;
-import io.distric.workflow.state.EffectRecord;
 import io.distric.workflow.state.InstanceState;
-import io.distric.workflow.state.InstanceState.Phase;
 import io.distric.workflow.state.NestedRuns;
 import io.distric.workflow.state.Nesting;
+import io.distric.workflow.state.Phase;
 import io.distric.workflow.state.StoppedRun;
 import io.distric.workflow.state.TaskState;
 import io.distric.workflow.state.TaskState.Stage;
-import io.distric.workflow.state.WorkerRef;
 import java.util.ArrayDeque;
 import java.util.UUID;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the steps of {@code wait … while}. The wait is an ordinary node. Its block is a second node,
@@ -23,12 +19,6 @@ import org.jspecify.annotations.Nullable;
  * the steps were stopped and, after a signal in {@code undo_on}, undone.
  */
 final class Blocks {
-
-  /** Code of the error of instances that were stopped by the end of a wait or by a finish. */
-  static final String INTERRUPTED = "interrupted";
-
-  /** Code of the failure of a block whose steps could not be undone after the end of its wait. */
-  static final String NOT_UNDONE = "not_undone";
 
   /** Number of the only nested instance of a block. */
   static final int RUN = 0;
@@ -38,51 +28,48 @@ final class Blocks {
   /** Starts a block, just after its wait. Adds it to {@code ended} if the wait was skipped. */
   static void start(InstanceDraft instance, PlanNode node, ArrayDeque<Integer> ended) {
     int ordinal = node.ordinal();
-    TaskState before = instance.tasks[ordinal];
-    NestedRuns kept = before == null ? null : before.runs();
+    TaskState before = instance.find(ordinal);
+    NestedRuns kept = NestedRuns.of(before);
     if (kept == null && !isOpen(instance, node)) {
-      instance.skip(ordinal, null);
+      instance.step(ordinal).skip(null);
       ended.add(ordinal);
       return;
     }
-    NestedRuns runs = kept == null ? NestedRuns.none() : kept;
-    instance.tasks[ordinal] = TaskState.NEW.nested(runs, instance.context.now(), Long.MAX_VALUE);
-    instance.emit(ordinal, Status.RUNNING, null, null);
+    instance.step(ordinal).beginNested(kept == null ? NestedRuns.none() : kept);
     if (!instance.rules().repeatBlockUndo(instance, node)) {
       // The wait first takes a signal that has already arrived.
-      instance.decision.followUps.add(new FollowUp.AdvanceBlock(instance.id(), ordinal));
+      instance.follow(new FollowUp.AdvanceBlock(instance.id(), ordinal));
     }
   }
 
   /** Stops the steps of a block. Ends no step of the instance itself. */
   static void waitEnded(InstanceDraft instance, int ordinal) {
-    if (!isActive(instance, ordinal)) {
+    if (!instance.isIn(ordinal, Stage.NESTED)) {
       return;
     }
-    PlanNode node = instance.plan.node(ordinal);
-    NestedRuns runs = NestedSteps.runs(instance, ordinal);
+    PlanNode node = instance.node(ordinal);
+    NestedRuns runs = instance.runs(ordinal);
     String reason = "the wait '" + owner(instance, node) + "' has ended";
     if (!runs.open().isEmpty()) {
-      runs.open().forEach(id -> instance.decision.followUps.add(new FollowUp.Stop(id, reason)));
+      runs.open().forEach(id -> instance.follow(new FollowUp.Stop(id, reason)));
     } else if (!instance.rules().undoBlock(instance, node)) {
-      instance.decision.followUps.add(new FollowUp.AdvanceBlock(instance.id(), ordinal));
+      instance.follow(new FollowUp.AdvanceBlock(instance.id(), ordinal));
     }
   }
 
   /** Does the next thing for a block whose nested instance does not run. */
   static void advance(InstanceDraft instance, int ordinal) {
-    if (!isActive(instance, ordinal) || !NestedSteps.runs(instance, ordinal).open().isEmpty()) {
+    if (!instance.isIn(ordinal, Stage.NESTED) || !instance.runs(ordinal).open().isEmpty()) {
       return;
     }
-    PlanNode node = instance.plan.node(ordinal);
-    NestedRuns runs = NestedSteps.runs(instance, ordinal);
+    PlanNode node = instance.node(ordinal);
+    NestedRuns runs = instance.runs(ordinal);
     Event.Failure failure = runs.failure();
     if (instance.rules().undoBlock(instance, node)) {
       return;
     }
-    if (instance.phase == Phase.SETTLING) {
-      instance.cancel(ordinal);
-      Compensation.begin(instance);
+    if (instance.phase() == Phase.SETTLING) {
+      Compensation.settled(instance, ordinal);
     } else if (failure != null) {
       Flow.failed(instance, ordinal, NestedSteps.withFailedUndo(instance, node, failure));
     } else if (isOpen(instance, node)) {
@@ -99,14 +86,13 @@ final class Blocks {
       if (block.endsWait()) {
         Flow.completed(instance, block.owner(), InstanceDraft.NOTHING);
       }
-    } else if (instance.task(block.owner()).due() <= instance.context.now()) {
+    } else if (instance.task(block.owner()).due() <= instance.now()) {
       // Before the timer of the wait fires, a worker could start a task.
-      Waits.timeOut(
-          instance, block.owner(), (PlanNode.Wait) instance.plan.node(block.owner()).work());
+      Waits.timeOut(instance, block.owner(), (PlanNode.Wait) instance.node(block.owner()).work());
     } else {
       UUID id = run == null ? NestedSteps.newId(instance, node.ordinal(), RUN) : run.id();
-      store(instance, node.ordinal(), runs.started(RUN, id));
-      instance.decision.followUps.add(new FollowUp.Start(instance.id(), node.ordinal(), RUN, id));
+      instance.step(node).progress(runs.started(RUN, id));
+      instance.follow(new FollowUp.Start(instance.id(), node.ordinal(), RUN, id));
     }
   }
 
@@ -114,8 +100,8 @@ final class Blocks {
     int ordinal = node.ordinal();
     if (!instance.rules().closeBlock(instance, node)) {
       String message = "the steps of '" + owner(instance, node) + "' had to be undone";
-      Event.Failure cause = new Event.Failure(NOT_UNDONE, message);
-      store(instance, ordinal, runs.failed(cause));
+      Event.Failure cause = new Event.Failure(Causes.NOT_UNDONE, message);
+      instance.step(ordinal).progress(runs.failed(cause));
       Flow.failed(instance, ordinal, cause);
       return;
     }
@@ -124,8 +110,8 @@ final class Blocks {
 
   /** Drops the state of the steps of a block, which cannot continue any more. */
   static void forgetRun(InstanceDraft instance, int ordinal) {
-    NestedRuns runs = NestedSteps.runs(instance, ordinal);
-    store(instance, ordinal, runs.with(runs.stopped().with(RUN, null)));
+    NestedRuns runs = instance.runs(ordinal);
+    instance.step(ordinal).progress(runs.with(runs.stopped().with(RUN, null)));
   }
 
   /**
@@ -133,12 +119,11 @@ final class Blocks {
    * just ended or its instance is ending. The block then goes on without them.
    */
   static boolean startsTooLate(InstanceDraft instance, FollowUp.Start start) {
-    PlanNode node = instance.plan.node(start.ordinal());
+    PlanNode node = instance.node(start.ordinal());
     if (!(node.work() instanceof Block) || isOpen(instance, node)) {
       return false;
     }
-    store(
-        instance, node.ordinal(), NestedSteps.runs(instance, node.ordinal()).ended(start.nested()));
+    instance.step(node).progress(instance.runs(node.ordinal()).ended(start.nested()));
     advance(instance, node.ordinal());
     return true;
   }
@@ -146,68 +131,41 @@ final class Blocks {
   /** Ends a nested instance early, without undoing it. Running tasks with an undo may finish. */
   static void stop(InstanceDraft instance, String reason) {
     SignalWork.stops(instance, -1, undoesAtStop(instance));
-    if (instance.error != null) {
+    if (instance.error() != null) {
       return;
     }
     if (undoesAtStop(instance)) {
-      Flow.cancel(instance, reason, false);
+      Endings.cancel(instance, reason);
     } else {
-      Flow.failInstance(instance, -1, new Event.Failure(INTERRUPTED, reason));
+      Endings.fail(instance, new Event.Failure(Causes.INTERRUPTED, reason));
     }
   }
 
   /** A child workflow with {@code compensate} relies on running completely or not at all. */
   private static boolean undoesAtStop(InstanceDraft instance) {
-    return instance.plan.body == null && instance.plan.compensates;
-  }
-
-  /** Returns whether an instance ends because of {@link #stop}. */
-  static boolean isStopping(InstanceDraft instance) {
-    Event.Failure error = instance.error;
-    return instance.failedTask < 0 && error != null && error.code().equals(INTERRUPTED);
-  }
-
-  /** Returns whether an instance has ended because of {@link #stop}. */
-  static boolean isInterruption(EffectRecord.Cause cause) {
-    return cause.step().isEmpty() && cause.failure().code().equals(INTERRUPTED);
+    return instance.plan().body == null && instance.plan().compensates;
   }
 
   /** Returns whether the wait of a block has got one of the signals in its undo_on. */
   static boolean hasUndoSignal(InstanceDraft instance, PlanNode node) {
     Block block = (Block) node.work();
-    return undoes(block, instance.tasks[block.owner()]);
+    return Causes.hasUndoSignal(block, instance.find(block.owner()));
   }
 
-  /** Returns whether a wait around an instance has got one of the signals in its undo_on. */
-  static boolean isUndone(InstanceDraft instance) {
-    Nesting nesting = instance.header.nesting;
-    while (nesting != null && nesting.inBlock()) {
-      InstanceState outer = instance.decision.instances.get(nesting.outer());
-      if (outer == null) {
-        return false;
-      }
-      if (outer.header.plan.node(nesting.ordinal()).work() instanceof Block block
-          && undoes(block, outer.tasks[block.owner()])) {
-        return true;
-      }
-      nesting = outer.header.nesting;
-    }
-    return false;
-  }
-
-  static boolean undoes(Block block, @Nullable TaskState wait) {
-    WorkerRef signal = wait == null || wait.stage() != Stage.COMPLETED ? null : wait.worker();
-    return signal != null && block.undoOn().contains(signal.session());
-  }
-
-  private static boolean isActive(InstanceDraft instance, int ordinal) {
-    TaskState task = instance.tasks[ordinal];
-    return task != null && task.stage() == Stage.NESTED;
+  /** Returns whether an instance runs the steps of a {@code while}. */
+  static boolean isBlock(InstanceDraft instance) {
+    Nesting nesting = instance.header().nesting;
+    InstanceState outer =
+        nesting == null || !nesting.inBlock()
+            ? null
+            : instance.decision().instances.get(nesting.outer());
+    return nesting != null
+        && outer != null
+        && outer.header.plan.node(nesting.ordinal()).work() instanceof Block;
   }
 
   private static boolean isOpen(InstanceDraft instance, PlanNode block) {
-    TaskState wait = instance.tasks[((Block) block.work()).owner()];
-    return wait != null && wait.stage() == Stage.PAUSED;
+    return instance.isIn(((Block) block.work()).owner(), Stage.PAUSED);
   }
 
   static boolean hasEnded(InstanceDraft instance, PlanNode block) {
@@ -215,10 +173,6 @@ final class Blocks {
   }
 
   private static String owner(InstanceDraft instance, PlanNode block) {
-    return instance.plan.node(((Block) block.work()).owner()).id();
-  }
-
-  static void store(InstanceDraft instance, int ordinal, NestedRuns runs) {
-    instance.tasks[ordinal] = instance.task(ordinal).with(runs);
+    return instance.node(((Block) block.work()).owner()).id();
   }
 }

@@ -7,6 +7,7 @@ import io.distric.workflow.state.EngineState;
 import io.distric.workflow.state.InstanceState;
 import io.distric.workflow.state.Lineage;
 import io.distric.workflow.state.Outcome;
+import io.distric.workflow.state.Phase;
 import io.distric.workflow.state.RoutedSignal;
 
 /** Cancels an instance for a client or a rule, if the guards allow it. */
@@ -20,18 +21,17 @@ final class Cancellations {
 
   void decide(Decision decision, Command.CancelInstance cancel) {
     InstanceState instance = state.instances.get(cancel.instance());
-    if (instance == null || instance.phase == InstanceState.Phase.HELD) {
-      decision.rejected(
+    if (instance == null || instance.phase == Phase.HELD) {
+      decision.reject(
           Outcome.Reason.NOT_FOUND,
           "cannot cancel instance '" + cancel.instance() + "': no open instance has this id");
       return;
     }
     Lineage lineage = Lineage.of(instance, state.instances::get);
-    Guards.Verdict verdict =
-        new Guards(decision.context, state.definitions::get).cancel(lineage, cancel.requester());
+    Verdict verdict = new Guards(decision.context()).cancel(lineage, cancel.requester());
     if (verdict.refusal() != null) {
       String why = "instance " + cancel.instance() + " cannot be cancelled: " + verdict.refusal();
-      decision.rejected(Outcome.Reason.APPROVAL_AVOIDED, why);
+      decision.reject(Outcome.Reason.APPROVAL_AVOIDED, why);
       return;
     }
     UnrecordedAnswer.add(state.values, decision, instance.header, verdict);
@@ -39,22 +39,26 @@ final class Cancellations {
     if (!verdict.approvals().equals(lineage.outermost().attempts.approvals())) {
       decision.draftOnce(lineage.outermost()).keep(verdict.approvals());
     }
-    Flow.cancel(cancelled, cancel.reason(), cancel.now());
+    if (cancel.now()) {
+      Endings.cancelAtOnce(cancelled, cancel.reason());
+    } else {
+      Endings.cancel(cancelled, cancel.reason());
+    }
   }
 
   /** Returns whether a broadcast is going to cancel an instance that waits for its start. */
   boolean isAhead(Broadcast broadcast, InstanceState pending) {
     return broadcast.reach().cancels()
         && broadcast.isOnItsWayTo(pending)
-        && Guards.signal(pending.header.plan, broadcast.routed().signal().requester()) == null;
+        && Senders.signal(pending.header.plan, broadcast.routed().signal().requester()) == null;
   }
 
   /** The sender of a message needs no role of an operator, so {@code allow.signal} applies too. */
   void byRule(Decision decision, InstanceState instance, RoutedSignal routed) {
     Requester sender = routed.signal().requester();
-    String lack = Guards.signal(Lineage.of(instance, state.instances::get), sender);
+    String lack = Senders.signal(Lineage.of(instance, state.instances::get), sender);
     if (lack != null) {
-      decision.rejected(
+      decision.reject(
           Outcome.Reason.ROLE_MISSING,
           "a cancellation of workflow '" + routed.workflow() + "' by a rule " + lack);
       return;

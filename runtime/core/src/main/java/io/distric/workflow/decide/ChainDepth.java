@@ -15,13 +15,13 @@ final class ChainDepth {
 
   /** Returns the input of a task for a worker. Inputs for other workers stay as they are. */
   static byte[] addTo(byte[] input, InstanceDraft instance, WorkerRef worker) {
-    WorkflowLanguage language = instance.context.language();
+    WorkflowLanguage language = instance.context().language();
     if (!WorkerHello.isCoordinator(worker.worker())
         || !(language.parse(input) instanceof Value.Fields given)) {
       return input;
     }
     LinkedHashMap<String, Value> fields = new LinkedHashMap<>(given.fields());
-    String depth = instance.header.fields.text(TaggedFields.Field.CHAIN_DEPTH);
+    String depth = instance.header().fields.text(TaggedFields.Field.CHAIN_DEPTH);
     fields.put(TaskDescriptions.DEPTH, new Value.Text(depth == null ? "0" : depth));
     return language.print(new Value.Fields(fields));
   }

@@ -3,14 +3,15 @@ package io.distric.workflow.decide;
 import io.distric.api.Event;
 import io.distric.api.Status;
 import io.distric.command.EngineFeature;
+import io.distric.workflow.decide.Undos.Extent;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.plan.PlanNode.Part;
 import io.distric.workflow.state.Effect;
 import io.distric.workflow.state.EffectCounts;
 import io.distric.workflow.state.EffectRecord;
 import io.distric.workflow.state.EndedRun;
-import io.distric.workflow.state.InstanceState.Phase;
 import io.distric.workflow.state.NestedRuns;
+import io.distric.workflow.state.Phase.Transition;
 import io.distric.workflow.state.TaskState;
 import io.distric.workflow.state.TaskState.Stage;
 import io.distric.workflow.state.Undoing;
@@ -25,13 +26,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class Compensation {
 
-  static final String COMPENSATION_FAILED = "compensation_failed";
-  static final String CANCELLED = "cancelled";
-  static final String RESULT_MISSING = "result_missing";
-
-  /** Separates two failures in the message of an instance. Stored instances contain this text. */
-  static final String EARLIER = "; it had failed by: ";
-
   private Compensation() {}
 
   /**
@@ -39,35 +33,22 @@ final class Compensation {
    * cancelling the step.
    */
   static boolean mayFinish(InstanceDraft instance, PlanNode node) {
-    TaskState task = instance.tasks[node.ordinal()];
-    if (task != null && task.stage() == TaskState.Stage.NESTED) {
-      return !NestedSteps.runs(instance, node.ordinal()).open().isEmpty();
+    if (instance.isIn(node.ordinal(), Stage.NESTED)) {
+      return !instance.runs(node.ordinal()).open().isEmpty();
     }
-    return instance.context.has(EngineFeature.UNDO_OF_UNKNOWN_EFFECTS)
-        && (instance.header.compensates()
-            || instance.header.isInBlock()
-            || Finishes.isStopping(instance))
-        && task != null
-        && task.stage() == TaskState.Stage.RUNNING
-        && undo(node) >= 0;
-  }
-
-  /**
-   * Returns whether the instance ends because of a request to cancel it, not because of a failure.
-   */
-  static boolean cancelled(InstanceDraft instance) {
-    Event.Failure error = instance.error;
-    return instance.context.has(EngineFeature.UNDO_AFTER_CANCELLATION)
-        && instance.failedTask < 0
-        && error != null
-        && error.code().equals(CANCELLED);
+    return instance.has(EngineFeature.UNDO_OF_UNKNOWN_EFFECTS)
+        && (instance.header().compensates()
+            || instance.header().isInBlock()
+            || Causes.isFinishing(instance))
+        && instance.isIn(node.ordinal(), Stage.RUNNING)
+        && node.undo() >= 0;
   }
 
   /** Starts compensation, or waits until the last running task has ended. */
   static void begin(InstanceDraft instance) {
-    for (PlanNode node : instance.plan.nodes) {
+    for (PlanNode node : instance.plan().nodes) {
       if (mayFinish(instance, node)) {
-        enter(instance, Phase.SETTLING);
+        enter(instance, Transition.SETTLE);
         return;
       }
     }
@@ -77,25 +58,33 @@ final class Compensation {
   /** Starts compensation if the instance has it, and if there is something to undo. */
   static void compensate(InstanceDraft instance) {
     EffectCounts counts = instance.record().counts();
-    if (!instance.compensates()
-        || Blocks.isStopping(instance)
+    if (!Causes.compensates(instance)
+        || Causes.isStopping(instance)
         || !(counts.hasUndos() || counts.compensated() > 0)) {
       end(instance);
       return;
     }
-    instance.effects = instance.record().with(Undoing.UNFINISHED);
+    instance.keep(instance.record().with(Undoing.UNFINISHED));
     if (counts.pending() > 0) {
-      enter(instance, Phase.COMPENSATION);
+      enter(instance, Transition.COMPENSATE);
     }
     undoNext(instance);
   }
 
-  static void enter(InstanceDraft instance, Phase phase) {
-    instance.phase = phase;
-    if (!instance.compensating && instance.compensates() && !Blocks.isStopping(instance)) {
-      instance.compensating = true;
-      instance.emit(Status.COMPENSATING, null, instance.error);
+  /** Changes the phase of an ending instance, and its status if it is going to undo its tasks. */
+  static void enter(InstanceDraft instance, Transition transition) {
+    instance.take(transition);
+    if (!instance.isCompensating()
+        && Causes.compensates(instance)
+        && !Causes.isStopping(instance)) {
+      instance.beginCompensating(instance.error());
     }
+  }
+
+  /** Cancels a step for which an ending instance has waited, and goes on with its end. */
+  static void settled(InstanceDraft instance, int ordinal) {
+    Steps.cancel(instance, ordinal);
+    begin(instance);
   }
 
   /**
@@ -111,7 +100,9 @@ final class Compensation {
       if (effect != null && (run == null || effect.order() > run.order())) {
         started = Undos.start(instance, effect);
       } else if (run != null) {
-        started = Undos.reopen(instance, run, all && !run.place().onFailure());
+        started =
+            Undos.reopen(
+                instance, run, all && !run.place().onFailure() ? Extent.ALL : Extent.UNFINISHED);
       } else {
         end(instance);
         return;
@@ -130,9 +121,9 @@ final class Compensation {
     if (Finishes.complete(instance)) {
       return;
     }
-    boolean stopping = Blocks.isStopping(instance);
+    boolean stopping = Causes.isStopping(instance);
     Event.Failure cause = cause(instance);
-    noteCause(instance, cause);
+    Causes.record(instance, cause);
     boolean failed = instance.record().hasFailedUndo();
     if (failed) {
       FailedUndos.report(instance, cause);
@@ -140,9 +131,9 @@ final class Compensation {
       setStatus(instance, cause);
     }
     if (stopping) {
-      instance.finish(failed ? Status.FAILED : Status.CANCELLED, null);
-    } else if (cancelled(instance)) {
-      instance.finish(Status.CANCELLED, null);
+      Endings.endAs(instance, failed ? Status.FAILED : Status.CANCELLED);
+    } else if (Causes.isCancelled(instance)) {
+      Endings.endAs(instance, Status.CANCELLED);
     } else {
       Flow.beginOnFailure(instance);
     }
@@ -150,18 +141,13 @@ final class Compensation {
 
   /** The error of a step also tells of the undos that have failed inside it. */
   private static Event.Failure cause(InstanceDraft instance) {
-    Event.Failure error = Objects.requireNonNull(instance.error, "an ending instance has an error");
-    TaskState task = instance.failedTask < 0 ? null : instance.tasks[instance.failedTask];
-    NestedRuns runs = task == null ? null : task.runs();
-    return runs != null && error.code().equals(COMPENSATION_FAILED)
+    Event.Failure error =
+        Objects.requireNonNull(instance.error(), "an ending instance has an error");
+    TaskState task = instance.failedTask() < 0 ? null : instance.find(instance.failedTask());
+    NestedRuns runs = NestedRuns.of(task);
+    return runs != null && error.code().equals(Causes.COMPENSATION_FAILED)
         ? Objects.requireNonNullElse(runs.failure(), error)
         : error;
-  }
-
-  /** Writes into the record why an instance ends. */
-  static void noteCause(InstanceDraft instance, Event.Failure cause) {
-    String step = instance.failedTask < 0 ? "" : instance.plan.node(instance.failedTask).id();
-    instance.effects = instance.record().withCause(new EffectRecord.Cause(cause, step));
   }
 
   /**
@@ -170,15 +156,17 @@ final class Compensation {
    * compensated, and nothing else has had an effect.
    */
   private static void setStatus(InstanceDraft instance, Event.Failure cause) {
-    boolean announced = instance.compensating;
+
     EffectRecord record = instance.record();
     boolean own = record.undoing().isUnfinished();
     boolean nested = record.counts().compensated() > 0;
-    instance.effects = own ? record.with(Undoing.FINISHED) : record;
-    instance.compensating = own || (nested && !leavesEffects(instance));
-    if (instance.compensating && !announced) {
-      instance.emit(Status.COMPENSATING, null, cause);
-    } else if (!instance.compensating && nested && instance.header.nesting == null) {
+    instance.keep(own ? record.with(Undoing.FINISHED) : record);
+    if (own || (nested && !leavesEffects(instance))) {
+      instance.beginCompensating(cause);
+      return;
+    }
+    instance.stopCompensating();
+    if (nested && instance.header().nesting == null) {
       String step =
           record.ended().list().stream()
               .filter(run -> run.counts().compensated() > 0)
@@ -187,14 +175,15 @@ final class Compensation {
               .place()
               .step();
       String note = "; tasks of '" + step + "' were undone, and other tasks were not";
-      instance.error = new Event.Failure(cause.code(), cause.message() + note, cause.details());
+      instance.restateFailure(
+          new Event.Failure(cause.code(), cause.message() + note, cause.details()));
     }
   }
 
   /** Returns whether a new start would repeat an effect or finished work, or miss a signal. */
   static boolean leavesEffects(InstanceDraft instance) {
-    for (PlanNode node : instance.plan.nodes) {
-      TaskState task = instance.tasks[node.ordinal()];
+    for (PlanNode node : instance.plan().nodes) {
+      TaskState task = instance.find(node.ordinal());
       if (task != null && node.part() == Part.MAIN && hasProgress(node, task)) {
         return true;
       }
@@ -212,15 +201,5 @@ final class Compensation {
           runs != null && (runs.results().size() > 0 || runs.stopped().haveEffects());
       case PlanNode.Choose _, PlanNode.Fail _, PlanNode.Finish _ -> false;
     };
-  }
-
-  /** Returns the ordinal of the step that undoes a task, or -1. */
-  static int undo(PlanNode node) {
-    return node.work() instanceof PlanNode.RunTask task ? task.undo() : -1;
-  }
-
-  /** Appends the original failure of the instance to the message of a later one. */
-  static String withEarlierFailure(String message, Event.Failure earlier) {
-    return message + EARLIER + earlier.message();
   }
 }

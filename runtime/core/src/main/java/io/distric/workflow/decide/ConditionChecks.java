@@ -19,7 +19,7 @@ final class ConditionChecks {
 
   /** Records the faults of an expression. Returns why its step must fail, or null. */
   static Event.@Nullable Failure refusal(InstanceDraft instance, @Nullable Probe probe) {
-    if (probe == null || !instance.context.has(EngineFeature.CONDITION_FAULTS)) {
+    if (probe == null || !instance.has(EngineFeature.CONDITION_FAULTS)) {
       return null;
     }
     List<Inspection.Fault> found = faults(instance, probe);
@@ -30,7 +30,7 @@ final class ConditionChecks {
         found.stream().map(it -> new ConditionFault(probe.step, it.isMissing(), text(it))).toList();
     instance.keep(faults);
     for (ConditionFault fault : faults) {
-      instance.decision.conditionFaults.add(new Applied.Fault(instance.plan.workflow, fault));
+      instance.decision().conditionFaults.add(new Applied.Fault(instance.plan().workflow, fault));
     }
     ConditionFault first = faults.getFirst();
     String advice =

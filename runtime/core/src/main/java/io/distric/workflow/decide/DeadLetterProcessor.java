@@ -25,8 +25,7 @@ final class DeadLetterProcessor {
   /** Decides to remove a dead letter. */
   static void discard(Decision decision, EngineState state, UUID instance) {
     if (state.deadLetters.get(instance) == null) {
-      decision.rejected(
-          Outcome.Reason.NOT_FOUND, "there is no dead letter with the id " + instance);
+      decision.reject(Outcome.Reason.NOT_FOUND, "there is no dead letter with the id " + instance);
       return;
     }
     decision.change(state.deadLetters, new DeadLetters.Discarded(List.of(instance)));
@@ -62,17 +61,7 @@ final class DeadLetterProcessor {
   private static Event removal(InstanceState failed, long now) {
     InstanceHeader header = failed.header;
     return new Event.DeadLetterRemoved(
-        new Event.InstanceChanged(
-            now,
-            header.id(),
-            header.plan.workflow,
-            header.plan.version,
-            header.messageId,
-            header.ruleId,
-            Status.FAILED,
-            null,
-            failed.error,
-            header.fieldsWithRetention()),
+        header.event(now, Status.FAILED, null, failed.error),
         header.start.key(),
         FailureKind.of(failed).word());
   }

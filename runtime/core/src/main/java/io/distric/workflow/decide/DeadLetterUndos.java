@@ -3,7 +3,6 @@ package io.distric.workflow.decide;
 import io.distric.api.Event;
 import io.distric.command.EngineFeature;
 import io.distric.workflow.state.EffectRecord;
-import io.distric.workflow.state.EngineState;
 import io.distric.workflow.state.InstanceState;
 import io.distric.workflow.state.KeyHistory;
 import io.distric.workflow.state.Outcome;
@@ -11,6 +10,7 @@ import io.distric.workflow.state.Undoing;
 import java.util.BitSet;
 import java.util.Objects;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Undoes the effects of a dead letter before a restart, also if its workflow does not compensate.
@@ -20,9 +20,8 @@ final class DeadLetterUndos {
 
   private DeadLetterUndos() {}
 
-  static void decide(Decision decision, EngineState state, UUID id) {
-    InstanceState failed = state.deadLetters.get(id);
-    if (!state.has(EngineFeature.RESTARTS_AFTER_UNDO)) {
+  static void decide(Decision decision, UUID id, @Nullable InstanceState failed) {
+    if (!decision.has(EngineFeature.RESTARTS_AFTER_UNDO)) {
       refuse(decision, id, "this needs a finished upgrade; run 'distric cluster finish-upgrade'");
     } else if (failed == null) {
       refuse(decision, id, "it is not in the list of dead letters");
@@ -37,17 +36,12 @@ final class DeadLetterUndos {
     }
   }
 
-  /** Returns whether the kept signals of a business key stay for the instance that follows. */
-  static boolean leavesSignals(InstanceDraft opened) {
-    return opened.context.has(EngineFeature.RESTARTS_AFTER_UNDO) && Compensation.cancelled(opened);
-  }
-
   private static void undo(Decision decision, InstanceState failed, EffectRecord record) {
     KeyHistory history =
-        RecordRules.RULES.historyForRetry(new InstanceDraft(decision, failed), new BitSet());
+        decision.rules(failed).historyForRetry(decision.view(failed), new BitSet());
     InstanceState cancelled =
         failed
-            .with(failed.header.retriedAt(decision.context.now(), history))
+            .with(failed.header.retriedAt(decision.now(), history))
             .with(record.withCause(cancellation(record)).with(Undoing.UNFINISHED));
     Flow.retry(decision.draft(Resets.undos(cancelled)));
   }
@@ -55,15 +49,14 @@ final class DeadLetterUndos {
   private static EffectRecord.Cause cancellation(EffectRecord record) {
     EffectRecord.Cause earlier =
         Objects.requireNonNull(record.cause(), "a dead letter has a cause");
-    if (earlier.step().isEmpty() && earlier.failure().code().equals(Compensation.CANCELLED)) {
+    if (earlier.step().isEmpty() && earlier.failure().code().equals(Causes.CANCELLED)) {
       return earlier;
     }
-    String why =
-        Compensation.withEarlierFailure("an operator undid it for a restart", earlier.failure());
-    return new EffectRecord.Cause(new Event.Failure(Compensation.CANCELLED, why), "");
+    String why = Failures.withEarlier("an operator undid it for a restart", earlier.failure());
+    return new EffectRecord.Cause(new Event.Failure(Causes.CANCELLED, why), "");
   }
 
   private static void refuse(Decision decision, UUID id, String why) {
-    decision.rejected(Outcome.Reason.NOT_POSSIBLE, "instance " + id + " cannot be undone: " + why);
+    decision.reject(Outcome.Reason.NOT_POSSIBLE, "instance " + id + " cannot be undone: " + why);
   }
 }

@@ -1,6 +1,7 @@
 package io.distric.workflow.decide;
 
 import io.distric.api.Event;
+import io.distric.command.EngineFeature;
 import io.distric.protocol.Assignment;
 import io.distric.workflow.state.DefinitionTable;
 import io.distric.workflow.state.InstanceHeader;
@@ -16,15 +17,20 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The changes that one command causes. {@link DecisionApplier} applies them to the state after the
- * command was processed without an exception.
+ * The changes that one command causes. The code that decides only collects them here. They reach
+ * the state together, and only if no exception has interrupted the decision.
  */
 final class Decision {
 
-  /** Changes only by {@link #define}. */
-  EntryContext context;
+  /** The current state of all instances. */
+  final InstanceTable instances;
 
+  /** The instances to change. */
   final List<InstanceDraft> drafts = new ArrayList<>(1);
+
+  /** The changes other than {@link #drafts}, in order. They are applied before the drafts. */
+  final List<Change<?>> changes = new ArrayList<>(1);
+
   final List<Event> events = new ArrayList<>(2);
 
   /** Ids of the tasks whose running attempts workers must stop. */
@@ -35,42 +41,11 @@ final class Decision {
 
   final List<Applied.Fault> conditionFaults = new ArrayList<>(0);
 
-  /** The current state of all instances. */
-  final InstanceTable instances;
-
-  /** The changes other than {@link #drafts}, in order. They are applied before the drafts. */
-  final List<Change<?>> changes = new ArrayList<>(1);
-
   /** The tasks and undos that a move or repair changes. Only a dry run reads this. */
   final List<MoveEffect> consequences = new ArrayList<>(0);
 
-  /** The task attempt that a worker has to start, or null. */
-  @Nullable Assignment assignment;
-
-  Outcome outcome = Outcome.Done.DONE;
-
-  /** Ordinal of the task that is being processed, or -1. If an internal error occurs, it fails. */
-  int currentTask = -1;
-
-  /**
-   * The follow-up that is being processed, or null. An internal error must not lose its effects.
-   */
-  @Nullable FollowUp followUp;
-
-  /**
-   * The failure that is being processed, or null. If an internal error occurs, the message about it
-   * also contains this failure.
-   */
-  Event.@Nullable Failure currentFailure;
-
-  /**
-   * The exception that prevented the processing of the command, or null. A decision with an
-   * exception is incomplete and is not applied.
-   */
-  @Nullable Throwable fault;
-
   /** The limits of the entry. Only decisions that are applied have any. */
-  Growth growth = Growth.UNLIMITED;
+  final Growth growth;
 
   /** Size of the values that {@link Growth#keep} has counted for this decision. */
   long keptBytes;
@@ -78,6 +53,11 @@ final class Decision {
   /** Size of the instances that {@link Growth#keepsStopped} has counted for this decision. */
   long stoppedBytes;
 
+  private EntryContext context;
+  private Outcome outcome = Outcome.Done.DONE;
+  private @Nullable Assignment assignment;
+  private int currentStep = -1;
+  private Event.@Nullable Failure currentFailure;
   private long nextPosition;
 
   /** A change and the part of the state that it belongs to. */
@@ -90,14 +70,82 @@ final class Decision {
   /**
    * Creates a decision without changes.
    *
-   * @param context of the log entry
-   * @param instances the current state of all instances
    * @param nextPosition first free position in the ready queue
    */
-  Decision(EntryContext context, InstanceTable instances, long nextPosition) {
+  Decision(EntryContext context, InstanceTable instances, long nextPosition, Growth growth) {
     this.context = context;
     this.instances = instances;
     this.nextPosition = nextPosition;
+    this.growth = growth;
+  }
+
+  /** Creates a decision that is never applied. */
+  static Decision trial(EntryContext context, InstanceTable instances) {
+    return new Decision(context, instances, 0, Growth.UNLIMITED);
+  }
+
+  /** Creates a decision that is never applied, and has only the instances that it gets to read. */
+  static Decision forReading(EntryContext context) {
+    return trial(context, new InstanceTable());
+  }
+
+  /** Adds an instance to a decision {@link #forReading}, and returns a view of it. */
+  InstanceDraft read(InstanceState instance) {
+    instances.put(instance);
+    return view(instance);
+  }
+
+  EntryContext context() {
+    return context;
+  }
+
+  boolean has(EngineFeature feature) {
+    return context.has(feature);
+  }
+
+  long now() {
+    return context.now();
+  }
+
+  EffectRules rules(InstanceState instance) {
+    return context.rules().of(instance.effects);
+  }
+
+  /** Returns a draft for reading an instance. Its changes are not applied. */
+  InstanceDraft view(InstanceState instance) {
+    return new InstanceDraft(this, instance, instance);
+  }
+
+  /** Returns a draft that replaces an instance when the decision is applied. */
+  InstanceDraft draft(InstanceState instance) {
+    return draft(instance, instance);
+  }
+
+  /**
+   * Returns a draft that begins with another state than the stored one.
+   *
+   * @param stored null for a nested instance that has ended, and opens again
+   */
+  InstanceDraft draft(InstanceState start, @Nullable InstanceState stored) {
+    return added(new InstanceDraft(this, start, stored));
+  }
+
+  /** Returns the draft of a new instance. */
+  InstanceDraft draft(InstanceHeader header) {
+    return added(new InstanceDraft(this, header));
+  }
+
+  /** Returns the draft of an instance that this decision already has, or else creates one. */
+  InstanceDraft draftOnce(InstanceState instance) {
+    return drafts.stream()
+        .filter(draft -> draft.id().equals(instance.header.id()))
+        .findFirst()
+        .orElseGet(() -> draft(instance));
+  }
+
+  private InstanceDraft added(InstanceDraft draft) {
+    drafts.add(draft);
+    return draft;
   }
 
   /** Records a change of a part of the state. It takes effect when the decision is applied. */
@@ -127,38 +175,44 @@ final class Decision {
     return nextPosition;
   }
 
-  void rejected(Outcome.Reason reason, String message) {
+  /** Sets what the sender of the command gets. */
+  void answer(Outcome answer) {
+    outcome = answer;
+  }
+
+  void reject(Outcome.Reason reason, String message) {
     outcome = new Outcome.Rejection(reason, message);
   }
 
-  /**
-   * Creates a mutable copy of an instance. It replaces the instance when the decision is applied.
-   */
-  InstanceDraft draft(InstanceState instance) {
-    InstanceDraft draft = new InstanceDraft(this, instance);
-    drafts.add(draft);
-    return draft;
+  Outcome outcome() {
+    return outcome;
   }
 
-  /** Opens a nested instance that has ended. It is added to the state with the decision. */
-  InstanceDraft reopen(InstanceState instance) {
-    InstanceDraft draft = new InstanceDraft(this, instance, null);
-    drafts.add(draft);
-    return draft;
+  /** Sets the attempt that a worker has to start. */
+  void assign(Assignment attempt) {
+    assignment = attempt;
   }
 
-  /** Returns the copy of an instance that this decision already has, or else creates one. */
-  InstanceDraft draftOnce(InstanceState instance) {
-    return drafts.stream()
-        .filter(draft -> draft.id().equals(instance.header.id()))
-        .findFirst()
-        .orElseGet(() -> draft(instance));
+  @Nullable Assignment assignment() {
+    return assignment;
   }
 
-  /** Creates an instance. It is added to the state when the decision is applied. */
-  InstanceDraft draft(InstanceHeader header) {
-    InstanceDraft draft = new InstanceDraft(this, header);
-    drafts.add(draft);
-    return draft;
+  /** Names the step that fails if an exception interrupts the decision from here on. */
+  void processes(int ordinal) {
+    currentStep = ordinal;
+  }
+
+  /** Names the failure that the message about such an exception must not hide. */
+  void processes(Event.Failure failure) {
+    currentFailure = failure;
+  }
+
+  /** Returns the ordinal of the step that is being processed, or -1. */
+  int currentStep() {
+    return currentStep;
+  }
+
+  Event.@Nullable Failure currentFailure() {
+    return currentFailure;
   }
 }

@@ -45,8 +45,9 @@ final class DecisionApplier {
     addAll(decision.cancellations, cancellations);
     addAll(decision.conditionFaults, faults);
     decision.changes.forEach(Decision.Change::apply);
-    if (decision.assignment != null) {
-      assignments.add(decision.assignment);
+    Assignment assignment = decision.assignment();
+    if (assignment != null) {
+      assignments.add(assignment);
     }
     for (InstanceDraft draft : decision.drafts) {
       apply(draft);
@@ -72,12 +73,12 @@ final class DecisionApplier {
   }
 
   private void apply(InstanceDraft draft) {
-    if (draft.finished != null && !Undos.onlyPassesOn(draft)) {
-      finished.add(draft.finished);
+    if (draft.finished() != null && !Causes.onlyPassesOn(draft)) {
+      finished.add(draft.finished());
     }
     InstanceState after = draft.toState();
-    budget.count(draft.before == null ? after : draft.before);
+    budget.count(draft.before() == null ? after : draft.before());
     state.open.apply(
-        new OpenInstances.Updated(draft.before, after, draft.finished, draft.isGone()));
+        new OpenInstances.Updated(draft.before(), after, draft.finished(), draft.isGone()));
   }
 }

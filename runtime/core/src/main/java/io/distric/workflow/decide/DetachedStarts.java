@@ -20,8 +20,8 @@ import io.distric.workflow.state.InstanceState;
 import io.distric.workflow.state.KeyHistory;
 import io.distric.workflow.state.Lineage;
 import io.distric.workflow.state.Nesting;
+import io.distric.workflow.state.Phase;
 import io.distric.workflow.state.RunPlace;
-import io.distric.workflow.state.TaskState;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.List;
@@ -61,61 +61,61 @@ final class DetachedStarts {
   /**
    * Completes a step, or postpones it.
    *
-   * @param pauses whether the entry has done enough
+   * @param turn {@link Turn#NEXT_ENTRY} if the entry has done enough
    */
-  void start(InstanceDraft outer, int ordinal, boolean pauses) {
-    outer.decision.currentTask = ordinal;
-    Lineage lineage = Lineage.of(outer.toState(), state.instances::get);
-    if (outer.ended(ordinal) || isAboutToStop(outer) || postpones(outer, ordinal, pauses)) {
+  void start(InstanceDraft outer, int ordinal, Turn turn) {
+    outer.decision().processes(ordinal);
+    Lineage lineage = outer.lineage();
+    if (outer.ended(ordinal) || isAboutToStop(outer) || postpones(outer, ordinal, turn)) {
       return;
     }
-    PlanNode node = outer.plan.node(ordinal);
+    PlanNode node = outer.node(ordinal);
     PlanNode.Detach work = (PlanNode.Detach) node.work();
     Effect start = isInLoop(lineage) ? null : recorded(outer, node).findFirst().orElse(null);
     if (start == null) {
       WorkflowPlan plan = outer.scope().child(work.workflow());
       if (plan == null) {
-        Event.Failure cause = new NestedStarts(state).withoutPlan(outer, work.workflow());
+        Event.Failure cause = NestedStarts.withoutPlan(outer, work.workflow());
         Flow.failed(outer, ordinal, cause);
         return;
       }
       start = startOnce(outer, node, header(outer, node, plan), lineage);
     }
-    outer.effects = outer.record().with(start.ofCurrentRun());
+    outer.keep(outer.record().with(start.ofCurrentRun()));
     String id = start.request().key();
     Flow.completed(outer, ordinal, ('"' + id + '"').getBytes(StandardCharsets.UTF_8));
   }
 
   /** Gives a step a timer if it cannot start now. The timers of an entry have their own limit. */
-  private static boolean postpones(InstanceDraft outer, int ordinal, boolean pauses) {
-    TaskState task = outer.task(ordinal);
-    Growth.Turn turn = outer.decision.growth.turnToDetach();
-    if (turn == Growth.Turn.NOW && !(pauses && task.startedAt() == outer.context.now())) {
+  private static boolean postpones(InstanceDraft outer, int ordinal, Turn turn) {
+    Turn byRoom = outer.decision().growth.turnToDetach();
+    if (byRoom == Turn.NOW
+        && (turn == Turn.NOW || outer.task(ordinal).startedAt() != outer.now())) {
       return false;
     }
-    outer.tasks[ordinal] = task.dueAt(NestedSteps.nextTry(outer, ordinal, turn));
+    outer.step(ordinal).setTimer(NestedSteps.nextTry(outer, ordinal, byRoom));
     return true;
   }
 
   /** Tries a postponed start again. */
   static void timerFires(InstanceDraft outer, int ordinal) {
-    outer.tasks[ordinal] = outer.task(ordinal).dueAt(Long.MAX_VALUE);
-    outer.decision.followUps.add(new FollowUp.Detach(outer.id(), ordinal));
+    outer.step(ordinal).setTimer(Long.MAX_VALUE);
+    outer.follow(new FollowUp.Detach(outer.id(), ordinal));
   }
 
   /**
    * The request to stop can still be on its way from an outer instance, which has ended its step.
    */
   private boolean isAboutToStop(InstanceDraft instance) {
-    if (instance.phase != InstanceState.Phase.MAIN) {
+    if (instance.phase() != Phase.MAIN) {
       return false;
     }
-    for (Nesting place = instance.header.nesting; place != null; ) {
+    for (Nesting place = instance.header().nesting; place != null; ) {
       InstanceState outer = state.instances.get(place.outer());
-      if (outer == null || outer.phase == InstanceState.Phase.SETTLING) {
+      if (outer == null || outer.phase == Phase.SETTLING) {
         return true;
       }
-      place = outer.phase == InstanceState.Phase.MAIN ? outer.header.nesting : null;
+      place = outer.phase == Phase.MAIN ? outer.header.nesting : null;
     }
     return false;
   }
@@ -154,9 +154,9 @@ final class DetachedStarts {
     String id = earlier.find(identity);
     if (id == null) {
       id = header.id().toString();
-      outer.decision.growth.requireRoom(outer, 0);
-      outer.decision.growth.keep(outer, header.input.length);
-      InstanceDraft started = outer.decision.draft(header);
+      outer.decision().growth.requireRoom(outer, 0);
+      outer.decision().growth.keep(outer, header.input.length);
+      InstanceDraft started = outer.decision().draft(header);
       ApprovalHistory before = lineage.outermost().attempts.approvals();
       started.keep(new ApprovalHistory(before.answers(), List.of(), before.unidentified()));
       Starts.begin(started);
@@ -189,11 +189,11 @@ final class DetachedStarts {
   }
 
   private InstanceHeader header(InstanceDraft outer, PlanNode node, WorkflowPlan plan) {
-    EntryContext context = outer.context;
-    InstanceHeader from = outer.header;
+    EntryContext context = outer.context();
+    InstanceHeader from = outer.header();
     byte[] given = ((PlanNode.Detach) node.work()).input().bind(outer.scope());
     byte[] input = plan.inputDefaults.complete(given, context.language());
-    byte[] message = NestedStarts.message(outer.decision, from);
+    byte[] message = NestedHeaders.message(outer.decision(), from);
     DeclaredKey.Start start = new DeclaredKey.Start(input, message, from.receivedAt);
     TaggedFields fields = InputChecks.withViolations(inherited(outer, plan), context, plan, input);
     long limit = plan.deadlineMillis(Options.NONE, start);
@@ -208,7 +208,7 @@ final class DetachedStarts {
         input,
         message,
         withoutDeadline(from.options.options()),
-        IdempotencyKeys.ofNested(outer, node.ordinal(), label(outer, node, key)),
+        outer.header().nestedKey(node.ordinal(), label(outer, node, key)),
         from.receivedAt,
         context.now(),
         limit == Long.MAX_VALUE ? limit : context.now() + limit,
@@ -227,7 +227,7 @@ final class DetachedStarts {
   }
 
   private static TaggedFields inherited(InstanceDraft outer, WorkflowPlan plan) {
-    TaggedFields from = outer.header.fields;
+    TaggedFields from = outer.header().fields;
     TaggedFields fields =
         TaggedFields.NONE.with(Field.STARTED_BY, Objects.requireNonNullElse(Starter.of(from), ""));
     for (Field field : INHERITED) {

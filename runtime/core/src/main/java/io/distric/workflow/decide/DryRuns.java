@@ -37,7 +37,7 @@ public final class DryRuns {
     this.state = state;
     this.language = language;
 
-    this.context = EntryContext.of(partition, language, state, 0);
+    this.context = EntryContext.of(partition, language, state, 0, EntryProcessor.RULES);
   }
 
   /** Returns the assignments of the tasks that run in some worker sessions. */
@@ -79,30 +79,26 @@ public final class DryRuns {
 
   /** Returns the result that each move would have at a time. */
   public List<MovePreview> moves(List<Command.MoveInstance> moves, long now) {
-    return moves.stream()
-        .map(new MovePreviews(context.partition(), language, state, now)::of)
-        .toList();
+    return moves.stream().map(new MovePreviews(context, language, state, now)::of).toList();
   }
 
   /** Returns the result that a repair would have at a time. */
   public MovePreview repair(Command.RetryInstance repair, long now) {
-    return new MovePreviews(context.partition(), language, state, now).of(repair);
+    return new MovePreviews(context, language, state, now).of(repair);
   }
 
   /** Returns the record that a dead letter would have if it had been cancelled. */
   public InstanceRecord asCancelled(InstanceState failed) {
     InstanceDraft draft = draft(failed);
-    draft.finished =
+    InstanceRecord ended =
         InstanceRecords.of(
             new Lineage(List.of(failed)), Status.CANCELLED, null, context.now(), null);
-    if (failed.effects != null) {
-      draft.finished = StartedWorkflows.addTo(draft.finished, failed.effects);
-    }
-    new Guards(context, state.definitions::get).noteEnd(draft);
-    return Objects.requireNonNull(draft.finished);
+    draft.end(failed.effects == null ? ended : StartedWorkflows.addTo(ended, failed.effects));
+    new Guards(context).noteEnd(draft);
+    return Objects.requireNonNull(draft.finished());
   }
 
   private InstanceDraft draft(InstanceState instance) {
-    return new InstanceDraft(new Decision(context, state.instances, 0), instance);
+    return Decision.trial(context, state.instances).view(instance);
   }
 }

@@ -51,7 +51,7 @@ final class EarlierStarts {
     EffectRecord record = instance.effects == null ? EffectRecord.EMPTY : instance.effects;
     int sum = StartedWorkflows.uses(record, identity, id);
     for (TaskState task : instance.tasks) {
-      NestedRuns runs = task == null ? null : task.runs();
+      NestedRuns runs = NestedRuns.of(task);
       for (UUID open : runs == null ? List.<UUID>of() : runs.open()) {
         InstanceState nested = instances.get(open);
         RunPlace place = nested == null || nested.effects == null ? null : nested.effects.place();

@@ -5,25 +5,39 @@ import io.distric.api.Status;
 import io.distric.dsl.value.Scope;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.state.EffectRecord;
+import io.distric.workflow.state.EngineState;
 import io.distric.workflow.state.InstanceHeader;
 import io.distric.workflow.state.InstanceState;
 import io.distric.workflow.state.KeyHistory;
 import io.distric.workflow.state.OpenInstances;
 import io.distric.workflow.state.StoppedRun;
+import io.distric.workflow.state.TaskState;
 import java.util.BitSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The decisions that depend on the effects of an instance. {@link RecordRules} reads them from its
- * {@link EffectRecord}. The classes whose names begin with {@code Legacy} serve instances without
- * one. An instance and its nested ones always have the same rules.
+ * The decisions that depend on what an instance has done to other systems. An instance that has
+ * started at engine level 8 or later has an {@link EffectRecord}, and its rules read that. Older
+ * instances have rules of their own, which the engine reaches only through this interface. An
+ * instance and its nested ones always have the same rules.
  */
 interface EffectRules {
 
-  static EffectRules of(@Nullable EffectRecord record) {
-    return record == null ? LegacyRules.RULES : RecordRules.RULES;
+  /** The two kinds of rules. The processor of log entries supplies them. */
+  record Choice(EffectRules withRecord, EffectRules withoutRecord) {
+
+    EffectRules of(@Nullable EffectRecord record) {
+      return record == null ? withoutRecord : withRecord;
+    }
   }
+
+  /**
+   * How an instance has ended.
+   *
+   * @param notUndone the result of {@link #abort} if it has ended at once; else empty
+   */
+  record Ending(Status status, byte @Nullable [] output, List<String> notUndone) {}
 
   /** Returns the idempotency key of a task that has started. */
   String key(InstanceDraft instance, PlanNode node);
@@ -52,7 +66,7 @@ interface EffectRules {
   boolean undoAfterOnFailure(InstanceDraft instance);
 
   /** Keeps the effects of an instance that has ended, and reports the end to the outer one. */
-  void end(InstanceDraft instance, Status status, byte @Nullable [] output);
+  void end(InstanceDraft instance, Ending ending);
 
   /** Starts a nested instance, or continues one that has stopped. */
   void startNested(InstanceDraft outer, InstanceHeader header, @Nullable StoppedRun stopped);
@@ -82,12 +96,40 @@ interface EffectRules {
   /** Returns the history with which a retry continues a dead letter. */
   KeyHistory historyForRetry(InstanceDraft failed, BitSet anew);
 
-  /** Returns the state from which a retry continues a dead letter. */
-  InstanceState retried(EntryContext context, InstanceState failed, boolean onlyUndos, BitSet anew);
+  /** Returns the state from which a retry repeats the failed undos of a dead letter. */
+  InstanceState resetUndos(EntryContext context, InstanceState failed);
+
+  /** Returns the state from which a retry continues the steps of a dead letter. */
+  InstanceState resetSteps(EntryContext context, InstanceState failed, BitSet anew);
 
   /**
    * Replaces the moved states of an instance and its nested ones with states that keep their
    * effects. Returns why the effects forbid the move, or null.
    */
-  @Nullable String move(Decision decision, NestedStarts starts, List<OpenInstances.Moved> family);
+  @Nullable String move(Decision decision, List<OpenInstances.Moved> family);
+
+  // Only instances without a record need the following methods.
+
+  /** Prepares the start of an attempt. */
+  default void beforeAttempt(InstanceDraft instance, PlanNode node) {}
+
+  /** Removes a held instance, with its nested ones. */
+  default void release(InstanceDraft held) {}
+
+  /** Gives an outermost instance a record before a retry or a move, if its effects are certain. */
+  default void deriveRecord(Decision decision, EngineState state, InstanceState instance) {}
+
+  /** Stores the keys of its undo tasks, before a retry or a move can change them. */
+  default void storeUndoKeys(Decision decision, EngineState state, InstanceState instance) {}
+
+  /** Returns why an operator cannot replace the failure of a step, or null. */
+  default @Nullable String repairObstacle(PlanNode node, TaskState failed) {
+    return null;
+  }
+
+  /** Returns the state of a step whose failure an operator has replaced. */
+  default TaskState repaired(
+      EntryContext context, PlanNode node, TaskState failed, TaskState repaired) {
+    return repaired;
+  }
 }

@@ -42,7 +42,7 @@ final class ElementLabels {
     PlanNode.Foreach loop = (PlanNode.Foreach) node.work();
     WorkflowPlan.Body body = loop.body().body;
     Map<String, byte[]> recorded = recorded(instance, node);
-    if (body == null || (recorded.isEmpty() && !instance.header.history.hasChanges())) {
+    if (body == null || (recorded.isEmpty() && !instance.header().history.hasChanges())) {
       return ChunkedList.empty();
     }
     ReadParts parts = loop.reads().variable(body.item());
@@ -74,7 +74,7 @@ final class ElementLabels {
       } else if (first.get(number).equals(elements.get(i))) {
         labels.add(number == i ? null : Integer.toString(number));
       } else {
-        byte[] json = instance.context.language().print(first.get(number));
+        byte[] json = instance.context().language().print(first.get(number));
         labels.add(
             Integer.toString(number)
                 + NestedRuns.LABEL_SEPARATOR
@@ -97,7 +97,7 @@ final class ElementLabels {
   /** Returns the elements of earlier runs that the record has, by their labels. */
   private static Map<String, byte[]> recorded(InstanceDraft instance, PlanNode node) {
     Map<String, byte[]> elements = new TreeMap<>();
-    EffectRecord record = instance.effects;
+    EffectRecord record = instance.effects();
     for (EndedRun run : record == null ? List.<EndedRun>of() : record.ended().list()) {
       if (run.place().step().equals(node.id()) && run.input() != null) {
         elements.put(run.place().label(), run.input());
@@ -115,24 +115,16 @@ final class ElementLabels {
             int number = Integer.parseInt(label);
             list.addAll(
                 Collections.nCopies(Math.max(0, number + 1 - list.size()), Value.Missing.MISSING));
-            list.set(number, instance.context.language().parse(element));
+            list.set(number, instance.context().language().parse(element));
           }
         });
     return list;
   }
 
   private static List<Value> firstList(InstanceDraft instance, PlanNode.Foreach loop) {
-    return loop.in().evaluate(InstanceScope.first(instance)) instanceof Value.Items(var items)
+    return loop.in().evaluate(IdempotencyKeys.firstRun(instance)) instanceof Value.Items(var items)
         ? items
         : List.of();
-  }
-
-  /** Returns what a changed element was in the first run, as JSON; null for other elements. */
-  static byte @Nullable [] firstElement(@Nullable String label) {
-    int end = label == null ? -1 : label.indexOf(NestedRuns.LABEL_SEPARATOR);
-    return label == null || end < 0
-        ? null
-        : label.substring(end + 1).getBytes(StandardCharsets.UTF_8);
   }
 
   /** If no expression reads the elements, only their number matters. */

@@ -7,6 +7,7 @@ import io.distric.workflow.plan.WorkflowLanguage;
 import io.distric.workflow.state.EngineState;
 import io.distric.workflow.state.Pauses;
 import java.util.Map;
+import java.util.function.LongSupplier;
 
 /**
  * Properties of a log entry and of the engine while the commands of the entry are processed.
@@ -20,6 +21,7 @@ import java.util.Map;
  * @param values the small values of the partition
  * @param definitions the versions of workflows
  * @param pauses the current pauses
+ * @param nextSequence returns the position of the next instance in the order of creation
  */
 record EntryContext(
     int partition,
@@ -30,8 +32,10 @@ record EntryContext(
     EngineLimits limits,
     WorkflowLanguage language,
     Map<String, byte[]> values,
-    NestedStarts.Definitions definitions,
-    Pauses pauses) {
+    Definitions definitions,
+    Pauses pauses,
+    LongSupplier nextSequence,
+    EffectRules.Choice rules) {
 
   EntryContext {
     if (EngineFeature.DEEP_VALUES.isIn(level)) {
@@ -40,7 +44,12 @@ record EntryContext(
   }
 
   /** Returns the context for the current state. */
-  static EntryContext of(int partition, WorkflowLanguage language, EngineState state, long seed) {
+  static EntryContext of(
+      int partition,
+      WorkflowLanguage language,
+      EngineState state,
+      long seed,
+      EffectRules.Choice rules) {
     return new EntryContext(
         partition,
         state.index,
@@ -51,7 +60,9 @@ record EntryContext(
         language,
         state.values.all(),
         state.definitions::get,
-        state.pauses);
+        state.pauses,
+        () -> state.nextSequence,
+        rules);
   }
 
   /** Returns whether the commands of the entry have left the state as this context shows it. */
@@ -61,9 +72,20 @@ record EntryContext(
   }
 
   /** Returns the context with definitions that the state does not have yet. */
-  EntryContext with(NestedStarts.Definitions others) {
+  EntryContext with(Definitions others) {
     return new EntryContext(
-        partition, index, now, seed, level, limits, language, values, others, pauses);
+        partition,
+        index,
+        now,
+        seed,
+        level,
+        limits,
+        language,
+        values,
+        others,
+        pauses,
+        nextSequence,
+        rules);
   }
 
   /** Returns whether the engine level has a feature. */

@@ -13,11 +13,10 @@ import io.distric.workflow.state.InstanceState;
 import io.distric.workflow.state.KeptSignals;
 import io.distric.workflow.state.LateLogs;
 import io.distric.workflow.state.Outcome;
+import io.distric.workflow.state.Phase;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
-import java.util.function.Consumer;
-import java.util.function.Function;
 
 /**
  * Removes the targets of an erasure from the state, and hides their events. It searches nothing, so
@@ -26,16 +25,11 @@ import java.util.function.Function;
 final class ErasureProcessor {
 
   private final EngineState state;
-  private final Function<Consumer<Decision>, Outcome> decide;
+  private final Decider decider;
 
-  /**
-   * Creates the processor.
-   *
-   * @param decide applies the decision of a processor
-   */
-  ErasureProcessor(EngineState state, Function<Consumer<Decision>, Outcome> decide) {
+  ErasureProcessor(EngineState state, Decider decider) {
     this.state = state;
-    this.decide = decide;
+    this.decider = decider;
   }
 
   Outcome erase(Command.Erase erase) {
@@ -46,19 +40,20 @@ final class ErasureProcessor {
     }
     // The end of one instance can end others, so each has a decision of its own.
     for (UUID id : ids(erase, Kind.OPEN_INSTANCE)) {
-      var _ = decide.apply(decision -> end(decision, id));
+      var _ = decider.decide(decision -> end(decision, id));
     }
-    return decide.apply(decision -> remove(decision, erase));
+    return decider.decide(decision -> remove(decision, erase));
   }
 
   Outcome forget(Command.ForgetErased forget) {
-    return decide.apply(it -> it.change(state.erasures, new Erasures.Forgotten(forget.erasure())));
+    return decider.decide(
+        it -> it.change(state.erasures, new Erasures.Forgotten(forget.erasure())));
   }
 
   private void end(Decision decision, UUID id) {
     InstanceState open = state.instances.get(id);
-    if (open != null && open.phase != InstanceState.Phase.HELD) {
-      Flow.cancel(decision.draft(open), "it was erased", true);
+    if (open != null && open.phase != Phase.HELD) {
+      Endings.cancelAtOnce(decision.draft(open), "it was erased");
     }
   }
 
@@ -66,7 +61,7 @@ final class ErasureProcessor {
     List<UUID> instances = ids(erase, Kind.INSTANCE);
     for (UUID id : instances) {
       if (state.instances.get(id) != null) {
-        decision.rejected(
+        decision.reject(
             Outcome.Reason.NOT_POSSIBLE, "cannot erase instance '" + id + "': it is open");
         return;
       }
@@ -75,7 +70,7 @@ final class ErasureProcessor {
     hidden.addAll(ids(erase, Kind.MESSAGE));
     hidden.removeIf(state.erasures.hidden()::contains);
     if (state.erasures.hidden().size() + hidden.size() > Erasures.IDS_MAX) {
-      decision.rejected(
+      decision.reject(
           Outcome.Reason.OVERLOADED,
           "erasures can hide at most "
               + Erasures.IDS_MAX
@@ -83,7 +78,7 @@ final class ErasureProcessor {
               + " confirmed earlier ones");
       return;
     }
-    if (decision.context.partition() == 0) {
+    if (decision.context().partition() == 0) {
       decision.change(state.erasures, new Erasures.Listed(erase.erasure()));
     }
     decision.change(state.erasures, new Erasures.Hidden(erase.erasure().id(), hidden));

@@ -28,12 +28,11 @@ final class FailedUndos {
   /** Makes the first failed undo the error of an instance. */
   static void report(InstanceDraft instance, Event.Failure cause) {
     First first = first(instance.record());
-    PlanNode node = instance.plan.named(first.step);
-    instance.compensating = false;
-    instance.failedTask = node == null ? -1 : node.ordinal();
-    instance.error =
-        new Event.Failure(
-            Compensation.COMPENSATION_FAILED, Compensation.withEarlierFailure(first.text(), cause));
+    PlanNode node = instance.plan().named(first.step);
+    String message = Failures.withEarlier(first.text(), cause);
+    instance.stopCompensating();
+    instance.fail(
+        new Event.Failure(Causes.COMPENSATION_FAILED, message), node == null ? -1 : node.ordinal());
   }
 
   /** Returns the first failed undo in the nested instances of a step, or null. */
@@ -41,7 +40,7 @@ final class FailedUndos {
     return failedRuns(record).stream()
         .filter(run -> run.place().step().equals(step))
         .findFirst()
-        .map(run -> new Event.Failure(Compensation.COMPENSATION_FAILED, why(run)))
+        .map(run -> new Event.Failure(Causes.COMPENSATION_FAILED, why(run)))
         .orElse(null);
   }
 

@@ -1,54 +1,57 @@
 package io.distric.workflow.decide;
 
 import io.distric.api.Event;
-import io.distric.api.Status;
-import io.distric.dsl.ast.Step;
-import io.distric.dsl.value.Value;
-import io.distric.workflow.plan.PlanNode;
-import io.distric.workflow.state.TaskState;
+import io.distric.dsl.value.ValueTooLargeException;
+import org.jspecify.annotations.Nullable;
 
-/** Handles the step {@code fail}, and other steps that fail as they start. */
+/** Builds the failures and messages that several parts of the engine need. */
 final class Failures {
-  /** The code if the expression of the step gives none. */
-  private static final String FAILED = "failed";
 
-  private static final int MESSAGE_CHARS_MAX = 2000;
+  static final Event.Failure INTERNAL =
+      new Event.Failure("internal", "the engine could not go on with this instance");
+
+  /** Separates two failures in the message of an instance. Stored instances contain this text. */
+  static final String EARLIER = "; it had failed by: ";
+
+  private static final String VALUE_TOO_LARGE = "value_too_large";
+  private static final String NO_ROOM = "no_room";
 
   private Failures() {}
 
-  /** Starts the step. It fails in a follow-up, when the other steps of this moment have started. */
-  static void start(InstanceDraft instance, PlanNode node, PlanNode.Fail work) {
-    // The step fails anyway, and keeps its own code.
-    var _ = ConditionChecks.refusal(instance, work.probe());
-    String code =
-        work.code().evaluate(instance.scope()) instanceof Value.Text(String text)
-                && Step.Fail.isCode(text)
-            ? text
-            : FAILED;
-    String message =
-        work.message() != null
-                && work.message().evaluate(instance.scope()) instanceof Value.Text(String text)
-            ? shortened(text, MESSAGE_CHARS_MAX)
-            : "step '" + node.id() + "' has failed the workflow";
-    atStart(instance, node, new Event.Failure(code, message));
+  /** Returns the failure for an exceeded limit, or null if the exception is a bug. */
+  static Event.@Nullable Failure ofLimit(Throwable fault) {
+    String message = String.valueOf(fault.getMessage());
+    if (fault instanceof ValueTooLargeException) {
+      return new Event.Failure(VALUE_TOO_LARGE, message);
+    }
+    return fault instanceof NoRoomException ? new Event.Failure(NO_ROOM, message) : null;
   }
 
-  /** Fails a step of any kind that is about to start, in a follow-up. */
-  static void atStart(InstanceDraft instance, PlanNode node, Event.Failure cause) {
-    beforeStart(instance, node, cause);
-    instance.emit(node.ordinal(), Status.PENDING, null, null);
+  /**
+   * Returns the failure of a step. For a bug, it names only the class of the exception: its message
+   * can differ between releases, but the state must be equal on all replicas.
+   */
+  static Event.Failure ofFault(
+      String place, boolean completed, Throwable fault, Event.@Nullable Failure currentFailure) {
+    String before = currentFailure == null ? "" : "; before it: " + currentFailure.message();
+    Event.Failure limit = ofLimit(fault);
+    if (limit != null) {
+      String at = (completed ? "after " : "in ") + place + ", ";
+      return new Event.Failure(limit.code(), at + limit.message() + before);
+    }
+    return new Event.Failure(
+        INTERNAL.code(),
+        (completed ? "what follows from the result of " : "what follows at ")
+            + place
+            + " could not be decided ("
+            + fault.getClass().getSimpleName()
+            + "); the log of the node has the cause"
+            + before);
   }
 
-  /** Does the same without the event of its start. */
-  static void beforeStart(InstanceDraft instance, PlanNode node, Event.Failure cause) {
-    TaskState before = instance.tasks[node.ordinal()];
-    TaskState paused = TaskState.paused(instance.context.now(), Long.MAX_VALUE);
-    // Workers ignore an attempt with a number that they have run before.
-    instance.tasks[node.ordinal()] =
-        before != null && node.work() instanceof PlanNode.RunTask
-            ? paused.withAttempts(before.attempt())
-            : paused;
-    instance.decision.followUps.add(new FollowUp.Fail(instance.id(), node.ordinal(), cause));
+  /** Appends the original failure of the instance to the message of a later one. */
+  static String withEarlier(String message, Event.Failure earlier) {
+    return message + EARLIER + earlier.message();
   }
 
   /** Cuts a text after a number of characters, and marks the cut. */

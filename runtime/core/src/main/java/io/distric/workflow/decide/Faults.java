@@ -5,15 +5,11 @@ import io.distric.dsl.value.ValueTooLargeException;
 import io.distric.tracing.LogIds;
 import io.distric.workflow.state.InstanceState;
 import io.distric.workflow.state.Outcome;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Describes an exception that has prevented a decision: an exceeded limit, or a bug. */
 final class Faults {
-
-  static final Event.Failure INTERNAL =
-      new Event.Failure("internal", "the engine could not go on with this instance");
 
   private static final Logger LOG = LoggerFactory.getLogger(EntryProcessor.class);
 
@@ -21,7 +17,7 @@ final class Faults {
 
   /** Returns the rejection of a command. */
   static Outcome rejection(EntryContext context, Throwable fault) {
-    Event.Failure limit = Growth.failure(fault);
+    Event.Failure limit = Failures.ofLimit(fault);
     if (limit != null) {
       boolean lasts = fault instanceof ValueTooLargeException;
       return new Outcome.Rejection(
@@ -39,34 +35,12 @@ final class Faults {
   }
 
   /**
-   * Returns the failure of a step. For a bug, it names only the class of the exception: its message
-   * can differ between releases, but the state must be equal on all replicas.
-   */
-  static Event.Failure failure(
-      String place, boolean completed, Throwable fault, Event.@Nullable Failure currentFailure) {
-    String before = currentFailure == null ? "" : "; before it: " + currentFailure.message();
-    Event.Failure limit = Growth.failure(fault);
-    if (limit != null) {
-      String at = (completed ? "after " : "in ") + place + ", ";
-      return new Event.Failure(limit.code(), at + limit.message() + before);
-    }
-    return new Event.Failure(
-        INTERNAL.code(),
-        (completed ? "what follows from the result of " : "what follows at ")
-            + place
-            + " could not be decided ("
-            + fault.getClass().getSimpleName()
-            + "); the log of the node has the cause"
-            + before);
-  }
-
-  /**
    * Logs that an instance fails, if the reason is a bug.
    *
    * @param undoes whether its completed tasks can still be undone
    */
   static void log(InstanceState instance, Event.Failure cause, Throwable fault, boolean undoes) {
-    if (undoes && Growth.failure(fault) != null) {
+    if (undoes && Failures.ofLimit(fault) != null) {
       return;
     }
     try (LogIds _ = LogIds.of(instance.header.trace())) {

@@ -10,10 +10,10 @@ import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.plan.PlanNode.Part;
 import io.distric.workflow.plan.Probe;
 import io.distric.workflow.plan.StepBudget;
-import io.distric.workflow.state.InstanceState.Phase;
+import io.distric.workflow.state.Phase;
+import io.distric.workflow.state.Phase.Transition;
 import io.distric.workflow.state.TaskState;
 import java.util.ArrayDeque;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,7 +34,7 @@ final class Flow {
 
   /** Starts the first steps of a new instance. */
   static void start(InstanceDraft instance) {
-    instance.emit(Status.RUNNING, null, null);
+    instance.publish(Status.RUNNING);
     if (!failsByInput(instance)) {
       begin(instance, Part.MAIN);
       finishIfAllEnded(instance, Part.MAIN);
@@ -42,22 +42,22 @@ final class Flow {
   }
 
   private static boolean failsByInput(InstanceDraft instance) {
-    Event.Failure cause = InputChecks.refusal(instance);
+    Event.Failure cause = InputChecks.refusal(instance.context(), instance.header());
     cause = cause == null ? TimeOptions.refusal(instance) : cause;
     if (cause != null) {
-      failInstance(instance, -1, cause);
+      Endings.fail(instance, cause);
     }
     return cause != null;
   }
 
   /** Continues an instance that an operator retries, see {@link Retries}. */
   static void retry(InstanceDraft instance) {
-    if (instance.phase == Phase.COMPENSATION) {
-      instance.emit(Status.COMPENSATING, null, instance.error);
+    if (instance.phase() == Phase.COMPENSATION) {
+      instance.publish(Status.COMPENSATING, null, instance.error());
       instance.rules().undoNext(instance);
       return;
     }
-    instance.emit(Status.RUNNING, null, null);
+    instance.publish(Status.RUNNING);
     if (!failsByInput(instance)) {
       startRunnable(instance);
     }
@@ -65,7 +65,7 @@ final class Flow {
 
   /** Starts all steps whose predecessors have ended. */
   static void startRunnable(InstanceDraft instance) {
-    if (instance.phase == Phase.MAIN) {
+    if (instance.phase() == Phase.MAIN) {
       startRunnable(instance, Part.MAIN);
     }
   }
@@ -73,7 +73,7 @@ final class Flow {
   /** Does the same for the part that is running. */
   static void startRunnable(InstanceDraft instance, Part part) {
     ArrayDeque<Integer> ended = new ArrayDeque<>(1);
-    for (PlanNode node : instance.plan.nodes) {
+    for (PlanNode node : instance.plan().nodes) {
       if (node.part() == part
           && !instance.begun(node.ordinal())
           && allEnded(instance, node.before())) {
@@ -86,27 +86,29 @@ final class Flow {
 
   /** Continues after a task that has completed. */
   static void completed(InstanceDraft instance, int ordinal, byte[] result) {
-    instance.complete(ordinal, result);
+    Steps.complete(instance, ordinal, result);
     continueAfter(instance, ordinal);
   }
 
   /** Continues after a task that has failed and is not retried. */
   static void failed(InstanceDraft instance, int ordinal, Event.Failure cause) {
-    instance.fail(ordinal, cause);
+    NestedSteps.abortOpen(instance, ordinal);
+    instance.step(ordinal).fail(cause);
     continueAfterFailure(instance, ordinal, cause);
   }
 
   /** Continues after a step that cannot start, or that fails without a worker. */
   static void failedBeforeAttempt(InstanceDraft instance, int ordinal, Event.Failure cause) {
-    instance.failBeforeAttempt(ordinal, cause);
+    NestedSteps.abortOpen(instance, ordinal);
+    instance.step(ordinal).failBeforeAttempt(cause);
     continueAfterFailure(instance, ordinal, cause);
   }
 
   private static void continueAfterFailure(
       InstanceDraft instance, int ordinal, Event.Failure cause) {
-    if (instance.phase == Phase.MAIN && !isOptional(instance, ordinal)) {
-      failInstance(instance, ordinal, cause);
-    } else if (instance.phase == Phase.COMPENSATION) {
+    if (instance.phase() == Phase.MAIN && !isOptional(instance, ordinal)) {
+      Endings.fail(instance, ordinal, cause);
+    } else if (instance.phase() == Phase.COMPENSATION) {
       instance.rules().undoFailed(instance, ordinal, cause);
     } else {
       continueAfter(instance, ordinal);
@@ -114,128 +116,28 @@ final class Flow {
   }
 
   private static void continueAfter(InstanceDraft instance, int ordinal) {
-    if (instance.plan.node(ordinal).work() instanceof PlanNode.Wait wait && wait.block() >= 0) {
+    if (instance.node(ordinal).work() instanceof PlanNode.Wait wait && wait.block() >= 0) {
       Blocks.waitEnded(instance, wait.block());
     }
-    switch (instance.phase) {
+    switch (instance.phase()) {
       case MAIN -> startFollowers(instance, ordinal, Part.MAIN);
       case SETTLING -> Compensation.begin(instance);
       case COMPENSATION -> instance.rules().undoNext(instance);
       case ON_FAILURE -> startFollowers(instance, ordinal, Part.ON_FAILURE);
       case HELD, DELAYED, QUEUED, STARTING ->
           throw new IllegalStateException(
-              "internal error: an instance in phase " + instance.phase + " has no task");
+              "internal error: an instance in phase " + instance.phase() + " has no task");
     }
   }
 
   private static boolean isOptional(InstanceDraft instance, int ordinal) {
-    return instance.context.has(EngineFeature.OPTIONAL_STEPS)
-        && instance.plan.node(ordinal).tolerates(instance.task(ordinal).error());
-  }
-
-  /**
-   * Continues after an internal error. The current task fails; if it has completed, the instance
-   * fails instead.
-   *
-   * @param ordinal the current task; -1 for the deadline of the instance
-   * @param result result of the task if it has completed, else null
-   */
-  static void failAfterInternalError(
-      InstanceDraft instance, int ordinal, byte @Nullable [] result, Event.Failure cause) {
-    if (ordinal < 0) {
-      failInstance(instance, ordinal, cause);
-      return;
-    }
-    TaskState task = instance.tasks[ordinal];
-    if (task != null && task.runs() != null) {
-      NestedSteps.failAfterInternalError(instance, ordinal, cause);
-      return;
-    }
-    if (result == null && task != null && task.stage().status == Status.PENDING) {
-      failedBeforeAttempt(instance, ordinal, cause);
-      return;
-    }
-    if (result == null) {
-      failed(instance, ordinal, cause);
-      return;
-    }
-    instance.complete(ordinal, result);
-    if (instance.phase == Phase.MAIN) {
-      failInstance(instance, ordinal, cause);
-    } else {
-      abort(instance, Status.FAILED, cause);
-    }
-  }
-
-  /** Cancels open tasks and starts compensation. */
-  static void failInstance(InstanceDraft instance, int ordinal, Event.Failure cause) {
-    instance.error = cause;
-    instance.failedTask = ordinal;
-    for (PlanNode node : instance.plan.nodes) {
-      if (!Compensation.mayFinish(instance, node)) {
-        cancelIfOpen(instance, node);
-      } else if (instance.task(node.ordinal()).stage() == TaskState.Stage.NESTED) {
-        NestedSteps.cancelOpen(instance, node.ordinal(), false);
-      }
-    }
-    Compensation.begin(instance);
-  }
-
-  /**
-   * Cancels the instance on request.
-   *
-   * @param now whether to end the instance without undoing its tasks
-   */
-  static void cancel(InstanceDraft instance, String reason, boolean now) {
-    Event.Failure cause = new Event.Failure(Compensation.CANCELLED, reason);
-    Event.Failure earlier = instance.error;
-    boolean repeated = Compensation.cancelled(instance);
-    if (now
-        || !instance.context.has(EngineFeature.UNDO_AFTER_CANCELLATION)
-        || instance.phase == Phase.ON_FAILURE
-        || (instance.phase.isPending() && !Starts.isQueuedRetry(instance))
-        || (repeated && !instance.context.has(EngineFeature.REPEATED_CANCELLATION))) {
-      abort(instance, Status.CANCELLED, cause);
-    } else if (earlier == null) {
-      failInstance(instance, -1, cause);
-    } else if (!repeated) {
-      // The instance has failed, and its tasks are being undone. Only the reason changes.
-      instance.error =
-          new Event.Failure(cause.code(), Compensation.withEarlierFailure(reason, earlier));
-      instance.failedTask = -1;
-    }
-  }
-
-  /** Ends the instance immediately, without compensation. */
-  static void abort(InstanceDraft instance, Status status, Event.Failure cause) {
-    Event.Failure earlier =
-        instance.context.has(EngineFeature.EARLIER_FAILURE_IN_ERROR) ? instance.error : null;
-    String message =
-        earlier == null || Compensation.cancelled(instance)
-            ? cause.message()
-            : Compensation.withEarlierFailure(cause.message(), earlier);
-    instance.aborted = instance.phase != Phase.ON_FAILURE;
-    List<String> notUndone = instance.rules().abort(instance, cause);
-    String effects =
-        notUndone.isEmpty() ? "" : "; these tasks were not undone: " + String.join(", ", notUndone);
-    instance.error = new Event.Failure(cause.code(), message + effects, cause.details());
-
-    for (PlanNode node : instance.plan.nodes) {
-      cancelIfOpen(instance, node);
-    }
-    instance.finish(status, null);
-  }
-
-  private static void cancelIfOpen(InstanceDraft instance, PlanNode node) {
-    boolean started = instance.begun(node.ordinal());
-    if ((started || node.part() == Part.MAIN) && !instance.ended(node.ordinal())) {
-      instance.cancel(node.ordinal());
-    }
+    return instance.has(EngineFeature.OPTIONAL_STEPS)
+        && instance.node(ordinal).tolerates(instance.task(ordinal).error());
   }
 
   /** Starts the steps of {@code on_failure}, after compensation. */
   static void beginOnFailure(InstanceDraft instance) {
-    instance.phase = Phase.ON_FAILURE;
+    instance.take(Transition.HANDLE_FAILURE);
     if (!instance.rules().prepareOnFailure(instance)) {
       finishAfterFailure(instance);
       return;
@@ -247,7 +149,7 @@ final class Flow {
   /** Starts the steps of a part that have no predecessors. */
   private static void begin(InstanceDraft instance, Part part) {
     ArrayDeque<Integer> ended = new ArrayDeque<>(1);
-    for (PlanNode node : instance.plan.nodes) {
+    for (PlanNode node : instance.plan().nodes) {
       if (node.part() == part && node.before().length == 0) {
         startOrSkip(instance, node, ended);
       }
@@ -264,8 +166,8 @@ final class Flow {
 
   private static void startFollowers(InstanceDraft instance, ArrayDeque<Integer> ended) {
     while (!ended.isEmpty()) {
-      for (int next : instance.plan.node(ended.remove()).after()) {
-        PlanNode node = instance.plan.node(next);
+      for (int next : instance.node(ended.remove()).after()) {
+        PlanNode node = instance.node(next);
         if (!instance.begun(next) && allEnded(instance, node.before())) {
           startOrSkip(instance, node, ended);
         }
@@ -278,7 +180,7 @@ final class Flow {
    */
   private static void startOrSkip(
       InstanceDraft instance, PlanNode node, ArrayDeque<Integer> ended) {
-    if (node.part() == Part.MAIN && PauseMarks.stops(instance)) {
+    if (node.part() == Part.MAIN && instance.isPaused()) {
       // The resume calls startRunnable.
       return;
     }
@@ -286,8 +188,8 @@ final class Flow {
     try {
       startIfWanted(instance, node, ended);
     } catch (ValueTooLargeException | NoRoomException exceeded) {
-      String place = "step '" + node.id() + "'";
-      Failures.atStart(instance, node, Faults.failure(place, false, exceeded, null));
+      Steps.failAtStart(
+          instance, node, Failures.ofFault("step '" + node.id() + "'", false, exceeded, null));
     }
   }
 
@@ -297,27 +199,25 @@ final class Flow {
     PlanNode.Guard guard = node.guard();
     boolean reached = cause == null && (guard == null || isChosen(instance, guard));
     if (reached) {
-      instance.noteClock(node, instance.context.now());
+      instance.step(node).fixClock(instance.now());
       if (failsByValue(instance, node, node.probe())) {
         return;
       }
     }
-    if (!reached || (node.condition() != null && !instance.isTrue(node.condition()))) {
-      instance.skip(
-          node.ordinal(),
-          instance.context.has(EngineFeature.SKIP_AFTER_FAILED_STEP) ? cause : null);
+    if (!reached || (node.condition() != null && !instance.scope().isTrue(node.condition()))) {
+      instance.step(node).skip(instance.has(EngineFeature.SKIP_AFTER_FAILED_STEP) ? cause : null);
       ended.add(node.ordinal());
       return;
     }
     switch (node.work()) {
-      case PlanNode.RunTask _ -> instance.ready(node.ordinal());
+      case PlanNode.RunTask _ -> Steps.ready(instance, node.ordinal());
       case PlanNode.Block _ -> Blocks.start(instance, node, ended);
       case PlanNode.RunNested work -> NestedSteps.start(instance, node, work, ended);
       case PlanNode.Wait work -> Waits.start(instance, node, work);
-      case PlanNode.Fail work -> Failures.start(instance, node, work);
+      case PlanNode.Fail work -> Steps.startFail(instance, node, work);
       case PlanNode.Finish work -> Finishes.start(instance, node, work);
       case PlanNode.Detach _ ->
-          instance.awaitFollowUp(node, new FollowUp.Detach(instance.id(), node.ordinal()));
+          instance.step(node).await(new FollowUp.Detach(instance.id(), node.ordinal()));
       case PlanNode.Choose choice -> {
         if (!failsByValue(instance, node, choice.probe())) {
           choose(instance, node, choice);
@@ -331,7 +231,7 @@ final class Flow {
       InstanceDraft instance, PlanNode node, @Nullable Probe probe) {
     Event.Failure cause = ConditionChecks.refusal(instance, probe);
     if (cause != null) {
-      Failures.beforeStart(instance, node, cause);
+      instance.step(node).failAtStart(cause);
     }
     return cause != null;
   }
@@ -352,7 +252,7 @@ final class Flow {
       TaskState task = instance.task(before);
       if (task.stage() == TaskState.Stage.FAILED && !isOptional(instance, before)) {
         return new Event.Failure(
-            STEP_FAILED, "step '" + instance.plan.node(before).id() + "' has failed");
+            STEP_FAILED, "step '" + instance.node(before).id() + "' has failed");
       }
       if (task.stage() == TaskState.Stage.SKIPPED && task.error() != null) {
         return task.error();
@@ -370,15 +270,15 @@ final class Flow {
   private static void choose(InstanceDraft instance, PlanNode node, PlanNode.Choose choice) {
     int branch = 0;
     while (branch < choice.branches().size()
-        && choice.branches().get(branch).stream().noneMatch(instance::isTrue)) {
+        && choice.branches().get(branch).stream().noneMatch(instance.scope()::isTrue)) {
       branch++;
     }
     Value value = choice.on().evaluate(instance.scope());
     byte[] result =
         value == Value.Missing.MISSING
             ? null
-            : instance.counted(StepBudget.json(() -> instance.context.language().print(value)));
-    instance.choose(node.ordinal(), branch, result);
+            : instance.counted(StepBudget.json(() -> instance.context().language().print(value)));
+    instance.step(node).choose(branch, result);
   }
 
   private static boolean allEnded(InstanceDraft instance, int[] ordinals) {
@@ -392,16 +292,16 @@ final class Flow {
 
   private static void finishIfAllEnded(InstanceDraft instance, Part part) {
     if (part == Part.MAIN) {
-      if (instance.ended == instance.plan.mainNodes) {
-        if (instance.plan.body != null) {
-          finishBody(instance, instance.plan.body.probe());
+      if (instance.endedSteps() == instance.plan().mainNodes) {
+        if (instance.plan().body != null) {
+          finishBody(instance, instance.plan().body.probe());
         } else {
           finishWithOutput(instance);
         }
       }
       return;
     }
-    for (PlanNode node : instance.plan.nodes) {
+    for (PlanNode node : instance.plan().nodes) {
       if (node.part() == part && !instance.ended(node.ordinal())) {
         return;
       }
@@ -412,27 +312,27 @@ final class Flow {
   private static void finishBody(InstanceDraft instance, @Nullable Probe until) {
     Event.Failure cause = ConditionChecks.refusal(instance, until);
     if (cause == null) {
-      instance.finish(Status.COMPLETED, LoopResults.ofBody(instance));
+      Endings.complete(instance, LoopResults.ofBody(instance));
     } else {
-      failInstance(instance, -1, cause);
+      Endings.fail(instance, cause);
     }
   }
 
   private static void finishWithOutput(InstanceDraft instance) {
-    Binding binding = instance.plan.output;
+    Binding binding = instance.plan().output;
     byte[] output;
     try {
       output = binding == null ? null : instance.counted(binding.bind(instance.scope()));
     } catch (ValueTooLargeException | NoRoomException exceeded) {
-      failInstance(instance, -1, Faults.failure("the output", false, exceeded, null));
+      Endings.fail(instance, Failures.ofFault("the output", false, exceeded, null));
       return;
     }
-    instance.finish(Status.COMPLETED, output);
+    Endings.complete(instance, output);
   }
 
   private static void finishAfterFailure(InstanceDraft instance) {
     if (!instance.rules().undoAfterOnFailure(instance)) {
-      instance.finish(instance.compensating ? Status.COMPENSATED : Status.FAILED, null);
+      Endings.endAs(instance, instance.isCompensating() ? Status.COMPENSATED : Status.FAILED);
     }
   }
 }

@@ -17,6 +17,15 @@ import org.jspecify.annotations.Nullable;
  */
 sealed interface FollowUp {
 
+  /**
+   * Number of follow-ups that an entry processes before loops and instances with a business key
+   * pause. Without pauses, an entry would process a whole list if the elements need no tasks.
+   */
+  int ENTRY_MAX = 500;
+
+  /** The reason for which the nested instances of an ended one are cancelled. */
+  String OUTER_END = "the outer workflow instance has ended";
+
   /** The instance to change. If it has ended, the follow-up has no effect. */
   UUID instance();
 
@@ -82,13 +91,11 @@ sealed interface FollowUp {
   record Reopen(UUID instance, int ordinal, RunPlace place, UUID nested, boolean compensates)
       implements FollowUp {}
 
-  /**
-   * Cancels a nested instance, or one that another with the same business key replaces.
-   *
-   * @param now whether it ends without undoing its tasks. It is then also removed if it has
-   *     completed
-   */
-  record Cancel(UUID instance, String reason, boolean now) implements FollowUp {}
+  /** Cancels a nested instance, or one that another with the same business key replaces. */
+  record Cancel(UUID instance, String reason) implements FollowUp {}
+
+  /** Ends a nested instance without undoing its tasks, or removes it if it is held. */
+  record Abort(UUID instance, String reason) implements FollowUp {}
 
   /** Ends an instance inside the block of a wait early, see {@link Blocks#stop}. */
   record Stop(UUID instance, String reason) implements FollowUp {}
@@ -105,32 +112,16 @@ sealed interface FollowUp {
   /** Continues the block of a wait, see {@link Blocks#advance}. */
   record AdvanceBlock(UUID instance, int ordinal) implements FollowUp {}
 
-  /**
-   * Tells an outer instance without a record that a nested one has ended.
-   *
-   * @param held whether it stays in the state, because its tasks may have to be undone
-   * @param leavesEffects whether some of its tasks should have been undone, but were not
-   * @param dropsEffects whether it has ended at once, after steps that may have had an effect
-   * @param undone idempotency keys of the instances and tasks that were undone, at any depth
-   */
-  record LegacyEnded(
-      Ended end, boolean held, boolean leavesEffects, boolean dropsEffects, List<String> undone)
-      implements FollowUp {
-    @Override
-    public UUID instance() {
-      return end.instance();
+  /** A follow-up that only one kind of {@link EffectRules} has, and that processes itself. */
+  non-sealed interface OfEffectRules extends FollowUp {
+
+    /** Returns whether the follow-up changes only a held instance, instead of all others. */
+    default boolean isForHeld() {
+      return false;
     }
+
+    void decide(InstanceDraft target, Turn turn);
   }
-
-  /** Undoes the tasks of a held instance, which has no record. */
-  record Undo(UUID instance, String reason) implements FollowUp {}
-
-  /**
-   * Repeats the failed undo tasks of a nested instance without a record, see {@link StoppedRun}.
-   *
-   * @param first whether no undo of the instance has been tried, which occurs only in a block
-   */
-  record RepeatUndo(UUID instance, int ordinal, int number, boolean first) implements FollowUp {}
 
   /**
    * Brings the mark of an instance in line with the pauses, see {@link PauseMarks}.

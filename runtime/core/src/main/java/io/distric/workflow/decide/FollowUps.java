@@ -4,18 +4,11 @@ import io.distric.workflow.state.EngineState;
 import io.distric.workflow.state.InstanceHeader;
 import io.distric.workflow.state.InstanceState;
 import io.distric.workflow.state.Pauses;
-import io.distric.workflow.state.Signal;
-import java.util.function.Predicate;
+import io.distric.workflow.state.Phase;
 import org.jspecify.annotations.Nullable;
 
-/** Processes the {@link FollowUp}s of a decision, each as a decision of its own. */
+/** Passes each {@link FollowUp} to the class that decides it. */
 final class FollowUps {
-
-  /**
-   * Number of follow-ups that an entry processes before loops and instances with a business key
-   * pause. Without pauses, an entry would process a whole list if the elements need no tasks.
-   */
-  static final int ENTRY_MAX = 500;
 
   private final EngineState state;
 
@@ -26,121 +19,78 @@ final class FollowUps {
   /** Returns the instance to change, or null if the follow-up has no effect. */
   @Nullable InstanceState target(FollowUp followUp) {
     InstanceState instance = state.instances.get(followUp.instance());
-    boolean held = instance != null && instance.phase == InstanceState.Phase.HELD;
+    // A held instance has completed. It is only kept to undo its tasks.
+    boolean held = instance != null && instance.phase == Phase.HELD;
     return switch (followUp) {
-      case FollowUp.Undo _ -> held ? instance : null;
-      case FollowUp.ReviewPauses _ -> instance;
-      // A held instance has completed. It is kept to undo its tasks, unless it must end now.
-      case FollowUp.Cancel cancel -> held && !cancel.now() ? null : instance;
+      case FollowUp.ReviewPauses _, FollowUp.Abort _ -> instance;
+      case FollowUp.OfEffectRules own -> own.isForHeld() == held ? instance : null;
       case FollowUp.Queue _ -> instance != null && instance.phase.isPending() ? instance : null;
       case FollowUp.StartNext(var _, String workflow, String key) -> {
         InstanceHeader next = state.keys.next(workflow, key);
         yield next == null ? null : state.instances.get(next.high, next.low);
       }
-      default -> held ? null : instance;
+      case FollowUp _ -> held ? null : instance;
     };
   }
 
   /**
    * Processes a follow-up.
    *
-   * @param pauses whether the next elements and waiting instances start with a later log entry
+   * @param turn when the next elements of loops, and instances that have waited, start
    */
-  void decide(Decision decision, InstanceState target, FollowUp followUp, boolean pauses) {
-    if (followUp instanceof FollowUp.TakeKept) {
-      // This changes the target, or one of its nested instances.
-      RuleSignals.handOver(decision, target, state);
-    } else if (followUp instanceof FollowUp.ReviewPauses review) {
-      new PauseMarks(state, decision).review(target, Pauses.own(target), review.changed());
-    } else if (followUp instanceof FollowUp.WaitBegan began) {
-      SignalWork.waitBegan(decision, target, began.ordinal());
-    } else {
-      changeTarget(decision, target, followUp, pauses);
-    }
-  }
-
-  private void changeTarget(
-      Decision decision, InstanceState target, FollowUp followUp, boolean pauses) {
-    decision.followUp = followUp;
-    InstanceDraft instance = decision.draft(target);
+  void decide(Decision decision, InstanceState target, FollowUp followUp, Turn turn) {
     switch (followUp) {
-      case FollowUp.Start start -> new NestedStarts(state).start(instance, start);
-      case FollowUp.Reopen reopen -> Undos.open(instance, reopen, new NestedStarts(state));
-      case FollowUp.HandOver report -> {
-        decision.currentTask = report.end().ordinal();
-        instance.keep(report.end().faults());
-        NestedEnds.ended(instance, report, pauses);
+      case FollowUp.Start start -> NestedStarts.start(decision.draft(target), start);
+      case FollowUp.HandOver report -> NestedEnds.ended(decision.draft(target), report, turn);
+      case FollowUp.Reopen reopen -> Undos.open(decision.draft(target), reopen);
+      case FollowUp.OfEffectRules own -> own.decide(decision.draft(target), turn);
+      case FollowUp.Cancel cancel -> Endings.cancel(decision.draft(target), cancel.reason());
+      case FollowUp.Abort abort -> abort(decision.draft(target), abort.reason());
+      case FollowUp.Stop stop -> Blocks.stop(decision.draft(target), stop.reason());
+      case FollowUp.Finish finish -> Finishes.stopWorkflow(decision.draft(target), finish);
+      case FollowUp.StopFinished stop -> Finishes.stop(decision.draft(target), stop.reason());
+      case FollowUp.Detach step ->
+          new DetachedStarts(state).start(decision.draft(target), step.ordinal(), turn);
+      case FollowUp.AdvanceBlock step -> {
+        decision.processes(step.ordinal());
+        Blocks.advance(decision.draft(target), step.ordinal());
       }
-      case FollowUp.RepeatUndo undo ->
-          LegacyEnds.repeatUndo(instance, undo, new NestedStarts(state));
-      case FollowUp.LegacyEnded report -> {
-        decision.currentTask = report.end().ordinal();
-        instance.keep(report.end().faults());
-        LegacyEnds.ended(instance, report, pauses);
-      }
-      case FollowUp.Cancel cancel -> cancel(instance, cancel);
-      case FollowUp.Stop stop -> Blocks.stop(instance, stop.reason());
-      case FollowUp.Finish finish -> Finishes.stopWorkflow(instance, finish);
-      case FollowUp.StopFinished stop -> Finishes.stop(instance, stop.reason());
-      case FollowUp.Detach detach ->
-          new DetachedStarts(state).start(instance, detach.ordinal(), pauses);
-      case FollowUp.AdvanceBlock advance -> {
-        decision.currentTask = advance.ordinal();
-        Blocks.advance(instance, advance.ordinal());
-      }
-      case FollowUp.Undo undo -> {
-        // In this phase, a cancellation undoes the completed tasks.
-        instance.phase = InstanceState.Phase.MAIN;
-        Flow.cancel(instance, undo.reason(), false);
-      }
-      case FollowUp.Fail fail -> {
-        decision.currentTask = fail.ordinal();
-        // The failure of another step may have cancelled this one.
-        if (!instance.ended(fail.ordinal())) {
-          Flow.failedBeforeAttempt(instance, fail.ordinal(), fail.cause());
-        }
-      }
-      case FollowUp.Queue _ -> Starts.startOrWait(instance, state.keys);
-      case FollowUp.StartNext _ -> Starts.startWaiting(instance, pauses);
-      case FollowUp.TakeSignal take -> takeSignal(instance, target, take.ordinal());
+      case FollowUp.Fail fail -> fail(decision.draft(target), fail);
+      case FollowUp.Queue _ -> Starts.startOrWait(decision.draft(target), state.keys);
+      case FollowUp.StartNext _ -> Starts.startWaiting(decision.draft(target), turn);
+      case FollowUp.TakeSignal step ->
+          SignalDelivery.takeKept(state, decision.draft(target), step.ordinal());
+      case FollowUp.TakeKept _ -> RuleSignals.handOver(decision, target, state);
+      case FollowUp.WaitBegan step -> SignalWork.waitBegan(decision, target, step.ordinal());
+      case FollowUp.ReviewPauses review ->
+          new PauseMarks(state, decision).review(target, Pauses.own(target), review.changed());
       case FollowUp.ApplyPauses apply ->
-          new PauseMarks(state, decision).apply(instance, target, apply.replaced());
-      case FollowUp.TakeKept _, FollowUp.ReviewPauses _, FollowUp.WaitBegan _ -> {}
+          new PauseMarks(state, decision).apply(decision.draft(target), target, apply.replaced());
     }
   }
 
-  private static void cancel(InstanceDraft instance, FollowUp.Cancel cancel) {
-    if (instance.phase == InstanceState.Phase.HELD) {
-      LegacyEnds.release(instance);
+  private static void abort(InstanceDraft instance, String reason) {
+    if (instance.phase() == Phase.HELD) {
+      instance.rules().release(instance);
     } else {
-      Flow.cancel(instance, cancel.reason(), cancel.now());
+      Endings.cancelAtOnce(instance, reason);
     }
   }
 
-  /** Gives a step the first signal that has arrived at its instance or at an outer one. */
-  private void takeSignal(InstanceDraft instance, InstanceState waiting, int ordinal) {
-    Decision decision = instance.decision;
-    decision.currentTask = ordinal;
-    if (instance.ended(ordinal)) {
-      return;
+  private static void fail(InstanceDraft instance, FollowUp.Fail fail) {
+    instance.decision().processes(fail.ordinal());
+    // The failure of another step may have cancelled this one.
+    if (!instance.ended(fail.ordinal())) {
+      Flow.failedBeforeAttempt(instance, fail.ordinal(), fail.cause());
     }
-    Predicate<Signal> takes = signal -> Waits.takes(decision, waiting, ordinal, signal);
-    InstanceDraft receiver = instance;
-    Signal signal = Waits.take(receiver, takes);
-    while (signal == null && receiver.header.nesting != null) {
-      InstanceState outer = state.instances.get(receiver.header.nesting.outer());
-      if (outer == null) {
-        return;
-      }
-      // The outer instance changes only if it has the signal.
-      receiver = new InstanceDraft(decision, outer);
-      signal = Waits.take(receiver, takes);
-      if (signal != null) {
-        decision.drafts.add(receiver);
-      }
-    }
-    if (signal != null) {
-      Waits.complete(state, instance, ordinal, signal);
+  }
+
+  /** Records the effects that a follow-up would have recorded, had no exception interrupted it. */
+  static void rescue(InstanceDraft instance, FollowUp followUp) {
+    if (followUp instanceof FollowUp.HandOver report) {
+      HandOvers.add(instance, report.run(), report.end().nested());
+    } else if (followUp instanceof FollowUp.Reopen reopen) {
+      Undos.abandon(instance, reopen.place(), Failures.INTERNAL.message());
     }
   }
 }

@@ -1,17 +1,18 @@
 package io.distric.workflow.decide;
 
-import io.distric.api.Event;
 import io.distric.command.Command;
 import io.distric.command.EngineFeature;
 import io.distric.command.Room;
-import io.distric.dsl.value.ValueTooLargeException;
+import io.distric.protocol.Assignment;
 import io.distric.workflow.state.EngineState;
 import io.distric.workflow.state.InstanceHeader;
 import io.distric.workflow.state.InstanceState;
 import io.distric.workflow.state.NestedRuns;
 import io.distric.workflow.state.Outcome;
 import io.distric.workflow.state.TaskState;
+import java.util.Arrays;
 import java.util.Collection;
+import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -32,9 +33,6 @@ final class Growth {
   static final Outcome BUSY =
       new Outcome.Rejection(
           Outcome.Reason.OVERLOADED, "other workflows are computing large values; try again");
-
-  private static final String VALUE_TOO_LARGE = "value_too_large";
-  private static final String NO_ROOM = "no_room";
 
   /** A smaller value is always kept: a failure would take as much memory. */
   private static final long SMALL_BYTES = 1 << 10;
@@ -61,13 +59,6 @@ final class Growth {
   private long stoppedBytes;
 
   private record Entry(EngineState state, EntryBudget budget, Collection<FollowUp> pending) {}
-
-  /** Whether a nested instance can start. */
-  enum Turn {
-    NOW,
-    NEXT_ENTRY,
-    WHEN_ROOM
-  }
 
   private Growth() {
     this.entry = null;
@@ -99,27 +90,18 @@ final class Growth {
         : Turn.NEXT_ENTRY;
   }
 
-  /** Returns the failure for an exceeded limit, or null if the exception is a bug. */
-  static Event.@Nullable Failure failure(Throwable fault) {
-    String message = String.valueOf(fault.getMessage());
-    if (fault instanceof ValueTooLargeException) {
-      return new Event.Failure(VALUE_TOO_LARGE, message);
-    }
-    return fault instanceof NoRoomException ? new Event.Failure(NO_ROOM, message) : null;
-  }
-
   /** Returns the limit for one instance, and for the values of one command, in bytes. */
   private long bytesMax(long roomBytes) {
     return Math.max(roomBytes / 2, VALUES_MIN * room.valueBytesMax());
   }
 
   private long bytesMax(InstanceDraft instance) {
-    return bytesMax(room.bytesFor(instance.header.receivedAt));
+    return bytesMax(room.bytesFor(instance.header().receivedAt));
   }
 
   /** Returns the size of a record of effects above which its loops start nothing more. */
   long recordBytesMax(InstanceDraft instance) {
-    long half = room.bytesFor(instance.header.receivedAt) / 2;
+    long half = room.bytesFor(instance.header().receivedAt) / 2;
     return Math.min(RECORD_BYTES_MAX, Math.max(half, room.valueBytesMax()));
   }
 
@@ -154,7 +136,7 @@ final class Growth {
     if (entry == null) {
       return Turn.NOW;
     }
-    if (!hasRoom(entry.state, outer.header, firstOpen(outer.tasks) == null)) {
+    if (!hasRoom(entry.state, outer.header(), firstOpen(outer.tasks()) == null)) {
       return Turn.WHEN_ROOM;
     }
     return firesTimers() && entry.pending.size() <= PENDING_MAX ? Turn.NOW : Turn.NEXT_ENTRY;
@@ -163,7 +145,7 @@ final class Growth {
   /** Returns whether a planned instance can start now. */
   boolean starts(InstanceState outer, UUID nested) {
     return entry == null
-        || (hasRoom(entry.state, outer.header, nested.equals(firstOpen(outer.tasks)))
+        || (hasRoom(entry.state, outer.header, nested.equals(firstOpen(Arrays.asList(outer.tasks))))
             && firesTimers()
             && entry.budget.allows(EntryBudget.Work.NESTED_STARTS));
   }
@@ -184,12 +166,13 @@ final class Growth {
     InstanceState outer =
         instance.nesting == null ? null : state.instances.get(instance.nesting.outer());
     return outer == null
-        || (instance.id().equals(firstOpen(outer.tasks)) && isFirst(state, outer.header));
+        || (instance.id().equals(firstOpen(Arrays.asList(outer.tasks)))
+            && isFirst(state, outer.header));
   }
 
-  private static @Nullable UUID firstOpen(@Nullable TaskState[] tasks) {
+  private static @Nullable UUID firstOpen(List<@Nullable TaskState> tasks) {
     for (TaskState task : tasks) {
-      NestedRuns runs = task == null ? null : task.runs();
+      NestedRuns runs = NestedRuns.of(task);
       if (runs != null && !runs.open().isEmpty()) {
         return runs.open().getFirst();
       }
@@ -208,16 +191,16 @@ final class Growth {
     }
     if (bytes > SMALL_BYTES) {
       requireRoom(instance, bytes);
-      if (keptBytes - keptBefore + instance.decision.keptBytes + bytes > bytesMax(instance)) {
+      if (keptBytes - keptBefore + instance.decision().keptBytes + bytes > bytesMax(instance)) {
         throw noRoom(instance, "the values that one message, result or timer leads to have");
       }
     }
-    instance.decision.keptBytes += bytes;
+    instance.decision().keptBytes += bytes;
   }
 
   /** Fails if an instance is so large that no waiting would give it room. */
   void requireRoom(InstanceDraft instance, long moreBytes) {
-    InstanceState stored = instance.before;
+    InstanceState stored = instance.before();
     if (entry == null || stored == null) {
       return;
     }
@@ -246,8 +229,8 @@ final class Growth {
       return true;
     }
     InstanceState state = instance.toState();
-    instance.decision.stoppedBytes += state.bytes + state.elementBytes();
-    return stoppedBytes + instance.decision.stoppedBytes <= recordBytesMax(instance) / 2;
+    instance.decision().stoppedBytes += state.bytes + state.elementBytes();
+    return stoppedBytes + instance.decision().stoppedBytes <= recordBytesMax(instance) / 2;
   }
 
   /** Counts the values of a decision that is applied. */
@@ -256,7 +239,8 @@ final class Growth {
       keptBytes += decision.keptBytes;
       stoppedBytes += decision.stoppedBytes;
       entry.budget.count(decision.keptBytes);
-      entry.budget.count(decision.assignment == null ? 0 : decision.assignment.input().length);
+      Assignment assignment = decision.assignment();
+      entry.budget.count(assignment == null ? 0 : assignment.input().length);
     }
   }
 }

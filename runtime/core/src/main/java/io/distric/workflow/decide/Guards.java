@@ -1,6 +1,5 @@
 package io.distric.workflow.decide;
 
-import io.distric.access.People;
 import io.distric.api.InstanceRecord;
 import io.distric.api.Status;
 import io.distric.command.Command;
@@ -11,159 +10,36 @@ import io.distric.command.Starter;
 import io.distric.command.TaggedFields;
 import io.distric.command.TaggedFields.Field;
 import io.distric.workflow.decide.Protections.Loss;
-import io.distric.workflow.plan.AnswerRule;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.plan.WorkflowPlan;
 import io.distric.workflow.state.ApprovalHistory;
 import io.distric.workflow.state.InstanceHeader;
 import io.distric.workflow.state.InstanceState;
 import io.distric.workflow.state.Lineage;
-import io.distric.workflow.state.MoveEffect;
 import io.distric.workflow.state.Protection;
 import io.distric.workflow.state.TaskState;
 import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Decides whether a sender may start, signal, answer, move, retry or cancel an instance. Each
- * transport, rule and bulk operation ends in a command whose processor asks this class. The roles
- * of the routes are checked before, by the server.
+ * Decides whether a sender may start, move, retry or cancel an instance. An operation that weakens
+ * or skips an approval counts as an answer to it, so its sender needs the roles for that answer.
  *
- * <p>An operation that weakens or skips an approval counts as an answer to it.
+ * <p>Each transport, rule and bulk operation ends in a command whose processor asks this class. The
+ * server checks the roles of its routes before.
  */
 final class Guards {
 
-  /** An administrator could create a key with any role. */
-  private static final String ADMIN = "admin";
-
-  private static final String CONFIGURE_CLAIM =
-      "configure the claim that identifies a person in access tokens, see docs/operate/sso.md";
-
   private final EntryContext context;
-  private final NestedStarts.Definitions definitions;
 
-  /**
-   * The decision about an operation.
-   *
-   * @param refusal why the sender may not do this; null if the sender may
-   * @param approvals what the outermost instance has to remember after the operation
-   * @param weakening what the audit log has to say about an allowed operation, or null
-   * @param changes the changes behind answered approvals, or null
-   */
-  record Verdict(
-      @Nullable String refusal,
-      ApprovalHistory approvals,
-      @Nullable Weakening weakening,
-      @Nullable Changes changes) {
-    Verdict(@Nullable String refusal, ApprovalHistory approvals) {
-      this(refusal, approvals, null, null);
-    }
-
-    Verdict with(ApprovalHistory other) {
-      return new Verdict(refusal, other, weakening, changes);
-    }
-
-    /** Returns the verdict of a further check of the same operation, with both weakenings. */
-    Verdict and(Verdict next) {
-      if (weakening == null || next.refusal != null) {
-        return next;
-      }
-      String more = next.weakening == null ? "" : "; " + next.weakening.what;
-      return new Verdict(
-          null, next.approvals, new Weakening(weakening.who, weakening.what + more), next.changes);
-    }
-  }
-
-  /** Says who has weakened or skipped which guards. */
-  record Weakening(String who, String what) {}
-
-  /** Says who has changed the parameters of which tasks, see {@link ApprovedValues}. */
-  record Changes(String who, List<MoveEffect> tasks) {}
-
-  Guards(EntryContext context, NestedStarts.Definitions definitions) {
+  Guards(EntryContext context) {
     this.context = context;
-    this.definitions = definitions;
-  }
-
-  /** Returns why a sender may not signal a workflow, or null. */
-  static @Nullable String signal(WorkflowPlan plan, Requester sender) {
-    return plan.source.allow().signal().map(roles -> lacks(roles, sender)).orElse(null);
-  }
-
-  /** Returns why a sender may not signal an instance or one that contains it, or null. */
-  static @Nullable String signal(Lineage lineage, Requester sender) {
-    return firstLack(lineage.signalRoles().stream(), sender);
-  }
-
-  /**
-   * Returns why a wait refuses a sender, or null. The sender must also be allowed to signal.
-   *
-   * @param place the wait, see {@link Lineage#place}; empty for a wait that has not begun
-   */
-  static @Nullable String answer(
-      InstanceState outermost, AnswerRule rule, String place, Requester sender) {
-    String lack = rule.roles().isEmpty() ? null : lacks(rule.roles(), sender);
-    return lack != null || !rule.separate()
-        ? lack
-        : notSeparate(outermost.header, outermost.attempts.approvals(), place, sender);
-  }
-
-  /** Returns whether a sender has one of some roles. Nobody passes an empty list. */
-  static boolean hasRole(List<String> roles, Requester sender) {
-    return !roles.isEmpty()
-        && (sender.roles().contains(ADMIN) || !Collections.disjoint(roles, sender.roles()));
-  }
-
-  /** Returns why a sender does not pass a list of roles, or null. */
-  static @Nullable String lacks(List<String> roles, Requester sender) {
-    if (hasRole(roles, sender)) {
-      return null;
-    }
-    return roles.isEmpty()
-        ? "is allowed to nobody, because the list of roles in 'allow' is empty"
-        : String.format(
-            Locale.ROOT,
-            "needs one of the roles %s, which client '%s' does not have; send it with another key",
-            String.join(", ", roles),
-            sender.name());
-  }
-
-  private static @Nullable String firstLack(Stream<List<String>> needs, Requester sender) {
-    return needs.flatMap(roles -> Stream.ofNullable(lacks(roles, sender))).findFirst().orElse(null);
-  }
-
-  private static @Nullable String notSeparate(
-      InstanceHeader outermost, ApprovalHistory approvals, String place, Requester sender) {
-    String name = sender.name();
-    String why;
-    if (sender.isUnidentified()) {
-      why = "can have a second name; " + CONFIGURE_CLAIM;
-    } else if (Starter.all(outermost.fields).stream().anyMatch(name::equalsIgnoreCase)) {
-      why = "has started the instance; ask somebody else";
-    } else if (Starter.isUnidentified(outermost.fields) && People.isPerson(name)) {
-      why =
-          "may be the person who started the instance with an access token; answer with a key, and "
-              + CONFIGURE_CLAIM;
-    } else if (approvals.suppliers().anyMatch(name::equalsIgnoreCase)) {
-      why = "has supplied the result of a step of the instance; ask somebody else";
-    } else if (approvals.answeredOutside(place).anyMatch(name::equalsIgnoreCase)) {
-      why = "has already answered such a wait of the instance; ask somebody else";
-    } else if (approvals.hasUnidentifiedOutside(place) && People.isPerson(name)) {
-      why =
-          "may be the person who answered such a wait with an access token; answer with a key, and "
-              + CONFIGURE_CLAIM;
-    } else {
-      return null;
-    }
-    return String.format(Locale.ROOT, "needs a separate sender, but client '%s' %s", name, why);
   }
 
   /**
@@ -193,7 +69,8 @@ final class Guards {
     String lack =
         roles == null
             ? null
-            : lacks(roles, new Requester(message.client(), SenderRoles.of(message.fields())));
+            : Senders.lacks(
+                roles, new Requester(message.client(), SenderRoles.of(message.fields())));
     if (lack != null) {
       String other =
           roles != null && roles.isEmpty() ? "; send a message for one of its rules" : "";
@@ -214,7 +91,7 @@ final class Guards {
                   + " %s",
               header.plan.workflow,
               message.client(),
-              CONFIGURE_CLAIM),
+              Senders.CONFIGURE_CLAIM),
           ApprovalHistory.NONE);
     }
     return allowed;
@@ -242,17 +119,17 @@ final class Guards {
 
   /** Adds the guards to the record of an instance whose retry is a new start. */
   void noteEnd(InstanceDraft instance) {
-    InstanceRecord ended = instance.finished;
+    InstanceRecord ended = instance.finished();
     if (ended == null
-        || instance.header.nesting != null
+        || instance.header().nesting != null
         || (ended.status() != Status.CANCELLED && ended.status() != Status.COMPENSATED)
         || !context.has(EngineFeature.GUARDS)) {
       return;
     }
-    List<Protection> guards = protections(instance.header).forNewStart(instance.toState());
+    List<Protection> guards = protections(instance.header()).forNewStart(instance.toState());
     if (!guards.isEmpty()) {
-      instance.finished =
-          ended.with(ended.fields().withBytes(Field.PROTECTIONS, Protection.toBytes(guards)));
+      byte[] stored = Protection.toBytes(guards);
+      instance.amendEnd(it -> it.with(it.fields().withBytes(Field.PROTECTIONS, stored)));
     }
   }
 
@@ -282,7 +159,7 @@ final class Guards {
     ApprovalHistory all = known;
     for (PlanNode node : plan.nodes) {
       if (node.work() instanceof PlanNode.Wait wait && wait.rule().separate()) {
-        PlanNode old = Moves.find(instance.header.plan, node);
+        PlanNode old = instance.header.plan.counterpart(node);
         TaskState task = old == null ? null : instance.tasks[old.ordinal()];
         if (task != null && task.stage() == TaskState.Stage.COMPLETED && task.worker() != null) {
           all = all.with(task.worker().worker(), Protection.key(plan.workflow, node.id()));
@@ -391,7 +268,7 @@ final class Guards {
       Protection guard = loss.guard();
       Stream<List<String>> needs =
           Stream.concat(guard.needs().stream(), outermost.plan.source.allow().signal().stream());
-      String lack = firstLack(needs, sender);
+      String lack = Senders.firstLack(needs, sender);
       for (String place : guard.separate()) {
         if (lack == null
             && after.answers().size() > approvals.answers().size()
@@ -400,7 +277,7 @@ final class Guards {
               "is allowed to nobody, because one sender cannot answer several waits with"
                   + " 'separate'; start a new instance";
         }
-        lack = lack == null ? notSeparate(outermost, after, place, sender) : lack;
+        lack = lack == null ? Senders.notSeparate(outermost, after, place, sender) : lack;
         after = after.with(sender.name(), place);
       }
       if (lack != null) {
@@ -414,17 +291,17 @@ final class Guards {
       return new Verdict(null, after);
     }
     String all = lost.stream().map(Loss::text).distinct().collect(Collectors.joining("; "));
-    return new Verdict(null, after, new Weakening(sender.name(), all), null);
+    return new Verdict(null, after, new Verdict.Weakening(sender.name(), all), null);
   }
 
   Protections protections(InstanceHeader header) {
-    return new Protections(header, List.of(), definitions, context);
+    return new Protections(new GuardedSteps(header, List.of(), context));
   }
 
   /** Returns the guards of one instance of a lineage. */
   private Protections protections(List<InstanceState> instances, int position) {
     List<List<String>> around =
         new Lineage(instances.subList(position, instances.size())).signalRoles();
-    return new Protections(instances.get(position).header, around, definitions, context);
+    return new Protections(new GuardedSteps(instances.get(position).header, around, context));
   }
 }

@@ -1,6 +1,8 @@
 package io.distric.workflow.decide;
 
 import io.distric.api.Event;
+import io.distric.workflow.plan.PlanNode;
+import io.distric.workflow.state.AttemptHistory;
 import io.distric.workflow.state.CountedEffects;
 import io.distric.workflow.state.Effect;
 import io.distric.workflow.state.EffectCounts;
@@ -11,6 +13,8 @@ import io.distric.workflow.state.RunPlace;
 import io.distric.workflow.state.StartedWorkflows;
 import io.distric.workflow.state.StoppedRun;
 import io.distric.workflow.state.Undoing;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -32,7 +36,7 @@ final class HandOvers {
   /** Size up to which the input of a child workflow without undo tasks is kept, in bytes. */
   private static final int INPUT_BYTES_MAX = 1 << 10;
 
-  private static final Event.Failure NO_CAUSE = new Event.Failure(Compensation.CANCELLED, "");
+  private static final Event.Failure NO_CAUSE = new Event.Failure(Causes.CANCELLED, "");
 
   private HandOvers() {}
 
@@ -47,14 +51,31 @@ final class HandOvers {
     boolean mayReopen =
         counts.hasUndos()
             || counts.unfinished() > 0
-            || (record.cause() != null && counts.standing() > 0 && ended.plan.body == null);
-    StoppedRun steps = stopped == null && mayReopen ? ended.stopped(NO_CAUSE, null, 0) : stopped;
-    byte[] input = ended.header.input;
+            || (record.cause() != null && counts.standing() > 0 && ended.plan().body == null);
+    StoppedRun steps =
+        stopped == null && mayReopen ? HandOvers.stopped(ended, NO_CAUSE, null, 0) : stopped;
+    byte[] input = ended.header().input;
     // A retry compares the elements of a new list with those of the record.
     boolean keepsInput =
-        steps != null || ended.plan.body != null || input.length <= INPUT_BYTES_MAX;
+        steps != null || ended.plan().body != null || input.length <= INPUT_BYTES_MAX;
     EffectRecord kept = record.mapOwn(it -> it.isUndone() ? it.with(KeptValues.NONE) : it);
     return new EndedRun(kept, 0, 0, steps, keepsInput ? input : null);
+  }
+
+  /**
+   * Returns the state of the steps of an instance, in the form in which an outer instance keeps it.
+   */
+  static StoppedRun stopped(
+      InstanceDraft instance, Event.Failure cause, Event.@Nullable Failure undoFailure, int flags) {
+    List<StoppedRun.Step> steps = new ArrayList<>();
+    for (PlanNode node : instance.plan().nodes) {
+      steps.add(
+          new StoppedRun.Step(
+              StoppedRun.name(instance.plan(), node), instance.find(node.ordinal())));
+    }
+    AttemptHistory history = instance.attempts().with(SentValues.ofStopped(instance));
+    return new StoppedRun(
+        instance.id(), List.copyOf(steps), instance.signals(), history, cause, undoFailure, flags);
   }
 
   /** Adds what the nested instance with an id has left to the record of the outer one. */
@@ -67,7 +88,7 @@ final class HandOvers {
       return;
     }
     if (old == null ? isOnlyCounted(outer, ended) : isDoneForGood(outer, ended)) {
-      outer.effects = counted(old == null ? record : record.without(old), ended);
+      outer.keep(counted(old == null ? record : record.without(old), ended));
       return;
     }
     int stood = old == null ? 0 : old.since();
@@ -84,14 +105,14 @@ final class HandOvers {
     if (old != null && source.equals(old) && inner.undoing() == Undoing.NONE) {
       inner = inner.withCause(old.record().cause()).handled(old.record().isHandled());
     }
-    outer.effects =
+    outer.keep(
         record.with(
             new EndedRun(
                 inner.reopened(false),
                 order,
                 counts.hasUndos() ? since : 0,
                 source.steps(),
-                source.input()));
+                source.input())));
   }
 
   /** Returns whether an effect that had no undo at the last end was undone, after a move. */
@@ -128,20 +149,20 @@ final class HandOvers {
     EffectCounts counts = run.counts();
     boolean full =
         outer.record().ended().runs() + counts.runs() > RUNS_MAX
-            || outer.record().bytes() > outer.decision.growth.recordBytesMax(outer) / 2;
+            || outer.record().bytes() > outer.decision().growth.recordBytesMax(outer) / 2;
     if (counts.needed() == 0) {
       return full || run.place().kind() == RunPlace.Kind.ROUND;
     }
     return full
-        && !outer.header.compensates()
-        && !outer.header.isInBlock()
+        && !outer.header().compensates()
+        && !outer.header().isInBlock()
         && counts.needed() == counts.pending()
         && counts.undone() + counts.failed() == 0;
   }
 
   /** An outermost instance that compensates never runs a step again. */
   private static boolean isDoneForGood(InstanceDraft outer, EndedRun run) {
-    return outer.header.nesting == null
+    return outer.header().nesting == null
         && outer.record().undoing().isUnfinished()
         && outer.record().ended().runs() > RUNS_MAX
         && run.record().undoing() == Undoing.FINISHED
@@ -201,18 +222,21 @@ final class HandOvers {
   }
 
   /**
-   * Returns the record with which a nested instance runs. The outer record keeps its copy until the
-   * instance ends.
-   *
-   * @param anew whether it starts from its beginning, and does not continue
+   * Returns the record with which a nested instance continues. The outer record keeps its copy
+   * until the instance ends.
    */
-  static EffectRecord back(EffectRecord outer, RunPlace place, boolean anew) {
+  static EffectRecord forRetry(EffectRecord outer, RunPlace place) {
     EndedRun earlier = outer.ended().get(place);
-    if (earlier == null) {
-      return outer.newInside(place);
-    }
-    EffectRecord record = earlier.record().at(place).withCause(null).handled(false);
-    return anew ? ofEarlierRun(record) : record;
+    return earlier == null
+        ? outer.newInside(place)
+        : earlier.record().at(place).withCause(null).handled(false);
+  }
+
+  /** Returns the record with which a nested instance starts from its beginning. */
+  static EffectRecord forNewRun(EffectRecord outer, RunPlace place) {
+    return outer.ended().get(place) == null
+        ? outer.newInside(place)
+        : ofEarlierRun(forRetry(outer, place));
   }
 
   /** Returns a record whose steps run again from their beginning. */

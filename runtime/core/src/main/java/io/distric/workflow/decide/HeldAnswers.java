@@ -36,10 +36,10 @@ final class HeldAnswers {
    * @param anew the steps that run again although they may have finished
    */
   static InstanceState dropped(Decision decision, InstanceState failed, BitSet anew) {
-    if (failed.signals.isEmpty() || !decision.context.has(EngineFeature.APPROVED_VALUES)) {
+    if (failed.signals.isEmpty() || !decision.has(EngineFeature.APPROVED_VALUES)) {
       return failed;
     }
-    ChildPlans children = new InstanceDraft(decision, failed).scope();
+    ChildPlans children = decision.context().definitions().childrenOf(failed.header.fields);
     WorkflowPlan plan = failed.header.plan;
     SortedMap<String, PlanNode.Wait> repeated = new TreeMap<>();
     anew.stream().forEach(it -> repeated.putAll(approvals(plan, plan.node(it), children)));
@@ -54,14 +54,13 @@ final class HeldAnswers {
 
   /** Adds an event for each answer that a retry has dropped. */
   static void report(Decision decision, InstanceState failed, InstanceState retried) {
-    if (!decision.context.has(EngineFeature.UNUSED_SIGNALS)) {
+    if (!decision.has(EngineFeature.UNUSED_SIGNALS)) {
       return;
     }
     String reason = "a retry repeats the approval that it answers";
     for (Signal signal : failed.signals) {
       if (!retried.signals.contains(signal)) {
-        decision.events.add(
-            UnusedSignals.event(failed.header, signal, decision.context.now(), reason));
+        decision.events.add(UnusedSignals.event(failed.header, signal, decision.now(), reason));
       }
     }
   }
@@ -73,10 +72,10 @@ final class HeldAnswers {
       @Nullable TaskState task,
       ChildPlans children,
       Map<String, PlanNode.Wait> repeated) {
-    if (task == null || Resets.isFinished(node, task)) {
+    if (task == null || task.isFinished(node)) {
       return;
     }
-    WorkflowPlan inner = StepSet.innerPlan(node, children);
+    WorkflowPlan inner = node.innerPlan(children);
     NestedRuns runs = task.runs();
     if (inner == null || runs == null) {
       if (task.startedAt() != 0) {
@@ -133,7 +132,7 @@ final class HeldAnswers {
     if (node.work() instanceof PlanNode.Wait wait && wait.rule().isApproval()) {
       found.put(Protection.key(plan.workflow, node.id()), wait);
     }
-    WorkflowPlan inner = StepSet.innerPlan(node, children);
+    WorkflowPlan inner = node.innerPlan(children);
     if (inner != null && (inner.body != null || visited.add(inner.workflow))) {
       Arrays.stream(inner.nodes).forEach(it -> addApprovals(inner, it, children, visited, found));
     }
@@ -143,6 +142,6 @@ final class HeldAnswers {
   static boolean answers(Signal signal, PlanNode.Wait approval) {
     List<String> roles = approval.rule().roles();
     return approval.signals().contains(signal.name())
-        && (roles.isEmpty() || Guards.hasRole(roles, signal.requester()));
+        && (roles.isEmpty() || Senders.hasRole(roles, signal.requester()));
   }
 }

@@ -1,6 +1,7 @@
 package io.distric.workflow.decide;
 
 import io.distric.command.KeyText;
+import io.distric.command.TaggedFields;
 import io.distric.dsl.compile.CompiledExpression;
 import io.distric.dsl.expand.TaskSettings;
 import io.distric.dsl.value.Scope;
@@ -10,10 +11,14 @@ import io.distric.workflow.plan.Mix;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.plan.UrlTemplate;
 import io.distric.workflow.plan.WorkflowLanguage;
+import io.distric.workflow.plan.WorkflowPlan;
 import io.distric.workflow.state.CountedEffects;
 import io.distric.workflow.state.Effect;
 import io.distric.workflow.state.EffectRecord;
 import io.distric.workflow.state.InstanceHeader;
+import io.distric.workflow.state.InstanceState;
+import io.distric.workflow.state.KeyHistory;
+import io.distric.workflow.state.Phase;
 import io.distric.workflow.state.Request;
 import io.distric.workflow.state.TaskState;
 import io.distric.workflow.state.Undo;
@@ -45,7 +50,9 @@ final class IdempotencyKeys {
 
   /** Returns the key that a task sets itself, or null. */
   static @Nullable String own(InstanceDraft instance, PlanNode node) {
-    return node.task().idempotencyKey() == null ? null : own(node, instance.scope(node));
+    return node.task().idempotencyKey() == null
+        ? null
+        : own(node, UndoValues.scope(instance, node));
   }
 
   static @Nullable String own(PlanNode node, Scope scope) {
@@ -55,7 +62,7 @@ final class IdempotencyKeys {
 
   /** Returns the hash of the parts of an input that decide about its effect. */
   static long body(InstanceDraft instance, PlanNode node, byte[] input) {
-    WorkflowLanguage language = instance.context.language();
+    WorkflowLanguage language = instance.context().language();
     byte[] json =
         UrlTemplate.isHttp(node.task().type())
             ? language.print(withoutHeaders(language.parse(input)))
@@ -91,12 +98,25 @@ final class IdempotencyKeys {
       }
     }
     String suffix =
-        (LegacyKeys.mayRepeatOnFailure(instance) ? UPGRADED : "")
+        (mayRepeatOnFailure(instance) ? UPGRADED : "")
             + (superseded == 0 ? "" : ":again" + superseded);
     if (used.contains(suffix) || counted.changed() || differsFromFirstRun(instance, node)) {
       suffix += ":" + Long.toHexString(ownKey == null ? body : Mix.mix(body, ownKey));
     }
     return new Request(ownKey == null ? key(instance, node, suffix) : ownKey, suffix, body);
+  }
+
+  /**
+   * Returns whether the steps that start now are in an {@code on_failure} that may have run before
+   * an upgrade.
+   */
+  static boolean mayRepeatOnFailure(InstanceDraft instance) {
+    return instance.header().fields.text(TaggedFields.Field.FAILED_BEFORE) != null
+        && isInOnFailure(instance);
+  }
+
+  static boolean isInOnFailure(InstanceDraft instance) {
+    return instance.lineage().instances().stream().anyMatch(each -> each.phase == Phase.ON_FAILURE);
   }
 
   /** Returns the request of an undo task for an effect: its last one, or a new one. */
@@ -111,7 +131,7 @@ final class IdempotencyKeys {
   }
 
   private static String key(InstanceDraft instance, PlanNode node, String suffix) {
-    InstanceHeader header = instance.header;
+    InstanceHeader header = instance.header();
     if (header.idempotencyKey != null) {
       return header.idempotencyKey + ":" + node.id() + suffix;
     }
@@ -135,15 +155,15 @@ final class IdempotencyKeys {
    * computed again, see {@link InstanceScope#first}.
    */
   private static boolean differsFromFirstRun(InstanceDraft instance, PlanNode node) {
-    return instance.header.nesting != null
-        && instance.header.history.hasChanges()
+    return instance.header().nesting != null
+        && instance.header().history.hasChanges()
         && !effect(instance, node.task(), instance.scope())
-            .equals(effect(instance, node.task(), InstanceScope.first(instance)));
+            .equals(effect(instance, node.task(), firstRun(instance)));
   }
 
   /** Returns the parts of the input of a task that decide about its effect. */
   static Value effect(InstanceDraft instance, PlanNode.RunTask task, Scope scope) {
-    Value input = instance.context.language().parse(task.input().bind(scope));
+    Value input = instance.context().language().parse(task.input().bind(scope));
     return UrlTemplate.isHttp(task.type()) ? withoutHeaders(input) : input;
   }
 
@@ -158,12 +178,16 @@ final class IdempotencyKeys {
   }
 
   static String hash(InstanceDraft instance, Value value) {
-    byte[] json = instance.context.language().print(value);
+    byte[] json = instance.context().language().print(value);
     return Long.toHexString(new JsonHash().of(json, 0, json.length));
   }
 
-  /** Returns whether a step has another effect than in the first run, and so another result. */
-  static boolean hasChanged(InstanceDraft instance, PlanNode node, Scope first) {
+  /** Returns the variables as they were before a retry ran steps again. */
+  static Scope firstRun(InstanceDraft instance) {
+    return InstanceScope.first(instance, IdempotencyKeys::hasChanged);
+  }
+
+  private static boolean hasChanged(InstanceDraft instance, PlanNode node, Scope first) {
     Scope now = instance.scope();
     return switch (node.work()) {
       case PlanNode.RunTask _ -> instance.rules().hasOtherKey(instance, node, first);
@@ -182,32 +206,37 @@ final class IdempotencyKeys {
   }
 
   /**
-   * Returns the beginning of the keys in a nested instance. It does not contain the id of that
-   * instance, because a retry can create another one.
-   */
-  static String ofNested(InstanceDraft outer, int ordinal, String label) {
-    String key = outer.header.idempotencyKey;
-    return (key == null ? outer.id() : key) + ":" + outer.plan.node(ordinal).id() + ":" + label;
-  }
-
-  /**
    * Returns {@link KeyHistory#first} for a retry.
    *
    * @param anew the steps that run again, also if they have finished
    */
   static SortedMap<String, byte[]> firstResults(InstanceDraft failed, BitSet anew) {
-    SortedMap<String, byte[]> first = new TreeMap<>(failed.header.history.first());
-    for (String id : failed.plan.stepIds()) {
-      PlanNode node = failed.plan.named(id);
+    SortedMap<String, byte[]> first = new TreeMap<>(failed.header().history.first());
+    for (String id : failed.plan().stepIds()) {
+      PlanNode node = failed.plan().named(id);
       TaskState task =
-          node == null || !anew.get(node.ordinal()) ? null : failed.tasks[node.ordinal()];
+          node == null || !anew.get(node.ordinal()) ? null : failed.find(node.ordinal());
       if (node != null
           && task != null
-          && Resets.isFinished(node, task)
+          && task.isFinished(node)
           && failed.scope().lookup(id) instanceof Value.Fields step) {
-        first.putIfAbsent(id, failed.context.language().print(step));
+        first.putIfAbsent(id, failed.context().language().print(step));
       }
     }
     return first;
+  }
+
+  /** Returns whether another task can get the id of a task that has started. */
+  static boolean reusesIds(InstanceState instance, WorkflowPlan plan) {
+    for (PlanNode old : instance.header.plan.nodes) {
+      TaskState task = instance.tasks[old.ordinal()];
+      if (task != null && task.attempt() > 0) {
+        PlanNode node = plan.counterpart(old);
+        if (node == null || node.ordinal() != old.ordinal()) {
+          return true;
+        }
+      }
+    }
+    return false;
   }
 }

@@ -9,9 +9,15 @@ import io.distric.command.ViolationText;
 import io.distric.dsl.ast.Options;
 import io.distric.dsl.match.Violation;
 import io.distric.dsl.match.message.Violations;
+import io.distric.dsl.value.Value;
 import io.distric.workflow.plan.WorkflowPlan;
 import io.distric.workflow.state.InstanceHeader;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -83,17 +89,16 @@ final class InputChecks {
   }
 
   /** Returns why an instance must not run its steps, or null if it can. */
-  static Event.@Nullable Failure refusal(InstanceDraft instance) {
-    if (!instance.context.has(EngineFeature.STRICT_INPUT)
+  static Event.@Nullable Failure refusal(EntryContext context, InstanceHeader instance) {
+    if (!context.has(EngineFeature.STRICT_INPUT)
         || !instance.plan.defaults.isSet(Options.STRICT_INPUT)
-        || !isFlagged(instance.header)) {
+        || !isFlagged(instance)) {
       return null;
     }
     // The stored violations can be those of the version from which the instance has moved.
     String faults =
         Stream.concat(
-                violations(instance.context, instance.plan, instance.header.input).stream(),
-                labelFaults(instance.header))
+                violations(context, instance.plan, instance.input).stream(), labelFaults(instance))
             .map(it -> shortened(it.pointer()) + " " + shortened(withoutValue(it.reason())))
             .collect(Collectors.joining("; "));
     return faults.isEmpty()
@@ -105,5 +110,19 @@ final class InputChecks {
 
   private static String shortened(String text) {
     return Failures.shortened(text, CHARACTERS_MAX);
+  }
+
+  /** Returns the names of the fields in which two objects differ. */
+  static SortedSet<String> differences(Value before, Value after) {
+    Map<String, Value> old = fields(before);
+    Map<String, Value> now = fields(after);
+    SortedSet<String> names = new TreeSet<>(old.keySet());
+    names.addAll(now.keySet());
+    names.removeIf(name -> Objects.equals(old.get(name), now.get(name)));
+    return names;
+  }
+
+  private static Map<String, Value> fields(Value value) {
+    return value instanceof Value.Fields(var fields) ? fields : Collections.emptyMap();
   }
 }

@@ -45,7 +45,7 @@ final class InsertedSteps {
 
   private boolean isReached(PlanNode node, TaskState task) {
     NestedRuns runs = task.runs();
-    return (running ? task.stage() != Stage.RESET : Resets.isFinished(node, task))
+    return (running ? task.stage() != Stage.RESET : task.isFinished(node))
         || (runs != null && runs.results().size() > 0);
   }
 
@@ -137,7 +137,7 @@ final class InsertedSteps {
    */
   @Nullable String brokenOrder(WorkflowPlan old) {
     for (PlanNode node : plan.nodes) {
-      PlanNode before = node.part() == part ? Moves.find(old, node) : null;
+      PlanNode before = node.part() == part ? old.counterpart(node) : null;
       if (before == null || hasEnded(node)) {
         continue;
       }
@@ -164,7 +164,7 @@ final class InsertedSteps {
 
   private boolean hasEnded(PlanNode node) {
     TaskState task = steps.tasks[node.ordinal()];
-    return task != null && (running ? task.stage().ended() : Resets.isFinished(node, task));
+    return task != null && (running ? task.stage().ended() : task.isFinished(node));
   }
 
   /** Returns a later step that has yet to start, but can start before this one ends; or null. */

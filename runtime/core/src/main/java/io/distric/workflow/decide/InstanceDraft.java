@@ -1,108 +1,80 @@
 package io.distric.workflow.decide;
 
-import io.distric.api.AttemptLogs;
 import io.distric.api.ConditionFault;
 import io.distric.api.Event;
 import io.distric.api.InstanceRecord;
-import io.distric.api.SentInputs;
 import io.distric.api.Status;
 import io.distric.command.EngineFeature;
-import io.distric.dsl.compile.CompiledExpression;
-import io.distric.dsl.value.Scope;
-import io.distric.dsl.value.Value;
+import io.distric.command.TaggedFields;
 import io.distric.workflow.plan.PlanNode;
-import io.distric.workflow.plan.PlanNode.Part;
 import io.distric.workflow.plan.WorkflowPlan;
 import io.distric.workflow.state.ApprovalHistory;
 import io.distric.workflow.state.AttemptHistory;
-import io.distric.workflow.state.Effect;
 import io.distric.workflow.state.EffectRecord;
 import io.distric.workflow.state.InstanceHeader;
-import io.distric.workflow.state.InstanceRecords;
 import io.distric.workflow.state.InstanceState;
-import io.distric.workflow.state.InstanceState.Phase;
 import io.distric.workflow.state.Lineage;
-import io.distric.workflow.state.Nesting;
-import io.distric.workflow.state.Request;
+import io.distric.workflow.state.NestedRuns;
+import io.distric.workflow.state.Phase;
+import io.distric.workflow.state.Phase.Transition;
 import io.distric.workflow.state.Signal;
-import io.distric.workflow.state.StoppedRun;
 import io.distric.workflow.state.TaskState;
-import io.distric.workflow.state.WorkerRef;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A mutable copy of an instance. {@link DecisionApplier} writes it back to the state. */
+/**
+ * An instance while a {@link Decision} changes it. Each change has a method that names it; those of
+ * single steps are in {@link StepDraft}. The draft only records changes: its callers decide on
+ * them.
+ */
 final class InstanceDraft {
 
   /** An empty JSON object. */
+  @SuppressWarnings("MutablePublicArray") // never changed, like all JSON of an instance
   static final byte[] NOTHING = {'{', '}'};
 
-  final Decision decision;
-  final WorkflowPlan plan;
-  final EntryContext context;
-
-  /** Changes only by {@link LegacyKeys#beforeOnFailure}. */
-  InstanceHeader header;
-
-  /** The current state of the instance, or null if the instance is new. */
-  final @Nullable InstanceState before;
-
-  final @Nullable TaskState[] tasks;
-  Phase phase = Phase.MAIN;
-  boolean compensating;
-  Event.@Nullable Failure error;
-  int failedTask = -1;
-
-  /** Number of ended tasks, and so the {@link TaskState#order} of the last one. */
-  int ended;
-
-  List<Signal> signals = List.of();
-  AttemptHistory attempts = AttemptHistory.NONE;
-
-  /** Null if the instance has started below {@link EngineFeature#EFFECT_RECORD}. */
-  @Nullable EffectRecord effects;
-
-  /** Whether the instance ends at once, before its tasks or their undo tasks have ended. */
-  boolean aborted;
-
-  // Only instances without a record use these three, see LegacyEnds.
-  boolean held;
-  boolean leavesEffects;
-  boolean released;
-
-  /** The record for the history, or null while the instance is open. */
-  @Nullable InstanceRecord finished;
-
+  private final Decision decision;
+  private final EntryContext context;
+  private final @Nullable InstanceState before;
+  private final @Nullable TaskState[] tasks;
+  private InstanceHeader header;
+  private Phase phase = Phase.MAIN;
+  private boolean compensating;
+  private Event.@Nullable Failure error;
+  private int failedTask = -1;
+  private int ended;
+  private List<Signal> signals = List.of();
+  private AttemptHistory attempts = AttemptHistory.NONE;
+  private @Nullable EffectRecord effects;
+  private boolean aborted;
+  private boolean recovering;
+  private @Nullable InstanceRecord finished;
+  private boolean gone;
   private @Nullable InstanceScope scope;
 
   InstanceDraft(Decision decision, InstanceHeader header) {
     this.decision = decision;
-    this.header = header;
-    this.plan = header.plan;
-    this.context = decision.context;
+    this.context = decision.context();
     this.before = null;
-    this.tasks = new TaskState[plan.nodes.length];
+    this.header = header;
+    this.tasks = new TaskState[header.plan.nodes.length];
     // A nested instance gets its record from the outer one.
     this.effects =
-        header.nesting == null && context.has(EngineFeature.EFFECT_RECORD)
-            ? EffectRecord.EMPTY
-            : null;
+        header.nesting == null && has(EngineFeature.EFFECT_RECORD) ? EffectRecord.EMPTY : null;
   }
 
-  InstanceDraft(Decision decision, InstanceState state) {
-    this(decision, state, state);
-  }
-
-  /** Creates a draft that begins with a state, which can differ from the current one. */
   InstanceDraft(Decision decision, InstanceState state, @Nullable InstanceState before) {
     this.decision = decision;
-    this.header = state.header;
-    this.plan = header.plan;
-    this.context = decision.context;
+    this.context = decision.context();
     this.before = before;
+    this.header = state.header;
     this.tasks = state.tasks.clone();
     this.phase = state.phase;
     this.compensating = state.compensating;
@@ -119,8 +91,96 @@ final class InstanceDraft {
         header, phase, compensating, error, failedTask, ended, tasks, signals, attempts, effects);
   }
 
+  // ---- the surroundings
+
+  Decision decision() {
+    return decision;
+  }
+
+  EntryContext context() {
+    return context;
+  }
+
+  boolean has(EngineFeature feature) {
+    return context.has(feature);
+  }
+
+  long now() {
+    return context.now();
+  }
+
   EffectRules rules() {
-    return EffectRules.of(effects);
+    return context.rules().of(effects);
+  }
+
+  /** Returns the stored state of the instance, or null if the instance is new. */
+  @Nullable InstanceState before() {
+    return before;
+  }
+
+  /** Returns this instance and the stored ones that contain it. */
+  Lineage lineage() {
+    return Lineage.of(toState(), decision.instances::get);
+  }
+
+  /** Returns whether a pause keeps the instance from beginning its next steps. */
+  boolean isPaused() {
+    return context.pauses().isInUse()
+        && context.pauses().stopping(header, decision.instances) != null;
+  }
+
+  /** Returns the variables of its expressions. */
+  InstanceScope scope() {
+    if (scope == null) {
+      scope = new InstanceScope(this, null);
+    }
+    return scope;
+  }
+
+  // ---- the content; InstanceState explains it
+
+  UUID id() {
+    return header.id();
+  }
+
+  InstanceHeader header() {
+    return header;
+  }
+
+  WorkflowPlan plan() {
+    return header.plan;
+  }
+
+  PlanNode node(int ordinal) {
+    return header.plan.node(ordinal);
+  }
+
+  Phase phase() {
+    return phase;
+  }
+
+  boolean isCompensating() {
+    return compensating;
+  }
+
+  Event.@Nullable Failure error() {
+    return error;
+  }
+
+  int failedTask() {
+    return failedTask;
+  }
+
+  List<Signal> signals() {
+    return signals;
+  }
+
+  AttemptHistory attempts() {
+    return attempts;
+  }
+
+  @Nullable EffectRecord effects() {
+    return effects;
   }
 
   /** Returns the record of an instance that has one. */
@@ -128,29 +188,203 @@ final class InstanceDraft {
     return Objects.requireNonNull(effects, "the instance has no record of its effects");
   }
 
-  InstanceScope scope() {
-    InstanceScope known = scope;
-    if (known == null) {
-      known = new InstanceScope(this);
-      scope = known;
-    }
-    return known;
+  /** Returns whether the instance ends at once, before its tasks or their undo tasks have ended. */
+  boolean isAborted() {
+    return aborted;
   }
 
-  /** Returns the variables of a task. An undo task has those of the effect that it undoes. */
-  Scope scope(PlanNode task) {
-    Effect undone =
-        effects != null && task.part() == Part.UNDO ? effects.lastUndone(task.id()) : null;
-    return undone == null ? scope() : UndoValues.scope(this, undone);
+  /** Returns what the history gets of the instance, or null if it has not ended. */
+  @Nullable InstanceRecord finished() {
+    return finished;
   }
 
-  /** Drops the values that the scope has read, because a step that had ended runs again. */
-  void forgetScope() {
+  /** Returns whether the instance must be removed from the state. */
+  boolean isGone() {
+    return gone;
+  }
+
+  // ---- the steps
+
+  /** Returns a step, in order to change it. */
+  StepDraft step(int ordinal) {
+    return new StepDraft(this, ordinal);
+  }
+
+  StepDraft step(PlanNode node) {
+    return step(node.ordinal());
+  }
+
+  /** Returns the states of all steps, in the order of the plan. */
+  List<@Nullable TaskState> tasks() {
+    return Collections.unmodifiableList(Arrays.asList(tasks));
+  }
+
+  /** Returns the state of a step, or null if it has none yet. */
+  @Nullable TaskState find(int ordinal) {
+    return tasks[ordinal];
+  }
+
+  /** Returns the state of a step that has one. */
+  TaskState task(int ordinal) {
+    return Objects.requireNonNull(tasks[ordinal], "the step has no state yet");
+  }
+
+  /** Returns the progress of a step that has nested instances. */
+  NestedRuns runs(int ordinal) {
+    return Objects.requireNonNull(task(ordinal).runs(), "the step has no nested instances");
+  }
+
+  boolean isIn(int ordinal, TaskState.Stage stage) {
+    TaskState task = tasks[ordinal];
+    return task != null && task.stage() == stage;
+  }
+
+  /** Returns whether a step has started or was skipped. */
+  boolean begun(int ordinal) {
+    return tasks[ordinal] != null && !isIn(ordinal, TaskState.Stage.RESET);
+  }
+
+  boolean ended(int ordinal) {
+    TaskState task = tasks[ordinal];
+    return task != null && task.stage().ended();
+  }
+
+  int endedSteps() {
+    return ended;
+  }
+
+  void put(int ordinal, @Nullable TaskState task) {
+    tasks[ordinal] = task;
+  }
+
+  /** Returns the {@link TaskState#order} of a step that ends now. */
+  int nextOrder() {
+    return ++ended;
+  }
+
+  /** Drops the order and the values of a step that had ended, and runs again. */
+  void forgetEnd() {
+    ended = TaskState.renumber(tasks);
     scope = null;
   }
 
-  boolean isTrue(CompiledExpression condition) {
-    return condition.evaluate(scope()).equals(Value.Bool.TRUE);
+  // ---- the transitions
+
+  /** Changes the phase. Only tests check the old one: an exception would change old decisions. */
+  void take(Transition transition) {
+    assert recovering || transition.leaves(phase) : transition + " in the phase " + phase;
+    phase = transition.target();
+  }
+
+  /** Begins to handle an exception, which can fail the instance in any phase. */
+  void recover() {
+    recovering = true;
+  }
+
+  /**
+   * Sets the failure or cancellation because of which the instance ends.
+   *
+   * @param ordinal the step that has failed, or -1
+   */
+  void fail(Event.Failure cause, int ordinal) {
+    error = cause;
+    failedTask = ordinal;
+  }
+
+  /** Replaces the failure by one that says more. The failed step stays. */
+  void restateFailure(Event.Failure cause) {
+    error = cause;
+  }
+
+  /** Lets the instance go on as if it had not failed. */
+  void forgetFailure() {
+    error = null;
+    compensating = false;
+  }
+
+  /** Gives the instance the status {@code compensating}. It ends as {@code compensated} then. */
+  void beginCompensating(Event.@Nullable Failure cause) {
+    if (!compensating) {
+      compensating = true;
+      publish(Status.COMPENSATING, null, cause);
+    }
+  }
+
+  /** Takes that status back, because some effects remain. */
+  void stopCompensating() {
+    compensating = false;
+  }
+
+  /**
+   * Lets the instance end at once. In {@code on_failure}, its tasks and undos have already ended.
+   */
+  void abort() {
+    aborted = phase != Phase.ON_FAILURE;
+  }
+
+  /** Ends the instance, and gives the history a record of it. */
+  void end(InstanceRecord record) {
+    finished = record;
+    gone = true;
+  }
+
+  /** Adds something to the record of an instance that has ended. */
+  void amendEnd(UnaryOperator<InstanceRecord> addition) {
+    finished = addition.apply(Objects.requireNonNull(finished));
+  }
+
+  /** Keeps an instance in the state although it has ended. */
+  void hold() {
+    take(Transition.HOLD);
+    gone = false;
+  }
+
+  /** Removes a held instance from the state. */
+  void release() {
+    gone = true;
+  }
+
+  /** Keeps the next version of the record of its effects. */
+  void keep(EffectRecord record) {
+    effects = record;
+  }
+
+  /** Keeps the next version of what the instance remembers about attempts and answers. */
+  void keep(AttemptHistory history) {
+    attempts = history;
+  }
+
+  /** Replaces what an outermost instance remembers about its approvals. */
+  void keep(ApprovalHistory approvals) {
+    attempts = attempts.with(approvals);
+  }
+
+  /** Adds faults of conditions. */
+  void keep(List<ConditionFault> faults) {
+    attempts = faults.isEmpty() ? attempts : attempts.withFaults(faults);
+  }
+
+  /** Keeps a signal until a step waits for it. */
+  void keep(Signal signal) {
+    signals = Stream.concat(signals.stream(), Stream.of(signal)).toList();
+  }
+
+  /** Removes a kept signal, because a step takes it. */
+  void use(Signal signal) {
+    List<Signal> rest = new ArrayList<>(signals);
+    rest.remove(signal);
+    signals = List.copyOf(rest);
+  }
+
+  /** Sets a field without a value in the header. */
+  void mark(TaggedFields.Field field) {
+    header = header.with(header.deadline, header.fields.with(field, ""));
+  }
+
+  // ---- what the decision gets
+
+  void follow(FollowUp followUp) {
+    decision.followUps.add(followUp);
   }
 
   /** Counts a computed value that the instance stores or publishes, see {@link Growth#keep}. */
@@ -159,277 +393,15 @@ final class InstanceDraft {
     return json;
   }
 
-  /** Returns whether the instance undoes its tasks if it fails or is cancelled now. */
-  boolean compensates() {
-    return header.compensates() || Blocks.isUndone(this);
+  /** Adds an event such as {@code instance.started}. */
+  void publish(Status status) {
+    publish(status, null, null);
   }
 
-  /** Returns whether a step has started or was skipped. */
-  boolean begun(int ordinal) {
-    TaskState task = tasks[ordinal];
-    return task != null && task.stage() != TaskState.Stage.RESET;
-  }
-
-  boolean ended(int ordinal) {
-    TaskState task = tasks[ordinal];
-    return task != null && task.stage().ended();
-  }
-
-  /** Returns the state of a task that has one. */
-  TaskState task(int ordinal) {
-    TaskState task = tasks[ordinal];
-    if (task == null) {
-      throw new IllegalStateException("internal error: task " + ordinal + " has no state yet");
+  /** Adds an event about the instance. The bodies of loops have only events about their tasks. */
+  void publish(Status status, byte @Nullable [] output, Event.@Nullable Failure cause) {
+    if (plan().body == null && !Causes.onlyPassesOn(this)) {
+      decision.events.add(header.event(now(), status, output, cause));
     }
-    return task;
-  }
-
-  /** Fixes the value of {@code clock()} for a step, unless an earlier run has done so. */
-  void noteClock(PlanNode node, long time) {
-    if (node.readsClock() && effects != null) {
-      effects = effects.withClock(node.id(), time);
-    }
-  }
-
-  /** Starts a step that the engine ends itself, in a follow-up. */
-  void awaitFollowUp(PlanNode node, FollowUp end) {
-    tasks[node.ordinal()] = TaskState.paused(context.now(), Long.MAX_VALUE);
-    emit(node.ordinal(), Status.PENDING, null, null);
-    decision.followUps.add(end);
-  }
-
-  void ready(int ordinal) {
-    TaskState before = tasks[ordinal];
-    TaskState ready = TaskState.ready(before, decision.takePosition());
-    PlanNode node = plan.node(ordinal);
-    if (node.task().references().connections().size() > 1
-        && context.has(EngineFeature.CONNECTION_LIMITS)) {
-      ready = ready.withConnection(TaskInputs.connection(this, node));
-    }
-    // Only a step that an operator retries has an earliest start.
-    long earliest = before != null && before.stage() == TaskState.Stage.RESET ? before.mark() : 0;
-    tasks[ordinal] = earliest > context.now() ? ready.delayed(earliest) : ready;
-    TaskInputs.checkUrl(this, ordinal);
-    TimeOptions.check(this, ordinal);
-  }
-
-  void skip(int ordinal, Event.@Nullable Failure cause) {
-    TaskState earlier = tasks[ordinal];
-    TaskState skipped = TaskState.skipped(++ended, context.now(), cause);
-    boolean counts = context.has(EngineFeature.ATTEMPTS_AFTER_SKIP);
-    tasks[ordinal] = earlier != null && counts ? skipped.withAttempts(earlier.attempt()) : skipped;
-  }
-
-  void choose(int ordinal, int branch, byte @Nullable [] result) {
-    tasks[ordinal] = TaskState.chosen(++ended, branch, context.now(), result);
-  }
-
-  void complete(int ordinal, byte[] result) {
-    tasks[ordinal] = task(ordinal).completed(++ended, context.now(), result);
-    Requests.ended(this, plan.node(ordinal), Request.End.RESULT);
-    emit(ordinal, Status.COMPLETED, result, null);
-  }
-
-  void fail(int ordinal, Event.Failure cause) {
-    stopNested(ordinal);
-    tasks[ordinal] = task(ordinal).failed(++ended, context.now(), cause);
-    emit(ordinal, Status.FAILED, null, cause);
-    PlanNode node = plan.node(ordinal);
-    if (node.work() instanceof PlanNode.Wait
-        && node.optional()
-        && cause.code().equals(Attempts.TIMEOUT)
-        && context.has(EngineFeature.TIMED_OUT_EVENTS)
-        && decision.events.getLast() instanceof Event.TaskChanged failed) {
-      decision.events.add(new Event.WaitTimedOut(failed));
-    }
-  }
-
-  /**
-   * Fails a step that cannot start. The earlier attempts of a task have ended, so the event names
-   * no attempt and no worker. The state keeps their number, from which later attempts count on.
-   */
-  void failBeforeAttempt(int ordinal, Event.Failure cause) {
-    TaskState task = task(ordinal);
-    if (task.attempt() == 0 || !context.has(EngineFeature.EFFECT_RECORD)) {
-      fail(ordinal, cause);
-      return;
-    }
-    tasks[ordinal] = TaskState.NEW;
-    fail(ordinal, cause);
-    tasks[ordinal] = task.failed(ended, context.now(), cause);
-  }
-
-  /** Stores whether the attempt that just ended without a result may have had an effect. */
-  void mayHaveTakenEffect(int ordinal, boolean may) {
-    if (context.has(EngineFeature.UNDO_OF_UNKNOWN_EFFECTS)) {
-      tasks[ordinal] = task(ordinal).mayHaveTakenEffect(may);
-    }
-  }
-
-  /** Keeps the last attempt of a task for operators, before the next one begins. */
-  void keepAttempt(int ordinal, Event.Failure cause) {
-    if (context.has(EngineFeature.PAST_ATTEMPTS)) {
-      attempts = attempts.withPast(plan.node(ordinal).id(), task(ordinal), context.now(), cause);
-    }
-  }
-
-  /** Keeps the lines that an attempt has logged. */
-  void keep(AttemptLogs.Entry log) {
-    attempts = attempts.withLog(log);
-  }
-
-  /** Replaces what an outermost instance remembers about its approvals. */
-  void keep(ApprovalHistory approvals) {
-    attempts = attempts.with(approvals);
-  }
-
-  /** Replaces the stored inputs of tasks, see {@link SentValues}. */
-  void keep(SentInputs inputs) {
-    attempts = inputs.isEmpty() && attempts.inputs().isEmpty() ? attempts : attempts.with(inputs);
-  }
-
-  /** Adds faults of conditions, see {@link ConditionChecks}. */
-  void keep(List<ConditionFault> faults) {
-    attempts = faults.isEmpty() ? attempts : attempts.withFaults(faults);
-  }
-
-  SentInputs sentInputs() {
-    return attempts.inputs();
-  }
-
-  /** Cancels a task, and interrupts it if it is running. */
-  void cancel(int ordinal) {
-    TaskState task = tasks[ordinal];
-    if (task != null && task.stage() == TaskState.Stage.RUNNING) {
-      interrupt(ordinal);
-    }
-    stopNested(ordinal);
-    tasks[ordinal] = TaskState.cancelled(task, ++ended, context.now());
-  }
-
-  private void stopNested(int ordinal) {
-    TaskState task = tasks[ordinal];
-    if (task != null && task.stage() == TaskState.Stage.NESTED) {
-      NestedSteps.cancelOpen(this, ordinal, true);
-    }
-  }
-
-  /** Tells the worker to stop the current attempt. */
-  void interrupt(int ordinal) {
-    decision.cancellations.add(header.taskId(ordinal));
-  }
-
-  /** Adds an event about a task, such as {@code task.completed}. */
-  void emit(int ordinal, Status status, byte @Nullable [] result, Event.@Nullable Failure cause) {
-    TaskState task = task(ordinal);
-    WorkerRef worker = task.worker();
-    decision.events.add(
-        new Event.TaskChanged(
-            context.now(),
-            header.workflowInstance(),
-            plan.workflow,
-            header.messageId,
-            header.taskId(ordinal),
-            header.stepPrefix() + plan.node(ordinal).id(),
-            status,
-            task.attempt(),
-            worker == null ? null : worker.worker(),
-            result,
-            cause,
-            header.fieldsWithRetention()));
-  }
-
-  /**
-   * Adds an event about the instance, such as {@code instance.completed}. The bodies of loops have
-   * only events about their tasks.
-   */
-  void emit(Status status, byte @Nullable [] output, Event.@Nullable Failure cause) {
-    if (plan.body != null || Undos.onlyPassesOn(this)) {
-      return;
-    }
-    decision.events.add(
-        new Event.InstanceChanged(
-            context.now(),
-            header.id(),
-            plan.workflow,
-            plan.version,
-            header.messageId,
-            header.ruleId,
-            status,
-            output,
-            cause,
-            header.fieldsWithRetention()));
-  }
-
-  /** Ends the instance and adds it to the history. */
-  void finish(Status status, byte @Nullable [] output) {
-    Starts.startNext(this);
-    finished =
-        InstanceRecords.of(new Lineage(List.of(toState())), status, output, context.now(), null);
-    finished = SentValues.atEnd(this).addTo(finished);
-    finished = StateScope.addTo(finished, this);
-    emit(status, output, status == Status.COMPLETED ? null : error);
-    rules().end(this, status, output);
-  }
-
-  /**
-   * Returns what the outer instance learns of the end of this one.
-   *
-   * @param stopped the state that its step keeps, or null
-   */
-  FollowUp.Ended report(
-      Nesting nesting, Status status, byte @Nullable [] output, @Nullable StoppedRun stopped) {
-    WorkflowPlan.Body body = plan.body;
-    CompiledExpression until = status == Status.COMPLETED && body != null ? body.until() : null;
-    // Steps after a wait read the steps of its block, however it has ended.
-    boolean readable = !aborted && (isBlock() || Finishes.isLastRound(this));
-    return new FollowUp.Ended(
-        nesting.outer(),
-        nesting.ordinal(),
-        nesting.number(),
-        header.id(),
-        status,
-        readable ? LoopResults.ofBody(this) : Objects.requireNonNullElse(output, NOTHING),
-        until != null && isTrue(until),
-        until == null && !readable ? null : LastRound.steps(this),
-        status == Status.COMPLETED ? null : error,
-        stopped,
-        body == null ? List.of() : attempts.faults());
-  }
-
-  /** Returns the state of its steps, in the form in which an outer instance keeps it. */
-  StoppedRun stopped(Event.Failure cause, Event.@Nullable Failure undoFailure, int flags) {
-    List<StoppedRun.Step> steps = new ArrayList<>();
-    for (PlanNode node : plan.nodes) {
-      steps.add(new StoppedRun.Step(StoppedRun.name(plan, node), tasks[node.ordinal()]));
-    }
-    AttemptHistory history = attempts.with(SentValues.ofStopped(this));
-    return new StoppedRun(id(), List.copyOf(steps), signals, history, cause, undoFailure, flags);
-  }
-
-  /** Returns whether the instance runs the steps of a {@code while}. */
-  boolean isBlock() {
-    Nesting nesting = header.nesting;
-    InstanceState outer =
-        nesting == null || !nesting.inBlock() ? null : decision.instances.get(nesting.outer());
-    return nesting != null
-        && outer != null
-        && outer.header.plan.node(nesting.ordinal()).work() instanceof PlanNode.Block;
-  }
-
-  /** Returns whether the instance must be removed from the state. */
-  boolean isGone() {
-    return released || (finished != null && !held);
-  }
-
-  /** Keeps a signal until a step waits for it. */
-  void keep(Signal signal) {
-    List<Signal> more = new ArrayList<>(signals);
-    more.add(signal);
-    signals = List.copyOf(more);
-  }
-
-  UUID id() {
-    return header.id();
   }
 }

@@ -1,16 +1,15 @@
 package io.distric.workflow.decide;
 
 import io.distric.api.Event;
-import io.distric.command.ChildWorkflows;
 import io.distric.command.EngineFeature;
 import io.distric.command.Starter;
+import io.distric.dsl.compile.CompiledExpression;
 import io.distric.dsl.value.Scope;
 import io.distric.dsl.value.Value;
 import io.distric.workflow.plan.ChildPlans;
 import io.distric.workflow.plan.ClockCalls;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.plan.WorkflowPlan;
-import io.distric.workflow.state.DefinitionTable;
 import io.distric.workflow.state.InstanceState;
 import io.distric.workflow.state.NestedRuns;
 import io.distric.workflow.state.Nesting;
@@ -47,26 +46,28 @@ final class InstanceScope implements Scope, ChildPlans {
   private final InstanceDraft draft;
   private final LinkedHashMap<String, Value> known = new LinkedHashMap<>();
 
-  /** Whether this scope has the values of the first run, see {@link #first}. */
-  private final boolean first;
+  /** Null unless this scope has the values of the first run, see {@link #first}. */
+  private final @Nullable Changes sinceFirstRun;
 
-  private @Nullable ChildWorkflows children;
+  private @Nullable ChildPlans children;
 
-  InstanceScope(InstanceDraft draft) {
-    this(draft, false);
+  /** Tells whether a step has another effect than in the first run, and so another result. */
+  @FunctionalInterface
+  interface Changes {
+    boolean hasChanged(InstanceDraft instance, PlanNode node, Scope first);
   }
 
-  private InstanceScope(InstanceDraft draft, boolean first) {
+  InstanceScope(InstanceDraft draft, @Nullable Changes sinceFirstRun) {
     this.draft = draft;
-    this.first = first;
+    this.sinceFirstRun = sinceFirstRun;
   }
 
   /**
    * Returns the variables as they were before a retry ran steps again. Nested instances do not keep
    * earlier results, so their steps that have another effect since then are missing.
    */
-  static InstanceScope first(InstanceDraft draft) {
-    return new InstanceScope(draft, true);
+  static InstanceScope first(InstanceDraft draft, Changes changes) {
+    return new InstanceScope(draft, changes);
   }
 
   /** Returns whether a name has the same value in all runs of an instance with this plan. */
@@ -81,6 +82,11 @@ final class InstanceScope implements Scope, ChildPlans {
     return name.equals(INPUT) || name.equals(INSTANCE);
   }
 
+  /** Evaluates a condition. */
+  boolean isTrue(CompiledExpression condition) {
+    return condition.evaluate(this).equals(Value.Bool.TRUE);
+  }
+
   @Override
   public Value lookup(String name) {
     Value value = known.get(name);
@@ -91,11 +97,11 @@ final class InstanceScope implements Scope, ChildPlans {
     if (timed != null) {
       return clock(timed);
     }
-    WorkflowPlan.Body body = draft.plan.body;
+    WorkflowPlan.Body body = draft.plan().body;
     if (body != null && name.equals(body.item())) {
       return keep(name, parse(element()));
     }
-    Value configuration = draft.plan.fixed.configuration();
+    Value configuration = draft.plan().fixed.configuration();
     if (configuration != null && name.equals(CONFIGURATION)) {
       return configuration;
     }
@@ -105,7 +111,7 @@ final class InstanceScope implements Scope, ChildPlans {
     }
     return switch (name) {
       case INPUT -> keep(name, parse(input()));
-      case MESSAGE -> keep(name, parse(draft.header.message));
+      case MESSAGE -> keep(name, parse(draft.header().message));
       case INSTANCE -> keep(name, instance());
       case ERROR -> error();
       case String other -> constantOrStep(other);
@@ -113,24 +119,24 @@ final class InstanceScope implements Scope, ChildPlans {
   }
 
   private Value clock(String step) {
-    Long time = draft.effects == null ? null : draft.effects.clocks().get(step);
-    return new Value.Time(Instant.ofEpochMilli(time == null ? draft.context.now() : time));
+    Long time = draft.effects() == null ? null : draft.effects().clocks().get(step);
+    return new Value.Time(Instant.ofEpochMilli(time == null ? draft.now() : time));
   }
 
   private Value constantOrStep(String name) {
-    Value constant = draft.plan.fixed.constants().get(name);
+    Value constant = draft.plan().fixed.constants().get(name);
     if (constant != null) {
       return constant;
     }
-    return first ? firstStep(name) : step(name);
+    return sinceFirstRun == null ? step(name) : firstStep(name, sinceFirstRun);
   }
 
   /** Returns whether a name in the body of a loop has its meaning from outside the loop. */
   private boolean isOutside(String name) {
     return switch (name) {
       case INPUT, MESSAGE, INSTANCE -> true;
-      case ERROR -> draft.error == null;
-      default -> draft.plan.named(name) == null;
+      case ERROR -> draft.error() == null;
+      default -> draft.plan().named(name) == null;
     };
   }
 
@@ -140,8 +146,8 @@ final class InstanceScope implements Scope, ChildPlans {
    */
   private Value outside(String name, InstanceScope outer) {
     Value value = outer.lookup(name);
-    Nesting nesting = draft.header.nesting;
-    PlanNode loop = outer.draft.plan.named(name);
+    Nesting nesting = draft.header().nesting;
+    PlanNode loop = outer.draft.plan().named(name);
     if (nesting == null
         || loop == null
         || FIXED.contains(name)
@@ -159,63 +165,56 @@ final class InstanceScope implements Scope, ChildPlans {
   }
 
   private @Nullable InstanceScope outer() {
-    Nesting nesting = draft.header.nesting;
-    InstanceState outer = nesting == null ? null : draft.decision.instances.get(nesting.outer());
-    return outer == null
-        ? null
-        : new InstanceScope(new InstanceDraft(draft.decision, outer), first);
+    Nesting nesting = draft.header().nesting;
+    InstanceState outer = nesting == null ? null : draft.decision().instances.get(nesting.outer());
+    return outer == null ? null : new InstanceScope(draft.decision().view(outer), sinceFirstRun);
   }
 
   private byte[] element() {
-    Nesting nesting = draft.header.nesting;
-    InstanceScope outer = first ? outer() : null;
+    Nesting nesting = draft.header().nesting;
+    InstanceScope outer = sinceFirstRun == null ? null : outer();
     byte[] earlier =
         nesting == null || outer == null
             ? null
-            : ElementLabels.firstElement(
-                NestedSteps.runs(outer.draft, nesting.ordinal()).labels().get(nesting.number()));
-    return earlier == null ? draft.header.input : earlier;
+            : outer.draft.runs(nesting.ordinal()).firstElement(nesting.number());
+    return earlier == null ? draft.header().input : earlier;
   }
 
   private byte[] input() {
-    Nesting nesting = draft.header.nesting;
-    InstanceScope outer = first ? outer() : null;
+    Nesting nesting = draft.header().nesting;
+    InstanceScope outer = sinceFirstRun == null ? null : outer();
     return nesting != null
             && outer != null
-            && outer.draft.plan.node(nesting.ordinal()).work() instanceof PlanNode.RunWorkflow child
-        ? child.input(draft.plan, outer, draft.context.language())
-        : draft.header.input;
+            && outer.draft.node(nesting.ordinal()).work() instanceof PlanNode.RunWorkflow child
+        ? child.input(draft.plan(), outer, draft.context().language())
+        : draft.header().input;
   }
 
-  private Value firstStep(String name) {
+  private Value firstStep(String name, Changes changes) {
     // This also keeps the value, which ends the recursion if a step reads itself.
     Value now = step(name);
-    PlanNode node = draft.plan.named(name);
+    PlanNode node = draft.plan().named(name);
     if (node == null || !draft.ended(node.ordinal())) {
       return now;
     }
-    if (draft.header.nesting != null) {
-      boolean changed = IdempotencyKeys.hasChanged(draft, node, this);
-      return changed ? keep(name, Value.Missing.MISSING) : now;
+    if (draft.header().nesting != null) {
+      return changes.hasChanged(draft, node, this) ? keep(name, Value.Missing.MISSING) : now;
     }
-    byte[] before = draft.header.history.first().get(name);
+    byte[] before = draft.header().history.first().get(name);
     return before == null ? now : keep(name, parse(before));
   }
 
   @Override
   public Value now() {
-    return new Value.Time(Instant.ofEpochMilli(draft.header.receivedAt));
+    return new Value.Time(Instant.ofEpochMilli(draft.header().receivedAt));
   }
 
   @Override
   public @Nullable WorkflowPlan child(String workflow) {
     if (children == null) {
-      children = ChildWorkflows.of(draft.header.fields);
+      children = draft.context().definitions().childrenOf(draft.header().fields);
     }
-    Long version = children.versions().get(workflow);
-    DefinitionTable.Use use =
-        version == null ? null : draft.context.definitions().get(workflow, version);
-    return use == null ? null : use.plan;
+    return children.child(workflow);
   }
 
   private Value keep(String name, Value value) {
@@ -224,40 +223,40 @@ final class InstanceScope implements Scope, ChildPlans {
   }
 
   private Value parse(byte @Nullable [] json) {
-    return json == null ? Value.Missing.MISSING : draft.context.language().parse(json);
+    return json == null ? Value.Missing.MISSING : draft.context().language().parse(json);
   }
 
   private Value instance() {
     LinkedHashMap<String, Value> fields = new LinkedHashMap<>();
     fields.put("id", new Value.Text(draft.id().toString()));
-    String starter = Starter.of(draft.header.fields);
-    if (starter != null && draft.context.has(EngineFeature.GUARDS)) {
+    String starter = Starter.of(draft.header().fields);
+    if (starter != null && draft.has(EngineFeature.GUARDS)) {
       fields.put("started_by", new Value.Text(starter));
     }
     return new Value.Fields(fields);
   }
 
   private Value error() {
-    Event.Failure failure = draft.error;
+    Event.Failure failure = draft.error();
     if (failure == null) {
       return Value.Missing.MISSING;
     }
     SequencedMap<String, Value> fields = failure(failure);
-    if (draft.failedTask >= 0) {
-      fields.put("task", new Value.Text(draft.plan.node(draft.failedTask).id()));
+    if (draft.failedTask() >= 0) {
+      fields.put("task", new Value.Text(draft.node(draft.failedTask()).id()));
     }
     return new Value.Fields(fields);
   }
 
   private Value step(String name) {
-    PlanNode node = draft.plan.named(name);
-    TaskState task = node == null ? null : draft.tasks[node.ordinal()];
+    PlanNode node = draft.plan().named(name);
+    TaskState task = node == null ? null : draft.find(node.ordinal());
     if (node == null || task == null) {
       return Value.Missing.MISSING;
     }
     if (!node.id().equals(name)) {
       // The node is the repeat or block that contains the step.
-      Value inside = LastRound.step(task.runs(), name, draft.context.language());
+      Value inside = LastRound.step(task.runs(), name, draft.context().language());
       return task.stage().ended() ? keep(name, inside) : inside;
     }
     LinkedHashMap<String, Value> fields = new LinkedHashMap<>();

@@ -8,10 +8,7 @@ import io.distric.workflow.plan.WorkflowPlan;
 import io.distric.workflow.state.Protection;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
-import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -44,9 +41,9 @@ final class Interventions {
       return;
     }
     for (PlanNode node : plan.nodes) {
-      PlanNode same = node.part() == PlanNode.Part.MAIN ? Moves.find(old, node) : node;
-      WorkflowPlan before = same == null ? null : StepSet.innerPlan(same, oldChildren);
-      WorkflowPlan after = StepSet.innerPlan(node, children);
+      PlanNode same = node.part() == PlanNode.Part.MAIN ? old.counterpart(node) : node;
+      WorkflowPlan before = same == null ? null : same.innerPlan(oldChildren);
+      WorkflowPlan after = node.innerPlan(children);
       if (same == null) {
         skip(plan, node);
       } else if (before != null && after != null) {
@@ -67,24 +64,10 @@ final class Interventions {
 
   /** Notes the fields in which two inputs of a workflow differ. */
   void changeInput(String workflow, Value before, Value after) {
-    for (String name : differences(before, after)) {
+    for (String name : InputChecks.differences(before, after)) {
       changed.add(Protection.key(workflow, StepReads.INPUT + "." + name));
       changed.add(Protection.key(workflow, StepReads.INPUT));
     }
-  }
-
-  /** Returns the names of the fields in which two objects differ. */
-  static SortedSet<String> differences(Value before, Value after) {
-    Map<String, Value> old = fields(before);
-    Map<String, Value> now = fields(after);
-    SortedSet<String> names = new TreeSet<>(old.keySet());
-    names.addAll(now.keySet());
-    names.removeIf(name -> Objects.equals(old.get(name), now.get(name)));
-    return names;
-  }
-
-  private static Map<String, Value> fields(Value value) {
-    return value instanceof Value.Fields(var fields) ? fields : Collections.emptyMap();
   }
 
   /**

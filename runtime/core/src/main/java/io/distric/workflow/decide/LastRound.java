@@ -28,10 +28,10 @@ final class LastRound {
   /** Returns the steps of a round as JSON, without the results that {@link #RESULTS} contains. */
   static byte[] steps(InstanceDraft round) {
     LinkedHashMap<String, Value> steps = new LinkedHashMap<>();
-    for (String id : round.plan.stepIds()) {
+    for (String id : round.plan().stepIds()) {
       if (round.scope().lookup(id) instanceof Value.Fields(var fields)) {
         LinkedHashMap<String, Value> step = new LinkedHashMap<>(fields);
-        PlanNode node = round.plan.named(id);
+        PlanNode node = round.plan().named(id);
         // Steps in an inner repeat keep their results, which RESULTS does not contain.
         if (node != null && node.id().equals(id)) {
           step.remove(RESULT);
@@ -39,7 +39,7 @@ final class LastRound {
         steps.put(id, new Value.Fields(step));
       }
     }
-    return round.context.language().print(new Value.Fields(steps));
+    return round.context().language().print(new Value.Fields(steps));
   }
 
   /** Adds the steps of a round or block that has ended, if its report has them. */

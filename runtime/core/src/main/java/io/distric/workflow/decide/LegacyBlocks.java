@@ -2,6 +2,7 @@ package io.distric.workflow.decide;
 
 import io.distric.api.Event;
 import io.distric.api.Status;
+import io.distric.workflow.decide.LegacyFollowUps.Report;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.state.NestedRuns;
 import io.distric.workflow.state.StoppedRun;
@@ -22,7 +23,7 @@ final class LegacyBlocks {
    */
   static boolean ranOnFailure(InstanceDraft instance, PlanNode node) {
     return node.part() == PlanNode.Part.ON_FAILURE
-        && instance.header.isInBlock()
+        && instance.header().isInBlock()
         && instance.begun(node.ordinal());
   }
 
@@ -33,13 +34,13 @@ final class LegacyBlocks {
     Event.Failure failure = runs.failure();
     return node.work() instanceof PlanNode.Block
         && failure != null
-        && failure.code().equals(Blocks.NOT_UNDONE)
+        && failure.code().equals(Causes.NOT_UNDONE)
         && runs.undoFailure() == null;
   }
 
   /** Returns whether a step has tasks, at any depth, that the end of a wait may have to undo. */
   static boolean awaitsUndo(@Nullable TaskState task) {
-    NestedRuns runs = task == null ? null : task.runs();
+    NestedRuns runs = NestedRuns.of(task);
     for (int i = 0; runs != null && i < runs.stopped().byNumber().size(); i++) {
       StoppedRun run = runs.stopped().get(i);
       if (run != null
@@ -51,14 +52,14 @@ final class LegacyBlocks {
   }
 
   static boolean needsUndo(InstanceDraft instance, PlanNode node) {
-    PlanNode.Block block = (PlanNode.Block) node.work();
-    NestedRuns runs = NestedSteps.runs(instance, node.ordinal());
+
+    NestedRuns runs = instance.runs(node.ordinal());
     StoppedRun run = runs.stopped().get(Blocks.RUN);
     // A move can have given a task of a completed block an undo.
     return run != null
         && (run.awaitsUndo() || run.hasCompleted())
         && !hasFailedUndo(runs)
-        && Blocks.undoes(block, instance.tasks[block.owner()]);
+        && Blocks.hasUndoSignal(instance, node);
   }
 
   static void undo(InstanceDraft instance, int ordinal) {
@@ -70,9 +71,9 @@ final class LegacyBlocks {
   }
 
   /** Continues after the nested instance of an open block has ended, or has been undone. */
-  static void ended(InstanceDraft instance, PlanNode node, FollowUp.LegacyEnded report) {
+  static void ended(InstanceDraft instance, PlanNode node, Report report) {
     FollowUp.Ended end = report.end();
-    NestedRuns before = NestedSteps.runs(instance, node.ordinal());
+    NestedRuns before = instance.runs(node.ordinal());
     NestedRuns runs;
     if (before.stopped().failedUndos() > 0) {
       runs = LegacyEnds.afterUndo(instance, node, before, report);
@@ -81,7 +82,7 @@ final class LegacyBlocks {
       boolean stopped = end.status() == Status.CANCELLED || hasFailedUndo(runs);
       runs = stopped && Blocks.hasEnded(instance, node) ? runs.failed(before.failure()) : runs;
     }
-    Blocks.store(instance, node.ordinal(), runs);
+    instance.step(node).progress(runs);
     Blocks.advance(instance, node.ordinal());
   }
 }

@@ -4,11 +4,13 @@ import io.distric.api.Event;
 import io.distric.api.Status;
 import io.distric.command.EngineFeature;
 import io.distric.dsl.value.Value;
+import io.distric.workflow.decide.LegacyFollowUps.RepeatUndo;
+import io.distric.workflow.decide.LegacyFollowUps.UndoHeld;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.plan.PlanNode.Part;
 import io.distric.workflow.state.InstanceState;
-import io.distric.workflow.state.InstanceState.Phase;
 import io.distric.workflow.state.NestedRuns;
+import io.distric.workflow.state.Phase.Transition;
 import io.distric.workflow.state.StoppedRun;
 import io.distric.workflow.state.TaskState;
 import java.util.ArrayList;
@@ -33,17 +35,17 @@ final class LegacyCompensation {
 
   /** Starts compensation, after the last running task has ended. */
   static void begin(InstanceDraft instance) {
-    if (Blocks.isStopping(instance)) {
+    if (Causes.isStopping(instance)) {
       reportFailedUndos(instance);
-      instance.finish(Blocks.isStopping(instance) ? Status.CANCELLED : Status.FAILED, null);
+      Endings.endAs(instance, Causes.isStopping(instance) ? Status.CANCELLED : Status.FAILED);
       return;
     }
-    if (instance.compensates() && next(instance) != null) {
-      Compensation.enter(instance, Phase.COMPENSATION);
+    if (Causes.compensates(instance) && next(instance) != null) {
+      Compensation.enter(instance, Transition.COMPENSATE);
       undoNext(instance);
       return;
     }
-    if (instance.compensates() || instance.context.has(EngineFeature.NESTED_RETRIES)) {
+    if (Causes.compensates(instance) || instance.has(EngineFeature.NESTED_RETRIES)) {
       reportFailedUndos(instance);
     }
     LegacyNestedUndos.setStatus(instance);
@@ -66,7 +68,7 @@ final class LegacyCompensation {
     }
     NestedRuns runs = instance.task(done.ordinal()).runs();
     if (runs == null) {
-      instance.ready(Compensation.undo(done));
+      Steps.ready(instance, done.undo());
       return;
     }
     if (!runs.hasHeld() && runs.stopped().nextUndo() < 0) {
@@ -79,19 +81,18 @@ final class LegacyCompensation {
     }
     UUID nested = Objects.requireNonNull(runs.held().get(runs.held().size() - 1));
     String reason = "workflow instance " + instance.id() + " is undone";
-    instance.decision.followUps.add(new FollowUp.Undo(nested, reason));
+    instance.follow(new UndoHeld(nested, reason));
   }
 
   /** Returns whether a retry repeats undo tasks of child workflows that compensate on their own. */
   private static boolean undoesOnlyNested(InstanceDraft instance) {
-    return !instance.compensates() && instance.context.has(EngineFeature.NESTED_RETRIES);
+    return !Causes.compensates(instance) && instance.has(EngineFeature.NESTED_RETRIES);
   }
 
   private static void repeatUndo(InstanceDraft instance, int ordinal, NestedRuns runs) {
     int number = runs.stopped().nextUndo();
-    instance.tasks[ordinal] =
-        instance.task(ordinal).with(runs.with(runs.stopped().repeatingBelow(number)));
-    instance.decision.followUps.add(new FollowUp.RepeatUndo(instance.id(), ordinal, number, false));
+    instance.step(ordinal).progress(runs.with(runs.stopped().repeatingBelow(number)));
+    instance.follow(new RepeatUndo(instance.id(), ordinal, number, false));
   }
 
   /**
@@ -99,14 +100,14 @@ final class LegacyCompensation {
    * undo counts as failed.
    */
   static void undoStopped(InstanceDraft instance, int ordinal, int number) {
-    NestedRuns runs = NestedSteps.runs(instance, ordinal);
+    NestedRuns runs = instance.runs(ordinal);
     StoppedRun run = Objects.requireNonNull(runs.stopped().get(number));
     Event.Failure open =
-        new Event.Failure(Compensation.COMPENSATION_FAILED, "the undo tasks have not ended");
+        new Event.Failure(Causes.COMPENSATION_FAILED, "the undo tasks have not ended");
     runs = runs.with(runs.stopped().with(number, run.withUndoFailure(open)));
-    instance.tasks[ordinal] = instance.task(ordinal).with(runs.reopened(run.id()));
+    instance.step(ordinal).progress(runs.reopened(run.id()));
     boolean first = run.undoFailure() == null;
-    instance.decision.followUps.add(new FollowUp.RepeatUndo(instance.id(), ordinal, number, first));
+    instance.follow(new RepeatUndo(instance.id(), ordinal, number, first));
   }
 
   /** Returns whether an undo can start. If not, records that it has failed. */
@@ -124,21 +125,21 @@ final class LegacyCompensation {
       return true;
     }
     UUID nested = runs.held().get(runs.held().size() - 1);
-    if (nested != null && instance.decision.instances.get(nested) != null) {
+    if (nested != null && instance.decision().instances.get(nested) != null) {
       return true;
     }
     // This happens only after an internal error.
     String message = "instance " + nested + " is missing; check its tasks, and undo them by hand";
-    instance.tasks[done.ordinal()] =
-        task.with(
-            runs.released()
-                .leavingEffects(new Event.Failure(Compensation.RESULT_MISSING, message)));
+    instance
+        .step(done)
+        .progress(
+            runs.released().leavingEffects(new Event.Failure(Causes.RESULT_MISSING, message)));
     return false;
   }
 
   /** Continues after an undo that has failed. */
   static void undoFailed(InstanceDraft instance, int ordinal, Event.Failure cause) {
-    if (instance.context.has(EngineFeature.UNDO_AFTER_FAILED_UNDO)) {
+    if (instance.has(EngineFeature.UNDO_AFTER_FAILED_UNDO)) {
       undoNext(instance);
       return;
     }
@@ -149,13 +150,13 @@ final class LegacyCompensation {
   /** Returns the ids of tasks that had an effect and were not undone. */
   static List<String> notUndone(InstanceDraft instance) {
     List<String> ids = new ArrayList<>();
-    for (PlanNode node : instance.plan.nodes) {
-      TaskState task = instance.tasks[node.ordinal()];
+    for (PlanNode node : instance.plan().nodes) {
+      TaskState task = instance.find(node.ordinal());
       if (task != null && hasNestedEffects(instance, task)) {
         ids.add(node.id());
       }
-      if (task != null && Compensation.undo(node) >= 0 && hadEffect(task)) {
-        TaskState undone = instance.tasks[Compensation.undo(node)];
+      if (task != null && node.undo() >= 0 && hadEffect(task)) {
+        TaskState undone = instance.find(node.undo());
         if (undone == null || undone.stage() != TaskState.Stage.COMPLETED) {
           ids.add(node.id());
         }
@@ -165,15 +166,14 @@ final class LegacyCompensation {
   }
 
   private static void end(InstanceDraft instance) {
-    PlanNode earlier = instance.compensating ? LegacyEarlierEffects.remaining(instance) : null;
-    if (earlier != null && instance.error != null) {
+    PlanNode earlier = instance.isCompensating() ? LegacyEarlierEffects.remaining(instance) : null;
+    if (earlier != null && instance.error() != null) {
       String why =
           "an effect from before a retry or a move may remain; check it, and undo it by hand";
-      failCompensation(
-          instance, earlier.ordinal(), Compensation.withEarlierFailure(why, instance.error));
+      failCompensation(instance, earlier.ordinal(), Failures.withEarlier(why, instance.error()));
     }
-    if (Compensation.cancelled(instance)) {
-      instance.finish(Status.CANCELLED, null);
+    if (Causes.isCancelled(instance)) {
+      Endings.endAs(instance, Status.CANCELLED);
     } else {
       Flow.beginOnFailure(instance);
     }
@@ -191,7 +191,7 @@ final class LegacyCompensation {
     return runs != null
         && (runs.hasHeld()
             || runs.stopped().nextUndo() >= 0
-            || (runs.stopped().lastAwaiting() >= 0 && instance.compensates()));
+            || (runs.stopped().lastAwaiting() >= 0 && Causes.compensates(instance)));
   }
 
   /** Returns whether tasks of nested instances had an effect and were not undone. */
@@ -204,8 +204,8 @@ final class LegacyCompensation {
       return true;
     }
     for (UUID id : runs.open()) {
-      InstanceState open = instance.decision.instances.get(id);
-      if (open != null && !notUndone(new InstanceDraft(instance.decision, open)).isEmpty()) {
+      InstanceState open = instance.decision().instances.get(id);
+      if (open != null && !notUndone(instance.decision().view(open)).isEmpty()) {
         return true;
       }
     }
@@ -216,13 +216,13 @@ final class LegacyCompensation {
   static @Nullable PlanNode next(InstanceDraft instance) {
     PlanNode last = null;
     int order = 0;
-    for (PlanNode node : instance.plan.nodes) {
-      TaskState task = instance.tasks[node.ordinal()];
-      int undo = Compensation.undo(node);
+    for (PlanNode node : instance.plan().nodes) {
+      TaskState task = instance.find(node.ordinal());
+      int undo = node.undo();
       if (task == null || task.order() <= order || LegacyBlocks.ranOnFailure(instance, node)) {
         continue;
       }
-      boolean undoes = undo >= 0 && (!undoesOnlyNested(instance) || instance.tasks[undo] != null);
+      boolean undoes = undo >= 0 && (!undoesOnlyNested(instance) || instance.find(undo) != null);
       if (hasNestedToUndo(instance, task) || (undoes && !instance.begun(undo) && hadEffect(task))) {
         last = node;
         order = task.order();
@@ -234,7 +234,7 @@ final class LegacyCompensation {
   /** Returns whether the undo of a task needs its result, but the task has none. */
   private static boolean lacksResult(InstanceDraft instance, PlanNode done) {
     if (instance.task(done.ordinal()).result() != null
-        || !(instance.plan.node(Compensation.undo(done)).work() instanceof PlanNode.RunTask undo)) {
+        || !(instance.node(done.undo()).work() instanceof PlanNode.RunTask undo)) {
       return false;
     }
     return undo.needed().stream()
@@ -242,40 +242,39 @@ final class LegacyCompensation {
   }
 
   private static void failUndo(InstanceDraft instance, PlanNode done) {
-    int undo = Compensation.undo(done);
-    // Only a task that has a state can fail.
-    instance.tasks[undo] = TaskState.ready(null, 0);
-    instance.fail(
-        undo,
-        new Event.Failure(
-            Compensation.RESULT_MISSING,
-            "task '"
-                + done.id()
-                + "' ended without a result, which its undo needs, but its effect may remain;"
-                + " check it and undo it by hand"));
+    int undo = done.undo();
+    instance.step(undo).forget();
+    instance
+        .step(undo)
+        .failBeforeReady(
+            new Event.Failure(
+                Causes.RESULT_MISSING,
+                "task '"
+                    + done.id()
+                    + "' ended without a result, which its undo needs, but its effect may remain;"
+                    + " check it and undo it by hand"));
   }
 
   /** Makes the first failure of an undo the error of the instance. */
   private static void reportFailedUndos(InstanceDraft instance) {
     int first = -1;
     int failed = 0;
-    for (PlanNode node : instance.plan.nodes) {
-      TaskState task = instance.tasks[node.ordinal()];
+    for (PlanNode node : instance.plan().nodes) {
+      TaskState task = instance.find(node.ordinal());
       if (task != null && couldNotUndo(node, task) && !LegacyBlocks.ranOnFailure(instance, node)) {
         failed += undoFailures(task);
         first = first < 0 || task.order() < instance.task(first).order() ? node.ordinal() : first;
       }
     }
     Event.Failure why = first < 0 ? null : undoFailure(instance.task(first));
-    Event.Failure earlier = instance.error;
+    Event.Failure earlier = instance.error();
     if (why != null && earlier != null) {
-      if (instance.context.has(EngineFeature.NESTED_RETRIES)
-          && earlier.code().equals(Compensation.COMPENSATION_FAILED)) {
+      if (instance.has(EngineFeature.NESTED_RETRIES)
+          && earlier.code().equals(Causes.COMPENSATION_FAILED)) {
         earlier = earlierFailure(earlier);
       }
       String more = failed == 1 ? "" : "; " + (failed - 1) + " more could not either";
-      failCompensation(
-          instance, first, Compensation.withEarlierFailure(why.message() + more, earlier));
+      failCompensation(instance, first, Failures.withEarlier(why.message() + more, earlier));
     }
   }
 
@@ -300,29 +299,25 @@ final class LegacyCompensation {
 
   /** Returns the failure of an undo without the original failure of its instance. */
   static Event.Failure withoutEarlierFailure(Event.Failure last) {
-    int at = last.message().indexOf(Compensation.EARLIER);
+    int at = last.message().indexOf(Failures.EARLIER);
     return new Event.Failure(
-        Compensation.COMPENSATION_FAILED,
-        at < 0 ? last.message() : last.message().substring(0, at));
+        Causes.COMPENSATION_FAILED, at < 0 ? last.message() : last.message().substring(0, at));
   }
 
   /** Returns the original failure of an instance that was cancelled or has missed its deadline. */
   static Event.Failure earlierFailure(Event.Failure last) {
-    int at = last.message().indexOf(Compensation.EARLIER);
+    int at = last.message().indexOf(Failures.EARLIER);
     String message =
-        at < 0 ? last.message() : last.message().substring(at + Compensation.EARLIER.length());
-    return message.equals(Attempts.DEADLINE.message())
-        ? Attempts.DEADLINE
-        : new Event.Failure(Compensation.CANCELLED, message);
+        at < 0 ? last.message() : last.message().substring(at + Failures.EARLIER.length());
+    return message.equals(Causes.DEADLINE.message())
+        ? Causes.DEADLINE
+        : new Event.Failure(Causes.CANCELLED, message);
   }
 
   private static void failCompensation(InstanceDraft instance, int ordinal, String why) {
-    String step = instance.plan.node(ordinal).id();
-    instance.compensating = false;
-    instance.error =
-        new Event.Failure(
-            Compensation.COMPENSATION_FAILED,
-            "step '" + step + "' could not undo its task: " + why);
-    instance.failedTask = ordinal;
+    String step = instance.node(ordinal).id();
+    String message = "step '" + step + "' could not undo its task: " + why;
+    instance.stopCompensating();
+    instance.fail(new Event.Failure(Causes.COMPENSATION_FAILED, message), ordinal);
   }
 }

@@ -1,7 +1,6 @@
 package io.distric.workflow.decide;
 
 import io.distric.api.Event;
-import io.distric.command.ChildWorkflows;
 import io.distric.dsl.ast.Step;
 import io.distric.workflow.plan.ChildPlans;
 import io.distric.workflow.plan.PlanNode;
@@ -40,17 +39,17 @@ final class LegacyDoubts {
       return null;
     }
     String advice = "; check its effects, then restart or discard it";
-    Event.Failure error = failed.error;
-    if (failed.header.compensates()
+    Event.Failure error = failed.error();
+    if (failed.header().compensates()
         && error != null
-        && error.code().equals(Compensation.COMPENSATION_FAILED)) {
+        && error.code().equals(Causes.COMPENSATION_FAILED)) {
       return UNKNOWN + "a retry could go on from an effect that was undone" + advice;
     }
-    for (PlanNode node : failed.plan.nodes) {
-      TaskState task = failed.tasks[node.ordinal()];
+    for (PlanNode node : failed.plan().nodes) {
+      TaskState task = failed.find(node.ordinal());
       if (task != null
           && anew.get(node.ordinal())
-          && (task.runs() != null || (Compensation.undo(node) >= 0 && task.attempt() > 0))) {
+          && (task.runs() != null || (node.undo() >= 0 && task.attempt() > 0))) {
         return UNKNOWN
             + "it would forget what '"
             + node.id()
@@ -81,14 +80,13 @@ final class LegacyDoubts {
   }
 
   private static void forRestarts(InstanceDraft instance, Restart action) {
-    new StepSet(instance.plan, instance.tasks.clone(), instance.attempts)
-        .edit(instance.scope(), steps -> forRestarts(steps, action));
+    StepSet.of(instance.toState()).edit(instance.scope(), steps -> forRestarts(steps, action));
   }
 
   private static void forRestarts(StepSet steps, Restart action) {
     for (PlanNode node : steps.plan.nodes) {
       TaskState task = steps.tasks[node.ordinal()];
-      NestedRuns runs = task == null || Resets.isFinished(node, task) ? null : task.runs();
+      NestedRuns runs = task == null || task.isFinished(node) ? null : task.runs();
       if (task == null || runs == null || node.part() != Part.MAIN) {
         continue;
       }
@@ -96,7 +94,7 @@ final class LegacyDoubts {
       boolean fromFirstRound =
           node.work() instanceof PlanNode.Repeat loop
               && task.stage() == Stage.FAILED
-              && !(runs.failure() == null && NestedSteps.keepsRounds(loop, task))
+              && !(runs.failure() == null && Resets.keepsRounds(loop, task))
               && runs.next() > 0
               && !canContinue(runs.stopped().get(runs.next() - 1));
       if (undone || fromFirstRound || runs.hasDroppedEffects()) {
@@ -111,7 +109,7 @@ final class LegacyDoubts {
 
   /** Returns whether a task inside a step can send something else in each run. */
   static boolean readsResults(PlanNode node, ChildPlans children, Set<String> visited) {
-    WorkflowPlan plan = StepSet.innerPlan(node, children);
+    WorkflowPlan plan = node.innerPlan(children);
     List<PlanNode> steps = inside(node, children, visited).toList();
     Predicate<String> isInner =
         name -> name.equals(node.id()) || (plan != null && plan.named(name) != null);
@@ -127,7 +125,7 @@ final class LegacyDoubts {
 
   private static boolean hasTaskBehindUndo(
       PlanNode node, ChildPlans children, Set<String> visited) {
-    WorkflowPlan plan = StepSet.innerPlan(node, children);
+    WorkflowPlan plan = node.innerPlan(children);
     for (PlanNode step : inside(node, children, visited).toList()) {
       BitSet behind = Objects.requireNonNull(plan).followers(step.ordinal());
       behind.set(step.ordinal(), step.work() instanceof PlanNode.Repeat);
@@ -146,13 +144,6 @@ final class LegacyDoubts {
             && task.undo() < 0
             && !Requests.isHarmless(task))
         || inside(node, children, visited).anyMatch(it -> lacksUndo(it, children, visited));
-  }
-
-  /** Returns a nested step that an operator has repaired. It remembers that it had effects. */
-  static TaskState repaired(PlanNode node, TaskState before, TaskState after) {
-    return before.runs() != null && LegacyNestedUndos.hadEffect(node, before)
-        ? after.with(NestedRuns.none().withDroppedEffects())
-        : after;
   }
 
   /** Returns why a move could change what the undos do, or null. */
@@ -177,7 +168,7 @@ final class LegacyDoubts {
   private static Set<String> taskTerms(InstanceDraft instance) {
     Set<String> terms = new TreeSet<>();
     for (WorkflowPlan plan : plans(instance)) {
-      StepTerms steps = new StepTerms(plan, instance.context.language());
+      StepTerms steps = new StepTerms(plan, instance.context().language());
       for (Step step : plan.source.allSteps()) {
         if (!(step instanceof Step.Task task && task.undo().isPresent())) {
           long hash =
@@ -190,11 +181,9 @@ final class LegacyDoubts {
   }
 
   private static List<WorkflowPlan> plans(InstanceDraft instance) {
-    List<WorkflowPlan> plans = new ArrayList<>(List.of(instance.plan));
-    ChildWorkflows.of(instance.header.fields).versions().keySet().stream()
-        .flatMap(child -> Stream.ofNullable(instance.scope().child(child)))
-        .forEach(plans::add);
-    return plans;
+    Stream<WorkflowPlan> children =
+        instance.context().definitions().allChildren(instance.header().fields);
+    return Stream.concat(Stream.of(instance.plan()), children).toList();
   }
 
   /** Returns everything that decides what the undos of an instance and its children do. */
@@ -203,7 +192,7 @@ final class LegacyDoubts {
     for (WorkflowPlan plan : plans(instance)) {
       if (Arrays.stream(plan.nodes)
           .anyMatch(it -> hasUndo(it, instance.scope(), new TreeSet<>()))) {
-        long hash = new StepTerms(plan, instance.context.language()).undos();
+        long hash = new StepTerms(plan, instance.context().language()).undos();
         terms.add(plan.workflow + " " + plan.compensates + " " + hash);
       }
     }
@@ -216,13 +205,13 @@ final class LegacyDoubts {
    * @param visited the child workflows that were searched
    */
   static boolean hasUndo(PlanNode node, ChildPlans children, Set<String> visited) {
-    return Compensation.undo(node) >= 0
+    return node.undo() >= 0
         || inside(node, children, visited).anyMatch(it -> hasUndo(it, children, visited));
   }
 
   /** Returns the main steps that a step runs; none for a child workflow that was visited. */
   static Stream<PlanNode> inside(PlanNode node, ChildPlans children, Set<String> visited) {
-    WorkflowPlan plan = StepSet.innerPlan(node, children);
+    WorkflowPlan plan = node.innerPlan(children);
     return plan == null || (plan.body == null && !visited.add(plan.workflow))
         ? Stream.empty()
         : Arrays.stream(plan.nodes).filter(it -> it.part() == Part.MAIN);

@@ -24,25 +24,25 @@ final class LegacyEarlierEffects {
 
   /** Returns the effects after a retry that runs some steps again from their beginning. */
   static SortedMap<String, String> beforeRetry(InstanceDraft failed, BitSet anew) {
-    KeyHistory history = failed.header.history;
+    KeyHistory history = failed.header().history;
     SortedMap<String, String> effects = new TreeMap<>(history.effects());
-    if (!failed.context.has(EngineFeature.KEYS_FOLLOW_DATA)) {
+    if (!failed.has(EngineFeature.KEYS_FOLLOW_DATA)) {
       return effects;
     }
     for (int ordinal : anew.stream().toArray()) {
-      PlanNode node = failed.plan.node(ordinal);
-      TaskState task = failed.tasks[ordinal];
+      PlanNode node = failed.node(ordinal);
+      TaskState task = failed.find(ordinal);
       if (task == null || node.part() != Part.MAIN || !LegacyNestedUndos.hadEffect(node, task)) {
         continue;
       }
       NestedRuns runs = task.runs();
       if (node.work() instanceof PlanNode.RunTask) {
         effects.put(LegacyKeys.of(failed, node), node.id());
-        String firstKey = LegacyKeys.place(failed.header, node);
+        String firstKey = LegacyKeys.place(failed.header(), node);
         if (history.inputs().containsKey(firstKey)) {
           effects.put(firstKey, node.id());
         }
-      } else if (runs != null && (!failed.header.compensates() || runs.stopped().haveEffects())) {
+      } else if (runs != null && (!failed.header().compensates() || runs.stopped().haveEffects())) {
         effects.put(node.id(), node.id());
       }
     }
@@ -51,11 +51,11 @@ final class LegacyEarlierEffects {
 
   /** Returns a step with an earlier effect that compensation has not undone, or null. */
   static @Nullable PlanNode remaining(InstanceDraft instance) {
-    if (instance.header.nesting != null) {
+    if (instance.header().nesting != null) {
       return null;
     }
-    for (Map.Entry<String, String> effect : instance.header.history.effects().entrySet()) {
-      PlanNode node = instance.plan.named(effect.getValue());
+    for (Map.Entry<String, String> effect : instance.header().history.effects().entrySet()) {
+      PlanNode node = instance.plan().named(effect.getValue());
       if (node != null && mayHaveUndo(node) && !wasUndone(instance, node, effect.getKey())) {
         return node;
       }
@@ -65,7 +65,7 @@ final class LegacyEarlierEffects {
 
   private static boolean wasUndone(InstanceDraft instance, PlanNode node, String key) {
     TaskState undo =
-        node.work() instanceof PlanNode.RunTask task ? instance.tasks[task.undo()] : null;
+        node.work() instanceof PlanNode.RunTask task ? instance.find(task.undo()) : null;
     return undo != null
         && undo.stage() == TaskState.Stage.COMPLETED
         && LegacyKeys.of(instance, node).equals(key);

@@ -3,11 +3,15 @@ package io.distric.workflow.decide;
 import io.distric.api.Event;
 import io.distric.api.Status;
 import io.distric.command.EngineFeature;
+import io.distric.workflow.decide.EffectRules.Ending;
+import io.distric.workflow.decide.LegacyFollowUps.RepeatUndo;
+import io.distric.workflow.decide.LegacyFollowUps.Report;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.state.InstanceHeader;
-import io.distric.workflow.state.InstanceState.Phase;
+import io.distric.workflow.state.InstanceState;
 import io.distric.workflow.state.NestedRuns;
 import io.distric.workflow.state.Nesting;
+import io.distric.workflow.state.Phase;
 import io.distric.workflow.state.StoppedRun;
 import io.distric.workflow.state.TaskState;
 import java.util.BitSet;
@@ -23,16 +27,17 @@ final class LegacyEnds {
   private LegacyEnds() {}
 
   /** Holds or releases an instance that has ended, and reports its end to the outer one. */
-  static void end(InstanceDraft instance, Status status, byte @Nullable [] output) {
-    Nesting nesting = instance.header.nesting;
-    instance.held =
+  static void end(InstanceDraft instance, Ending ending) {
+    Status status = ending.status();
+    Nesting nesting = instance.header().nesting;
+    boolean held =
         nesting != null
             && status == Status.COMPLETED
             && nesting.compensates()
             && !nesting.inBlock()
             && !LegacyCompensation.notUndone(instance).isEmpty();
-    if (instance.held) {
-      instance.phase = Phase.HELD;
+    if (held) {
+      instance.hold();
     } else {
       releaseNested(instance);
     }
@@ -43,30 +48,29 @@ final class LegacyEnds {
     boolean needsUndo =
         nesting.compensates()
             || nesting.inBlock()
-            || (instance.compensating && instance.context.has(EngineFeature.NESTED_UNDOS));
+            || (instance.isCompensating() && instance.has(EngineFeature.NESTED_UNDOS));
     StoppedRun stopped =
         status == Status.COMPLETED
             ? LegacyResets.completedRun(instance)
             : LegacyResets.stoppedRun(instance);
-    instance.decision.followUps.add(
-        new FollowUp.LegacyEnded(
-            instance.report(nesting, status, output, stopped),
-            instance.held,
-            instance.leavesEffects && needsUndo,
+    instance.follow(
+        new Report(
+            NestedEnds.summary(instance, ending, stopped),
+            held,
+            !ending.notUndone().isEmpty() && needsUndo,
             LegacyNestedUndos.dropsEffects(instance),
             LegacyNestedUndos.keys(instance)));
   }
 
   /** Removes a held instance. */
   static void release(InstanceDraft instance) {
-    instance.released = true;
+    instance.release();
     releaseNested(instance);
   }
 
   private static void releaseNested(InstanceDraft instance) {
-    Consumer<UUID> cancel =
-        id -> instance.decision.followUps.add(new FollowUp.Cancel(id, NestedEnds.OUTER_END, true));
-    for (TaskState task : instance.tasks) {
+    Consumer<UUID> cancel = id -> instance.follow(new FollowUp.Abort(id, FollowUp.OUTER_END));
+    for (TaskState task : instance.tasks()) {
       if (task != null && task.runs() != null) {
         task.runs().held().forEach(cancel);
         // An instance that repeats its undo tasks is open, although its step has ended.
@@ -78,17 +82,17 @@ final class LegacyEnds {
   }
 
   /** Opens a stopped instance again, to undo its tasks. */
-  static void repeatUndo(InstanceDraft outer, FollowUp.RepeatUndo undo, NestedStarts starts) {
-    outer.decision.currentTask = undo.ordinal();
-    NestedRuns runs = NestedSteps.runs(outer, undo.ordinal());
+  static void repeatUndo(InstanceDraft outer, RepeatUndo undo) {
+    outer.decision().processes(undo.ordinal());
+    NestedRuns runs = outer.runs(undo.ordinal());
     StoppedRun stopped = Objects.requireNonNull(runs.stopped().get(undo.number()));
-    InstanceHeader header = starts.header(outer, undo.ordinal(), undo.number(), stopped.id());
+    InstanceHeader header = NestedHeaders.of(outer, undo.ordinal(), undo.number(), stopped.id());
     if (header == null) {
       // The undo still counts as failed.
       LegacyCompensation.undoNext(outer);
     } else {
-      outer.tasks[undo.ordinal()] = outer.task(undo.ordinal()).with(runs.reopened(stopped.id()));
-      resume(outer.decision, stopped, header, undo.first());
+      outer.step(undo.ordinal()).progress(runs.reopened(stopped.id()));
+      resume(outer.decision(), stopped, header, undo.first());
     }
   }
 
@@ -96,28 +100,29 @@ final class LegacyEnds {
       Decision decision, StoppedRun stopped, InstanceHeader header, boolean firstUndo) {
     LegacyResets resets =
         new LegacyResets(
-            decision.context, HeldAnswers.dropped(decision, stopped.toState(header), new BitSet()));
-    Flow.retry(
-        decision.reopen(
-            stopped.undoFailure() == null ? resets.unfinished() : resets.undos(firstUndo)));
+            decision.context(),
+            HeldAnswers.dropped(decision, stopped.toState(header), new BitSet()));
+    InstanceState next =
+        stopped.undoFailure() == null ? resets.unfinished() : resets.undos(firstUndo);
+    Flow.retry(decision.draft(next, null));
   }
 
   /**
    * Continues after a nested instance has ended.
    *
-   * @param pauses whether the next elements of a {@code foreach} start with a later log entry
+   * @param turn when the next elements of a {@code foreach} start
    */
-  static void ended(InstanceDraft instance, FollowUp.LegacyEnded report, boolean pauses) {
+  static void ended(InstanceDraft instance, Report report, Turn turn) {
     FollowUp.Ended end = report.end();
     int ordinal = end.ordinal();
-    TaskState task = instance.tasks[ordinal];
-    NestedRuns before = task == null ? null : task.runs();
+    TaskState task = instance.find(ordinal);
+    NestedRuns before = NestedRuns.of(task);
     if (task == null || before == null) {
       return;
     }
-    PlanNode node = instance.plan.node(ordinal);
-    if (instance.phase == Phase.COMPENSATION) {
-      instance.tasks[ordinal] = task.with(afterUndo(instance, node, before, report));
+    PlanNode node = instance.node(ordinal);
+    if (instance.phase() == Phase.COMPENSATION) {
+      instance.step(ordinal).progress(afterUndo(instance, node, before, report));
       LegacyCompensation.undoNext(instance);
       return;
     }
@@ -126,29 +131,28 @@ final class LegacyEnds {
       return;
     }
     NestedRuns runs = afterRun(instance, node, before, report);
-    instance.tasks[ordinal] = task.with(runs);
+    instance.step(ordinal).progress(runs);
     if (task.stage() == TaskState.Stage.NESTED) {
       if (before.failure() == null && runs.failure() != null) {
-        NestedSteps.cancelOpen(instance, ordinal, false);
+        NestedSteps.cancelOpen(instance, ordinal);
       }
-      NestedSteps.continueStep(instance, node, end.last(), pauses);
+      NestedSteps.continueStep(instance, node, end.last(), turn);
     }
   }
 
   /** Records an instance that has undone its tasks, or could not undo all of them. */
   static NestedRuns afterUndo(
-      InstanceDraft instance, PlanNode node, NestedRuns before, FollowUp.LegacyEnded report) {
+      InstanceDraft instance, PlanNode node, NestedRuns before, Report report) {
     FollowUp.Ended end = report.end();
     // An instance whose undo was repeated is not held.
     NestedRuns runs = before.hasHeld() ? before.released() : before.ended(end.nested());
     StoppedRun stopped = stopped(instance, node, end);
     runs = runs.with(runs.stopped().with(end.number(), stopped));
-    boolean goesOn = instance.phase != Phase.COMPENSATION;
+    boolean goesOn = instance.phase() != Phase.COMPENSATION;
     // Another undo of this instance can still fail, so that it is not undone as a whole.
     boolean mayBePartial =
-        instance.header.nesting != null
-            && instance.context.has(EngineFeature.KEYS_AFTER_PARTIAL_UNDOS);
-    if (!instance.header.compensates() || hasFailedUndo(end) || goesOn || mayBePartial) {
+        instance.header().nesting != null && instance.has(EngineFeature.KEYS_AFTER_PARTIAL_UNDOS);
+    if (!instance.header().compensates() || hasFailedUndo(end) || goesOn || mayBePartial) {
       runs = runs.withUndone(report.undone());
     }
     if (node.work() instanceof PlanNode.Block) {
@@ -162,7 +166,7 @@ final class LegacyEnds {
   }
 
   static NestedRuns afterRun(
-      InstanceDraft instance, PlanNode node, NestedRuns before, FollowUp.LegacyEnded report) {
+      InstanceDraft instance, PlanNode node, NestedRuns before, Report report) {
     FollowUp.Ended end = report.end();
     NestedRuns runs = before.ended(end.nested()).withUndone(report.undone());
     if (end.status() == Status.COMPLETED) {
@@ -179,7 +183,7 @@ final class LegacyEnds {
       runs = runs.with(runs.stopped().with(end.number(), stopped));
       error = stopped.cause();
     } else if (error != null
-        && (report.leavesEffects() || error.code().equals(Compensation.COMPENSATION_FAILED))) {
+        && (report.leavesEffects() || error.code().equals(Causes.COMPENSATION_FAILED))) {
       runs = runs.leavingEffects(undoFailure(instance, node, end, error));
     }
     if (runs.failure() != null) {
@@ -201,15 +205,15 @@ final class LegacyEnds {
       InstanceDraft instance, PlanNode node, NestedRuns runs, FollowUp.Ended end) {
     return node.part() != PlanNode.Part.MAIN
             && hasFailedUndo(end)
-            && instance.context.has(EngineFeature.NESTED_UNDOS)
+            && instance.has(EngineFeature.NESTED_UNDOS)
         ? runs.withUndone(
-            List.of(IdempotencyKeys.ofNested(instance, node.ordinal(), runs.label(end.number()))))
+            List.of(instance.header().nestedKey(node.ordinal(), runs.label(end.number()))))
         : runs;
   }
 
   private static boolean hasFailedUndo(FollowUp.Ended end) {
     Event.Failure error = end.error();
-    return error != null && error.code().equals(Compensation.COMPENSATION_FAILED);
+    return error != null && error.code().equals(Causes.COMPENSATION_FAILED);
   }
 
   /**
@@ -231,7 +235,7 @@ final class LegacyEnds {
 
   private static Event.Failure undoFailure(
       InstanceDraft instance, PlanNode node, FollowUp.Ended end, Event.Failure error) {
-    return instance.context.has(EngineFeature.NESTED_RETRIES)
+    return instance.has(EngineFeature.NESTED_RETRIES)
         ? NestedEnds.at(NestedEnds.place(instance, node, end), error)
         : error;
   }

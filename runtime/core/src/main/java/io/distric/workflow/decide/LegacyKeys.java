@@ -8,8 +8,6 @@ import io.distric.dsl.value.Value;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.state.InstanceHeader;
 import io.distric.workflow.state.InstanceState;
-import io.distric.workflow.state.InstanceState.Phase;
-import io.distric.workflow.state.InstanceTable;
 import io.distric.workflow.state.KeyHistory;
 import io.distric.workflow.state.Lineage;
 import io.distric.workflow.state.TaskState;
@@ -35,7 +33,7 @@ final class LegacyKeys {
 
   /** Returns the key of a task. All its attempts have the same key. */
   static String of(InstanceDraft instance, PlanNode node) {
-    String stored = instance.attempts.undoKeys().get(node.id());
+    String stored = instance.attempts().undoKeys().get(node.id());
     String key = stored == null ? IdempotencyKeys.own(instance, node) : stored;
     return key == null ? ofEffect(instance, node) + failure(instance) : key;
   }
@@ -60,53 +58,41 @@ final class LegacyKeys {
    * retry has counted each completed undo of the instance and its outer ones once more.
    */
   private static InstanceDraft withoutLastRetry(InstanceDraft instance) {
-    Lineage lineage = Lineage.of(instance.toState(), instance.decision.instances::get);
-    KeyHistory now = instance.header.history;
+    Lineage lineage = instance.lineage();
+    KeyHistory now = instance.header().history;
     SortedMap<String, Long> undone = new TreeMap<>(now.undone());
     for (InstanceState each : lineage.instances()) {
-      InstanceDraft draft = new InstanceDraft(instance.decision, each);
+      InstanceDraft draft = instance.decision().view(each);
       for (String key : LegacyNestedUndos.keysOfCompletedUndos(draft)) {
         undone.computeIfPresent(key, (_, count) -> count == 1 ? null : count - 1);
       }
     }
     KeyHistory before =
         new KeyHistory(now.moved(), undone, now.first(), now.inputs(), now.effects());
-    Decision reading = new Decision(instance.context, new InstanceTable(), 0);
+    Decision reading = Decision.forReading(instance.context());
     for (InstanceState each : lineage.instances().reversed()) {
       reading.instances.put(
           each.with(each.header.movedTo(each.header.plan, TaggedFields.NONE, before)));
     }
-    return new InstanceDraft(reading, Objects.requireNonNull(reading.instances.get(instance.id())));
+    return reading.view(Objects.requireNonNull(reading.instances.get(instance.id())));
   }
 
   private static String ofEffect(InstanceDraft instance, PlanNode node) {
     String changes =
-        instance.header.history.hasChanges()
-            ? changes(instance, node, InstanceScope.first(instance))
+        instance.header().history.hasChanges()
+            ? changes(instance, node, IdempotencyKeys.firstRun(instance))
             : "";
-    return place(instance.header, node) + changes;
+    return place(instance.header(), node) + changes;
   }
 
   /** Returns the end of a key that tells the failures apart for which {@code on_failure} runs. */
   private static String failure(InstanceDraft instance) {
-    long retries = instance.header.history.undone().getOrDefault(RETRIES, 0L);
-    boolean again = retries > 0 ? isInOnFailure(instance) : mayRepeatOnFailure(instance);
+    long retries = instance.header().history.undone().getOrDefault(RETRIES, 0L);
+    boolean again =
+        retries > 0
+            ? IdempotencyKeys.isInOnFailure(instance)
+            : IdempotencyKeys.mayRepeatOnFailure(instance);
     return again ? ":failure" + (retries + 1) : "";
-  }
-
-  /** Returns whether the steps that start now are in an {@code on_failure} that may have run. */
-  static boolean mayRepeatOnFailure(InstanceDraft instance) {
-    return instance.header.fields.text(Field.FAILED_BEFORE) != null && isInOnFailure(instance);
-  }
-
-  private static boolean isInOnFailure(InstanceDraft instance) {
-    return Lineage.of(instance.toState(), instance.decision.instances::get).instances().stream()
-        .anyMatch(each -> each.phase == Phase.ON_FAILURE);
-  }
-
-  /** Returns a header with the mark for {@link #mayRepeatOnFailure}. */
-  static InstanceHeader failedBefore(InstanceHeader header) {
-    return header.with(header.deadline, header.fields.with(Field.FAILED_BEFORE, ""));
   }
 
   /**
@@ -115,20 +101,19 @@ final class LegacyKeys {
    * keeps its key.
    */
   static void beforeOnFailure(InstanceDraft instance) {
-    InstanceHeader header = instance.header;
-    if (instance.context.has(EngineFeature.EFFECT_RECORD)
-        && !header.history.undone().containsKey(RETRIES)
-        && Arrays.stream(instance.plan.nodes).anyMatch(it -> mayHaveHandled(instance, it))) {
-      instance.header = failedBefore(header);
+    if (instance.has(EngineFeature.EFFECT_RECORD)
+        && !instance.header().history.undone().containsKey(RETRIES)
+        && Arrays.stream(instance.plan().nodes).anyMatch(it -> mayHaveHandled(instance, it))) {
+      instance.mark(Field.FAILED_BEFORE);
     }
   }
 
   /** A loop or child that starts again has no state of its earlier run. */
   private static boolean mayHaveHandled(InstanceDraft instance, PlanNode node) {
     return node.part() == PlanNode.Part.ON_FAILURE
-        && (instance.tasks[node.ordinal()] != null
+        && (instance.find(node.ordinal()) != null
             || node.work() instanceof PlanNode.RunNested
-            || instance.header.nesting != null);
+            || instance.header().nesting != null);
   }
 
   /** Returns the key that a task has in its first run. */
@@ -144,10 +129,10 @@ final class LegacyKeys {
 
   /** Returns the end of a key that tells the effect from that of the first run; empty: the same. */
   static String changes(InstanceDraft instance, PlanNode node, Scope first) {
-    boolean undoable = node.part() == PlanNode.Part.UNDO || node.task().undo() >= 0;
+    boolean undoable = node.part() == PlanNode.Part.UNDO || node.undo() >= 0;
     long undos = undoable ? undos(instance, node) : 0;
     Value effect = IdempotencyKeys.effect(instance, node.task(), instance.scope());
-    String beforeMove = instance.header.history.inputs().get(place(instance.header, node));
+    String beforeMove = instance.header().history.inputs().get(place(instance.header(), node));
     boolean same =
         beforeMove == null
             ? effect.equals(IdempotencyKeys.effect(instance, node.task(), first))
@@ -158,14 +143,14 @@ final class LegacyKeys {
 
   /** Returns how often a task was undone: alone, with its instance, or with an outer one. */
   private static long undos(InstanceDraft instance, PlanNode node) {
-    InstanceHeader header = instance.header;
+    InstanceHeader header = instance.header();
     long undos =
-        instance.context.has(EngineFeature.KEYS_AFTER_PARTIAL_UNDOS)
+        instance.has(EngineFeature.KEYS_AFTER_PARTIAL_UNDOS)
             ? header.history.undone().getOrDefault(place(header, node), 0L)
             : 0;
     while (header != null && header.nesting != null) {
       undos += header.history.undone().getOrDefault(header.idempotencyKey, 0L);
-      InstanceState outer = instance.decision.instances.get(header.nesting.outer());
+      InstanceState outer = instance.decision().instances.get(header.nesting.outer());
       header = outer == null ? null : outer.header;
     }
     return undos;
@@ -177,14 +162,14 @@ final class LegacyKeys {
    * @param anew the steps that run again, also if they have finished
    */
   static KeyHistory beforeRetry(InstanceDraft failed, BitSet anew) {
-    KeyHistory history = failed.header.history;
+    KeyHistory history = failed.header().history;
     SortedMap<String, Long> undone = new TreeMap<>(history.undone());
-    LegacyNestedUndos.keys(failed.tasks).forEach(key -> undone.merge(key, 1L, Long::sum));
-    if (failed.context.has(EngineFeature.EFFECT_RECORD)) {
+    LegacyNestedUndos.keys(failed.tasks()).forEach(key -> undone.merge(key, 1L, Long::sum));
+    if (failed.has(EngineFeature.EFFECT_RECORD)) {
       undone.merge(RETRIES, 1L, Long::sum);
     }
     SortedMap<String, byte[]> first =
-        failed.context.has(EngineFeature.KEYS_FOLLOW_DATA)
+        failed.has(EngineFeature.KEYS_FOLLOW_DATA)
             ? IdempotencyKeys.firstResults(failed, anew)
             : history.first();
     return new KeyHistory(

@@ -7,7 +7,6 @@ import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.plan.PlanNode.Part;
 import io.distric.workflow.state.InstanceHeader;
 import io.distric.workflow.state.InstanceState;
-import io.distric.workflow.state.InstanceTable;
 import io.distric.workflow.state.KeyHistory;
 import io.distric.workflow.state.NestedRuns;
 import io.distric.workflow.state.Nesting;
@@ -28,7 +27,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class LegacyMovedEffects {
 
-  private final NestedStarts starts;
   private final KeyHistory history;
   private final SortedMap<String, String> inputs;
   private final SortedMap<String, String> effects;
@@ -38,13 +36,12 @@ final class LegacyMovedEffects {
 
   private final Decision newVersion;
 
-  LegacyMovedEffects(EntryContext context, NestedStarts starts, KeyHistory history) {
-    this.starts = starts;
+  LegacyMovedEffects(EntryContext context, KeyHistory history) {
     this.history = history;
     this.inputs = new TreeMap<>(history.inputs());
     this.effects = new TreeMap<>(history.effects());
-    this.oldVersion = new Decision(context, new InstanceTable(), 0);
-    this.newVersion = new Decision(context, new InstanceTable(), 0);
+    this.oldVersion = Decision.forReading(context);
+    this.newVersion = Decision.forReading(context);
   }
 
   /** Returns the history for the moved instance, after {@link #obstacle} has found none. */
@@ -54,11 +51,11 @@ final class LegacyMovedEffects {
 
   /** Returns why an instance must not continue in its state after a move, or null. */
   @Nullable String obstacle(InstanceState before, InstanceState after) {
-    InstanceDraft old = draft(oldVersion, before);
-    InstanceDraft moved = draft(newVersion, after);
-    for (PlanNode oldNode : old.plan.nodes) {
-      TaskState task = old.tasks[oldNode.ordinal()];
-      PlanNode node = Moves.find(moved.plan, oldNode);
+    InstanceDraft old = oldVersion.read(before);
+    InstanceDraft moved = newVersion.read(after);
+    for (PlanNode oldNode : old.plan().nodes) {
+      TaskState task = old.find(oldNode.ordinal());
+      PlanNode node = moved.plan().counterpart(oldNode);
       if (task == null
           || node == null
           || node.part() == Part.ON_FAILURE
@@ -76,11 +73,6 @@ final class LegacyMovedEffects {
     return null;
   }
 
-  private static InstanceDraft draft(Decision version, InstanceState instance) {
-    version.instances.put(instance);
-    return new InstanceDraft(version, instance);
-  }
-
   private @Nullable String ofTask(
       InstanceDraft old, PlanNode oldNode, InstanceDraft moved, PlanNode node) {
     TaskState task = old.task(oldNode.ordinal());
@@ -91,21 +83,21 @@ final class LegacyMovedEffects {
     if (sent.equals(IdempotencyKeys.effect(moved, node.task(), moved.scope()))) {
       return null;
     }
-    if (!Resets.isFinished(node, task)
+    if (!task.isFinished(node)
         && !node.task().type().equals(MoveRefusals.READ)
-        && isUnknown(task, node.id(), old.toState().attempts.past())) {
+        && isUnknown(task, node.id(), old.attempts().past())) {
       return MoveRefusals.mayHaveHadItsEffect(old, node);
     }
-    if (old.context.has(EngineFeature.EFFECT_RECORD)
-        && old.header.nesting != null
-        && Resets.isFinished(node, task)) {
+    if (old.has(EngineFeature.EFFECT_RECORD)
+        && old.header().nesting != null
+        && task.isFinished(node)) {
       return LegacyDoubts.UNKNOWN
           + "the tasks after '"
           + node.id()
           + "' could get new keys; keep its parameters";
     }
-    Value first = IdempotencyKeys.effect(old, oldNode.task(), InstanceScope.first(old));
-    inputs.putIfAbsent(LegacyKeys.place(old.header, oldNode), IdempotencyKeys.hash(old, first));
+    Value first = IdempotencyKeys.effect(old, oldNode.task(), IdempotencyKeys.firstRun(old));
+    inputs.putIfAbsent(LegacyKeys.place(old.header(), oldNode), IdempotencyKeys.hash(old, first));
     return null;
   }
 
@@ -125,7 +117,7 @@ final class LegacyMovedEffects {
     if (runs == null) {
       return null;
     }
-    if (runs.results().size() > 0 && !old.header.compensates() && moved.header.compensates()) {
+    if (runs.results().size() > 0 && !old.header().compensates() && moved.header().compensates()) {
       // The completed instances were not held, so that they cannot be undone.
       String outermost = outermostStep(old, oldNode);
       effects.put(outermost, outermost);
@@ -133,12 +125,12 @@ final class LegacyMovedEffects {
     for (int number = 0; number < runs.stopped().byNumber().size(); number++) {
       StoppedRun run = runs.stopped().get(number);
       InstanceHeader after =
-          run == null ? null : starts.header(moved, node.ordinal(), number, run.id());
+          run == null ? null : NestedHeaders.of(moved, node.ordinal(), number, run.id());
       if (run == null || after == null) {
         continue;
       }
       String obstacle = MoveRefusals.missingStep(run, after);
-      InstanceHeader before = starts.header(old, oldNode.ordinal(), number, run.id());
+      InstanceHeader before = NestedHeaders.of(old, oldNode.ordinal(), number, run.id());
       if (obstacle == null && before != null) {
         obstacle = obstacle(run.toState(before), run.toState(after));
       }
@@ -151,10 +143,10 @@ final class LegacyMovedEffects {
 
   private static String outermostStep(InstanceDraft instance, PlanNode node) {
     String step = node.id();
-    Nesting nesting = instance.header.nesting;
+    Nesting nesting = instance.header().nesting;
     while (nesting != null) {
       InstanceState outer =
-          Objects.requireNonNull(instance.decision.instances.get(nesting.outer()));
+          Objects.requireNonNull(instance.decision().instances.get(nesting.outer()));
       step = outer.header.plan.node(nesting.ordinal()).id();
       nesting = outer.header.nesting;
     }

@@ -1,12 +1,12 @@
 package io.distric.workflow.decide;
 
 import io.distric.api.Event;
-import io.distric.api.Status;
 import io.distric.command.EngineFeature;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.plan.PlanNode.Part;
 import io.distric.workflow.state.InstanceState;
 import io.distric.workflow.state.NestedRuns;
+import io.distric.workflow.state.Phase;
 import io.distric.workflow.state.TaskState;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,20 +24,20 @@ final class LegacyNestedUndos {
 
   /** Returns whether an ending instance has undone all tasks that can be undone. */
   static boolean wasUndone(InstanceDraft instance) {
-    return instance.compensating && instance.compensates() && !instance.aborted;
+    return instance.isCompensating() && Causes.compensates(instance) && !instance.isAborted();
   }
 
   /** Returns the idempotency key of an undone instance, or else the keys of its undone parts. */
   static List<String> keys(InstanceDraft ending) {
-    if (!ending.context.has(EngineFeature.NESTED_UNDOS)) {
+    if (!ending.has(EngineFeature.NESTED_UNDOS)) {
       return List.of();
     }
     if (wasUndone(ending)) {
       return List.of(
-          Objects.requireNonNull(ending.header.idempotencyKey, "nested ones have a key"));
+          Objects.requireNonNull(ending.header().idempotencyKey, "nested ones have a key"));
     }
-    List<String> keys = keys(ending.tasks);
-    if (ending.context.has(EngineFeature.KEYS_AFTER_PARTIAL_UNDOS)) {
+    List<String> keys = keys(ending.tasks());
+    if (ending.has(EngineFeature.KEYS_AFTER_PARTIAL_UNDOS)) {
       keys.addAll(keysOfUndoneTasks(ending));
     }
     return keys;
@@ -48,14 +48,14 @@ final class LegacyNestedUndos {
    * not receive their reports.
    */
   static void collectFromOpen(InstanceDraft ending) {
-    if (!ending.context.has(EngineFeature.KEYS_AFTER_PARTIAL_UNDOS)) {
+    if (!ending.has(EngineFeature.KEYS_AFTER_PARTIAL_UNDOS)) {
       return;
     }
-    for (int i = 0; i < ending.tasks.length; i++) {
-      TaskState task = ending.tasks[i];
-      NestedRuns runs = task == null ? null : task.runs();
+    for (int i = 0; i < ending.plan().nodes.length; i++) {
+      TaskState task = ending.find(i);
+      NestedRuns runs = NestedRuns.of(task);
       if (task != null && runs != null) {
-        ending.tasks[i] = task.with(runs.withUndone(keysOfOpen(ending.decision, runs)));
+        ending.step(i).progress(runs.withUndone(keysOfOpen(ending.decision(), runs)));
       }
     }
   }
@@ -69,10 +69,10 @@ final class LegacyNestedUndos {
     List<String> keys = new ArrayList<>(0);
     for (UUID id : ids) {
       InstanceState state = id == null ? null : decision.instances.get(id);
-      if (state != null && state.phase != InstanceState.Phase.HELD) {
-        InstanceDraft nested = new InstanceDraft(decision, state);
+      if (state != null && state.phase != Phase.HELD) {
+        InstanceDraft nested = decision.view(state);
         collectFromOpen(nested);
-        keys.addAll(keys(nested.tasks));
+        keys.addAll(keys(nested.tasks()));
         keys.addAll(keysOfUndoneTasks(nested));
       }
     }
@@ -94,14 +94,14 @@ final class LegacyNestedUndos {
 
   private static List<String> keysOfUndos(InstanceDraft ending, boolean alsoRunning) {
     List<String> keys = new ArrayList<>(0);
-    for (PlanNode node : ending.plan.nodes) {
+    for (PlanNode node : ending.plan().nodes) {
       if (node.work() instanceof PlanNode.RunTask task && task.undo() >= 0) {
-        TaskState undo = ending.tasks[task.undo()];
+        TaskState undo = ending.find(task.undo());
         if (undo != null
             && (undo.stage() == TaskState.Stage.COMPLETED
                 || (alsoRunning && undo.stage() == TaskState.Stage.RUNNING))) {
-          keys.add(LegacyKeys.place(ending.header, node));
-          keys.add(LegacyKeys.place(ending.header, ending.plan.node(task.undo())));
+          keys.add(LegacyKeys.place(ending.header(), node));
+          keys.add(LegacyKeys.place(ending.header(), ending.node(task.undo())));
         }
       }
     }
@@ -109,7 +109,7 @@ final class LegacyNestedUndos {
   }
 
   /** Returns the idempotency keys of the nested instances of some steps that were undone. */
-  static List<String> keys(@Nullable TaskState[] tasks) {
+  static List<String> keys(List<@Nullable TaskState> tasks) {
     List<String> keys = new ArrayList<>(0);
     for (TaskState task : tasks) {
       if (task != null && task.runs() != null) {
@@ -125,27 +125,28 @@ final class LegacyNestedUndos {
    * gets this status only if nothing else has had an effect.
    */
   static void setStatus(InstanceDraft instance) {
-    boolean announced = instance.compensating;
-    instance.compensating = false;
-    Event.Failure error = instance.error;
+
+    Event.Failure error = instance.error();
     String step = firstUndone(instance);
-    if (step == null || error == null || error.code().equals(Compensation.COMPENSATION_FAILED)) {
+    if (step == null || error == null || error.code().equals(Causes.COMPENSATION_FAILED)) {
+      instance.stopCompensating();
       return;
     }
-    if (instance.compensates() || !leavesEffects(instance)) {
-      instance.compensating = true;
-      if (!announced) {
-        instance.emit(Status.COMPENSATING, null, error);
-      }
-    } else if (instance.header.nesting == null) {
+    if (Causes.compensates(instance) || !leavesEffects(instance)) {
+      instance.beginCompensating(error);
+      return;
+    }
+    instance.stopCompensating();
+    if (instance.header().nesting == null) {
       String note = "; tasks of '" + step + "' were undone, and other tasks were not";
-      instance.error = new Event.Failure(error.code(), error.message() + note, error.details());
+      instance.restateFailure(
+          new Event.Failure(error.code(), error.message() + note, error.details()));
     }
   }
 
   private static @Nullable String firstUndone(InstanceDraft instance) {
-    for (PlanNode node : instance.plan.nodes) {
-      TaskState task = instance.tasks[node.ordinal()];
+    for (PlanNode node : instance.plan().nodes) {
+      TaskState task = instance.find(node.ordinal());
       if (task != null && task.runs() != null && task.runs().undone().size() > 0) {
         return node.id();
       }
@@ -155,10 +156,10 @@ final class LegacyNestedUndos {
 
   /** Returns whether an instance that ends at once, and so keeps no state, may leave effects. */
   static boolean dropsEffects(InstanceDraft ending) {
-    if (!ending.aborted || !ending.context.has(EngineFeature.DROPPED_EFFECTS)) {
+    if (!ending.isAborted() || !ending.has(EngineFeature.DROPPED_EFFECTS)) {
       return false;
     }
-    for (TaskState task : ending.tasks) {
+    for (TaskState task : ending.tasks()) {
       // These instances end later, when nobody can receive their reports.
       if (task != null && task.runs() != null && !task.runs().open().isEmpty()) {
         return true;
@@ -169,8 +170,8 @@ final class LegacyNestedUndos {
 
   /** Returns whether a step may have had an effect, or has used a signal. Ignores its own undo. */
   static boolean leavesEffects(InstanceDraft instance) {
-    for (PlanNode node : instance.plan.nodes) {
-      TaskState task = instance.tasks[node.ordinal()];
+    for (PlanNode node : instance.plan().nodes) {
+      TaskState task = instance.find(node.ordinal());
       if (task != null
           && node.part() == Part.MAIN
           && (hadEffect(node, task) || hadUnknownAttempt(instance, node, task))) {
@@ -182,9 +183,9 @@ final class LegacyNestedUndos {
 
   /** After a retry, only the past attempts tell that a task may have had an effect. */
   private static boolean hadUnknownAttempt(InstanceDraft instance, PlanNode node, TaskState task) {
-    return instance.context.has(EngineFeature.EFFECT_RECORD)
+    return instance.has(EngineFeature.EFFECT_RECORD)
         && node.work() instanceof PlanNode.RunTask
-        && LegacyMovedEffects.isUnknown(task, node.id(), instance.attempts.past());
+        && LegacyMovedEffects.isUnknown(task, node.id(), instance.attempts().past());
   }
 
   static boolean hadEffect(PlanNode node, TaskState task) {

@@ -1,6 +1,7 @@
 package io.distric.workflow.decide;
 
 import io.distric.api.Event;
+import io.distric.command.TaggedFields;
 import io.distric.workflow.plan.ChildPlans;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.plan.PlanNode.Part;
@@ -10,11 +11,10 @@ import io.distric.workflow.state.EffectRecord;
 import io.distric.workflow.state.EngineState;
 import io.distric.workflow.state.InstanceHeader;
 import io.distric.workflow.state.InstanceState;
-import io.distric.workflow.state.InstanceState.Phase;
-import io.distric.workflow.state.InstanceTable;
 import io.distric.workflow.state.KeyHistory;
 import io.distric.workflow.state.NestedRuns;
 import io.distric.workflow.state.OpenInstances;
+import io.distric.workflow.state.Phase;
 import io.distric.workflow.state.Request;
 import io.distric.workflow.state.RunPlace;
 import io.distric.workflow.state.StoppedRun;
@@ -41,7 +41,6 @@ import org.jspecify.annotations.Nullable;
 final class LegacyRecords {
 
   private final EngineState state;
-  private final NestedStarts starts;
 
   /** Has the instances from which expressions read, also those that have ended. */
   private final Decision reading;
@@ -53,25 +52,20 @@ final class LegacyRecords {
 
   private LegacyRecords(EngineState state, EntryContext context) {
     this.state = state;
-    this.starts = new NestedStarts(state);
-    this.reading = new Decision(context, new InstanceTable(), 0);
+    this.reading = Decision.forReading(context);
   }
 
   /** Gives an instance and its nested ones their records, or changes nothing. */
-  static void derive(Decision decision, EngineState state, UUID id) {
-    boolean open = state.instances.get(id) != null;
-    InstanceState instance = open ? state.instances.get(id) : state.deadLetters.get(id);
-    if (instance == null || instance.effects != null || instance.header.nesting != null) {
-      return;
-    }
+  static void derive(Decision decision, EngineState state, InstanceState instance) {
+    boolean open = state.instances.get(instance.header.id()) != null;
     KeyHistory history = instance.header.history;
     if (history.hasChanges()
         || !history.effects().isEmpty()
         || !instance.attempts.inputs().isEmpty()
-        || MovedFamily.of(instance, state.instances).size() > MovedFamily.NESTED_MAX + 1) {
+        || Families.isTooLarge(instance, state.instances)) {
       return;
     }
-    LegacyRecords records = new LegacyRecords(state, decision.context);
+    LegacyRecords records = new LegacyRecords(state, decision.context());
     InstanceDraft outermost =
         open ? records.ofOpen(instance, null) : records.ofEnded(instance, null, instance.error);
     if (!records.certain) {
@@ -81,9 +75,10 @@ final class LegacyRecords {
       decision.change(state.deadLetters, new DeadLetters.Replaced(outermost.toState()));
     }
     for (OpenInstances.Moved member : records.derived) {
-      InstanceDraft draft = new InstanceDraft(decision, member.after(), member.before());
-      draft.released = member.before().phase == Phase.HELD;
-      decision.drafts.add(draft);
+      InstanceDraft draft = decision.draft(member.after(), member.before());
+      if (member.before().phase == Phase.HELD) {
+        draft.release();
+      }
     }
   }
 
@@ -98,28 +93,26 @@ final class LegacyRecords {
       InstanceState instance, @Nullable RunPlace place, Event.@Nullable Failure cause) {
     InstanceDraft draft = withRecord(instance, place);
     if (cause != null) {
-      certain &= !cause.code().equals(Compensation.COMPENSATION_FAILED);
-      draft.failedTask = LegacyResets.firstFailed(instance);
+      certain &= !cause.code().equals(Causes.COMPENSATION_FAILED);
+
       boolean handled =
-          Arrays.stream(draft.plan.nodes)
+          Arrays.stream(draft.plan().nodes)
               .anyMatch(node -> node.part() == Part.ON_FAILURE && draft.begun(node.ordinal()));
-      draft.effects = draft.record().handled(handled);
-      Compensation.noteCause(draft, cause);
-      draft.failedTask = instance.failedTask;
+      EffectRecord.Cause first = Causes.of(draft, cause, LegacyResets.firstFailed(instance));
+      draft.keep(draft.record().handled(handled).withCause(first));
     }
     UndoValues.keepAll(draft);
     return draft;
   }
 
   private InstanceDraft withRecord(InstanceState instance, @Nullable RunPlace place) {
-    reading.instances.put(instance);
-    InstanceDraft old = new InstanceDraft(reading, instance);
+    InstanceDraft old = reading.read(instance);
     // Earlier runs of on_failure can have left no state. Later nested instances inherit the mark.
-    InstanceState marked = instance.with(LegacyKeys.failedBefore(instance.header));
-    InstanceDraft draft = new InstanceDraft(reading, marked.with(EffectRecord.EMPTY.at(place)));
+    InstanceDraft draft = reading.view(instance.with(EffectRecord.EMPTY.at(place)));
+    draft.mark(TaggedFields.Field.FAILED_BEFORE);
     List<PlanNode> byEnd =
-        Arrays.stream(old.plan.nodes)
-            .filter(node -> old.tasks[node.ordinal()] != null)
+        Arrays.stream(old.plan().nodes)
+            .filter(node -> old.find(node.ordinal()) != null)
             .sorted(Comparator.comparingInt(node -> endOrder(old.task(node.ordinal()))))
             .toList();
     for (PlanNode node : byEnd) {
@@ -149,18 +142,18 @@ final class LegacyRecords {
     Request.State known = Request.State.NONE;
     if (task.stage() == Stage.COMPLETED) {
       known = Request.State.CERTAIN;
-    } else if (LegacyMovedEffects.isUnknown(task, node.id(), old.toState().attempts.past())) {
+    } else if (LegacyMovedEffects.isUnknown(task, node.id(), old.attempts().past())) {
       known = Request.State.POSSIBLE;
     }
     Request request =
         new Request(LegacyKeys.of(old, node), "", body, known, task.stage() == Stage.RUNNING);
-    draft.effects = draft.record().with(Requests.newEffect(draft, node, request));
+    draft.keep(draft.record().with(Requests.newEffect(draft, node, request)));
   }
 
   /** A loop has only the results of its last round. */
   private static boolean readsRounds(InstanceDraft instance, PlanNode node) {
-    int undo = node.task().undo();
-    return Stream.of(node, undo < 0 ? node : instance.plan.node(undo))
+    int undo = node.undo();
+    return Stream.of(node, undo < 0 ? node : instance.node(undo))
         .flatMap(each -> each.task().reads().stream())
         .anyMatch(path -> ValueSource.of(instance, node.id(), path).isEarlierRound());
   }
@@ -188,7 +181,7 @@ final class LegacyRecords {
     runs.open().forEach(id -> addOpen(draft, id));
     int started = node.work() instanceof PlanNode.Foreach ? startedElements(runs) : runs.next();
     count(draft, node, started - kept);
-    draft.tasks[node.ordinal()] = task.with(runs.with(stopped).withoutHeld());
+    draft.step(node).progress(runs.with(stopped).withoutHeld());
   }
 
   private static int startedElements(NestedRuns runs) {
@@ -199,7 +192,7 @@ final class LegacyRecords {
     InstanceState held = state.instances.get(id);
     certain &= held != null && held.attempts.inputs().isEmpty();
     if (held != null && certain) {
-      InstanceDraft draft = ofEnded(held, NestedStarts.place(outer, held.header), null);
+      InstanceDraft draft = ofEnded(held, NestedHeaders.place(outer, held.header), null);
       derived.add(new OpenInstances.Moved(held, held));
       HandOvers.add(outer, HandOvers.of(draft, null), id);
     }
@@ -208,24 +201,24 @@ final class LegacyRecords {
   private void addOpen(InstanceDraft outer, UUID id) {
     InstanceState open = state.instances.get(id);
     if (open != null && certain) {
-      var _ = ofOpen(open, NestedStarts.place(outer, open.header));
+      var _ = ofOpen(open, NestedHeaders.place(outer, open.header));
     }
   }
 
   /** Returns the run that the step still needs, or null. */
   private @Nullable StoppedRun addStopped(
       InstanceDraft old, InstanceDraft outer, PlanNode node, int number, StoppedRun run) {
-    InstanceHeader header = starts.header(old, node.ordinal(), number, run.id());
+    InstanceHeader header = NestedHeaders.of(old, node.ordinal(), number, run.id());
     certain &= header != null;
     if (header == null) {
       return null;
     }
     Event.Failure cause = run.hasCompleted() ? null : run.cause();
-    InstanceDraft draft = ofEnded(run.toState(header), NestedStarts.place(outer, header), cause);
+    InstanceDraft draft = ofEnded(run.toState(header), NestedHeaders.place(outer, header), cause);
     StoppedRun rest =
         run.hasCompleted() && !(node.work() instanceof PlanNode.Block)
             ? null
-            : draft.stopped(run.cause(), null, run.flags() & ~StoppedRun.AWAITS_UNDO);
+            : HandOvers.stopped(draft, run.cause(), null, run.flags() & ~StoppedRun.AWAITS_UNDO);
     HandOvers.add(outer, HandOvers.of(draft, rest), run.id());
     return rest;
   }
@@ -237,17 +230,17 @@ final class LegacyRecords {
     if (runs <= 0) {
       return;
     }
-    boolean keepsUndos = outer.header.compensates() || outer.header.isInBlock();
+    boolean keepsUndos = outer.header().compensates() || outer.header().isInBlock();
     certain &= keepsUndos || !LegacyDoubts.hasUndo(node, outer.scope(), new TreeSet<>());
     certain &= !LegacyDoubts.readsResults(node, outer.scope(), new TreeSet<>());
     // Only an outermost instance remembers the first list or input of a step.
-    certain &= outer.header.nesting == null || node.before().length == 0;
+    certain &= outer.header().nesting == null || node.before().length == 0;
     SortedMap<String, CountedEffects> all = new TreeMap<>(outer.record().counted());
     CountedEffects each =
         CountedEffects.NONE.with(
             runs, outer.record().position() + 1, node.part() == Part.ON_FAILURE);
     paths(node, outer.scope(), new TreeSet<>()).forEach(path -> all.put(path, each));
-    outer.effects = outer.record().withCounted(all);
+    outer.keep(outer.record().withCounted(all));
   }
 
   private static Stream<String> paths(PlanNode node, ChildPlans children, Set<String> visited) {

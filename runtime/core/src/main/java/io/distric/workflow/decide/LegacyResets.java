@@ -8,7 +8,6 @@ import io.distric.workflow.state.AttemptHistory;
 import io.distric.workflow.state.ChunkedList;
 import io.distric.workflow.state.InstanceHeader;
 import io.distric.workflow.state.InstanceState;
-import io.distric.workflow.state.InstanceState.Phase;
 import io.distric.workflow.state.NestedRuns;
 import io.distric.workflow.state.StoppedRun;
 import io.distric.workflow.state.TaskState;
@@ -22,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class LegacyResets {
 
   private static final Event.Failure UNDONE =
-      new Event.Failure(Compensation.CANCELLED, "the steps of a wait are undone");
+      new Event.Failure(Causes.CANCELLED, "the steps of a wait are undone");
 
   private final boolean resumesNested;
   private final boolean keepsRounds;
@@ -56,15 +55,15 @@ final class LegacyResets {
    * its beginning, because it was undone, or because the state of its tasks is incomplete.
    */
   static @Nullable StoppedRun stoppedRun(InstanceDraft instance) {
-    Event.Failure error = instance.error;
-    if (!instance.context.has(EngineFeature.NESTED_RETRIES)
+    Event.Failure error = instance.error();
+    if (!instance.has(EngineFeature.NESTED_RETRIES)
         || error == null
-        || instance.aborted
+        || instance.isAborted()
         || LegacyNestedUndos.wasUndone(instance)) {
       return null;
     }
     InstanceState state = instance.toState();
-    boolean undoFailed = hasUndone(state, instance.compensates());
+    boolean undoFailed = hasUndone(state, Causes.compensates(instance));
     if (undoFailed && !canRepeatUndos(state)) {
       return null;
     }
@@ -76,19 +75,19 @@ final class LegacyResets {
   /** Returns a completed instance if the end of a wait around it may undo it; else null. */
   static @Nullable StoppedRun completedRun(InstanceDraft instance) {
     boolean awaits = awaitsUndo(instance);
-    return awaits || instance.isBlock()
+    return awaits || Blocks.isBlock(instance)
         ? run(instance, UNDONE, null, StoppedRun.COMPLETED + (awaits ? StoppedRun.AWAITS_UNDO : 0))
         : null;
   }
 
   private static boolean awaitsUndo(InstanceDraft instance) {
-    return instance.header.isInBlock() && !LegacyCompensation.notUndone(instance).isEmpty();
+    return instance.header().isInBlock() && !LegacyCompensation.notUndone(instance).isEmpty();
   }
 
   private static StoppedRun run(
       InstanceDraft instance, Event.Failure cause, Event.@Nullable Failure undoFailure, int flags) {
     int effects = LegacyNestedUndos.leavesEffects(instance) ? StoppedRun.EFFECTS : 0;
-    return instance.stopped(cause, undoFailure, flags + effects);
+    return HandOvers.stopped(instance, cause, undoFailure, flags + effects);
   }
 
   /** Returns whether tasks were undone, or could not be. Then only undo tasks can run again. */
@@ -99,7 +98,7 @@ final class LegacyResets {
   private static boolean hasUndone(InstanceState failed, boolean compensated) {
     for (PlanNode node : failed.header.plan.nodes) {
       TaskState task = failed.tasks[node.ordinal()];
-      NestedRuns runs = task == null ? null : task.runs();
+      NestedRuns runs = NestedRuns.of(task);
       if (runs != null
           && LegacyBlocks.failedInUndo(node, runs)
           && (!compensated || node.part() != Part.MAIN)) {
@@ -117,7 +116,7 @@ final class LegacyResets {
   static boolean canRepeatUndos(InstanceState failed) {
     for (PlanNode node : failed.header.plan.nodes) {
       TaskState task = failed.tasks[node.ordinal()];
-      NestedRuns runs = task == null ? null : task.runs();
+      NestedRuns runs = NestedRuns.of(task);
       if (isFailedUndo(node, task) || (runs != null && runs.stopped().failedUndos() > 0)) {
         return true;
       }
@@ -143,22 +142,12 @@ final class LegacyResets {
     for (PlanNode node : header.plan.nodes) {
       TaskState task = tasks[node.ordinal()];
       boolean restarts = anew.get(node.ordinal()) || node.part() == Part.ON_FAILURE;
-      if (task != null && (restarts || !Resets.isFinished(node, task))) {
+      if (task != null && (restarts || !task.isFinished(node))) {
         boolean keeps = !restarts && (resumesNested || anew.isEmpty());
         reset(node, task, keeps ? progress(node, task) : null);
       }
     }
-    return new InstanceState(
-        header,
-        Phase.MAIN,
-        false,
-        null,
-        -1,
-        Resets.renumber(tasks),
-        tasks,
-        failed.signals,
-        past,
-        null);
+    return failed.withSteps(tasks).with(past).retryingSteps();
   }
 
   /**
@@ -173,7 +162,7 @@ final class LegacyResets {
         continue;
       }
       TaskState task = tasks[node.ordinal()];
-      NestedRuns runs = task == null ? null : task.runs();
+      NestedRuns runs = NestedRuns.of(task);
       if (task != null && (isFailedUndo(node, task) || node.part() == Part.ON_FAILURE)) {
         reset(node, task, null);
       } else if (task != null && runs != null && runs.stopped().failedUndos() > 0) {
@@ -186,27 +175,15 @@ final class LegacyResets {
       }
     }
     // During compensation, the error of an instance is the original failure.
-    return new InstanceState(
-        header,
-        Phase.COMPENSATION,
-        true,
-        cause(failed),
-        firstFailed(failed),
-        Resets.renumber(tasks),
-        tasks,
-        failed.signals,
-        past,
-        null);
+    return failed.withSteps(tasks).with(past).retryingUndos(cause(failed), firstFailed(failed));
   }
 
   private void reset(PlanNode node, TaskState task, @Nullable NestedRuns kept) {
-    if (task.error() != null) {
-      past = past.withPast(node.id(), task, task.completedAt(), task.error());
-    }
+    past = past.withLastError(node.id(), task);
     tasks[node.ordinal()] =
         task.attempt() == 0 && kept == null
             ? null
-            : task.reset(kept, Attempts.earliestRetry(header, node.ordinal(), task))
+            : task.reset(kept, Resets.earliestRetry(header, node.ordinal(), task))
                 // A wait around the task can end before the next attempt.
                 .mayHaveTakenEffect(
                     header.isInBlock() && node.part() == Part.MAIN && task.mayHaveTakenEffect());
@@ -236,8 +213,7 @@ final class LegacyResets {
     }
     boolean betweenRounds =
         node.work() instanceof PlanNode.Repeat loop
-            && (task.stage() == Stage.CANCELLED
-                || (keepsRounds && NestedSteps.keepsRounds(loop, task)))
+            && (task.stage() == Stage.CANCELLED || (keepsRounds && Resets.keepsRounds(loop, task)))
             && runs.failure() == null
             && runs.open().isEmpty();
     // An earlier retry may have failed before it could continue the stopped instance.
@@ -257,10 +233,6 @@ final class LegacyResets {
     boolean all =
         IntStream.range(0, runs.items().size()).allMatch(i -> runs.results().get(i) != null);
     return all && !resumesNested ? runs.withResults(runs.results().withoutLast(), false) : runs;
-  }
-
-  private static int order(@Nullable TaskState task) {
-    return task == null ? 0 : task.order();
   }
 
   /** Returns the failure that started the compensation of an instance. */
@@ -287,7 +259,7 @@ final class LegacyResets {
           && task != null
           && task.stage() == Stage.FAILED
           && !node.tolerates(task.error())
-          && (first < 0 || order(task) < order(failed.tasks[first]))) {
+          && (first < 0 || task.order() < Objects.requireNonNull(failed.tasks[first]).order())) {
         first = node.ordinal();
       }
     }

@@ -1,18 +1,19 @@
 package io.distric.workflow.decide;
 
 import io.distric.api.Event;
-import io.distric.api.Status;
 import io.distric.command.EngineFeature;
 import io.distric.command.TaggedFields;
 import io.distric.dsl.value.Scope;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.plan.PlanNode.Part;
+import io.distric.workflow.state.EngineState;
 import io.distric.workflow.state.InstanceHeader;
 import io.distric.workflow.state.InstanceState;
 import io.distric.workflow.state.KeyHistory;
 import io.distric.workflow.state.NestedRuns;
 import io.distric.workflow.state.OpenInstances;
 import io.distric.workflow.state.StoppedRun;
+import io.distric.workflow.state.TaskState;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
@@ -56,18 +57,18 @@ final class LegacyRules implements EffectRules {
   @Override
   public List<String> abort(InstanceDraft instance, Event.Failure cause) {
     boolean undoes =
-        instance.context.has(EngineFeature.REMAINING_EFFECTS_IN_ERROR)
-            ? instance.compensates() || instance.header.isInBlock()
-            : instance.context.has(EngineFeature.UNDO_AFTER_CANCELLATION) && instance.compensating;
+        instance.has(EngineFeature.REMAINING_EFFECTS_IN_ERROR)
+            ? Causes.compensates(instance) || instance.header().isInBlock()
+            : instance.has(EngineFeature.UNDO_AFTER_CANCELLATION) && instance.isCompensating();
     List<String> notUndone = undoes ? LegacyCompensation.notUndone(instance) : List.of();
-    instance.leavesEffects = !notUndone.isEmpty();
+
     LegacyNestedUndos.collectFromOpen(instance);
     return notUndone;
   }
 
   @Override
   public boolean prepareOnFailure(InstanceDraft instance) {
-    if (Arrays.stream(instance.plan.nodes)
+    if (Arrays.stream(instance.plan().nodes)
         .anyMatch(it -> LegacyBlocks.ranOnFailure(instance, it))) {
       return false;
     }
@@ -81,28 +82,28 @@ final class LegacyRules implements EffectRules {
   }
 
   @Override
-  public void end(InstanceDraft instance, Status status, byte @Nullable [] output) {
-    LegacyEnds.end(instance, status, output);
+  public void end(InstanceDraft instance, Ending ending) {
+    LegacyEnds.end(instance, ending);
   }
 
   @Override
   public void startNested(
       InstanceDraft outer, InstanceHeader header, @Nullable StoppedRun stopped) {
     if (stopped == null) {
-      Flow.start(outer.decision.draft(header));
+      Flow.start(outer.decision().draft(header));
     } else {
-      LegacyEnds.resume(outer.decision, stopped, header, false);
+      LegacyEnds.resume(outer.decision(), stopped, header, false);
     }
   }
 
   @Override
   public Event.@Nullable Failure failedUndo(InstanceDraft instance, PlanNode node) {
-    return NestedSteps.runs(instance, node.ordinal()).stopped().undoFailure();
+    return instance.runs(node.ordinal()).stopped().undoFailure();
   }
 
   @Override
   public boolean repeatBlockUndo(InstanceDraft instance, PlanNode node) {
-    boolean failed = NestedSteps.runs(instance, node.ordinal()).stopped().failedUndos() > 0;
+    boolean failed = instance.runs(node.ordinal()).stopped().failedUndos() > 0;
     if (failed) {
       LegacyBlocks.undo(instance, node.ordinal());
     }
@@ -120,14 +121,14 @@ final class LegacyRules implements EffectRules {
 
   @Override
   public boolean closeBlock(InstanceDraft instance, PlanNode node) {
-    NestedRuns runs = NestedSteps.runs(instance, node.ordinal());
+    NestedRuns runs = instance.runs(node.ordinal());
     if (LegacyBlocks.hasFailedUndo(runs)) {
       return false;
     }
     boolean mayBeUndone =
         node.part() == Part.MAIN
             && runs.stopped().lastAwaiting() >= 0
-            && (instance.header.compensates() || instance.header.isInBlock());
+            && (instance.header().compensates() || instance.header().isInBlock());
     if (!mayBeUndone) {
       Blocks.forgetRun(instance, node.ordinal());
     }
@@ -146,17 +147,12 @@ final class LegacyRules implements EffectRules {
       return "the state of the tasks that were not undone is lost; undo them by hand";
     }
     int open =
-        anew.stream()
-            .filter(it -> LegacyBlocks.awaitsUndo(failed.tasks[it]))
-            .findFirst()
-            .orElse(-1);
+        anew.stream().filter(it -> LegacyBlocks.awaitsUndo(failed.find(it))).findFirst().orElse(-1);
     if (open >= 0) {
-      String step = "'" + failed.plan.node(open).id() + "'";
+      String step = "'" + failed.node(open).id() + "'";
       return "a wait may have to undo tasks that have run in " + step + "; retry it without a step";
     }
-    return failed.context.has(EngineFeature.EFFECT_RECORD)
-        ? LegacyDoubts.ofRetry(failed, anew)
-        : null;
+    return failed.has(EngineFeature.EFFECT_RECORD) ? LegacyDoubts.ofRetry(failed, anew) : null;
   }
 
   @Override
@@ -165,19 +161,20 @@ final class LegacyRules implements EffectRules {
   }
 
   @Override
-  public InstanceState retried(
-      EntryContext context, InstanceState failed, boolean onlyUndos, BitSet anew) {
-    LegacyResets resets = new LegacyResets(context, failed);
-    return onlyUndos ? resets.undos(false) : resets.unfinishedAnd(anew);
+  public InstanceState resetUndos(EntryContext context, InstanceState failed) {
+    return new LegacyResets(context, failed).undos(false);
   }
 
   @Override
-  public @Nullable String move(
-      Decision decision, NestedStarts starts, List<OpenInstances.Moved> family) {
+  public InstanceState resetSteps(EntryContext context, InstanceState failed, BitSet anew) {
+    return new LegacyResets(context, failed).unfinishedAnd(anew);
+  }
+
+  @Override
+  public @Nullable String move(Decision decision, List<OpenInstances.Moved> family) {
     InstanceState before = family.getFirst().before();
     InstanceState after = family.getFirst().after();
-    LegacyMovedEffects effects =
-        new LegacyMovedEffects(decision.context, starts, before.header.history);
+    LegacyMovedEffects effects = new LegacyMovedEffects(decision.context(), before.header.history);
     for (OpenInstances.Moved member : family) {
       String obstacle = effects.obstacle(member.before(), member.after());
       if (obstacle != null) {
@@ -185,7 +182,7 @@ final class LegacyRules implements EffectRules {
       }
     }
     KeyHistory history =
-        Moves.reusesIds(before, after.header.plan)
+        IdempotencyKeys.reusesIds(before, after.header.plan)
             ? LegacyKeys.beforeMove(before, effects.history())
             : effects.history();
     family.replaceAll(
@@ -194,9 +191,46 @@ final class LegacyRules implements EffectRules {
           InstanceHeader keyed = header.movedTo(header.plan, TaggedFields.NONE, history);
           return new OpenInstances.Moved(member.before(), member.after().with(keyed));
         });
-    return decision.context.has(EngineFeature.EFFECT_RECORD)
-        ? LegacyDoubts.ofMove(
-            new InstanceDraft(decision, before), new InstanceDraft(decision, after))
+    return decision.has(EngineFeature.EFFECT_RECORD)
+        ? LegacyDoubts.ofMove(decision.view(before), decision.view(after))
         : null;
+  }
+
+  @Override
+  public void beforeAttempt(InstanceDraft instance, PlanNode node) {
+    LegacyUndoKeys.beforeAttempt(instance, node);
+  }
+
+  @Override
+  public void release(InstanceDraft held) {
+    LegacyEnds.release(held);
+  }
+
+  @Override
+  public void deriveRecord(Decision decision, EngineState state, InstanceState instance) {
+    LegacyRecords.derive(decision, state, instance);
+  }
+
+  @Override
+  public void storeUndoKeys(Decision decision, EngineState state, InstanceState instance) {
+    LegacyUndoKeys.beforeRepair(decision, state, instance);
+  }
+
+  @Override
+  public @Nullable String repairObstacle(PlanNode node, TaskState failed) {
+    return LegacyBlocks.awaitsUndo(failed)
+        ? "a wait may have to undo tasks that have run in '" + node.id() + "'; name a step in it"
+        : null;
+  }
+
+  /** A step with nested instances remembers that it had effects. */
+  @Override
+  public TaskState repaired(
+      EntryContext context, PlanNode node, TaskState failed, TaskState repaired) {
+    return context.has(EngineFeature.EFFECT_RECORD)
+            && failed.runs() != null
+            && LegacyNestedUndos.hadEffect(node, failed)
+        ? repaired.with(NestedRuns.none().withDroppedEffects())
+        : repaired;
   }
 }

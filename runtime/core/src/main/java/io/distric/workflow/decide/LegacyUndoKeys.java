@@ -7,14 +7,12 @@ import io.distric.workflow.state.DeadLetters;
 import io.distric.workflow.state.EngineState;
 import io.distric.workflow.state.InstanceHeader;
 import io.distric.workflow.state.InstanceState;
-import io.distric.workflow.state.InstanceTable;
 import io.distric.workflow.state.NestedRuns;
 import io.distric.workflow.state.StoppedRun;
 import io.distric.workflow.state.StoppedRuns;
 import io.distric.workflow.state.TaskState;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.UUID;
 
 /**
  * Stores the keys of the undo tasks in an instance without a record. Such an instance runs each
@@ -26,76 +24,64 @@ import java.util.UUID;
  */
 final class LegacyUndoKeys {
 
-  private final NestedStarts starts;
-
   /** Has the instances from which expressions read, also those that have ended. */
   private final Decision reading;
 
   /** Number of keys that were added. */
   private int added;
 
-  private LegacyUndoKeys(EngineState state, EntryContext context) {
-    this.starts = new NestedStarts(state);
-    this.reading = new Decision(context, new InstanceTable(), 0);
+  private LegacyUndoKeys(EntryContext context) {
+    this.reading = Decision.forReading(context);
   }
 
   /** Stores the key of an undo task that is about to start an attempt, unless it has one. */
   static void beforeAttempt(InstanceDraft instance, PlanNode node) {
-    if (instance.effects == null
-        && lacksKey(instance, node)
-        && instance.context.has(EngineFeature.EFFECT_RECORD)) {
+    if (lacksKey(instance, node) && instance.has(EngineFeature.EFFECT_RECORD)) {
       String key =
           wasSent(instance.task(node.ordinal()))
               ? LegacyKeys.ofSentUndo(instance, node, false)
               : LegacyKeys.of(instance, node);
-      instance.attempts = instance.attempts.withUndoKey(node.id(), key);
+      instance.keep(instance.attempts().withUndoKey(node.id(), key));
     }
   }
 
   /** Stores the missing keys of an instance and its nested ones, before a retry or a move. */
-  static void beforeRepair(Decision decision, EngineState state, UUID id) {
-    InstanceState open = state.instances.get(id);
-    InstanceState instance = open == null ? state.deadLetters.get(id) : open;
-    if (instance == null || instance.effects != null || instance.header.nesting != null) {
-      return;
-    }
-    LegacyUndoKeys keys = new LegacyUndoKeys(state, decision.context);
-    if (open == null) {
+  static void beforeRepair(Decision decision, EngineState state, InstanceState instance) {
+    LegacyUndoKeys keys = new LegacyUndoKeys(decision.context());
+    if (state.instances.get(instance.header.id()) == null) {
       InstanceState after = keys.withKeys(instance, true, false);
       if (keys.added > 0) {
         decision.change(state.deadLetters, new DeadLetters.Replaced(after));
       }
       return;
     }
-    for (InstanceState member : MovedFamily.of(open, state.instances)) {
+    for (InstanceState member : Families.of(instance, state.instances)) {
       int addedBefore = keys.added;
       InstanceState after = keys.withKeys(member, false, false);
       if (keys.added > addedBefore) {
-        decision.drafts.add(new InstanceDraft(decision, after, member));
+        var _ = decision.draft(after, member);
       }
     }
   }
 
   private InstanceState withKeys(InstanceState instance, boolean ended, boolean waits) {
-    reading.instances.put(instance);
-    InstanceDraft old = new InstanceDraft(reading, instance);
+    InstanceDraft old = reading.read(instance);
     if (ended && instance.error != null) {
       // The undo tasks have read the failure that started the compensation.
-      old.error = LegacyResets.cause(instance);
-      old.failedTask = LegacyResets.firstFailed(instance);
+      old.fail(LegacyResets.cause(instance), LegacyResets.firstFailed(instance));
     }
-    InstanceDraft next = new InstanceDraft(reading, instance);
-    for (PlanNode node : old.plan.nodes) {
-      TaskState task = old.tasks[node.ordinal()];
-      NestedRuns runs = task == null ? null : task.runs();
+    InstanceDraft next = reading.view(instance);
+    for (PlanNode node : old.plan().nodes) {
+      TaskState task = old.find(node.ordinal());
+      NestedRuns runs = NestedRuns.of(task);
       if (task != null && runs != null) {
-        next.tasks[node.ordinal()] = task.with(runs.with(withKeys(old, node, runs, waits)));
+        next.step(node).progress(runs.with(withKeys(old, node, runs, waits)));
       } else if (task != null
           && lacksKey(old, node)
           && wasSent(task)
           && task.stage() != TaskState.Stage.COMPLETED) {
         String key = LegacyKeys.ofSentUndo(old, node, waits);
-        next.attempts = next.attempts.withUndoKey(node.id(), key);
+        next.keep(next.attempts().withUndoKey(node.id(), key));
         added++;
       }
     }
@@ -109,7 +95,7 @@ final class LegacyUndoKeys {
     for (int number = 0; number < before.byNumber().size(); number++) {
       StoppedRun run = before.get(number);
       InstanceHeader header =
-          run == null ? null : starts.header(outer, node.ordinal(), number, run.id());
+          run == null ? null : NestedHeaders.of(outer, node.ordinal(), number, run.id());
       if (run != null && header != null) {
         int addedBefore = added;
         boolean waits = outerWaits || waitsForItsTurn(runs, number, run);
@@ -145,7 +131,7 @@ final class LegacyUndoKeys {
   }
 
   private static boolean lacksKey(InstanceDraft instance, PlanNode node) {
-    return node.part() == Part.UNDO && !instance.attempts.undoKeys().containsKey(node.id());
+    return node.part() == Part.UNDO && !instance.attempts().undoKeys().containsKey(node.id());
   }
 
   /** The number of attempts does not tell this, because a move can pass it on to another task. */

@@ -7,6 +7,7 @@ import io.distric.workflow.state.EngineState;
 import io.distric.workflow.state.InstanceIds;
 import io.distric.workflow.state.InstanceState;
 import io.distric.workflow.state.LateLogs;
+import io.distric.workflow.state.Phase;
 import io.distric.workflow.state.TaskState;
 import java.util.Optional;
 import java.util.UUID;
@@ -23,8 +24,8 @@ final class LogProcessor {
     UUID id = InstanceIds.instanceOf(report.task());
     InstanceState open = state.instances.get(id);
     InstanceState failed = state.deadLetters.get(id);
-    if (open != null && open.phase != InstanceState.Phase.HELD) {
-      entry(open, report).ifPresent(log -> decision.draft(open).keep(log));
+    if (open != null && open.phase != Phase.HELD) {
+      entry(open, report).ifPresent(log -> decision.draft(open).keep(open.attempts.withLog(log)));
     } else if (failed != null) {
       entry(failed, report)
           .map(log -> failed.with(failed.attempts.withLog(log)))

@@ -48,8 +48,8 @@ final class LoopResults {
    * workflow.
    */
   static NestedRuns withinLimit(InstanceDraft instance, PlanNode node, NestedRuns runs) {
-    int bytesMax = instance.context.limits().resultBytesMax();
-    if (!instance.context.has(EngineFeature.REDUCED_LOOP_RESULTS)
+    int bytesMax = instance.context().limits().resultBytesMax();
+    if (!instance.has(EngineFeature.REDUCED_LOOP_RESULTS)
         || !(node.work() instanceof Foreach loop)
         || !loop.reads().isRead()
         || (runs.failure() != null && runs.isReduced())
@@ -88,22 +88,22 @@ final class LoopResults {
 
   private static byte[] reduce(InstanceDraft instance, ReadParts list, int number, byte[] result) {
     ReadParts parts = list.element(number);
-    WorkflowLanguage language = instance.context.language();
+    WorkflowLanguage language = instance.context().language();
     return parts.isWhole() ? result : language.print(parts.keep(language.parse(result)));
   }
 
   /** Completes a step with the results of its nested instances, unless they are too large. */
   static void complete(InstanceDraft instance, PlanNode node) {
-    ChunkedList<byte[]> results = NestedSteps.runs(instance, node.ordinal()).results();
+    ChunkedList<byte[]> results = instance.runs(node.ordinal()).results();
     byte[] result = results.get(LastRound.RESULTS);
     if (node.work() instanceof Foreach loop) {
       result =
           loop.reads().isRead()
-              ? list(results, instance.context.has(EngineFeature.REDUCED_LOOP_RESULTS))
+              ? list(results, instance.has(EngineFeature.REDUCED_LOOP_RESULTS))
               : null;
     }
     result = result == null ? InstanceDraft.NOTHING : result;
-    int bytesMax = instance.context.limits().resultBytesMax();
+    int bytesMax = instance.context().limits().resultBytesMax();
     if (result.length > bytesMax) {
       String message =
           "the results of '"
@@ -136,8 +136,8 @@ final class LoopResults {
   static byte[] ofBody(InstanceDraft body) {
     JsonWriter out = new JsonWriter();
     out.raw('{');
-    for (PlanNode node : body.plan.nodes) {
-      TaskState task = body.tasks[node.ordinal()];
+    for (PlanNode node : body.plan().nodes) {
+      TaskState task = body.find(node.ordinal());
       byte[] result = task == null || node.part() != PlanNode.Part.MAIN ? null : task.result();
       if (node.work() instanceof PlanNode.Block && task != null && task.runs() != null) {
         addFields(out, task.runs().results().get(LastRound.RESULTS));

@@ -69,7 +69,7 @@ final class MessageStarts {
     this.state = state;
     this.decision = decision;
     this.signals = signals;
-    this.now = decision.context.now();
+    this.now = decision.now();
   }
 
   /**
@@ -88,7 +88,7 @@ final class MessageStarts {
 
   /** A retry has no rule. It keeps the limit of its first start, but must not postpone another. */
   private boolean looksAtOthers(InstanceHeader run) {
-    if (!decision.context.has(EngineFeature.COMBINED_STARTS) || run.ruleId.isEmpty()) {
+    if (!decision.has(EngineFeature.COMBINED_STARTS) || run.ruleId.isEmpty()) {
       return false;
     }
     KeyLimit limit = KeyLimit.of(run.fields);
@@ -110,12 +110,12 @@ final class MessageStarts {
 
   /** Such a run gets an instance of its own, so that it cannot spoil or suppress other starts. */
   private boolean failsAtOnce(InstanceHeader run) {
-    return run.plan.isUnusable() || InputChecks.refusal(new InstanceDraft(decision, run)) != null;
+    return run.plan.isUnusable() || InputChecks.refusal(decision.context(), run) != null;
   }
 
   private UUID startOrSkip(InstanceHeader run, ApprovalHistory approvals) {
     UUID open =
-        run.start.limit() != null && decision.context.has(EngineFeature.BUSINESS_KEYS)
+        run.start.limit() != null && decision.has(EngineFeature.BUSINESS_KEYS)
             ? state.keys.skippedFor(run, created())
             : null;
     return open == null ? create(run, approvals).header.id() : open;
@@ -195,7 +195,7 @@ final class MessageStarts {
   }
 
   private boolean hasMessageKeys() {
-    return decision.context.has(EngineFeature.KEYS_OF_MESSAGES);
+    return decision.has(EngineFeature.KEYS_OF_MESSAGES);
   }
 
   /** Returns the last batch, or the last postponed start, with the key of a run; or null. */
@@ -240,8 +240,7 @@ final class MessageStarts {
         && open.header.plan.version == run.plan.version
         && Objects.equals(
             open.header.fields.text(Field.CHILD_WORKFLOWS), run.fields.text(Field.CHILD_WORKFLOWS))
-        && (open.before == null
-            || new Guards(decision.context, state.definitions::get).mayChangeInput(open.before));
+        && (open.before == null || new Guards(decision.context()).mayChangeInput(open.before));
   }
 
   /** The timer of such an instance may not have fired yet. */
@@ -278,12 +277,13 @@ final class MessageStarts {
   /** Starts an instance. If its workflow is missing or invalid, the instance fails immediately. */
   private static void begin(InstanceDraft instance, ApprovalHistory approvals) {
     instance.keep(approvals);
-    if (instance.plan.isUnusable()) {
-      boolean missing = instance.plan.version == Run.NO_VERSION;
+    if (instance.plan().isUnusable()) {
+      boolean missing = instance.plan().version == Run.NO_VERSION;
       String code = missing ? "workflow_missing" : "workflow_invalid";
-      String workflow = "workflow '" + instance.plan.workflow + "', which " + instance.plan.fault;
-      String message = "rule '" + instance.header.ruleId + "' starts " + workflow;
-      Flow.abort(instance, Status.FAILED, new Event.Failure(code, message));
+      String workflow =
+          "workflow '" + instance.plan().workflow + "', which " + instance.plan().fault;
+      String message = "rule '" + instance.header().ruleId + "' starts " + workflow;
+      Endings.abort(instance, Status.FAILED, new Event.Failure(code, message));
       return;
     }
     Starts.begin(instance);
@@ -292,7 +292,7 @@ final class MessageStarts {
   private void change(Start start, InstanceState before) {
     if (start.replacedBy != null) {
       String reason = "instance " + start.replacedBy + " with the same business key replaces it";
-      decision.followUps.add(new FollowUp.Cancel(start.header.id(), reason, false));
+      decision.followUps.add(new FollowUp.Cancel(start.header.id(), reason));
       return;
     }
     InstanceState after = before.with(start.header);

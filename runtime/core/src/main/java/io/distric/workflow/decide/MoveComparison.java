@@ -4,7 +4,6 @@ import io.distric.api.Event;
 import io.distric.api.InstanceRecord;
 import io.distric.api.InstanceRecord.TaskRecord;
 import io.distric.api.Status;
-import io.distric.command.ChildWorkflows;
 import io.distric.command.EngineFeature;
 import io.distric.command.PauseMark;
 import io.distric.command.TaggedFields;
@@ -14,7 +13,6 @@ import io.distric.workflow.plan.ChildPlans;
 import io.distric.workflow.plan.DeclaredKey;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.plan.WorkflowLanguage;
-import io.distric.workflow.state.DefinitionTable;
 import io.distric.workflow.state.EngineState;
 import io.distric.workflow.state.InstanceHeader;
 import io.distric.workflow.state.InstanceRecords;
@@ -22,6 +20,7 @@ import io.distric.workflow.state.InstanceState;
 import io.distric.workflow.state.Lineage;
 import io.distric.workflow.state.MoveEffect;
 import io.distric.workflow.state.MoveEffect.Kind;
+import io.distric.workflow.state.Phase;
 import io.distric.workflow.state.TaskState;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -124,15 +123,10 @@ final class MoveComparison {
   }
 
   private static Set<String> skippedPlaces(InstanceState instance, EngineState trial) {
-    Map<String, Long> versions = ChildWorkflows.of(instance.header.fields).versions();
-    ChildPlans children =
-        workflow -> {
-          DefinitionTable.Use use =
-              trial.definitions.get(workflow, versions.getOrDefault(workflow, 0L));
-          return use == null ? null : use.plan;
-        };
+    Definitions definitions = trial.definitions::get;
+    ChildPlans children = definitions.childrenOf(instance.header.fields);
     Set<String> places = new TreeSet<>();
-    new StepSet(instance.header.plan, instance.tasks.clone(), instance.attempts)
+    StepSet.of(instance)
         .edit(
             children,
             steps -> {
@@ -151,7 +145,7 @@ final class MoveComparison {
   private void input(InstanceState old, InstanceRecord moved) {
     String place = place(moved);
     Value earlier = language.parse(old.header.input);
-    for (String name : Interventions.differences(earlier, language.parse(moved.input()))) {
+    for (String name : InputChecks.differences(earlier, language.parse(moved.input()))) {
       effects.add(new MoveEffect(Kind.INPUT, place, name));
     }
     ViolationText.read(moved.fields().text(TaggedFields.Field.VIOLATIONS))
@@ -187,19 +181,19 @@ final class MoveComparison {
 
   private void timers(InstanceState old, InstanceState moved) {
     InstanceRecord record = Objects.requireNonNull(before.get(old.header.id()));
-    if (old.phase == InstanceState.Phase.MAIN || old.phase.isPending()) {
+    if (old.phase == Phase.MAIN || old.phase.isPending()) {
       PauseMark pause = moved.header.pause;
       long clock = pause == null ? now : pause.since();
       // The copy lacks the other instances with the business key, and so the mark that they give.
       long from =
-          old.phase == InstanceState.Phase.QUEUED && pause == null
+          old.phase == Phase.QUEUED && pause == null
               ? PauseMarks.deadline(old.header, now)
               : old.header.deadline;
       timer(place(record), "deadline", from, moved.header.deadline, clock);
     }
     for (PlanNode node : moved.header.plan.nodes) {
       TaskState to = moved.tasks[node.ordinal()];
-      PlanNode oldNode = to == null ? null : Moves.find(old.header.plan, node);
+      PlanNode oldNode = to == null ? null : old.header.plan.counterpart(node);
       TaskState from = oldNode == null ? null : old.tasks[oldNode.ordinal()];
       if (from != null && to != null && from.stage() == to.stage()) {
         timer(
@@ -249,9 +243,8 @@ final class MoveComparison {
    */
   List<MoveEffect> atRest(EngineState trial, boolean complete) {
     InstanceRecord end = after.get(outermost);
-    InstanceState open = trial.instances.get(outermost);
-    Optional.ofNullable(open == null ? trial.deadLetters.get(outermost) : open).stream()
-        .flatMap(instance -> MovedFamily.of(instance, trial.instances).stream())
+    Optional.ofNullable(trial.openOrFailed(outermost)).stream()
+        .flatMap(instance -> Families.of(instance, trial.instances).stream())
         .forEach(this::add);
     after.values().stream().sorted(Comparator.comparing(this::prefix)).forEach(this::steps);
     if (end != null) {

@@ -30,7 +30,7 @@ final class MovePreviews {
   /** Maximum number of log entries in which timers fire that are due at once. */
   private static final int ENTRIES_MAX = 20;
 
-  private final int partition;
+  private final EntryContext context;
   private final WorkflowLanguage language;
   private final EngineState state;
   private final long now;
@@ -38,8 +38,8 @@ final class MovePreviews {
   /** The definitions that the state does not have. */
   private final DefinitionTable sent;
 
-  MovePreviews(int partition, WorkflowLanguage language, EngineState state, long now) {
-    this.partition = partition;
+  MovePreviews(EntryContext context, WorkflowLanguage language, EngineState state, long now) {
+    this.context = context;
     this.language = language;
     this.state = state;
     this.now = Math.max(now, state.now);
@@ -54,7 +54,7 @@ final class MovePreviews {
     if (instance == null || refusal != null) {
       return new MovePreview(Objects.requireNonNull(refusal), List.of());
     }
-    List<InstanceState> family = MovedFamily.of(instance, state.instances);
+    List<InstanceState> family = Families.of(instance, state.instances);
     List<DefinitionTable.Use> uses = new ArrayList<>(definitions(move, instance.header));
     uses.addAll(definitions(family));
     return tryOut(move, family, uses);
@@ -64,15 +64,14 @@ final class MovePreviews {
   MovePreview of(Command.RetryInstance retry) {
     InstanceState failed = state.deadLetters.get(retry.instance());
     if (failed == null) {
-      String why = "there is no failed workflow instance with the id " + retry.instance();
-      return new MovePreview(new Outcome.Rejection(Outcome.Reason.NOT_FOUND, why), List.of());
+      return new MovePreview(Retries.notFound(retry.instance()), List.of());
     }
     String old = "a repair needs a finished upgrade; run 'distric cluster finish-upgrade'";
     Outcome refusal =
         state.has(EngineFeature.REPAIRS)
-            ? new Retries(state).keyInUse(failed)
+            ? new Retries(state).keyInUse(context, failed)
             : new Outcome.Rejection(Outcome.Reason.NOT_POSSIBLE, old);
-    List<InstanceState> family = MovedFamily.of(failed, state.instances);
+    List<InstanceState> family = Families.of(failed, state.instances);
     return refusal == null
         ? tryOut(retry, family, definitions(family))
         : new MovePreview(refusal, List.of());
@@ -88,7 +87,7 @@ final class MovePreviews {
       return new MovePreview(outcome, List.of());
     }
     MoveComparison effects = new MoveComparison(family, language, now);
-    effects.addAll(processor.consequences);
+    effects.addAll(processor.consequences());
     effects.afterMove(trial, moved.finished());
     settle(trial, effects);
     if (trial.pauses.isInUse()) {
@@ -117,12 +116,12 @@ final class MovePreviews {
       Command.MoveInstance move, InstanceState instance, boolean open) {
     if (!move.options().equals(MoveOptions.NONE) && !state.has(EngineFeature.SAFE_MOVES)) {
       String why = "these options need a finished upgrade; run 'distric cluster finish-upgrade'";
-      return Moves.refused(instance, move.version(), why);
+      return Moves.refused(instance, move, why);
     }
     if (instance.header.nesting != null) {
-      return Moves.refused(instance, move.version(), Moves.belongsTo(instance.header.nesting));
+      return Moves.refused(instance, move, MoveObstacles.belongsTo(instance.header.nesting));
     }
-    return move.options().retry() && !open ? new Retries(state).keyInUse(instance) : null;
+    return move.options().retry() && !open ? new Retries(state).keyInUse(context, instance) : null;
   }
 
   private List<DefinitionTable.Use> definitions(Command.MoveInstance move, InstanceHeader header) {
@@ -156,7 +155,7 @@ final class MovePreviews {
 
   private EntryProcessor processor(EngineState trial, Command command) {
     Entry entry = new Entry(now, trial.index, List.of(), List.of(), List.of(command));
-    return new EntryProcessor(partition, language, trial, trial.index + 1, entry);
+    return new EntryProcessor(context.partition(), language, trial, trial.index + 1, entry);
   }
 
   private boolean isDue(EngineState trial) {

@@ -51,6 +51,6 @@ final class MoveRefusals {
   }
 
   static String step(InstanceDraft instance, String id) {
-    return "step '" + id + "'" + inside(instance.header);
+    return "step '" + id + "'" + inside(instance.header());
   }
 }

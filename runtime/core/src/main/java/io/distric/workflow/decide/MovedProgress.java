@@ -21,9 +21,8 @@ final class MovedProgress {
       InstanceDraft old, PlanNode oldNode, InstanceDraft moved, PlanNode node) {
     TaskState task = moved.task(node.ordinal());
     if (node.work() instanceof PlanNode.Choose && task.stage() == TaskState.Stage.COMPLETED) {
-      int branch = branch(old.plan, oldNode, task.branch(), moved.plan, node);
-      moved.tasks[node.ordinal()] =
-          TaskState.chosen(task.order(), branch, task.completedAt(), task.result());
+      int branch = branch(old.plan(), oldNode, task.branch(), moved.plan(), node);
+      moved.step(node).renumberBranch(branch);
     }
     if (task.stage() == TaskState.Stage.NESTED
         && oldNode.work() instanceof PlanNode.Foreach before
@@ -39,7 +38,7 @@ final class MovedProgress {
       WorkflowPlan old, PlanNode oldChoice, int chosen, WorkflowPlan plan, PlanNode choice) {
     for (PlanNode step : old.nodes) {
       boolean inBranch = new PlanNode.Guard(oldChoice.ordinal(), chosen).equals(step.guard());
-      PlanNode same = inBranch ? Moves.find(plan, step) : null;
+      PlanNode same = inBranch ? plan.counterpart(step) : null;
       PlanNode.Guard guard = same == null ? null : same.guard();
       if (guard != null && guard.choice() == choice.ordinal()) {
         return guard.branch();
@@ -50,13 +49,13 @@ final class MovedProgress {
 
   /** Gives a running loop another list, which must begin with the elements that have started. */
   private static @Nullable String list(InstanceDraft moved, PlanNode node, Value list) {
-    NestedRuns runs = NestedSteps.runs(moved, node.ordinal());
+    NestedRuns runs = moved.runs(node.ordinal());
     String step = "step '" + node.id() + "' ";
-    if (!(list instanceof Value.Items(var elements)) || elements.size() > NestedSteps.ITEMS_MAX) {
+    if (!(list instanceof Value.Items(var elements)) || elements.size() > LoopLists.ITEMS_MAX) {
       return step + "is running, and has no valid list in that version";
     }
     List<byte @Nullable []> items = new ArrayList<>();
-    elements.forEach(element -> items.add(moved.context.language().print(element)));
+    elements.forEach(element -> items.add(moved.context().language().print(element)));
     ChunkedList<String> labels = ElementLabels.of(moved, node, elements);
     if (labels == null) {
       return step + "has started elements that differ in that version; try again when it has ended";
@@ -73,7 +72,7 @@ final class MovedProgress {
             + ", which differs in that version; try again when the step has ended";
       }
     }
-    moved.tasks[node.ordinal()] = moved.task(node.ordinal()).with(changed);
+    moved.step(node).progress(changed);
     return null;
   }
 }

@@ -10,7 +10,6 @@ import io.distric.workflow.state.EffectRecord;
 import io.distric.workflow.state.EndedRun;
 import io.distric.workflow.state.InstanceHeader;
 import io.distric.workflow.state.InstanceState;
-import io.distric.workflow.state.InstanceTable;
 import io.distric.workflow.state.NestedRuns;
 import io.distric.workflow.state.Nesting;
 import io.distric.workflow.state.OpenInstances;
@@ -36,7 +35,6 @@ import org.jspecify.annotations.Nullable;
 final class MovedRecords {
 
   private final Decision decision;
-  private final NestedStarts starts;
 
   /** Each version reads its outer instances from a table of its own. */
   private final Decision oldVersion;
@@ -72,11 +70,10 @@ final class MovedRecords {
       boolean undone,
       boolean compensated) {}
 
-  MovedRecords(Decision decision, NestedStarts starts) {
+  MovedRecords(Decision decision) {
     this.decision = decision;
-    this.starts = starts;
-    this.oldVersion = new Decision(decision.context, new InstanceTable(), 0);
-    this.newVersion = new Decision(decision.context, new InstanceTable(), 0);
+    this.oldVersion = Decision.forReading(decision.context());
+    this.newVersion = Decision.forReading(decision.context());
   }
 
   /** Replaces the moved states, each after its outer one. Returns why it cannot, or null. */
@@ -110,16 +107,14 @@ final class MovedRecords {
       InstanceState after,
       EffectRecord record,
       boolean continues) {
-    oldVersion.instances.put(before);
-    newVersion.instances.put(after);
-    InstanceDraft old = new InstanceDraft(oldVersion, before);
-    InstanceDraft moved = new InstanceDraft(newVersion, after);
+    InstanceDraft old = oldVersion.read(before);
+    InstanceDraft moved = newVersion.read(after);
     RunPlace place = record.place();
     return new Pair(
         old,
         moved,
         outer == null || place == null ? "" : outer.prefix + place.name() + ".",
-        outer != null && old.plan.body != null ? outer.changed : MovedUndos.changed(old, moved),
+        outer != null && old.plan().body != null ? outer.changed : MovedUndos.changed(old, moved),
         continues && record.undoing() == Undoing.NONE && (outer == null || outer.continues),
         before.header.compensates()
             || before.header.isInBlock()
@@ -165,7 +160,7 @@ final class MovedRecords {
 
   /** Returns the task with an id, or null. */
   private static @Nullable PlanNode task(InstanceDraft instance, String id) {
-    PlanNode node = instance.plan.named(id);
+    PlanNode node = instance.plan().named(id);
     return node != null && node.work() instanceof PlanNode.RunTask && node.part() != Part.UNDO
         ? node
         : null;
@@ -184,8 +179,8 @@ final class MovedRecords {
         continue;
       }
       CountedEffects effects = entry.getValue();
-      if (Compensation.undo(task) >= 0 && effects.count() > 0 && !effects.onFailure()) {
-        String undo = plan.node(task.task().undo()).id();
+      if (task.undo() >= 0 && effects.count() > 0 && !effects.onFailure()) {
+        String undo = plan.node(task.undo()).id();
         moved = moved.with(undos.ofCounted(pair, entry.getKey(), undo, moved.position() + 1));
         effects = effects.with(0, effects.order(), false);
       }
@@ -196,39 +191,39 @@ final class MovedRecords {
   }
 
   private long parameters(WorkflowPlan plan, PlanNode task) {
-    return new StepTerms(plan, decision.context.language()).parameters(task.id());
+    return new StepTerms(plan, decision.context().language()).parameters(task.id());
   }
 
   /** Returns the plan that has the last step of a path, or null. */
   static @Nullable WorkflowPlan planOf(InstanceDraft instance, List<String> steps) {
-    WorkflowPlan plan = instance.plan;
+    WorkflowPlan plan = instance.plan();
     for (String step : steps.subList(0, steps.size() - 1)) {
       PlanNode node = plan == null ? null : plan.named(step);
-      plan = node == null ? null : StepSet.innerPlan(node, instance.scope());
+      plan = node == null ? null : node.innerPlan(instance.scope());
     }
     return plan;
   }
 
   private EndedRun run(Pair outer, EndedRun run) {
     RunPlace place = run.place();
-    PlanNode old = place.in(outer.old.plan);
+    PlanNode old = place.in(outer.old.plan());
     StoppedRun steps = run.steps();
     boolean continues = old != null && isContinued(outer.old, old, run);
     if (obstacle != null || old == null || (!continues && run.counts().standing() == 0)) {
       return run;
     }
-    if (open.contains(IdempotencyKeys.ofNested(outer.old, old.ordinal(), place.label()))) {
+    if (open.contains(outer.old.header().nestedKey(old.ordinal(), place.label()))) {
       if (steps != null && reopened.contains(steps.id())) {
         checkContinued(outer, run);
       }
       return run;
     }
-    if (++visited > MovedFamily.NESTED_MAX + HandOvers.RUNS_MAX) {
-      refuse(MovedFamily.TOO_MANY);
+    if (++visited > Families.NESTED_MAX + HandOvers.RUNS_MAX) {
+      refuse(Families.TOO_MANY);
       return run;
     }
     UUID id = steps == null ? new UUID(0, (long) visited << 16) : steps.id();
-    InstanceHeader before = starts.header(outer.old, run, id);
+    InstanceHeader before = NestedHeaders.of(outer.old, run, id);
     InstanceHeader after = movedHeader(outer, run, id, continues);
     boolean needsSteps = continues || (outer.undone && run.counts().hasUndos());
     if (before == null || after == null) {
@@ -254,12 +249,12 @@ final class MovedRecords {
    * later retry continues them as they were when it ended.
    */
   private void checkContinued(Pair outer, EndedRun run) {
-    PlanNode old = run.place().in(outer.old.plan);
+    PlanNode old = run.place().in(outer.old.plan());
     StoppedRun steps = run.steps();
     if (old == null || steps == null || !outer.continues || !isContinued(outer.old, old, run)) {
       return;
     }
-    InstanceHeader before = starts.header(outer.old, run, steps.id());
+    InstanceHeader before = NestedHeaders.of(outer.old, run, steps.id());
     InstanceHeader after = movedHeader(outer, run, steps.id(), true);
     if (before != null && after != null) {
       EffectRecord record = run.record();
@@ -272,15 +267,15 @@ final class MovedRecords {
   /** A child workflow that a retry continues gets the input of the new version. */
   private @Nullable InstanceHeader movedHeader(
       Pair outer, EndedRun run, UUID id, boolean continues) {
-    PlanNode node = run.place().in(outer.moved.plan);
+    PlanNode node = run.place().in(outer.moved.plan());
     return node != null && continues && run.place().kind() == RunPlace.Kind.CHILD
-        ? starts.header(outer.moved, node.ordinal(), run.place().number(), id)
-        : starts.header(outer.moved, run, id);
+        ? NestedHeaders.of(outer.moved, node.ordinal(), run.place().number(), id)
+        : NestedHeaders.of(outer.moved, run, id);
   }
 
   private static boolean isContinued(InstanceDraft outer, PlanNode node, EndedRun run) {
-    TaskState task = outer.tasks[node.ordinal()];
-    NestedRuns runs = task == null ? null : task.runs();
+    TaskState task = outer.find(node.ordinal());
+    NestedRuns runs = NestedRuns.of(task);
     StoppedRun kept = runs == null ? null : runs.stopped().get(run.place().number());
     return kept != null && run.steps() != null && kept.id().equals(run.steps().id());
   }

@@ -46,10 +46,10 @@ final class MovedRequests {
 
   /** Returns why the last request of a task refuses the move, or null. */
   @Nullable String ofTask(Pair pair, Effect effect, PlanNode old, PlanNode node) {
-    TaskState task = pair.old().tasks[old.ordinal()];
+    TaskState task = pair.old().find(old.ordinal());
     boolean runsAgain =
         node.part() == Part.MAIN
-            ? pair.continues() && (task == null || !Resets.isFinished(node, task))
+            ? pair.continues() && (task == null || !task.isFinished(node))
             : task != null && !task.stage().ended();
     Request sent = effect.request();
     // A running attempt can be sent again with its old key, also if an earlier run has a result.
@@ -63,7 +63,7 @@ final class MovedRequests {
       return inDoubt && change.key && sent.mayHaveEffect() ? otherKey(pair, node, sent) : null;
     }
     // With the old key and other parameters, an undo would not know which of them have counted.
-    if (running || !change.hasOwnKey || (!change.key && node.task().undo() >= 0)) {
+    if (running || !change.hasOwnKey || (!change.key && node.undo() >= 0)) {
       return MoveRefusals.mayHaveHadItsEffect(pair.old(), node)
           + ". Its key is '"
           + sent.key()
@@ -81,8 +81,8 @@ final class MovedRequests {
 
   /** Returns why the last request of an undo refuses the move, or null. */
   static @Nullable String ofUndo(Pair pair, Effect effect, Effect moved) {
-    PlanNode old = UndoValues.undoOf(pair.old().plan, effect);
-    PlanNode undo = UndoValues.undoOf(pair.moved().plan, moved);
+    PlanNode old = UndoValues.undoOf(pair.old().plan(), effect);
+    PlanNode undo = UndoValues.undoOf(pair.moved().plan(), moved);
     Request sent = old == null ? null : effect.requireUndo().request();
     if (old == null || undo == null || sent == null || !sent.isInDoubt()) {
       return null;

@@ -1,5 +1,6 @@
 package io.distric.workflow.decide;
 
+import io.distric.workflow.decide.TimeOptions.Deadline;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.state.InstanceHeader;
 import io.distric.workflow.state.InstanceIds;
@@ -29,9 +30,8 @@ final class MovedTimers {
       InstanceDraft old, PlanNode oldNode, InstanceDraft moved, PlanNode node) {
     TaskState task = moved.task(node.ordinal());
     if (task.stage() == TaskState.Stage.PAUSED && node.work() instanceof PlanNode.Wait wait) {
-      Waits.Deadline end = Waits.deadline(moved, node, wait, task.startedAt());
-      moved.tasks[node.ordinal()] =
-          task.dueAt(Waits.extended(moved, wait, end.time(), task.extensionMillis()));
+      Deadline end = Waits.deadline(moved, node, wait, task.startedAt());
+      moved.step(node).setTimer(Waits.extended(moved, wait, end.time(), task.extensionMillis()));
       return end.failure() == null ? null : "in that version, " + end.failure().message();
     }
     if (task.stage() == TaskState.Stage.NESTED
@@ -39,8 +39,8 @@ final class MovedTimers {
         && oldNode.work() instanceof PlanNode.Repeat before
         && node.work() instanceof PlanNode.Repeat after) {
       long ended = task.mark() - TimeOptions.nextRound(old, oldNode, before, 0).time();
-      Waits.Deadline next = TimeOptions.nextRound(moved, node, after, ended);
-      moved.tasks[node.ordinal()] = task.dueAt(next.time());
+      Deadline next = TimeOptions.nextRound(moved, node, after, ended);
+      moved.step(node).setTimer(next.time());
       return next.failure() == null ? null : "in that version, " + next.failure().message();
     }
     return null;

@@ -46,14 +46,14 @@ final class MovedUndos {
   /** Returns the paths of the constants, settings and inputs that differ in two versions. */
   static List<List<String>> changed(InstanceDraft old, InstanceDraft moved) {
     List<List<String>> paths = new ArrayList<>();
-    Map<String, Value> before = old.plan.fixed.constants();
-    Map<String, Value> after = moved.plan.fixed.constants();
+    Map<String, Value> before = old.plan().fixed.constants();
+    Map<String, Value> after = moved.plan().fixed.constants();
     Stream.concat(before.keySet().stream(), after.keySet().stream())
         .distinct()
         .filter(name -> !Objects.equals(before.get(name), after.get(name)))
         .forEach(name -> paths.add(List.of(name)));
     for (String name : List.of(InstanceScope.INPUT, InstanceScope.CONFIGURATION)) {
-      Interventions.differences(old.scope().lookup(name), moved.scope().lookup(name))
+      InputChecks.differences(old.scope().lookup(name), moved.scope().lookup(name))
           .forEach(field -> paths.add(List.of(name, field)));
     }
     return paths;
@@ -93,15 +93,15 @@ final class MovedUndos {
     if (old == null || node == null || !old.kind().equals(node.kind())) {
       return withoutTask(pair, effect, place);
     }
-    PlanNode oldUndo = UndoValues.undoOf(pair.old().plan, effect);
+    PlanNode oldUndo = UndoValues.undoOf(pair.old().plan(), effect);
     Effect kept = effect.with(changedValues(pair, effect, old, oldUndo));
-    if (node.task().undo() < 0) {
+    if (node.undo() < 0) {
       if (effect.undo() != null) {
         remains(place, "its task has no undo in that version");
       }
       return kept.withUndo(null);
     }
-    PlanNode undo = pair.moved().plan.node(node.task().undo());
+    PlanNode undo = pair.moved().plan().node(node.undo());
     Undo before = effect.undo();
     Effect moved =
         kept.with(runValues(pair, kept, oldUndo, undo))
@@ -138,7 +138,7 @@ final class MovedUndos {
       Pair pair, Effect effect, PlanNode task, @Nullable PlanNode undo) {
     KeptValues values = effect.values();
     for (List<String> path : pair.changed()) {
-      boolean whole = pair.old().plan.body == null && reads(undo, path);
+      boolean whole = pair.old().plan().body == null && reads(undo, path);
       KeptValues.Part part =
           UndoValues.copy(
               pair.old(), path, whole ? Integer.MAX_VALUE : UndoValues.SHARED_BYTES_MAX);
@@ -195,7 +195,7 @@ final class MovedUndos {
     List<String> steps = CountedEffects.steps(effect.step());
     WorkflowPlan plan = MovedRecords.planOf(pair.moved(), steps);
     PlanNode task = plan == null || steps.size() == 1 ? null : plan.named(steps.getLast());
-    if (task != null && Compensation.undo(task) < 0) {
+    if (task != null && task.undo() < 0) {
       return effect.withUndo(null);
     }
     if (effect.undo() != null) {

@@ -1,13 +1,16 @@
 package io.distric.workflow.decide;
 
 import io.distric.api.Event;
-import io.distric.api.InstanceRecord;
 import io.distric.api.Status;
 import io.distric.command.EngineFeature;
+import io.distric.dsl.compile.CompiledExpression;
+import io.distric.workflow.decide.EffectRules.Ending;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.plan.PlanNode.Part;
+import io.distric.workflow.plan.WorkflowPlan;
 import io.distric.workflow.state.EffectLists;
 import io.distric.workflow.state.EffectRecord;
+import io.distric.workflow.state.Finishing;
 import io.distric.workflow.state.NestedRuns;
 import io.distric.workflow.state.Nesting;
 import io.distric.workflow.state.RunPlace;
@@ -16,6 +19,7 @@ import io.distric.workflow.state.StoppedRun;
 import io.distric.workflow.state.TaskState;
 import io.distric.workflow.state.TaskState.Stage;
 import io.distric.workflow.state.Undoing;
+import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -23,33 +27,71 @@ import org.jspecify.annotations.Nullable;
 /** Reports the end of a nested instance to the step that ran it, see {@link NestedSteps}. */
 final class NestedEnds {
 
-  /** The reason for which the nested instances of an ended one are cancelled. */
-  static final String OUTER_END = "the outer workflow instance has ended";
-
-  private static final Event.Failure COMPLETED = new Event.Failure(Compensation.CANCELLED, "");
+  private static final Event.Failure COMPLETED = new Event.Failure(Causes.CANCELLED, "");
 
   private NestedEnds() {}
 
   /** Completes the record of an instance that has ended, and hands it to the outer one. */
-  static void report(InstanceDraft instance, Status status, byte @Nullable [] output) {
-    Nesting nesting = instance.header.nesting;
+  static void report(InstanceDraft instance, Ending ending) {
+    Status status = ending.status();
+    Nesting nesting = instance.header().nesting;
     if (nesting != null || status == Status.FAILED) {
       Successors.supersede(instance);
       UndoValues.keepAll(instance);
     }
-    if (instance.plan.body == null) {
-      instance.finished =
-          EffectLists.of(instance.record()).addTo(Objects.requireNonNull(instance.finished));
+    if (instance.plan().body == null) {
+      instance.amendEnd(EffectLists.of(instance.record())::addTo);
     }
     if (nesting != null) {
       StoppedRun stopped = stopped(instance);
-      instance.decision.followUps.add(
+      instance.follow(
           new FollowUp.HandOver(
-              instance.report(nesting, status, output, stopped), HandOvers.of(instance, stopped)));
+              summary(instance, ending, stopped), HandOvers.of(instance, stopped)));
     } else if (status != Status.COMPLETED) {
-      InstanceRecord ended = Objects.requireNonNull(instance.finished);
-      instance.finished = StartedWorkflows.addTo(ended, instance.record());
+      instance.amendEnd(ended -> StartedWorkflows.addTo(ended, instance.record()));
     }
+  }
+
+  /**
+   * Returns what the outer instance learns of the end of a nested one.
+   *
+   * @param stopped the state that its step keeps, or null
+   */
+  static FollowUp.Ended summary(
+      InstanceDraft instance, Ending ending, @Nullable StoppedRun stopped) {
+    Nesting nesting = Objects.requireNonNull(instance.header().nesting);
+    WorkflowPlan.Body body = instance.plan().body;
+    boolean completed = ending.status() == Status.COMPLETED;
+    CompiledExpression until = completed && body != null ? body.until() : null;
+    // Steps after a wait read the steps of its block, however it has ended.
+    boolean readable =
+        !instance.isAborted() && (Blocks.isBlock(instance) || isFinishedRound(instance));
+    return new FollowUp.Ended(
+        nesting.outer(),
+        nesting.ordinal(),
+        nesting.number(),
+        instance.id(),
+        ending.status(),
+        readable
+            ? LoopResults.ofBody(instance)
+            : Objects.requireNonNullElse(ending.output(), InstanceDraft.NOTHING),
+        until != null && instance.scope().isTrue(until),
+        until == null && !readable ? null : LastRound.steps(instance),
+        completed ? null : instance.error(),
+        stopped,
+        body == null ? List.of() : instance.attempts().faults());
+  }
+
+  /**
+   * Returns whether an instance is a round that contains the {@code finish} that has stopped it.
+   */
+  private static boolean isFinishedRound(InstanceDraft instance) {
+    WorkflowPlan.Body body = instance.plan().body;
+    Event.Failure error = instance.error();
+    return body != null
+        && body.until() != null
+        && error != null
+        && error.details().equals(Finishing.AROUND);
   }
 
   /**
@@ -59,16 +101,16 @@ final class NestedEnds {
   private static @Nullable StoppedRun stopped(InstanceDraft instance) {
     EffectRecord.Cause cause = instance.record().cause();
     if (cause == null
-        ? !instance.isBlock()
-        : instance.aborted || instance.record().undoing() != Undoing.NONE) {
+        ? !Blocks.isBlock(instance)
+        : instance.isAborted() || instance.record().undoing() != Undoing.NONE) {
       return null;
     }
     int effects = Compensation.leavesEffects(instance) ? StoppedRun.EFFECTS : 0;
     if (cause == null) {
-      return instance.stopped(COMPLETED, null, effects + StoppedRun.COMPLETED);
+      return HandOvers.stopped(instance, COMPLETED, null, effects + StoppedRun.COMPLETED);
     }
-    StoppedRun run = instance.stopped(cause.failure(), null, effects);
-    return instance.decision.growth.keepsStopped(instance) || !canStartAnew(instance, run)
+    StoppedRun run = HandOvers.stopped(instance, cause.failure(), null, effects);
+    return instance.decision().growth.keepsStopped(instance) || !canStartAnew(instance, run)
         ? run
         : null;
   }
@@ -117,28 +159,30 @@ final class NestedEnds {
   }
 
   private static boolean isCancellation(Event.Failure failure) {
-    return failure.code().equals(Compensation.CANCELLED);
+    return failure.code().equals(Causes.CANCELLED);
   }
 
   /**
    * Continues after a nested instance has ended.
    *
-   * @param pauses whether the next elements of a {@code foreach} start with a later log entry
+   * @param turn when the next elements of a {@code foreach} start
    */
-  static void ended(InstanceDraft instance, FollowUp.HandOver report, boolean pauses) {
+  static void ended(InstanceDraft instance, FollowUp.HandOver report, Turn turn) {
     FollowUp.Ended end = report.end();
     int ordinal = end.ordinal();
+    instance.decision().processes(ordinal);
+    instance.keep(end.faults());
     HandOvers.add(instance, report.run(), end.nested());
-    TaskState task = instance.tasks[ordinal];
-    NestedRuns before = task == null ? null : task.runs();
+    TaskState task = instance.find(ordinal);
+    NestedRuns before = NestedRuns.of(task);
     if (task == null || before == null) {
       return;
     }
-    PlanNode node = instance.plan.node(ordinal);
+    PlanNode node = instance.node(ordinal);
     EffectRecord record = report.run().record();
     NestedRuns runs =
         record.isReopened() ? afterUndo(before, end) : afterRun(instance, node, before, report);
-    instance.tasks[ordinal] = task.with(runs);
+    instance.step(ordinal).progress(runs);
     if (task.stage() != Stage.NESTED) {
       if (record.isReopened()) {
         Compensation.undoNext(instance);
@@ -147,9 +191,9 @@ final class NestedEnds {
       Blocks.advance(instance, ordinal);
     } else {
       if (before.failure() == null && runs.failure() != null) {
-        NestedSteps.cancelOpen(instance, ordinal, false);
+        NestedSteps.cancelOpen(instance, ordinal);
       }
-      NestedSteps.continueStep(instance, node, end.last(), pauses);
+      NestedSteps.continueStep(instance, node, end.last(), turn);
     }
   }
 
@@ -178,7 +222,7 @@ final class NestedEnds {
     runs =
         isBlock
             ? LastRound.keep(runs, end)
-            : LastRound.keepFinished(runs, end, instance.context.language());
+            : LastRound.keepFinished(runs, end, instance.context().language());
     boolean stoppedByWait =
         isBlock
             && Blocks.hasEnded(instance, node)
@@ -191,7 +235,7 @@ final class NestedEnds {
   }
 
   static String place(InstanceDraft outer, PlanNode node, FollowUp.Ended end) {
-    int round = end.number() + (outer.context.has(EngineFeature.ROUNDS) ? 0 : 1);
+    int round = end.number() + (outer.has(EngineFeature.ROUNDS) ? 0 : 1);
     return switch (node.work()) {
       case PlanNode.Foreach _ -> "element " + end.number() + " of '" + node.id() + "'";
       case PlanNode.Repeat _ -> "round " + round + " of '" + node.id() + "'";

@@ -9,6 +9,7 @@ import io.distric.workflow.state.InstanceState;
 import io.distric.workflow.state.NestedRuns;
 import io.distric.workflow.state.OpenInstances;
 import io.distric.workflow.state.Pauses;
+import io.distric.workflow.state.Phase;
 import io.distric.workflow.state.TaskState;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,26 +33,6 @@ final class PauseMarks {
     this.decision = decision;
   }
 
-  /** Returns whether a pause keeps an instance from beginning its next steps. */
-  static boolean stops(InstanceDraft instance) {
-    return instance.context.pauses().isInUse()
-        && stoppedBy(instance.decision, instance.header) != null;
-  }
-
-  /** Returns the pause of an instance, of its workflow, or of one that contains it; else null. */
-  static Pause.@Nullable Target stoppedBy(Decision decision, InstanceHeader header) {
-    Pause own = header.pause == null ? null : header.pause.own();
-    return own == null ? stoppedByOthers(decision, header) : own.target();
-  }
-
-  private static Pause.@Nullable Target stoppedByOthers(Decision decision, InstanceHeader header) {
-    Pause.Target workflow =
-        decision.context.pauses().find(Pause.Kind.WORKFLOW, header.plan.workflow);
-    InstanceState outer =
-        header.nesting == null ? null : decision.instances.get(header.nesting.outer());
-    return workflow != null || outer == null ? workflow : stoppedBy(decision, outer.header);
-  }
-
   /** Returns whether a review would change an instance. */
   boolean isOutdated(InstanceState instance) {
     return !isSame(instance.header.pause, wanted(instance, Pauses.own(instance)))
@@ -60,7 +41,19 @@ final class PauseMarks {
 
   /** Returns whether a pause keeps a task from starting. */
   boolean holds(InstanceState instance, int ordinal) {
-    return stoppedBy(decision, instance.header) != null || heldBy(instance, ordinal) != null;
+    return state.pauses.stopping(instance.header, state.instances) != null
+        || heldBy(instance, ordinal) != null;
+  }
+
+  /** Lets a review follow each change of an instance, as long as there are pauses. */
+  void planReviews() {
+    if (state.pauses.isInUse()) {
+      for (InstanceDraft draft : decision.drafts) {
+        decision.followUps.add(new FollowUp.ReviewPauses(draft.id(), true));
+        decision.change(
+            state.pauses, new Pauses.Affected(new PausedQueues(state).affectedBy(draft)));
+      }
+    }
   }
 
   /**
@@ -81,8 +74,7 @@ final class PauseMarks {
           new OpenInstances.Rescheduled(
               instance,
               instance.with(
-                  instance.header.marked(
-                      mark, deadline(instance.header, decision.context.now())))));
+                  instance.header.marked(mark, deadline(instance.header, decision.now())))));
       decision.change(state.pauses, new Pauses.Affected(neighbours(instance, mark)));
       decision.change(
           state.pauses,
@@ -96,26 +88,28 @@ final class PauseMarks {
 
   /** Updates the steps of an instance after a {@link #review}. */
   void apply(InstanceDraft draft, InstanceState instance, @Nullable PauseMark replaced) {
-    for (PlanNode node : draft.plan.nodes) {
+    for (PlanNode node : draft.plan().nodes) {
       int ordinal = node.ordinal();
-      TaskState task = draft.tasks[ordinal];
+      TaskState task = draft.find(ordinal);
       if (task == null) {
         continue;
       }
       if (isMisplaced(instance, ordinal, task)) {
-        draft.tasks[ordinal] =
-            task.isParked() ? TaskState.ready(task, decision.takePosition()) : task.parked();
-      } else if (replaced != null && draft.header.holdsTimer(replaced, ordinal, task)) {
-        Waits.extend(
-            draft, node, decision.context.now() - Math.max(replaced.since(), task.startedAt()));
+        if (task.isParked()) {
+          draft.step(ordinal).ready();
+        } else {
+          draft.step(ordinal).park();
+        }
+      } else if (replaced != null && draft.header().holdsTimer(replaced, ordinal, task)) {
+        Waits.extend(draft, node, decision.now() - Math.max(replaced.since(), task.startedAt()));
       }
     }
-    if (replaced == null || draft.header.isStopped() || draft.phase.isPending()) {
+    if (replaced == null || draft.header().isStopped() || draft.phase().isPending()) {
       return;
     }
     // A wait whose time has passed stops its steps before one of their tasks can start.
-    Attempts.timersFire(draft);
-    if (replaced.stopped() && draft.finished == null) {
+    Timers.fire(draft);
+    if (replaced.stopped() && draft.finished() == null) {
       Flow.startRunnable(draft);
     }
   }
@@ -142,12 +136,13 @@ final class PauseMarks {
   }
 
   private @Nullable PauseMark wanted(InstanceState instance, @Nullable Pause own) {
-    if (instance.phase == InstanceState.Phase.HELD) {
+    if (instance.phase == Phase.HELD) {
       return null;
     }
-    Pause.Target stop = own == null ? stoppedByOthers(decision, instance.header) : own.target();
+    Pause.Target stop =
+        own == null ? state.pauses.around(instance.header, state.instances) : own.target();
     Pause.Target cause = stop == null ? awaitedByPart(instance) : stop;
-    return cause == null ? null : new PauseMark(cause, stop != null, decision.context.now(), own);
+    return cause == null ? null : new PauseMark(cause, stop != null, decision.now(), own);
   }
 
   /** Returns the first pause for which a task, a nested instance or the holder of its key waits. */
@@ -177,8 +172,7 @@ final class PauseMarks {
     if (type != null || names.isEmpty()) {
       return type;
     }
-    int choice =
-        names.size() == 1 ? 0 : TaskInputs.connection(new InstanceDraft(decision, instance), node);
+    int choice = names.size() == 1 ? 0 : TaskInputs.connection(decision.view(instance), node);
     return state.pauses.find(Pause.Kind.CONNECTION, names.get(choice));
   }
 
@@ -231,7 +225,7 @@ final class PauseMarks {
   static List<UUID> nested(InstanceState instance) {
     List<UUID> ids = new ArrayList<>(0);
     for (TaskState task : instance.tasks) {
-      NestedRuns runs = task == null ? null : task.runs();
+      NestedRuns runs = NestedRuns.of(task);
       if (runs != null) {
         ids.addAll(runs.open());
         if (runs.hasHeld()) {

@@ -7,13 +7,12 @@ import io.distric.workflow.state.InstanceHeader;
 import io.distric.workflow.state.InstanceState;
 import io.distric.workflow.state.Outcome;
 import io.distric.workflow.state.Pauses;
+import io.distric.workflow.state.Phase;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -38,18 +37,12 @@ final class PauseProcessor {
 
   private final EngineState state;
   private final EntryBudget budget;
-  private final Function<Consumer<Decision>, Outcome> decide;
+  private final Decider decider;
 
-  /**
-   * Creates the processor.
-   *
-   * @param decide applies the decision of a processor
-   */
-  PauseProcessor(
-      EngineState state, EntryBudget budget, Function<Consumer<Decision>, Outcome> decide) {
+  PauseProcessor(EngineState state, EntryBudget budget, Decider decider) {
     this.state = state;
     this.budget = budget;
-    this.decide = decide;
+    this.decider = decider;
   }
 
   void pause(Decision decision, Command.PauseWork command) {
@@ -65,7 +58,7 @@ final class PauseProcessor {
     Pause old = state.pauses.named().get(target);
     if (old == null && state.pauses.named().size() >= NAMED_MAX) {
       String why = ": there are already " + NAMED_MAX + " pauses, the maximum; end one of them";
-      decision.rejected(Outcome.Reason.NOT_POSSIBLE, "cannot pause " + target.text() + why);
+      decision.reject(Outcome.Reason.NOT_POSSIBLE, "cannot pause " + target.text() + why);
       return;
     }
     decision.change(state.pauses, new Pauses.Added(pause(command, old)));
@@ -91,24 +84,13 @@ final class PauseProcessor {
   /** Returns null after it has rejected the command. */
   private @Nullable InstanceState open(Decision decision, Pause.Target target, String verb) {
     InstanceState instance = state.instances.get(UUID.fromString(target.name()));
-    if (instance == null || instance.phase == InstanceState.Phase.HELD) {
-      decision.rejected(
+    if (instance == null || instance.phase == Phase.HELD) {
+      decision.reject(
           Outcome.Reason.NOT_FOUND,
           "cannot " + verb + " " + target.text() + ": no open instance has this id");
       return null;
     }
     return instance;
-  }
-
-  /** Lets a review follow each change of an instance, as long as there are pauses. */
-  void addReviews(Decision decision) {
-    if (state.pauses.isInUse()) {
-      for (InstanceDraft draft : decision.drafts) {
-        decision.followUps.add(new FollowUp.ReviewPauses(draft.id(), true));
-        decision.change(
-            state.pauses, new Pauses.Affected(new PausedQueues(state).affectedBy(draft)));
-      }
-    }
   }
 
   /**
@@ -121,9 +103,9 @@ final class PauseProcessor {
       return;
     }
     if (state.pauses.nextToReview() == null) {
-      var _ = decide.apply(this::scan);
+      var _ = decider.decide(this::scan);
     }
-    int end = followed.getAsInt() + 2 * FollowUps.ENTRY_MAX;
+    int end = followed.getAsInt() + 2 * FollowUp.ENTRY_MAX;
     for (int i = 0; i < REVIEWS_MAX && followed.getAsInt() < end; i++) {
       UUID next = state.pauses.nextToReview();
       if (next == null || !budget.allows(EntryBudget.Work.PAUSE_REVIEWS)) {
@@ -156,7 +138,7 @@ final class PauseProcessor {
       budget.count(open);
     }
     var _ =
-        decide.apply(
+        decider.decide(
             decision -> {
               decision.change(state.pauses, new Pauses.Reviewed(instance));
               decision.followUps.add(new FollowUp.ReviewPauses(instance, false));

@@ -6,7 +6,7 @@ import io.distric.command.PauseMark;
 import io.distric.workflow.state.EngineState;
 import io.distric.workflow.state.InstanceHeader;
 import io.distric.workflow.state.InstanceState;
-import io.distric.workflow.state.InstanceState.Phase;
+import io.distric.workflow.state.Phase;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
@@ -63,15 +63,15 @@ record PausedQueues(EngineState state) {
    * Returns the instances to review when one with a mark ends, or starts although it is stopped.
    */
   List<UUID> affectedBy(InstanceDraft draft) {
-    InstanceState before = draft.before;
-    if (before == null || draft.header.pause == null || !applies(draft.header)) {
+    InstanceState before = draft.before();
+    if (before == null || draft.header().pause == null || !applies(draft.header())) {
       return List.of();
     }
     boolean changes =
         hasStarted(before.phase)
             ? draft.isGone()
-            : draft.header.isStopped() && hasStarted(draft.phase) && !draft.isGone();
-    return changes ? state.keys.queued(draft.header, Integer.MAX_VALUE) : List.of();
+            : draft.header().isStopped() && hasStarted(draft.phase()) && !draft.isGone();
+    return changes ? state.keys.queued(draft.header(), Integer.MAX_VALUE) : List.of();
   }
 
   private boolean applies(InstanceHeader header) {

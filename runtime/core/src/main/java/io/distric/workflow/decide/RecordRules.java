@@ -1,7 +1,6 @@
 package io.distric.workflow.decide;
 
 import io.distric.api.Event;
-import io.distric.api.Status;
 import io.distric.dsl.value.Scope;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.state.Effect;
@@ -10,9 +9,9 @@ import io.distric.workflow.state.EffectRecord;
 import io.distric.workflow.state.EndedRun;
 import io.distric.workflow.state.InstanceHeader;
 import io.distric.workflow.state.InstanceState;
-import io.distric.workflow.state.InstanceState.Phase;
 import io.distric.workflow.state.KeyHistory;
 import io.distric.workflow.state.OpenInstances;
+import io.distric.workflow.state.Phase.Transition;
 import io.distric.workflow.state.RunPlace;
 import io.distric.workflow.state.StoppedRun;
 import java.util.BitSet;
@@ -20,7 +19,9 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The rules for an instance with an {@link EffectRecord}. */
+/**
+ * The {@link EffectRules} for an instance with an {@link EffectRecord}, which is each new instance.
+ */
 final class RecordRules implements EffectRules {
 
   static final EffectRules RULES = new RecordRules();
@@ -50,7 +51,7 @@ final class RecordRules implements EffectRules {
 
   @Override
   public void undoFailed(InstanceDraft instance, int ordinal, Event.Failure cause) {
-    Undos.failed(instance, instance.plan.node(ordinal), cause);
+    Undos.failed(instance, instance.node(ordinal), cause);
     Compensation.undoNext(instance);
   }
 
@@ -64,10 +65,10 @@ final class RecordRules implements EffectRules {
     if (instance.record().isHandled()) {
       return false;
     }
-    instance.effects =
+    instance.keep(
         Successors.ofNewFailure(instance.record())
-            .withoutClocks(step -> runsOnFailure(instance.plan.named(step)))
-            .handled(true);
+            .withoutClocks(step -> runsOnFailure(instance.plan().named(step)))
+            .handled(true));
     Resets.onFailure(instance);
     return true;
   }
@@ -81,33 +82,33 @@ final class RecordRules implements EffectRules {
     EffectRecord record = instance.record();
     boolean added = record.counts().unfinished() > 0 && !record.hasFailedUndo();
     if (added) {
-      instance.effects = FailedUndos.repeated(record).handled(true);
-      instance.error = Objects.requireNonNull(record.cause()).failure();
-      instance.phase = Phase.COMPENSATION;
+      instance.keep(FailedUndos.repeated(record).handled(true));
+      instance.restateFailure(Objects.requireNonNull(record.cause()).failure());
+      instance.take(Transition.RESUME_COMPENSATION);
       Compensation.undoNext(instance);
     }
     return added;
   }
 
   @Override
-  public void end(InstanceDraft instance, Status status, byte @Nullable [] output) {
-    NestedEnds.report(instance, status, output);
+  public void end(InstanceDraft instance, Ending ending) {
+    NestedEnds.report(instance, ending);
   }
 
   @Override
   public void startNested(
       InstanceDraft outer, InstanceHeader header, @Nullable StoppedRun stopped) {
     Successors.supersede(outer);
-    EffectRecord record =
-        HandOvers.back(outer.record(), NestedStarts.place(outer, header), stopped == null);
+    RunPlace place = NestedHeaders.place(outer, header);
     if (stopped == null) {
-      InstanceDraft nested = outer.decision.draft(header);
-      nested.effects = record;
+      InstanceDraft nested = outer.decision().draft(header);
+      nested.keep(HandOvers.forNewRun(outer.record(), place));
       Flow.start(nested);
     } else {
       InstanceState failed =
-          HeldAnswers.dropped(outer.decision, stopped.toState(header), new BitSet());
-      Flow.retry(outer.decision.reopen(Resets.steps(failed.with(record))));
+          HeldAnswers.dropped(outer.decision(), stopped.toState(header), new BitSet());
+      EffectRecord record = HandOvers.forRetry(outer.record(), place);
+      Flow.retry(outer.decision().draft(Resets.steps(failed.with(record)), null));
     }
   }
 
@@ -123,14 +124,16 @@ final class RecordRules implements EffectRules {
       return false;
     }
     EndedRun again = run.with(FailedUndos.repeated(run.record()));
-    instance.effects = instance.record().with(again);
-    return Undos.reopen(instance, again, false);
+    instance.keep(instance.record().with(again));
+    return Undos.reopen(instance, again, Undos.Extent.UNFINISHED);
   }
 
   @Override
   public boolean undoBlock(InstanceDraft instance, PlanNode node) {
     EndedRun run = Blocks.hasUndoSignal(instance, node) ? block(instance, node) : null;
-    return run != null && run.record().counts().pending() > 0 && Undos.reopen(instance, run, true);
+    return run != null
+        && run.record().counts().pending() > 0
+        && Undos.reopen(instance, run, Undos.Extent.ALL);
   }
 
   @Override
@@ -148,7 +151,7 @@ final class RecordRules implements EffectRules {
 
   private static @Nullable EndedRun block(InstanceDraft instance, PlanNode node) {
     String label = Integer.toString(Blocks.RUN);
-    return instance.record().ended().get(RunPlace.of(instance.plan, node, label, Blocks.RUN));
+    return instance.record().ended().get(RunPlace.of(instance.plan(), node, label, Blocks.RUN));
   }
 
   /** If only the undos of blocks have failed the instance, these repeat them, and it goes on. */
@@ -157,7 +160,7 @@ final class RecordRules implements EffectRules {
     EffectRecord record = Objects.requireNonNull(failed.effects);
     EffectCounts counts = record.counts();
     EffectRecord.Cause cause = record.cause();
-    boolean byBlock = cause != null && cause.failure().code().equals(Blocks.NOT_UNDONE);
+    boolean byBlock = cause != null && cause.failure().code().equals(Causes.NOT_UNDONE);
     return (byBlock ? counts.blocking() : counts.unfinished()) > 0;
   }
 
@@ -170,18 +173,21 @@ final class RecordRules implements EffectRules {
 
   @Override
   public KeyHistory historyForRetry(InstanceDraft failed, BitSet anew) {
-    return failed.header.history.withFirst(IdempotencyKeys.firstResults(failed, anew));
+    return failed.header().history.withFirst(IdempotencyKeys.firstResults(failed, anew));
   }
 
   @Override
-  public InstanceState retried(
-      EntryContext context, InstanceState failed, boolean onlyUndos, BitSet anew) {
-    return onlyUndos ? Resets.undos(failed) : Resets.steps(failed, anew);
+  public InstanceState resetUndos(EntryContext context, InstanceState failed) {
+    return Resets.undos(failed);
   }
 
   @Override
-  public @Nullable String move(
-      Decision decision, NestedStarts starts, List<OpenInstances.Moved> family) {
-    return new MovedRecords(decision, starts).move(family);
+  public InstanceState resetSteps(EntryContext context, InstanceState failed, BitSet anew) {
+    return Resets.steps(failed, anew);
+  }
+
+  @Override
+  public @Nullable String move(Decision decision, List<OpenInstances.Moved> family) {
+    return new MovedRecords(decision).move(family);
   }
 }

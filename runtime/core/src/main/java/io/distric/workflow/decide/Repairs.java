@@ -1,6 +1,5 @@
 package io.distric.workflow.decide;
 
-import io.distric.command.EngineFeature;
 import io.distric.command.Requester;
 import io.distric.command.Retry.Repair;
 import io.distric.workflow.plan.PlanNode;
@@ -27,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 final class Repairs {
 
   private final Decision decision;
+  private final EffectRules rules;
   private final Repair repair;
   private final Requester sender;
   private final Interventions interventions = new Interventions();
@@ -41,44 +41,46 @@ final class Repairs {
   /** The record after the repair; null if the instance has none. */
   private @Nullable EffectRecord record;
 
-  Repairs(Decision decision, Repair repair, Requester sender) {
+  Repairs(Decision decision, EffectRules rules, Repair repair, Requester sender) {
     this.decision = decision;
+    this.rules = rules;
     this.repair = repair;
     this.sender = sender;
   }
 
   /** Returns the repaired instance. Returns null if it has rejected the command. */
-  @Nullable InstanceState apply(InstanceState instance, Guards guards, ClusterValues values) {
-    InstanceDraft draft = new InstanceDraft(decision, instance);
-    StepSet own = new StepSet(draft.plan, draft.tasks, instance.attempts);
-    boolean undoes = draft.rules().retriesOnlyUndos(instance);
+  @Nullable InstanceState apply(InstanceState instance, ClusterValues values) {
+    StepSet own = StepSet.of(instance);
+    boolean undoes = rules.retriesOnlyUndos(instance);
     record =
         instance.effects == null
             ? null
             : FailedUndos.doneByHand(instance.effects, "", this::isNamed);
-    own.edit(draft.scope(), steps -> repairIn(steps, !undoes && continues(steps)));
+    own.edit(
+        decision.view(instance).scope(), steps -> repairIn(steps, !undoes && continues(steps)));
     String refused = "instance " + instance.header.id() + " cannot be repaired: ";
     String why = whyImpossible();
     if (why != null) {
-      decision.rejected(Outcome.Reason.NOT_POSSIBLE, refused + why);
+      decision.reject(Outcome.Reason.NOT_POSSIBLE, refused + why);
       return null;
     }
     List<Protections.Loss> lost =
         interventions.affected(
-            guards.protections(instance.header),
+            new Guards(decision.context()).protections(instance.header),
             "it replaces the outcome of '" + repaired.getFirst() + "'");
-    Guards.Verdict verdict =
+    Verdict verdict =
         Guards.avoid(instance.header, instance.attempts.approvals(), lost, sender, "this repair");
+    InstanceState changed = own.writtenTo(instance);
     verdict =
-        new ApprovedValues(decision, draft.toState(), sender, verdict)
+        new ApprovedValues(decision, changed, sender, verdict)
             .repair(interventions.skipped(), repair.result() != null);
     if (verdict.refusal() != null) {
-      decision.rejected(Outcome.Reason.APPROVAL_AVOIDED, refused + verdict.refusal());
+      decision.reject(Outcome.Reason.APPROVAL_AVOIDED, refused + verdict.refusal());
       return null;
     }
     UnrecordedAnswer.add(values, decision, instance.header, verdict);
-    draft.effects = record;
-    return draft.toState().with(own.attempts.with(verdict.approvals()));
+    changed = changed.with(changed.attempts.with(verdict.approvals()));
+    return record == null ? changed : changed.with(record);
   }
 
   /** Returns whether a retry continues some steps, and does not only repeat their undo tasks. */
@@ -88,7 +90,7 @@ final class Repairs {
       return true;
     }
     TaskState around = Objects.requireNonNull(outer.steps().tasks[outer.node().ordinal()]);
-    return !Resets.isFinished(outer.node(), around)
+    return !around.isFinished(outer.node())
         && outer.run().undoFailure() == null
         && continues(outer.steps());
   }
@@ -124,9 +126,7 @@ final class Repairs {
         && switch (node.part()) {
           case UNDO -> true;
           case MAIN ->
-              continues
-                  && !Resets.isFinished(node, task)
-                  && !(node.work() instanceof PlanNode.Block);
+              continues && !task.isFinished(node) && !(node.work() instanceof PlanNode.Block);
           case ON_FAILURE -> false;
         };
   }
@@ -137,19 +137,14 @@ final class Repairs {
     if (json != null && !isTask && !(node.work() instanceof PlanNode.RunWorkflow)) {
       fault = "step '" + node.id() + "' is no task or child workflow, so it can only be skipped";
     }
-    if (LegacyBlocks.awaitsUndo(task)) {
-      fault =
-          "a wait may have to undo tasks that have run in '" + node.id() + "'; name a step in it";
-    }
-    if (task.error() != null) {
-      steps.attempts = steps.attempts.withPast(node.id(), task, task.completedAt(), task.error());
-    }
+    String obstacle = rules.repairObstacle(node, task);
+    fault = obstacle == null ? fault : obstacle;
+    steps.keepLastError(node, task);
     // Compensation repeats each undo task that has not completed.
     byte[] none = node.part() == Part.UNDO ? InstanceDraft.NOTHING : null;
     byte[] result = json == null ? none : json.getBytes(StandardCharsets.UTF_8);
-    TaskState after = task.repaired(sender.name(), decision.context.now(), result);
-    boolean isLegacy = record == null && decision.context.has(EngineFeature.EFFECT_RECORD);
-    steps.tasks[node.ordinal()] = isLegacy ? LegacyDoubts.repaired(node, task, after) : after;
+    TaskState after = task.repaired(sender.name(), decision.now(), result);
+    steps.tasks[node.ordinal()] = rules.repaired(decision.context(), node, task, after);
     if (record != null && json != null && isTask && node.part() == Part.MAIN) {
       record = supplied(record, steps, node, json);
     }
@@ -192,7 +187,7 @@ final class Repairs {
     if (repaired.size() > 1) {
       return "a result belongs to one step; name one of " + some(repaired);
     }
-    int bytesMax = decision.context.limits().resultBytesMax();
+    int bytesMax = decision.context().limits().resultBytesMax();
     return json.getBytes(StandardCharsets.UTF_8).length > bytesMax
         ? "the result has more than " + bytesMax + " bytes"
         : fault;

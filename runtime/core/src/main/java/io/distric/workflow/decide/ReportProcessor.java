@@ -25,22 +25,22 @@ final class ReportProcessor {
       return;
     }
     int ordinal = InstanceIds.ordinalOf(report.task());
-    int bytesMax = decision.context.limits().resultBytesMax();
+    int bytesMax = decision.context().limits().resultBytesMax();
     if (report.result().length > bytesMax) {
       String message =
           "expected a result of at most "
               + bytesMax
               + " bytes, but it has "
               + report.result().length;
-      String code = TaskError.RESULT_TOO_LARGE.code();
-      Attempts.failed(instance, ordinal, new Event.Failure(code, message), code, false, 0);
+      Attempts.failed(
+          instance, ordinal, Attempts.Fault.lasting(TaskError.RESULT_TOO_LARGE, message));
       return;
     }
     String fault = whyUnreadable(instance, ordinal, report.result());
     if (fault != null) {
-      String code = TaskError.EFFECT_UNKNOWN.code();
+
       String message = "the task has completed, but workflows cannot read its result: " + fault;
-      Attempts.failed(instance, ordinal, new Event.Failure(code, message), code, false, 0);
+      Attempts.failed(instance, ordinal, Attempts.Fault.lasting(TaskError.EFFECT_UNKNOWN, message));
       return;
     }
     Flow.completed(instance, ordinal, report.result());
@@ -50,9 +50,9 @@ final class ReportProcessor {
   private static @Nullable String whyUnreadable(
       InstanceDraft instance, int ordinal, byte[] result) {
     boolean needed =
-        instance.plan.node(ordinal).work() instanceof PlanNode.RunTask task
+        instance.node(ordinal).work() instanceof PlanNode.RunTask task
             && task.isRead().getAsBoolean();
-    if (!needed || result.length == 0 || !instance.context.has(EngineFeature.READABLE_RESULTS)) {
+    if (!needed || result.length == 0 || !instance.has(EngineFeature.READABLE_RESULTS)) {
       return null;
     }
     try {
@@ -68,17 +68,15 @@ final class ReportProcessor {
     int ordinal = InstanceIds.ordinalOf(report.task());
     if (instance != null && !endedByDeadline(instance, ordinal)) {
       boolean detailed =
-          instance.context.has(EngineFeature.ERROR_DETAILS)
+          instance.has(EngineFeature.ERROR_DETAILS)
               && report.details().length() <= Command.FailTask.DETAILS_MAX;
       Event.Failure cause =
           new Event.Failure(report.code(), report.message(), detailed ? report.details() : "");
       Attempts.failed(
           instance,
           ordinal,
-          cause,
-          report.exactCode(),
-          report.retryable(),
-          report.retryAfterMillis());
+          new Attempts.Fault(
+              cause, report.exactCode(), report.retryable(), report.retryAfterMillis()));
     }
   }
 
@@ -87,8 +85,8 @@ final class ReportProcessor {
    * whether this has cancelled the task.
    */
   private static boolean endedByDeadline(InstanceDraft instance, int ordinal) {
-    return instance.context.has(EngineFeature.DEADLINE_BEFORE_TIMEOUT)
-        && Attempts.failIfOverdue(instance)
+    return instance.has(EngineFeature.DEADLINE_BEFORE_TIMEOUT)
+        && Timers.failIfOverdue(instance)
         && instance.ended(ordinal);
   }
 
@@ -109,7 +107,7 @@ final class ReportProcessor {
             ? null
             : instance.tasks[ordinal];
     if (instance == null || known == null) {
-      decision.rejected(
+      decision.reject(
           Outcome.Reason.NOT_FOUND,
           "cannot " + verb + " task '" + task + "': no open instance has it; drop this report");
       return null;
@@ -117,7 +115,7 @@ final class ReportProcessor {
     if (known.stage() != TaskState.Stage.RUNNING || known.attempt() != attempt) {
       String current = known.stage().status.word() + " at attempt " + known.attempt();
       String report = verb + " attempt " + attempt + " of task '" + task;
-      decision.rejected(
+      decision.reject(
           Outcome.Reason.STALE_ATTEMPT,
           "cannot " + report + "': the task is " + current + "; drop this report");
       return null;

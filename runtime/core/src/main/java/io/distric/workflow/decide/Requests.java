@@ -39,7 +39,7 @@ final class Requests {
 
   /** Records the start of an attempt, and chooses its key. */
   static void started(InstanceDraft instance, PlanNode node, byte[] input) {
-    EffectRecord record = instance.effects;
+    EffectRecord record = instance.effects();
     if (record == null) {
       return;
     }
@@ -47,7 +47,7 @@ final class Requests {
     if (node.part() == Part.UNDO) {
       Effect effect = Objects.requireNonNull(record.lastUndone(node.id()));
       Request request = IdempotencyKeys.ofUndo(instance, node, effect, body).started(body);
-      instance.effects = record.with(effect.withUndo(effect.requireUndo().with(request)));
+      instance.keep(record.with(effect.withUndo(effect.requireUndo().with(request))));
       return;
     }
     String own = IdempotencyKeys.own(instance, node);
@@ -61,7 +61,7 @@ final class Requests {
       // The step is going to have the result of another request.
       record = record.with(last.with(last.values().with(outcome(node, NO_RESULT))));
     }
-    instance.effects = record.with(effect);
+    instance.keep(record.with(effect));
   }
 
   /** Returns the variable of a step, which has its status and result. */
@@ -71,7 +71,7 @@ final class Requests {
   }
 
   static Effect newEffect(InstanceDraft instance, PlanNode node, Request request) {
-    return newEffect(instance.plan, instance.record(), node, request);
+    return newEffect(instance.plan(), instance.record(), node, request);
   }
 
   private static Effect newEffect(
@@ -89,7 +89,7 @@ final class Requests {
   }
 
   private static @Nullable Undo undo(WorkflowPlan plan, PlanNode node) {
-    int undo = node.task().undo();
+    int undo = node.undo();
     return undo < 0 ? null : new Undo(plan.node(undo).id());
   }
 
@@ -106,7 +106,7 @@ final class Requests {
         effect
             .with(before.started(body), instance.record().position() + 1)
             .with(values)
-            .withUndo(undo(instance.plan, node));
+            .withUndo(undo(instance.plan(), node));
     return before.isCertain() && before.body() != body ? again : again.ofCurrentRun();
   }
 
@@ -123,19 +123,18 @@ final class Requests {
 
   /** Records the end of the last attempt of a step. Does nothing for steps that are no tasks. */
   static void ended(InstanceDraft instance, PlanNode node, Request.End end) {
-    EffectRecord record = instance.effects;
+    EffectRecord record = instance.effects();
     if (record == null || !(node.work() instanceof PlanNode.RunTask)) {
       return;
     }
     if (node.part() != Part.UNDO) {
       Effect effect = Objects.requireNonNull(record.last(node.id()));
-      instance.effects =
-          record.with(effect.with(effect.request().ended(end), record.position() + 1));
+      instance.keep(record.with(effect.with(effect.request().ended(end), record.position() + 1)));
       return;
     }
     Effect effect = Objects.requireNonNull(record.lastUndone(node.id()));
     effect = effect.withUndo(effect.requireUndo().with(last(instance, node).ended(end)));
-    instance.effects = end == Request.End.RESULT ? undone(record, effect) : record.with(effect);
+    instance.keep(end == Request.End.RESULT ? undone(record, effect) : record.with(effect));
   }
 
   /** Returns a record in which an effect is undone. */

@@ -8,22 +8,21 @@ import io.distric.workflow.state.AttemptHistory;
 import io.distric.workflow.state.EffectRecord;
 import io.distric.workflow.state.InstanceHeader;
 import io.distric.workflow.state.InstanceState;
-import io.distric.workflow.state.InstanceState.Phase;
 import io.distric.workflow.state.NestedRuns;
 import io.distric.workflow.state.TaskState;
 import io.distric.workflow.state.TaskState.Stage;
 import io.distric.workflow.state.Undoing;
 import java.util.BitSet;
-import java.util.Comparator;
-import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Computes the state from which a retry continues an instance, and resets single steps. */
 final class Resets {
+
+  /** Time in which an interrupted attempt must have ended. */
+  static final long INTERRUPT_MILLIS = 2000;
 
   private Resets() {}
 
@@ -44,15 +43,17 @@ final class Resets {
     for (PlanNode node : header.plan.nodes) {
       TaskState task = tasks[node.ordinal()];
       boolean restarts = anew.get(node.ordinal()) || node.part() != Part.MAIN;
-      if (task != null && (restarts || !isFinished(node, task))) {
-        past = withPast(past, node, task);
-        tasks[node.ordinal()] = reset(header, node, task, restarts ? null : progress(node, task));
+      if (task != null && (restarts || !task.isFinished(node))) {
+        past = past.withLastError(node.id(), task);
+        tasks[node.ordinal()] =
+            task.retried(
+                restarts ? null : progress(node, task),
+                earliestRetry(header, node.ordinal(), task));
       }
     }
     EffectRecord record = Objects.requireNonNull(failed.effects).withCause(null).handled(false);
     record = anew.isEmpty() ? record : ofEarlierRun(record, header.plan, anew);
-    return new InstanceState(
-        header, Phase.MAIN, false, null, -1, renumber(tasks), tasks, failed.signals, past, record);
+    return failed.withSteps(tasks).with(past).with(record).retryingSteps();
   }
 
   private static EffectRecord ofEarlierRun(EffectRecord record, WorkflowPlan plan, BitSet anew) {
@@ -72,7 +73,7 @@ final class Resets {
     EffectRecord record = FailedUndos.repeated(Objects.requireNonNull(failed.effects));
     // A move can have added 'compensate'. A workflow that a finish has stopped never compensates.
     EffectRecord.Cause cause = Objects.requireNonNull(record.cause());
-    boolean compensates = failed.header.compensates() && !Blocks.isInterruption(cause);
+    boolean compensates = failed.header.compensates() && !Causes.wasStopped(cause);
     return forUndos(failed.with(compensates ? record.with(Undoing.UNFINISHED) : record));
   }
 
@@ -91,33 +92,25 @@ final class Resets {
       }
     }
     PlanNode failed = plan.named(cause.step());
-    return new InstanceState(
-        ended.header,
-        Phase.COMPENSATION,
-        true,
-        cause.failure(),
-        failed == null ? -1 : failed.ordinal(),
-        renumber(tasks),
-        tasks,
-        ended.signals,
-        ended.attempts,
-        record.undoing().isUnfinished() ? record.with(Undoing.UNFINISHED) : record);
+    return ended
+        .withSteps(tasks)
+        .with(record.undoing().isUnfinished() ? record.with(Undoing.UNFINISHED) : record)
+        .retryingUndos(cause.failure(), failed == null ? -1 : failed.ordinal());
   }
 
   /** Ends the steps that an instance has left open, or that a move has added since its end. */
   static void cancelOpenSteps(InstanceDraft instance) {
-    for (PlanNode node : instance.plan.nodes) {
+    for (PlanNode node : instance.plan().nodes) {
       int ordinal = node.ordinal();
       if (!instance.ended(ordinal) && (node.part() == Part.MAIN || instance.begun(ordinal))) {
-        instance.tasks[ordinal] =
-            TaskState.cancelled(instance.tasks[ordinal], ++instance.ended, instance.context.now());
+        instance.step(ordinal).cancel();
       }
     }
   }
 
   /** Lets the steps of {@code on_failure} run again. */
   static void onFailure(InstanceDraft instance) {
-    for (PlanNode node : instance.plan.nodes) {
+    for (PlanNode node : instance.plan().nodes) {
       if (node.part() == Part.ON_FAILURE) {
         again(instance, node);
       }
@@ -127,24 +120,10 @@ final class Resets {
   /** Lets a step run again, if it has ended. */
   static void again(InstanceDraft instance, PlanNode node) {
     if (instance.ended(node.ordinal())) {
-      TaskState task = instance.task(node.ordinal());
-      instance.attempts = withPast(instance.attempts, node, task);
-      instance.tasks[node.ordinal()] = reset(instance.header, node, task, null);
-      instance.ended = renumber(instance.tasks);
-      instance.forgetScope();
+      instance
+          .step(node)
+          .reset(earliestRetry(instance.header(), node.ordinal(), instance.task(node.ordinal())));
     }
-  }
-
-  private static AttemptHistory withPast(AttemptHistory past, PlanNode node, TaskState task) {
-    Event.Failure error = task.error();
-    return error == null ? past : past.withPast(node.id(), task, task.completedAt(), error);
-  }
-
-  private static @Nullable TaskState reset(
-      InstanceHeader header, PlanNode node, TaskState task, @Nullable NestedRuns kept) {
-    return task.attempt() == 0 && kept == null
-        ? null
-        : task.reset(kept, Attempts.earliestRetry(header, node.ordinal(), task));
   }
 
   /** Returns the progress with which a step continues; null: it starts from its beginning. */
@@ -162,7 +141,7 @@ final class Resets {
     }
     boolean betweenRounds =
         node.work() instanceof PlanNode.Repeat loop
-            && (task.stage() == Stage.CANCELLED || NestedSteps.keepsRounds(loop, task))
+            && (task.stage() == Stage.CANCELLED || keepsRounds(loop, task))
             && runs.failure() == null
             && runs.open().isEmpty();
     // An earlier retry may have failed before it could continue the stopped instance.
@@ -171,33 +150,29 @@ final class Resets {
         : null;
   }
 
-  /** Returns whether a step has ended, and a retry without {@code from} does not run it again. */
-  static boolean isFinished(PlanNode node, TaskState task) {
-    return switch (task.stage()) {
-      // A retry must not go on behind a finish.
-      case COMPLETED -> !(node.work() instanceof PlanNode.Finish);
-      case SKIPPED -> task.error() == null;
-      case FAILED -> node.tolerates(task.error());
-      case READY, WAITING, RUNNING, CANCELLED, PAUSED, NESTED, RESET -> false;
-    };
-  }
-
-  /** Closes the gaps in the order of the ended tasks. Returns their number. */
-  static int renumber(@Nullable TaskState[] tasks) {
-    List<Integer> ended =
-        IntStream.range(0, tasks.length)
-            .filter(i -> order(tasks[i]) > 0)
-            .boxed()
-            .sorted(Comparator.comparingInt(i -> order(tasks[i])))
-            .toList();
-    for (int i = 0; i < ended.size(); i++) {
-      int ordinal = ended.get(i);
-      tasks[ordinal] = Objects.requireNonNull(tasks[ordinal]).withOrder(i + 1);
+  /**
+   * Returns the earliest time at which a task can start again after a retry by an operator: when
+   * the last attempt of an exclusive task must have ended. Returns 0 for other tasks.
+   */
+  static long earliestRetry(InstanceHeader instance, int ordinal, TaskState task) {
+    if (!instance.policy(ordinal).exclusive()) {
+      return 0;
     }
-    return ended.size();
+    Event.Failure error = task.error();
+    // task.mark() is the planned start of the next attempt. After an error of the task itself, it
+    // is only the end of a retry delay, which an operator can skip.
+    boolean mayStillRun = error == null || error.code().equals(Causes.WORKER_LOST);
+    return Math.max(task.completedAt() + INTERRUPT_MILLIS, mayStillRun ? task.mark() : 0);
   }
 
-  private static int order(@Nullable TaskState task) {
-    return task == null ? 0 : task.order();
+  /**
+   * Returns whether a retry continues a loop that has failed after a round. From its beginning, it
+   * would lose the signals that it has taken, and give new ones the idempotency keys of these.
+   */
+  static boolean keepsRounds(PlanNode.Repeat loop, TaskState task) {
+    Event.Failure error = task.error();
+    return loop.body().waits()
+        && error != null
+        && (error.code().equals(Causes.REPEAT_MAX) || error.code().equals(TimeOptions.INVALID));
   }
 }

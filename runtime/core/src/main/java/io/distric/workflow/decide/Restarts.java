@@ -39,7 +39,7 @@ final class Restarts {
     return plan.source
         .allow()
         .start()
-        .map(roles -> Guards.lacks(roles, sender))
+        .map(roles -> Senders.lacks(roles, sender))
         .map(lack -> "a start of workflow '" + plan.workflow + "' with a changed input " + lack)
         .orElse(null);
   }

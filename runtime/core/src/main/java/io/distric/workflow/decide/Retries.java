@@ -3,7 +3,6 @@ package io.distric.workflow.decide;
 import io.distric.command.Command;
 import io.distric.command.EngineFeature;
 import io.distric.command.Retry;
-import io.distric.command.Retry.Repair;
 import io.distric.command.TaggedFields;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.plan.PlanNode.Part;
@@ -15,12 +14,13 @@ import io.distric.workflow.state.KeyHistory;
 import io.distric.workflow.state.Outcome;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Continues failed instances when an operator retries them. Steps that did not complete run again.
- * If an undo has failed, only the undo tasks run again.
+ * Continues a dead letter when an operator retries it. The retry first has to pass the rules for
+ * effects and the guards. Then its steps are reset, and {@link Starts} runs them again.
  */
 final class Retries {
 
@@ -30,68 +30,103 @@ final class Retries {
     this.state = state;
   }
 
-  void decide(Decision decision, Command.RetryInstance retry) {
-    InstanceState failed = state.deadLetters.get(retry.instance());
-    if (failed == null) {
-      refuseUnknown(decision, retry.instance());
-      return;
+  Outcome process(Command.RetryInstance retry, Decider decider) {
+    prepare(state, retry.instance(), decider);
+    return decider.decide(decision -> decide(decision, retry));
+  }
+
+  /**
+   * Lets an instance from an older engine level store what a retry or a move would make it lose.
+   */
+  static void prepare(EngineState state, UUID id, Decider decider) {
+    if (state.has(EngineFeature.EFFECT_RECORD)) {
+      var _ =
+          decider.decide(
+              d -> outermost(state, id).ifPresent(it -> d.rules(it).deriveRecord(d, state, it)));
+      var _ =
+          decider.decide(
+              d -> outermost(state, id).ifPresent(it -> d.rules(it).storeUndoKeys(d, state, it)));
     }
-    decide(decision, failed, retry);
+  }
+
+  private static Optional<InstanceState> outermost(EngineState state, UUID id) {
+    return Optional.ofNullable(state.openOrFailed(id)).filter(it -> it.header.nesting == null);
+  }
+
+  private void decide(Decision decision, Command.RetryInstance retry) {
+    UUID id = retry.instance();
+    InstanceState failed = state.deadLetters.get(id);
+    if (retry.way() instanceof Retry.UndoOnly) {
+      DeadLetterUndos.decide(decision, id, failed);
+    } else if (failed != null) {
+      decide(decision, failed, retry);
+    } else {
+      decision.answer(
+          state.instances.get(id) == null ? notFound(id) : refusal(id, ": it has not failed"));
+    }
   }
 
   /** Continues a dead letter from a state, which a move in the same decision can have changed. */
   void decide(Decision decision, InstanceState failed, Command.RetryInstance retry) {
-    EffectRules rules = EffectRules.of(failed.effects);
-    boolean undoes = rules.retriesOnlyUndos(failed);
-    String step = retry.way() instanceof Retry.From named ? named.step() : null;
+    String step = retry.way() instanceof Retry.From(String id) ? id : null;
     PlanNode from = step == null ? null : failed.header.plan.named(step);
-    if (step != null && (undoes || from == null || from.part() != Part.MAIN)) {
-      String why =
-          undoes
-              ? "its tasks were undone; retry it without a step to repeat the failed undo tasks"
-              : whyNoStart(failed.header.plan, step);
-      refuse(decision, retry.instance(), " from step '" + step + "': " + why);
-      return;
-    }
-    Outcome refusal = keyInUse(failed);
-    if (refusal != null) {
-      decision.outcome = refusal;
-      return;
-    }
     BitSet anew = from == null ? new BitSet() : failed.header.plan.followers(from.ordinal());
-    InstanceDraft ended = new InstanceDraft(decision, failed);
-    String obstacle = rules.retryObstacle(ended, anew);
-    if (obstacle != null) {
-      String place = from == null ? "" : " from step '" + step + "'";
-      refuse(decision, retry.instance(), place + ": " + obstacle);
+    Outcome refusal = obstacle(decision.view(failed), step, anew);
+    if (refusal != null) {
+      decision.answer(refusal);
       return;
     }
-    Guards guards = new Guards(decision.context, decision.context.definitions());
-    Guards.Verdict verdict = guards.retry(failed, anew, retry.requester());
+    Verdict verdict = new Guards(decision.context()).retry(failed, anew, retry.requester());
     verdict = ApprovedValues.ofRetry(decision, failed, anew, retry.requester(), verdict);
     if (verdict.refusal() != null) {
       String why = "instance " + retry.instance() + " cannot be retried: " + verdict.refusal();
-      decision.rejected(Outcome.Reason.APPROVAL_AVOIDED, why);
+      decision.reject(Outcome.Reason.APPROVAL_AVOIDED, why);
       return;
     }
-    KeyHistory history = rules.historyForRetry(ended, anew);
-    InstanceHeader header = failed.header.retriedAt(decision.context.now(), history);
+    EffectRules rules = decision.rules(failed);
+    KeyHistory history = rules.historyForRetry(decision.view(failed), anew);
+    InstanceHeader header = failed.header.retriedAt(decision.now(), history);
     InstanceState next = failed.with(header).with(failed.attempts.with(verdict.approvals()));
     next = HeldAnswers.dropped(decision, next, anew);
-    if (retry.way() instanceof Repair repair && state.has(EngineFeature.REPAIRS)) {
-      next = new Repairs(decision, repair, retry.requester()).apply(next, guards, state.values);
+    if (retry.way() instanceof Retry.Repair repair && state.has(EngineFeature.REPAIRS)) {
+      next = new Repairs(decision, rules, repair, retry.requester()).apply(next, state.values);
     }
     if (next != null) {
       HeldAnswers.report(decision, failed, next);
       UnrecordedAnswer.add(state.values, decision, failed.header, verdict);
-      Starts.retry(decision.draft(rules.retried(decision.context, next, undoes, anew)), state.keys);
+      InstanceState reset =
+          rules.retriesOnlyUndos(failed)
+              ? rules.resetUndos(decision.context(), next)
+              : rules.resetSteps(decision.context(), next, anew);
+      Starts.retry(decision.draft(reset), state.keys);
     }
   }
 
+  /**
+   * Returns why nobody can retry a dead letter in this way, or null.
+   *
+   * @param step the step from which it is retried, or null
+   * @param anew this step and those after it
+   */
+  private @Nullable Outcome obstacle(InstanceDraft failed, @Nullable String step, BitSet anew) {
+    String place = step == null ? ": " : " from step '" + step + "': ";
+    if (step != null && failed.rules().retriesOnlyUndos(failed.toState())) {
+      String why = "its tasks were undone; retry it without a step to repeat the failed undo tasks";
+      return refusal(failed.id(), place + why);
+    }
+    PlanNode from = step == null ? null : failed.plan().named(step);
+    if (step != null && (from == null || from.part() != Part.MAIN)) {
+      return refusal(failed.id(), place + whyNoStart(failed.plan(), step));
+    }
+    Outcome inUse = keyInUse(failed.context(), failed.toState());
+    String why = inUse == null ? failed.rules().retryObstacle(failed, anew) : null;
+    return why == null ? inUse : refusal(failed.id(), place + why);
+  }
+
   /** Returns the rejection of a retry if other instances have the business key, or null. */
-  @Nullable Outcome keyInUse(InstanceState failed) {
+  @Nullable Outcome keyInUse(EntryContext context, InstanceState failed) {
     if (state.has(EngineFeature.QUEUED_RETRIES)
-        || EffectRules.of(failed.effects).retriesOnlyUndos(failed)
+        || context.rules().of(failed.effects).retriesOnlyUndos(failed)
         || state.keys.mayStart(failed.header)) {
       return null;
     }
@@ -115,27 +150,15 @@ final class Retries {
   }
 
   private static boolean isInLoop(String step, PlanNode node) {
-    PlanNode[] inside =
-        switch (node.work()) {
-          case PlanNode.Foreach loop -> loop.body().nodes;
-          case PlanNode.Repeat loop -> loop.body().nodes;
-          case PlanNode.Block block -> block.body().nodes;
-          default -> new PlanNode[0];
-        };
-    return Arrays.stream(inside).anyMatch(each -> each.id().equals(step) || isInLoop(step, each));
+    WorkflowPlan body = node.innerPlan(_ -> null);
+    return body != null
+        && Arrays.stream(body.nodes)
+            .anyMatch(each -> each.id().equals(step) || isInLoop(step, each));
   }
 
-  private void refuseUnknown(Decision decision, UUID id) {
-    if (state.instances.get(id) == null) {
-      decision.rejected(
-          Outcome.Reason.NOT_FOUND, "there is no failed workflow instance with the id " + id);
-    } else {
-      refuse(decision, id, ": it has not failed");
-    }
-  }
-
-  private static void refuse(Decision decision, UUID id, String why) {
-    decision.outcome = refusal(id, why);
+  static Outcome notFound(UUID id) {
+    return new Outcome.Rejection(
+        Outcome.Reason.NOT_FOUND, "there is no failed workflow instance with the id " + id);
   }
 
   private static Outcome refusal(UUID id, String why) {

@@ -12,17 +12,15 @@ import io.distric.workflow.state.Broadcast;
 import io.distric.workflow.state.EngineState;
 import io.distric.workflow.state.InstanceHeader;
 import io.distric.workflow.state.InstanceState;
-import io.distric.workflow.state.InstanceState.Phase;
 import io.distric.workflow.state.KeptSignals;
 import io.distric.workflow.state.Outcome;
+import io.distric.workflow.state.Phase;
 import io.distric.workflow.state.RoutedSignal;
 import io.distric.workflow.state.Signal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
-import java.util.function.Consumer;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,9 +31,6 @@ final class RuleSignals {
 
   /** Maximum number of instances with the same business key among which a receiver is chosen. */
   private static final int CANDIDATES_MAX = 100;
-
-  /** Maximum length of the reason in a receipt, which is stored with the id of the message. */
-  static final int REASON_CHARS_MAX = 300;
 
   private final EngineState state;
   private final List<Action> actions;
@@ -89,8 +84,8 @@ final class RuleSignals {
    */
   @Nullable String noRoom(Decision decision, List<InstanceHeader> started) {
     if (actions.stream().anyMatch(it -> it.reach.isBroadcast())
-        && BroadcastProcessor.noRoom(state) != null) {
-      return BroadcastProcessor.noRoom(state);
+        && Broadcaster.noRoom(state) != null) {
+      return Broadcaster.noRoom(state);
     }
     long kept = 0;
     for (Action action : actions) {
@@ -101,7 +96,7 @@ final class RuleSignals {
       }
       InstanceState receiver = receiver(decision, routed);
       String backlog =
-          receiver == null ? null : UnrecordedAnswer.noRoom(state, receiver, routed.signal());
+          receiver == null ? null : SignalAdmission.auditBacklog(state, receiver, routed.signal());
       if (backlog != null) {
         return backlog;
       }
@@ -116,9 +111,9 @@ final class RuleSignals {
         }
         kept += routed.bytes();
       } else if (receiver != null
-          && !SignalProcessor.hasRoom(state, receiver, routed.signal())
-          && Waits.find(decision, receiver, routed.signal()) == null) {
-        return SignalProcessor.noRoom(receiver);
+          && !SignalDelivery.hasRoom(state, receiver, routed.signal())
+          && !SignalDelivery.isAwaited(decision, receiver, routed.signal())) {
+        return SignalDelivery.noRoom(receiver);
       }
     }
     return null;
@@ -137,15 +132,8 @@ final class RuleSignals {
     return routed.key() != null && routed.expiresAt() > state.now;
   }
 
-  /**
-   * Sends the signals, and returns the receipt of the message with their results.
-   *
-   * @param decide applies the decision of a processor
-   */
-  Outcome.Accepted send(
-      Outcome.Accepted accepted,
-      BroadcastProcessor broadcasts,
-      Function<Consumer<Decision>, Outcome> decide) {
+  /** Sends the signals, and returns the receipt of the message with their results. */
+  Outcome.Accepted send(Outcome.Accepted accepted, Broadcaster broadcasts, Decider decider) {
     List<SignalReceipt> receipts = new ArrayList<>(actions.size());
     List<UUID> instances = new ArrayList<>(accepted.instances());
     for (Action action : actions) {
@@ -154,11 +142,11 @@ final class RuleSignals {
         receipts.add(broadcasts.begin(broadcast(action)));
         continue;
       }
-      if (decide.apply(decision -> last = route(decision, routed))
+      if (decider.decide(decision -> last = route(decision, routed))
           instanceof Outcome.Rejection(var _, String reason)) {
         // An internal error has discarded the decision.
         var _ =
-            decide.apply(
+            decider.decide(
                 decision -> last = report(decision, routed, SignalStatus.REFUSED, null, reason));
       }
       SignalReceipt receipt = Objects.requireNonNull(last);
@@ -233,7 +221,7 @@ final class RuleSignals {
       return open.isEmpty() ? null : open.getFirst();
     }
     return open.stream()
-        .filter(instance -> Waits.find(decision, instance, routed.signal()) != null)
+        .filter(instance -> SignalDelivery.isAwaited(decision, instance, routed.signal()))
         .findFirst()
         .or(
             () ->
@@ -243,6 +231,18 @@ final class RuleSignals {
         .orElse(open.getFirst());
   }
 
+  /** Plans {@link #handOver} for instances that open: new ones, and failed ones after a retry. */
+  static void planHandOvers(Decision decision, EngineState state) {
+    for (InstanceDraft draft : decision.drafts) {
+      // A dead letter that opens only for its undos leaves the signals to its restart.
+      if (state.instances.get(draft.header().high, draft.header().low) == null
+          && state.keptSignals.first(draft.header(), state.findsAnySpelling()) != null
+          && !(draft.has(EngineFeature.RESTARTS_AFTER_UNDO) && Causes.isCancelled(draft))) {
+        draft.follow(new FollowUp.TakeKept(draft.id()));
+      }
+    }
+  }
+
   /** Gives an instance the first signal that was kept for it, and plans the next one. */
   static void handOver(Decision decision, InstanceState receiver, EngineState state) {
     KeptSignals kept = state.keptSignals;
@@ -250,7 +250,7 @@ final class RuleSignals {
     if (first == null) {
       return;
     }
-    if (first.routed().expiresAt() <= decision.context.now()) {
+    if (first.routed().expiresAt() <= decision.now()) {
       expire(decision, state, first);
     } else {
       decision.change(kept, new KeptSignals.Removed(first));
@@ -263,26 +263,25 @@ final class RuleSignals {
   static void expireDue(Decision decision, EngineState state) {
     state
         .keptSignals
-        .expired(decision.context.now(), state.limits.timersPerAdvance())
+        .expired(decision.now(), state.limits.timersPerAdvance())
         .forEach(kept -> expire(decision, state, kept));
   }
 
   private static void expire(Decision decision, EngineState state, KeptSignals.Kept kept) {
     decision.change(state.keptSignals, new KeptSignals.Removed(kept));
-    decision.events.add(
-        kept.routed().event(decision.context.now(), SignalStatus.EXPIRED, null, null));
+    decision.events.add(kept.routed().event(decision.now(), SignalStatus.EXPIRED, null, null));
   }
 
   private static SignalReceipt deliver(
       EngineState state, Decision decision, InstanceState receiver, RoutedSignal routed) {
     Signal signal = routed.signal();
-    if (decision.context.has(EngineFeature.SHOWN_STATE)) {
+    if (decision.has(EngineFeature.SHOWN_STATE)) {
       signal = signal.withId(Signal.idOfMessage(signal.sender(), routed.messageId()));
     }
-    SignalProcessor.deliver(state, decision, receiver, signal);
+    SignalDelivery.deliver(state, decision, receiver, signal);
     UUID id = receiver.header.id();
-    if (decision.outcome instanceof Outcome.Rejection(var _, String reason)) {
-      decision.outcome = Outcome.Done.DONE;
+    if (decision.outcome() instanceof Outcome.Rejection(var _, String reason)) {
+      decision.answer(Outcome.Done.DONE);
       return report(decision, routed, SignalStatus.REFUSED, id, reason);
     }
     return report(decision, routed, SignalStatus.DELIVERED, id, null);
@@ -295,10 +294,10 @@ final class RuleSignals {
       SignalStatus status,
       @Nullable UUID instance,
       @Nullable String reason) {
-    decision.events.addFirst(routed.event(decision.context.now(), status, instance, reason));
+    decision.events.addFirst(routed.event(decision.now(), status, instance, reason));
     String stored =
-        reason != null && decision.context.has(EngineFeature.GUARDS)
-            ? Failures.shortened(reason, REASON_CHARS_MAX)
+        reason != null && decision.has(EngineFeature.GUARDS)
+            ? Failures.shortened(reason, Broadcaster.REASON_CHARS_MAX)
             : null;
     return new SignalReceipt(
         routed.workflow(), routed.signal().name(), status, instance, stored, null);

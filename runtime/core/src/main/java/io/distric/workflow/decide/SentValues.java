@@ -6,6 +6,7 @@ import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.state.InstanceHeader;
 import io.distric.workflow.state.InstanceState;
 import io.distric.workflow.state.NestedRuns;
+import io.distric.workflow.state.StoppedRun;
 import io.distric.workflow.state.TaskState;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -33,11 +34,11 @@ final class SentValues {
 
   /** Returns the input of the last attempt of a task; null if it had none, or if it is unknown. */
   static byte @Nullable [] of(InstanceDraft instance, PlanNode node) {
-    TaskState task = instance.tasks[node.ordinal()];
+    TaskState task = instance.find(node.ordinal());
     if (task == null || !wasSent(node, task)) {
       return null;
     }
-    byte[] stored = instance.sentInputs().find(node.id(), task.startedAt());
+    byte[] stored = instance.attempts().inputs().find(node.id(), task.startedAt());
     if (stored != null) {
       return stored.length == 0 ? null : stored;
     }
@@ -59,11 +60,11 @@ final class SentValues {
 
   /** An outer instance can have ended, and a repeat can have the results of a later round. */
   private static boolean readsSameOutside(InstanceDraft instance, boolean main) {
-    InstanceHeader header = instance.header;
+    InstanceHeader header = instance.header();
     while (header.plan.body != null && header.nesting != null) {
-      InstanceState outer = instance.decision.instances.get(header.nesting.outer());
+      InstanceState outer = instance.decision().instances.get(header.nesting.outer());
       TaskState loop = outer == null ? null : outer.tasks[header.nesting.ordinal()];
-      NestedRuns runs = loop == null ? null : loop.runs();
+      NestedRuns runs = NestedRuns.of(loop);
       if (outer == null || runs == null) {
         return false;
       }
@@ -76,22 +77,22 @@ final class SentValues {
   }
 
   private static InstanceDraft withoutError(InstanceDraft instance) {
-    if (instance.error == null) {
+    if (instance.error() == null) {
       return instance;
     }
-    InstanceDraft copy = new InstanceDraft(instance.decision, instance.toState());
-    copy.error = null;
+    InstanceDraft copy = instance.decision().view(instance.toState());
+    copy.forgetFailure();
     return copy;
   }
 
   /** Returns the inputs for the record of an instance that ends. */
   static SentInputs atEnd(InstanceDraft instance) {
-    if (!instance.context.has(EngineFeature.SENT_INPUTS)) {
+    if (!instance.has(EngineFeature.SENT_INPUTS)) {
       return SentInputs.NONE;
     }
     List<SentInputs.Input> inputs = new ArrayList<>();
     int room = INSTANCE_BYTES_MAX;
-    for (PlanNode node : instance.plan.nodes) {
+    for (PlanNode node : instance.plan().nodes) {
       byte[] json = of(instance, node);
       if (json != null
           && json.length <= Math.min(room, INPUT_BYTES_MAX)
@@ -104,20 +105,28 @@ final class SentValues {
     return new SentInputs(inputs);
   }
 
-  /** Returns the inputs that an instance has to store, because its new version has others. */
-  static SentInputs changedByMove(InstanceDraft old, InstanceDraft moved) {
-    moved.keep(SentInputs.NONE);
-    return stored(
-        old,
-        (node, sent) -> {
-          PlanNode same = Moves.find(moved.plan, node);
-          return same != null && !Arrays.equals(sent, of(moved, same));
-        });
+  /** Stores the inputs that an instance has sent, if its new version has others. */
+  static void keepChanged(InstanceDraft old, InstanceDraft moved) {
+    keep(moved, SentInputs.NONE);
+    keep(
+        moved,
+        stored(
+            old,
+            (node, sent) -> {
+              PlanNode same = moved.plan().counterpart(node);
+              return same != null && !Arrays.equals(sent, of(moved, same));
+            }));
+  }
+
+  private static void keep(InstanceDraft instance, SentInputs inputs) {
+    if (!inputs.isEmpty() || !instance.attempts().inputs().isEmpty()) {
+      instance.keep(instance.attempts().with(inputs));
+    }
   }
 
   /** Returns the inputs for a {@link StoppedRun}, whose workflow can move before its retry. */
   static SentInputs ofStopped(InstanceDraft instance) {
-    return instance.context.has(EngineFeature.SENT_INPUTS)
+    return instance.has(EngineFeature.SENT_INPUTS)
         ? stored(instance, (node, _) -> instance.task(node.ordinal()).result() != null)
         : SentInputs.NONE;
   }
@@ -126,8 +135,8 @@ final class SentValues {
       InstanceDraft instance, BiPredicate<PlanNode, byte @Nullable []> wanted) {
     List<SentInputs.Input> inputs = new ArrayList<>();
     int room = INSTANCE_BYTES_MAX;
-    for (PlanNode node : instance.plan.nodes) {
-      TaskState task = instance.tasks[node.ordinal()];
+    for (PlanNode node : instance.plan().nodes) {
+      TaskState task = instance.find(node.ordinal());
       if (task == null || !wasSent(node, task)) {
         continue;
       }

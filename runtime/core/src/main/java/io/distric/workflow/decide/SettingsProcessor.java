@@ -34,18 +34,18 @@ final class SettingsProcessor {
     TaskLimit total = command.limit();
     boolean isNew = !types.containsKey(command.type());
     if (isNew && !total.isNone() && types.size() >= TYPES_MAX) {
-      decision.rejected(
+      decision.reject(
           Outcome.Reason.NOT_POSSIBLE,
           "there are already " + TYPES_MAX + " task types with a limit; remove one");
       return;
     }
-    TaskLimit share = total.share(decision.context.partition(), command.partitions());
+    TaskLimit share = total.share(decision.context().partition(), command.partitions());
     decision.change(state.taskLimits, new TaskLimits.LimitSet(command.type(), total, share));
   }
 
   /** The catalog limits the number of connections. */
   static void limit(Decision decision, EngineState state, Command.LimitConnection command) {
-    TaskLimit share = command.limit().share(decision.context.partition(), command.partitions());
+    TaskLimit share = command.limit().share(decision.context().partition(), command.partitions());
     decision.change(
         state.connectionLimits,
         new TaskLimits.LimitSet(command.connection(), command.limit(), share));
@@ -59,7 +59,7 @@ final class SettingsProcessor {
       return;
     }
     if (before == null && values.size() >= VALUES_MAX) {
-      decision.rejected(
+      decision.reject(
           Outcome.Reason.OVERLOADED,
           "cannot store '"
               + set.key()
@@ -69,7 +69,7 @@ final class SettingsProcessor {
       return;
     }
     if (set.value() != null && set.value().length > VALUE_BYTES_MAX) {
-      decision.rejected(
+      decision.reject(
           Outcome.Reason.NOT_POSSIBLE,
           "cannot store '"
               + set.key()
@@ -84,8 +84,7 @@ final class SettingsProcessor {
     Command.Notice notice = set.notice();
     if (notice != null) {
       decision.events.add(
-          new Event.ClusterChanged(
-              decision.context.now(), notice.type(), notice.subject(), notice.data()));
+          new Event.ClusterChanged(decision.now(), notice.type(), notice.subject(), notice.data()));
     }
   }
 }

@@ -1,13 +1,11 @@
 package io.distric.workflow.decide;
 
-import io.distric.command.ChildWorkflows;
 import io.distric.command.Requester;
 import io.distric.dsl.match.Violation;
 import io.distric.workflow.plan.AnswerRule;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.plan.WorkflowLanguage;
 import io.distric.workflow.plan.WorkflowPlan;
-import io.distric.workflow.state.DefinitionTable;
 import io.distric.workflow.state.EngineState;
 import io.distric.workflow.state.InstanceState;
 import io.distric.workflow.state.Lineage;
@@ -53,16 +51,19 @@ final class SignalAdmission {
     this.receiver = receiver;
     this.lineage = Lineage.of(receiver, state.instances::get);
     addWaits(receiver.header.plan);
-    ChildWorkflows.of(receiver.header.fields)
-        .versions()
-        .forEach(
-            (workflow, version) -> {
-              DefinitionTable.Use child = state.definitions.get(workflow, version);
-              if (child != null && child.plan != null) {
-                children.put(workflow, child.plan);
-                addWaits(child.plan);
-              }
-            });
+    Definitions definitions = state.definitions::get;
+    definitions.allChildren(receiver.header.fields).forEach(it -> children.put(it.workflow, it));
+    children.values().forEach(this::addWaits);
+  }
+
+  /** Returns why a signal has to wait for the audit log, or null if it does not. */
+  static @Nullable String auditBacklog(EngineState state, InstanceState receiver, Signal signal) {
+    return UnrecordedAnswer.isFull(state)
+            && new SignalAdmission(receiver, state)
+                .passed(signal).stream().anyMatch(AnswerRule::isApproval)
+        ? UnrecordedAnswer.ANSWERS_MAX
+            + " answers are not in the audit log yet; send this one later"
+        : null;
   }
 
   private void addWaits(WorkflowPlan plan) {
@@ -95,7 +96,7 @@ final class SignalAdmission {
             "the signal '%s' to workflow '%s' ",
             signal.name(),
             receiver.header.plan.workflow);
-    String closed = Guards.signal(lineage, sender);
+    String closed = Senders.signal(lineage, sender);
     if (closed != null) {
       return new Outcome.Rejection(Outcome.Reason.ROLE_MISSING, subject + closed);
     }
@@ -122,17 +123,17 @@ final class SignalAdmission {
         refusing.stream().flatMap(it -> it.rule().roles().stream()).distinct().toList();
     return Objects.requireNonNull(
         refusing.stream()
-            .filter(it -> it.rule().roles().isEmpty() || Guards.hasRole(it.rule().roles(), sender))
+            .filter(it -> it.rule().roles().isEmpty() || Senders.hasRole(it.rule().roles(), sender))
             .findFirst()
             .map(it -> refusal(it, sender))
-            .orElseGet(() -> Guards.lacks(roles, sender)));
+            .orElseGet(() -> Senders.lacks(roles, sender)));
   }
 
   private @Nullable String refusal(Reachable wait, Requester sender) {
     String closed = closed(wait.plan.workflow, sender, new TreeSet<>());
     return closed != null
         ? closed
-        : Guards.answer(lineage.outermost(), wait.rule(), place(wait), sender);
+        : Senders.answer(lineage.outermost(), wait.rule(), place(wait), sender);
   }
 
   /** After a retry, a sender may answer the same wait again. */
@@ -150,7 +151,7 @@ final class SignalAdmission {
     if (plan == null || workflow.equals(receiver.header.plan.workflow)) {
       return null;
     }
-    String reason = Guards.signal(plan, sender);
+    String reason = Senders.signal(plan, sender);
     if (reason != null) {
       return reason;
     }

@@ -6,6 +6,7 @@ import io.distric.workflow.state.DedupRecord;
 import io.distric.workflow.state.EngineState;
 import io.distric.workflow.state.InstanceState;
 import io.distric.workflow.state.Outcome;
+import io.distric.workflow.state.Phase;
 import io.distric.workflow.state.SentSignal;
 import io.distric.workflow.state.Signal;
 import java.util.ArrayList;
@@ -34,28 +35,27 @@ final class SignalProcessor {
         return;
       }
     }
-    if (receiver == null || receiver.phase == InstanceState.Phase.HELD) {
-      decision.rejected(
+    if (receiver == null || receiver.phase == Phase.HELD) {
+      decision.reject(
           Outcome.Reason.NOT_FOUND,
           "cannot signal instance '" + command.instance() + "': no open instance has this id");
       return;
     }
-    List<String> roles =
-        decision.context.has(EngineFeature.APPROVALS) ? command.roles() : List.of();
+    List<String> roles = decision.has(EngineFeature.APPROVALS) ? command.roles() : List.of();
     long signalId =
-        command.key() != null && decision.context.has(EngineFeature.SHOWN_STATE)
+        command.key() != null && decision.has(EngineFeature.SHOWN_STATE)
             ? Signal.idOfKey(command.sender(), command.key())
             : Signal.NO_ID;
     Signal signal =
         new Signal(command.name(), command.payload(), command.sender(), roles, signalId);
-    String backlog = UnrecordedAnswer.noRoom(state, receiver, signal);
+    String backlog = SignalAdmission.auditBacklog(state, receiver, signal);
     if (backlog != null) {
-      decision.rejected(Outcome.Reason.OVERLOADED, backlog);
+      decision.reject(Outcome.Reason.OVERLOADED, backlog);
       return;
     }
-    deliver(state, decision, receiver, signal);
-    if (decision.outcome == Outcome.Done.DONE) {
-      ids.forEach(id -> decision.change(state.dedup, record(decision.context, command, id)));
+    SignalDelivery.deliver(state, decision, receiver, signal);
+    if (decision.outcome() == Outcome.Done.DONE) {
+      ids.forEach(id -> decision.change(state.dedup, record(decision.context(), command, id)));
     }
   }
 
@@ -63,7 +63,7 @@ final class SignalProcessor {
   private static List<String> ids(
       Decision decision, SendSignal command, @Nullable InstanceState receiver) {
     String key = command.key();
-    if (key == null || !decision.context.has(EngineFeature.SIGNAL_KEYS)) {
+    if (key == null || !decision.has(EngineFeature.SIGNAL_KEYS)) {
       return List.of();
     }
     List<String> ids =
@@ -79,7 +79,7 @@ final class SignalProcessor {
 
   private static void rejectIfDifferent(Decision decision, SendSignal command, DedupRecord known) {
     if (!known.hadBody(SentSignal.hash(command.name(), command.payload()))) {
-      decision.rejected(Outcome.Reason.KEY_REUSED, SentSignal.reuseOf(command.key()));
+      decision.reject(Outcome.Reason.KEY_REUSED, SentSignal.reuseOf(command.key()));
     }
   }
 
@@ -90,46 +90,5 @@ final class SignalProcessor {
         SentSignal.hash(command.name(), command.payload()),
         context.now(),
         new Outcome.Accepted(0, List.of(), List.of(command.instance()), context.index(), 0, false));
-  }
-
-  /**
-   * Gives a signal of any origin to an instance. If the instance does not accept it, rejects the
-   * command and changes nothing.
-   */
-  static void deliver(EngineState state, Decision decision, InstanceState receiver, Signal signal) {
-    Waits.Waiting waiting = Waits.find(decision, receiver, signal);
-    if (waiting != null) {
-      InstanceDraft instance = decision.draft(waiting.instance());
-      decision.currentTask = waiting.ordinal();
-      Waits.complete(state, instance, waiting.ordinal(), signal);
-      return;
-    }
-    Outcome.Rejection refusal =
-        new SignalAdmission(receiver, state).refusal(signal, decision.context.language());
-    if (refusal != null) {
-      decision.outcome = refusal;
-    } else if (hasRoom(state, receiver, signal)) {
-      decision.draft(receiver).keep(signal);
-    } else {
-      decision.rejected(Outcome.Reason.OVERLOADED, noRoom(receiver));
-    }
-  }
-
-  /** Returns whether an instance can keep a signal for a later step. */
-  static boolean hasRoom(EngineState state, InstanceState receiver, Signal signal) {
-    List<Signal> kept =
-        receiver.signals.isEmpty()
-            ? List.of()
-            : new SignalAdmission(receiver, state).competitors(signal);
-    long bytes = signal.bytes() + kept.stream().mapToLong(Signal::bytes).sum();
-    return kept.size() < Signal.KEPT_MAX && bytes <= Signal.KEPT_BYTES_MAX;
-  }
-
-  static String noRoom(InstanceState receiver) {
-    return "instance '"
-        + receiver.header.id()
-        + "' already keeps "
-        + receiver.signals.size()
-        + Signal.NO_ROOM;
   }
 }

@@ -29,21 +29,21 @@ final class SignalWork {
     if (signal.id() == Signal.NO_ID || !isInsideState(instance)) {
       return;
     }
-    List<InstanceState> chain = fromOutermost(instance.decision, instance.toState());
+    List<InstanceState> chain = fromOutermost(instance.decision(), instance.toState());
     for (int depth = 0; depth < chain.size(); depth++) {
       if (chain.get(depth).header.plan.state != null) {
         List<Step> path = path(chain.subList(depth, chain.size()), ordinal);
-        InstanceDraft holder = instance.decision.draftOnce(chain.get(depth));
+        InstanceDraft holder = instance.decision().draftOnce(chain.get(depth));
         TakenSignals.Taken taken = new TakenSignals.Taken(signal.id(), path);
-        holder.attempts = holder.attempts.with(holder.attempts.taken().with(taken));
+        holder.keep(holder.attempts().with(holder.attempts().taken().with(taken)));
       }
     }
   }
 
   /** Plans {@link #waitBegan}, which comes before the wait takes a held signal. */
   static void waitBegins(InstanceDraft instance, int ordinal) {
-    if (instance.context.has(EngineFeature.SHOWN_STATE) && isInsideState(instance)) {
-      instance.decision.followUps.add(new FollowUp.WaitBegan(instance.id(), ordinal));
+    if (instance.has(EngineFeature.SHOWN_STATE) && isInsideState(instance)) {
+      instance.follow(new FollowUp.WaitBegan(instance.id(), ordinal));
     }
   }
 
@@ -56,7 +56,7 @@ final class SignalWork {
       TakenSignals before = holder.attempts.taken();
       TakenSignals rest = before.without(it -> follows(inside, path(inside, ordinal), it.path()));
       if (rest.all().size() < before.all().size()) {
-        decision.draft(holder).attempts = holder.attempts.with(rest);
+        decision.draft(holder).keep(holder.attempts.with(rest));
       }
     }
   }
@@ -69,11 +69,11 @@ final class SignalWork {
    * @param undoes whether the stop undoes its tasks
    */
   static void stops(InstanceDraft instance, int finish, boolean undoes) {
-    if (Blocks.isStopping(instance) || !isInsideState(instance)) {
+    if (Causes.isStopping(instance) || !isInsideState(instance)) {
       return;
     }
-    boolean losesAll = undoes || instance.error != null;
-    List<InstanceState> chain = fromOutermost(instance.decision, instance.toState());
+    boolean losesAll = undoes || instance.error() != null;
+    List<InstanceState> chain = fromOutermost(instance.decision(), instance.toState());
     for (int depth = 0; depth < chain.size(); depth++) {
       List<Step> way = way(chain.subList(depth, chain.size()));
       Predicate<TakenSignals.Taken> lost =
@@ -82,8 +82,8 @@ final class SignalWork {
                   && it.path().subList(0, way.size()).equals(way)
                   && (losesAll || losesWork(instance, it.path().get(way.size()).id(), finish));
       if (chain.get(depth).attempts.taken().all().stream().anyMatch(lost)) {
-        InstanceDraft holder = instance.decision.draftOnce(chain.get(depth));
-        holder.attempts = holder.attempts.with(holder.attempts.taken().interrupted(lost));
+        InstanceDraft holder = instance.decision().draftOnce(chain.get(depth));
+        holder.keep(holder.attempts().with(holder.attempts().taken().interrupted(lost)));
       }
     }
   }
@@ -93,22 +93,21 @@ final class SignalWork {
    * instances decide. A {@code finish} after the step is an outcome of the signal, and no loss.
    */
   private static boolean losesWork(InstanceDraft instance, String id, int finish) {
-    PlanNode step = instance.plan.named(id);
+    PlanNode step = instance.plan().named(id);
     if (step == null || !instance.ended(step.ordinal())) {
       return false;
     }
-    BitSet followers = instance.plan.followers(step.ordinal());
+    BitSet followers = instance.plan().followers(step.ordinal());
     return (finish < 0 || !followers.get(finish))
         && followers.stream()
-            .anyMatch(
-                it -> instance.plan.node(it).part() == PlanNode.Part.MAIN && !instance.ended(it));
+            .anyMatch(it -> instance.node(it).part() == PlanNode.Part.MAIN && !instance.ended(it));
   }
 
   private static boolean isInsideState(InstanceDraft instance) {
-    boolean found = instance.plan.state != null;
-    Nesting nesting = instance.header.nesting;
+    boolean found = instance.plan().state != null;
+    Nesting nesting = instance.header().nesting;
     while (!found && nesting != null) {
-      InstanceState outer = instance.decision.instances.get(nesting.outer());
+      InstanceState outer = instance.decision().instances.get(nesting.outer());
       found = outer != null && outer.header.plan.state != null;
       nesting = outer == null ? null : outer.header.nesting;
     }

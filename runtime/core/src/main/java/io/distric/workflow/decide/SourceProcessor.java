@@ -21,12 +21,12 @@ final class SourceProcessor {
     }
     decision.change(
         state.sources,
-        new SourcePositions.Progress(record.part(), record.done(), record, decision.context.now()));
+        new SourcePositions.Progress(record.part(), record.done(), record, decision.now()));
   }
 
   /** Decides to move the position of a part, and to add the records that were refused before it. */
   static void advance(Decision decision, EngineState state, Command.AdvanceSource advance) {
-    long now = decision.context.now();
+    long now = decision.now();
     long done = Math.max(0, state.sources.position(advance.part()));
     List<RefusedRecord> added =
         advance.refused().stream()

@@ -1,6 +1,5 @@
 package io.distric.workflow.decide;
 
-import io.distric.api.Status;
 import io.distric.command.EngineFeature;
 import io.distric.command.KeyText;
 import io.distric.command.TaggedFields;
@@ -8,6 +7,7 @@ import io.distric.command.TraceContext;
 import io.distric.protocol.Assignment;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.state.InstanceState;
+import io.distric.workflow.state.Phase;
 import io.distric.workflow.state.TaskState;
 import io.distric.workflow.state.WorkerRef;
 import java.util.Objects;
@@ -27,21 +27,19 @@ final class StartTaskProcessor {
 
   static void decide(Decision decision, InstanceState state, int ordinal, WorkerRef worker) {
     InstanceDraft instance = decision.draft(state);
-    decision.currentTask = ordinal;
-    PlanNode node = instance.plan.node(ordinal);
-    LegacyUndoKeys.beforeAttempt(instance, node);
-    long timesOut = decision.context.now() + timeoutMillis(instance, ordinal);
-    instance.tasks[ordinal] =
-        instance.task(ordinal).running(worker, decision.context.now(), timesOut);
-    instance.emit(ordinal, Status.RUNNING, null, null);
+    decision.processes(ordinal);
+    PlanNode node = instance.node(ordinal);
+    instance.rules().beforeAttempt(instance, node);
+    long timesOut = decision.now() + timeoutMillis(instance, ordinal);
+    instance.step(ordinal).startAttempt(worker, timesOut);
     byte[] input = TaskInputs.of(instance, node);
     Requests.started(instance, node, input);
-    decision.assignment = assignment(instance, node, input, worker);
+    decision.assign(assignment(instance, node, input, worker));
   }
 
   /** Creates the assignment of a running task. */
   static Assignment assignment(InstanceDraft instance, int ordinal, WorkerRef worker) {
-    PlanNode node = instance.plan.node(ordinal);
+    PlanNode node = instance.node(ordinal);
     return assignment(instance, node, TaskInputs.of(instance, node), worker);
   }
 
@@ -49,11 +47,11 @@ final class StartTaskProcessor {
       InstanceDraft instance, PlanNode node, byte[] input, WorkerRef worker) {
     int ordinal = node.ordinal();
     PlanNode.RunTask work = node.task();
-    UUID task = instance.header.taskId(ordinal);
+    UUID task = instance.header().taskId(ordinal);
     TaskState state = instance.task(ordinal);
 
     return new Assignment(
-        instance.context.partition(),
+        instance.context().partition(),
         task,
         instance.id(),
         node.id(),
@@ -64,12 +62,13 @@ final class StartTaskProcessor {
         deadline(instance, node, state.mark()),
         instance.rules().key(instance, node),
         ChainDepth.addTo(input, instance, worker),
-        instance.header.policy(ordinal).exclusive(),
+        instance.header().policy(ordinal).exclusive(),
         Attempts.startsOnce(instance, ordinal),
         TraceContext.ofTasks(
-            instance.header.trace(), instance.header.fields.text(TaggedFields.Field.CLIENT_TRACE)),
+            instance.header().trace(),
+            instance.header().fields.text(TaggedFields.Field.CLIENT_TRACE)),
         TaskInputs.references(instance, node, input),
-        instance.header.policy(ordinal).isolation());
+        instance.header().policy(ordinal).isolation());
   }
 
   /**
@@ -77,27 +76,28 @@ final class StartTaskProcessor {
    * the workflow. Returns an empty text if it has no value.
    */
   static String affinity(InstanceDraft instance, int ordinal) {
-    String fromRule = instance.header.affinity;
-    if (!(instance.plan.node(ordinal).work() instanceof PlanNode.RunTask work)
+    String fromRule = instance.header().affinity;
+    if (!(instance.node(ordinal).work() instanceof PlanNode.RunTask work)
         || work.affinity() == null
         || (fromRule != null && work.options().affinity().isEmpty())) {
       return fromRule == null ? "" : fromRule;
     }
     return Objects.requireNonNullElse(
-        KeyText.of(work.affinity().evaluate(instance.scope(instance.plan.node(ordinal)))), "");
+        KeyText.of(work.affinity().evaluate(UndoValues.scope(instance, instance.node(ordinal)))),
+        "");
   }
 
   private static long timeoutMillis(InstanceDraft instance, int ordinal) {
     long own = TimeOptions.policy(instance, ordinal).timeoutMillis();
-    return own > 0 ? own : instance.context.limits().timeoutMillis();
+    return own > 0 ? own : instance.context().limits().timeoutMillis();
   }
 
   /** A task for which compensation would wait can continue after the deadline of the instance. */
   private static long deadline(InstanceDraft instance, PlanNode node, long timesOut) {
-    if (instance.phase != InstanceState.Phase.MAIN || Compensation.mayFinish(instance, node)) {
+    if (instance.phase() != Phase.MAIN || Compensation.mayFinish(instance, node)) {
       return timesOut;
     }
-    long grace = instance.context.has(EngineFeature.DEADLINE_BEFORE_TIMEOUT) ? GRACE_MILLIS : 0;
-    return Math.min(timesOut - grace, instance.header.timesOutAt()) + grace;
+    long grace = instance.has(EngineFeature.DEADLINE_BEFORE_TIMEOUT) ? GRACE_MILLIS : 0;
+    return Math.min(timesOut - grace, instance.header().timesOutAt()) + grace;
   }
 }

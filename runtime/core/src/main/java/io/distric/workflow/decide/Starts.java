@@ -6,9 +6,9 @@ import io.distric.command.EngineFeature;
 import io.distric.workflow.state.BusinessKeys;
 import io.distric.workflow.state.InstanceHeader;
 import io.distric.workflow.state.InstanceState;
-import io.distric.workflow.state.InstanceState.Phase;
 import io.distric.workflow.state.Lineage;
-import java.util.Arrays;
+import io.distric.workflow.state.Phase;
+import io.distric.workflow.state.Phase.Transition;
 import java.util.Objects;
 
 /** Starts new instances. Some of them wait for a time, or for others with their business key. */
@@ -18,13 +18,13 @@ final class Starts {
 
   /** Starts an instance, or lets it wait. */
   static void begin(InstanceDraft instance) {
-    if (InputChecks.refusal(instance) != null) {
+    if (InputChecks.refusal(instance.context(), instance.header()) != null) {
       // It fails at once, and so replaces no other instance with its business key.
       start(instance);
-    } else if (instance.context.has(EngineFeature.DELAYED_STARTS)
-        && instance.header.start.notBefore() > instance.context.now()) {
-      instance.phase = Phase.DELAYED;
-      instance.decision.followUps.add(new FollowUp.Queue(instance.id()));
+    } else if (instance.has(EngineFeature.DELAYED_STARTS)
+        && instance.header().start.notBefore() > instance.now()) {
+      instance.take(Transition.DELAY);
+      instance.follow(new FollowUp.Queue(instance.id()));
     } else {
       queue(instance);
     }
@@ -34,9 +34,9 @@ final class Starts {
    * Handles the timer of an instance that has not started: its deadline, or the end of its delay.
    */
   static void timerFires(InstanceDraft instance) {
-    if (instance.header.timesOutAt() > instance.context.now()) {
-      if (instance.phase == Phase.STARTING) {
-        startWaiting(instance, false);
+    if (instance.header().timesOutAt() > instance.now()) {
+      if (instance.phase() == Phase.STARTING) {
+        startWaiting(instance, Turn.NOW);
       } else {
         queue(instance);
       }
@@ -44,67 +44,61 @@ final class Starts {
     }
     Event.Failure cause =
         new Event.Failure("deadline", "the instance did not start by its deadline");
-    if (instance.context.has(EngineFeature.ON_FAILURE_BEFORE_START)) {
-      Flow.failInstance(instance, -1, cause);
+    if (instance.has(EngineFeature.ON_FAILURE_BEFORE_START)) {
+      Endings.fail(instance, cause);
     } else {
-      Flow.abort(instance, Status.FAILED, cause);
+      Endings.abort(instance, Status.FAILED, cause);
     }
   }
 
   private static void queue(InstanceDraft instance) {
-    if (!instance.context.has(EngineFeature.BUSINESS_KEYS)
-        || instance.header.start.limit() == null) {
+    if (!instance.has(EngineFeature.BUSINESS_KEYS) || instance.header().start.limit() == null) {
       start(instance);
       return;
     }
-    instance.phase = Phase.QUEUED;
+    instance.take(Transition.QUEUE);
     // Other instances of the same message can have the same key. The follow-up is processed when
     // all of them are in the state.
-    instance.decision.followUps.add(new FollowUp.Queue(instance.id()));
+    instance.follow(new FollowUp.Queue(instance.id()));
   }
 
   /** Starts an instance, or lets it wait for its time or for others with its business key. */
   static void startOrWait(InstanceDraft instance, BusinessKeys keys) {
-    boolean delayed = instance.phase == Phase.DELAYED;
+    boolean delayed = instance.phase() == Phase.DELAYED;
     String reason = "instance " + instance.id() + " with the same business key replaces it";
     // During its delay, the instance replaces only others that have not started.
-    for (InstanceHeader other : keys.replacedBy(instance.header, !delayed)) {
-      if (mayReplace(instance.decision, other)) {
-        instance.decision.followUps.add(new FollowUp.Cancel(other.id(), reason, false));
+    for (InstanceHeader other : keys.replacedBy(instance.header(), !delayed)) {
+      if (mayReplace(instance.decision(), other)) {
+        instance.follow(new FollowUp.Cancel(other.id(), reason));
       }
     }
-    if (!delayed && keys.mayStart(instance.header)) {
+    if (!delayed && keys.mayStart(instance.header())) {
       start(instance);
     } else {
-      instance.emit(Status.PENDING, null, null);
+      instance.publish(Status.PENDING);
     }
   }
 
   private static boolean mayReplace(Decision decision, InstanceHeader other) {
     InstanceState open = Objects.requireNonNull(decision.instances.get(other.id()));
-    return new Guards(decision.context, decision.context.definitions())
-        .mayReplace(Lineage.of(open, decision.instances::get));
+    return new Guards(decision.context()).mayReplace(Lineage.of(open, decision.instances::get));
   }
 
-  /**
-   * Starts an instance that has waited. The next one with the same key may start too.
-   *
-   * @param pauses whether it starts with a later log entry
-   */
-  static void startWaiting(InstanceDraft instance, boolean pauses) {
-    if (pauses) {
-      instance.phase = Phase.STARTING;
+  /** Starts an instance that has waited. The next one with the same key may start too. */
+  static void startWaiting(InstanceDraft instance, Turn turn) {
+    if (turn != Turn.NOW) {
+      instance.take(Transition.START_LATER);
       return;
     }
     start(instance);
-    if (instance.finished == null) {
+    if (instance.finished() == null) {
       startNext(instance);
     }
   }
 
   private static void start(InstanceDraft instance) {
     boolean retried = isQueuedRetry(instance);
-    instance.phase = Phase.MAIN;
+    instance.take(Transition.START);
     if (retried) {
       Flow.retry(instance);
     } else {
@@ -117,9 +111,9 @@ final class Starts {
    * place of its creation. It replaces no other instance, and undo tasks never wait.
    */
   static void retry(InstanceDraft instance, BusinessKeys keys) {
-    if (instance.phase == Phase.MAIN && !keys.mayStart(instance.header)) {
-      instance.phase = Phase.QUEUED;
-      instance.emit(Status.PENDING, null, null);
+    if (instance.phase() == Phase.MAIN && !keys.mayStart(instance.header())) {
+      instance.take(Transition.QUEUE);
+      instance.publish(Status.PENDING);
     } else {
       Flow.retry(instance);
     }
@@ -127,18 +121,17 @@ final class Starts {
 
   /** Returns whether a waiting instance has steps or effects from before its retry. */
   static boolean isQueuedRetry(InstanceDraft instance) {
-    return instance.phase.isPending()
-        && instance.context.has(EngineFeature.QUEUED_RETRIES)
-        && (Arrays.stream(instance.tasks).anyMatch(Objects::nonNull)
-            || (instance.effects != null && !instance.effects.isEmpty()));
+    return instance.phase().isPending()
+        && instance.has(EngineFeature.QUEUED_RETRIES)
+        && (instance.tasks().stream().anyMatch(Objects::nonNull)
+            || (instance.effects() != null && !instance.record().isEmpty()));
   }
 
   /** Starts the next instance with the same key, after this one has been applied. */
   static void startNext(InstanceDraft instance) {
-    String key = instance.header.start.key();
-    if (key != null && instance.context.has(EngineFeature.BUSINESS_KEYS)) {
-      instance.decision.followUps.add(
-          new FollowUp.StartNext(instance.id(), instance.plan.workflow, key));
+    String key = instance.header().start.key();
+    if (key != null && instance.has(EngineFeature.BUSINESS_KEYS)) {
+      instance.follow(new FollowUp.StartNext(instance.id(), instance.plan().workflow, key));
     }
   }
 }

@@ -25,11 +25,11 @@ record StateScope(InstanceDraft instance) implements Scope, ChildPlans {
 
   /** Computes the state; empty if the workflow declares none. It never fails the instance. */
   static Optional<ShownState> compute(InstanceDraft instance) {
-    Binding state = instance.plan.state;
+    Binding state = instance.plan().state;
     if (state == null) {
       return Optional.empty();
     }
-    int bytesMax = instance.context.limits().resultBytesMax();
+    int bytesMax = instance.context().limits().resultBytesMax();
     try {
       byte[] json = state.bind(new StateScope(instance));
       return json.length <= bytesMax
@@ -50,8 +50,7 @@ record StateScope(InstanceDraft instance) implements Scope, ChildPlans {
 
   /** Adds the state and the open signals to the record of an instance that ends. */
   static InstanceRecord addTo(InstanceRecord ended, InstanceDraft instance) {
-    if (!instance.context.has(EngineFeature.SHOWN_STATE)
-        || instance.plan.source.state().isEmpty()) {
+    if (!instance.has(EngineFeature.SHOWN_STATE) || instance.plan().source.state().isEmpty()) {
       return ended;
     }
     TaggedFields fields = SignalProgress.addTo(ended.fields(), instance.toState(), ended.status());
@@ -60,21 +59,21 @@ record StateScope(InstanceDraft instance) implements Scope, ChildPlans {
 
   @Override
   public Value lookup(String name) {
-    PlanNode node = instance.plan.named(name);
+    PlanNode node = instance.plan().named(name);
     InstanceState block = node == null || node.id().equals(name) ? null : openBlock(node);
     return block == null
         ? instance.scope().lookup(name)
-        : new StateScope(new InstanceDraft(instance.decision, block)).lookup(name);
+        : new StateScope(instance.decision().view(block)).lookup(name);
   }
 
   private @Nullable InstanceState openBlock(PlanNode node) {
-    TaskState task = instance.tasks[node.ordinal()];
+    TaskState task = instance.find(node.ordinal());
     if (!(node.work() instanceof PlanNode.Block) || task == null || task.runs() == null) {
       return null;
     }
     return task.runs().open().stream()
         .findFirst()
-        .map(instance.decision.instances::get)
+        .map(instance.decision().instances::get)
         .orElse(null);
   }
 

@@ -25,7 +25,7 @@ final class StepOrder {
 
   /** Names a step that waits for a gate, but runs without it in another plan; or returns null. */
   static @Nullable String lostFollower(WorkflowPlan before, PlanNode gate, WorkflowPlan after) {
-    PlanNode same = Moves.find(after, gate);
+    PlanNode same = after.counterpart(gate);
     if (same == null || (gate.endsWorkflow() && !same.kind().equals(gate.kind()))) {
       return "it removes or replaces step '" + gate.id() + "'";
     }
@@ -42,12 +42,12 @@ final class StepOrder {
   /** Returns the same step in another plan, or else the new steps that do the same work. */
   private static Stream<PlanNode> successors(
       WorkflowPlan before, PlanNode step, WorkflowPlan after) {
-    PlanNode same = Moves.find(after, step);
+    PlanNode same = after.counterpart(step);
     return same != null
         ? Stream.of(same)
         : Arrays.stream(after.nodes)
             .filter(it -> it.part() == step.part() && it.kind().equals(step.kind()))
-            .filter(it -> Moves.find(before, it) == null);
+            .filter(it -> before.counterpart(it) == null);
   }
 
   /** Returns whether a gate has let the instance pass. */

@@ -4,6 +4,7 @@ import io.distric.workflow.plan.ChildPlans;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.plan.WorkflowPlan;
 import io.distric.workflow.state.AttemptHistory;
+import io.distric.workflow.state.InstanceState;
 import io.distric.workflow.state.NestedRuns;
 import io.distric.workflow.state.Nesting;
 import io.distric.workflow.state.StoppedRun;
@@ -37,15 +38,10 @@ final class StepSet {
   /** The steps that contain these, and the step that runs them; null for the instance itself. */
   final @Nullable Outer outer;
 
-  AttemptHistory attempts;
+  private AttemptHistory attempts;
 
   /** A step, and one of its nested instances. */
   record Outer(StepSet steps, PlanNode node, StoppedRun run) {}
-
-  /** Changes the given tasks. */
-  StepSet(WorkflowPlan plan, @Nullable TaskState[] tasks, AttemptHistory attempts) {
-    this(plan, tasks, attempts, "", null);
-  }
 
   private StepSet(
       WorkflowPlan plan,
@@ -60,13 +56,28 @@ final class StepSet {
     this.outer = outer;
   }
 
+  /** Returns a copy of the steps of an instance. */
+  static StepSet of(InstanceState instance) {
+    return new StepSet(instance.header.plan, instance.tasks.clone(), instance.attempts, "", null);
+  }
+
+  /** Returns an instance with these steps. */
+  InstanceState writtenTo(InstanceState instance) {
+    return instance.withSteps(tasks).with(attempts);
+  }
+
+  /** Keeps the error of a step that is about to be replaced. */
+  void keepLastError(PlanNode node, TaskState task) {
+    attempts = attempts.withLastError(node.id(), task);
+  }
+
   /** Applies a change to these steps, and then to those of the stopped runs at any depth. */
   void edit(ChildPlans children, Consumer<StepSet> change) {
     change.accept(this);
     for (PlanNode node : plan.nodes) {
       TaskState task = tasks[node.ordinal()];
-      NestedRuns runs = task == null ? null : task.runs();
-      WorkflowPlan inner = runs == null ? null : innerPlan(node, children);
+      NestedRuns runs = NestedRuns.of(task);
+      WorkflowPlan inner = runs == null ? null : node.innerPlan(children);
       if (task == null || runs == null || inner == null) {
         continue;
       }
@@ -81,19 +92,6 @@ final class StepSet {
       }
       tasks[node.ordinal()] = task.with(runs.with(stopped));
     }
-  }
-
-  /** Returns the plan of the instances that a step runs, or null. */
-  static @Nullable WorkflowPlan innerPlan(PlanNode node, ChildPlans children) {
-    if (!(node.work() instanceof PlanNode.RunNested nested)) {
-      return null;
-    }
-    return switch (nested) {
-      case PlanNode.Foreach loop -> loop.body();
-      case PlanNode.Repeat loop -> loop.body();
-      case PlanNode.Block block -> block.body();
-      case PlanNode.RunWorkflow child -> children.child(child.workflow());
-    };
   }
 
   private StepSet of(StoppedRun run, WorkflowPlan inner, PlanNode node, int number) {

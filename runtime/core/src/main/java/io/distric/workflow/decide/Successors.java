@@ -24,27 +24,27 @@ final class Successors {
 
   /** Supersedes the successors of the effects that were undone since the last call. */
   static void supersede(InstanceDraft instance) {
-    EffectRecord record = instance.effects;
+    EffectRecord record = instance.effects();
     if (record == null || record.undoneSince().isEmpty()) {
       return;
     }
     // For each step: the position after which its effects went on from an undone one.
     Map<String, Integer> after = new TreeMap<>();
     for (Map.Entry<String, Integer> undone : record.undoneSince().entrySet()) {
-      PlanNode node = instance.plan.named(undone.getKey());
+      PlanNode node = instance.plan().named(undone.getKey());
       if (node == null) {
         continue;
       }
-      instance.plan.followers(node.ordinal()).stream()
+      instance.plan().followers(node.ordinal()).stream()
           .filter(ordinal -> ordinal != node.ordinal())
-          .forEach(it -> after.merge(instance.plan.node(it).id(), undone.getValue(), Math::min));
+          .forEach(it -> after.merge(instance.node(it).id(), undone.getValue(), Math::min));
       if (node.work() instanceof PlanNode.Repeat) {
         record = laterRounds(record, node.id(), undone.getValue(), undoneRound(instance, node));
       }
     }
-    instance.effects =
+    instance.keep(
         supersede(record, (step, order) -> order > after.getOrDefault(step, Integer.MAX_VALUE))
-            .withoutUndoneSince();
+            .withoutUndoneSince());
   }
 
   /** Returns the first round that a compensation has undone, or else the one that ended last. */

@@ -28,11 +28,11 @@ final class TaskInputs {
   private static byte[] bind(
       InstanceDraft instance, PlanNode node, Binding input, @Nullable UrlTemplate url) {
     String type = node.task().type();
-    EntryContext context = instance.context;
+    EntryContext context = instance.context();
     if (url == null || !context.has(UrlTemplate.encoding(type)) || !context.isBuiltIn(type)) {
-      return input.bind(instance.scope(node));
+      return input.bind(UndoValues.scope(instance, node));
     }
-    return url.encodeIn(input, protection(context)).bind(instance.scope(node));
+    return url.encodeIn(input, protection(context)).bind(UndoValues.scope(instance, node));
   }
 
   private static UrlTemplate.Protection protection(EntryContext context) {
@@ -60,8 +60,9 @@ final class TaskInputs {
     return new TaskReferences(
         texts,
         connection != null
-                && instance.context.has(EngineFeature.CONNECTIONS)
-                && connection.evaluate(instance.scope(node)) instanceof Value.Text(String name)
+                && instance.has(EngineFeature.CONNECTIONS)
+                && connection.evaluate(UndoValues.scope(instance, node))
+                    instanceof Value.Text(String name)
             ? new TaskReferences.Connection(name)
             : null);
   }
@@ -70,7 +71,7 @@ final class TaskInputs {
   static int connection(InstanceDraft instance, PlanNode node) {
     PlanNode.RunTask task = node.task();
     CompiledExpression name = Objects.requireNonNull(task.references().connection());
-    return name.evaluate(instance.scope(node)) instanceof Value.Text(String chosen)
+    return name.evaluate(UndoValues.scope(instance, node)) instanceof Value.Text(String chosen)
         ? Math.max(0, task.references().connections().indexOf(chosen))
         : 0;
   }
@@ -79,15 +80,15 @@ final class TaskInputs {
    * Fails a task that has become ready if a value adds a dot segment or an empty one to its URL.
    */
   static void checkUrl(InstanceDraft instance, int ordinal) {
-    PlanNode node = instance.plan.node(ordinal);
+    PlanNode node = instance.node(ordinal);
     PlanNode.RunTask task = node.task();
     UrlTemplate template = task.url();
     if (template == null
-        || !instance.context.isBuiltIn(task.type())
-        || !instance.context.has(EngineFeature.URL_PATH_PROTECTION)) {
+        || !instance.context().isBuiltIn(task.type())
+        || !instance.has(EngineFeature.URL_PATH_PROTECTION)) {
       return;
     }
-    String fault = template.fault(instance.scope(node), protection(instance.context));
+    String fault = template.fault(UndoValues.scope(instance, node), protection(instance.context()));
     if (fault != null) {
       String message =
           "a value in '"
@@ -97,7 +98,7 @@ final class TaskInputs {
               + ", which would lead to another"
               + " address; the request was not sent. Correct the value";
       Event.Failure cause = new Event.Failure(TaskError.BAD_INPUT.code(), message);
-      instance.decision.followUps.add(new FollowUp.Fail(instance.id(), ordinal, cause));
+      instance.step(ordinal).failLater(cause);
     }
   }
 }

@@ -23,13 +23,21 @@ final class TimeOptions {
   static final String INVALID = "option_invalid";
   private static final int VALUE_CHARS_MAX = 100;
 
+  /**
+   * The time at which a wait or the pause between two rounds ends.
+   *
+   * @param time {@link Long#MAX_VALUE}: never
+   * @param failure why the time cannot be computed, or null
+   */
+  record Deadline(long time, Event.@Nullable Failure failure) {}
+
   private TimeOptions() {}
 
   /** Returns the policy of a task, with the values of its computed durations. */
   static TaskPolicy policy(InstanceDraft instance, int ordinal) {
-    TaskPolicy policy = instance.header.policy(ordinal);
+    TaskPolicy policy = instance.header().policy(ordinal);
     for (PlanNode.Time time : times(instance, ordinal)) {
-      if (evaluate(instance.scope(instance.plan.node(ordinal)), time.value())
+      if (evaluate(UndoValues.scope(instance, instance.node(ordinal)), time.value())
           instanceof Value.Length(Duration length)) {
         policy = policy.with(time.name(), length);
       }
@@ -40,22 +48,22 @@ final class TimeOptions {
   /** Fails a ready task before a worker gets it, if one of its durations has no valid value. */
   static void check(InstanceDraft instance, int ordinal) {
     for (PlanNode.Time time : times(instance, ordinal)) {
-      Value value = evaluate(instance.scope(instance.plan.node(ordinal)), time.value());
+      Value value = evaluate(UndoValues.scope(instance, instance.node(ordinal)), time.value());
       boolean isLimit = time.name().equals(ComputedTimes.TIMEOUT);
       if (!(value instanceof Value.Length(Duration length)) || (isLimit && !length.isPositive())) {
-        String step = instance.plan.node(ordinal).id();
+        String step = instance.node(ordinal).id();
         String expected = isLimit ? "a duration above zero" : DURATION;
         String message = needs(instance, ComputedTimes.word(time.name()), step, expected, value);
         Event.Failure cause = new Event.Failure(INVALID, message);
-        instance.decision.followUps.add(new FollowUp.Fail(instance.id(), ordinal, cause));
+        instance.step(ordinal).failLater(cause);
         return;
       }
     }
   }
 
   private static List<PlanNode.Time> times(InstanceDraft instance, int ordinal) {
-    List<PlanNode.Time> all = instance.plan.node(ordinal).task().times();
-    Options run = instance.header.options.options();
+    List<PlanNode.Time> all = instance.node(ordinal).task().times();
+    Options run = instance.header().options.options();
     return all.isEmpty()
         ? all
         : all.stream()
@@ -65,13 +73,13 @@ final class TimeOptions {
 
   /** Returns why the deadline of an instance has no valid value, or null. */
   static Event.@Nullable Failure refusal(InstanceDraft instance) {
-    DeclaredDeadline deadline = instance.plan.deadline;
-    if (deadline == null || instance.header.limitMillis() != Long.MAX_VALUE) {
+    DeclaredDeadline deadline = instance.plan().deadline;
+    if (deadline == null || instance.header().limitMillis() != Long.MAX_VALUE) {
       return null;
     }
-    Value value = deadline.evaluate(instance.plan, instance.header.startValues());
+    Value value = deadline.evaluate(instance.plan(), instance.header().startValues());
     return new Event.Failure(
-        INVALID, needs(instance, "deadline", instance.plan.workflow, DURATION, value));
+        INVALID, needs(instance, "deadline", instance.plan().workflow, DURATION, value));
   }
 
   /**
@@ -79,18 +87,18 @@ final class TimeOptions {
    *
    * @param ended the time at which the last round has ended
    */
-  static Waits.Deadline nextRound(
+  static Deadline nextRound(
       InstanceDraft instance, PlanNode node, PlanNode.Repeat loop, long ended) {
     if (loop.every() == null) {
-      return new Waits.Deadline(ended + loop.everyMillis(), null);
+      return new Deadline(ended + loop.everyMillis(), null);
     }
     Value value = evaluate(instance.scope(), loop.every());
     if (value instanceof Value.Length(Duration length)) {
       // Without a pause, one log entry would run all rounds that need no worker.
-      return new Waits.Deadline(ended + TaskPolicy.millis(length), null);
+      return new Deadline(ended + TaskPolicy.millis(length), null);
     }
     String message = needs(instance, "every", node.id(), DURATION, value);
-    return new Waits.Deadline(Long.MAX_VALUE, new Event.Failure(INVALID, message));
+    return new Deadline(Long.MAX_VALUE, new Event.Failure(INVALID, message));
   }
 
   /** Inputs and results are JSON, in which durations are texts. */
@@ -104,7 +112,7 @@ final class TimeOptions {
     String found =
         value == Value.Missing.MISSING
             ? "missing"
-            : new String(instance.context.language().print(value), StandardCharsets.UTF_8);
+            : new String(instance.context().language().print(value), StandardCharsets.UTF_8);
     return "the option '"
         + option
         + "' of '"

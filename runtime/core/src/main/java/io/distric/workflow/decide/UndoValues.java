@@ -9,6 +9,7 @@ import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.plan.WorkflowLanguage;
 import io.distric.workflow.plan.WorkflowPlan;
 import io.distric.workflow.state.Effect;
+import io.distric.workflow.state.EffectRecord;
 import io.distric.workflow.state.KeptValues;
 import java.util.Collection;
 import java.util.Iterator;
@@ -70,21 +71,30 @@ final class UndoValues {
 
   private UndoValues() {}
 
+  /** Returns the variables of a task. An undo task has those of the effect that it undoes. */
+  static Scope scope(InstanceDraft instance, PlanNode task) {
+    EffectRecord record = task.part() == PlanNode.Part.UNDO ? instance.effects() : null;
+    Effect undone = record == null ? null : record.lastUndone(task.id());
+    return undone == null ? instance.scope() : scope(instance, undone);
+  }
+
   /** Returns the variables with which an effect is undone. */
   static Scope scope(InstanceDraft instance, Effect effect) {
-    return new KeptScope(instance.scope(), effect.values(), instance.context.language());
+    return new KeptScope(instance.scope(), effect.values(), instance.context().language());
   }
 
   /** Copies the values that another run of an instance, or the next round, would replace. */
   static void keepAll(InstanceDraft instance) {
-    instance.effects =
-        instance.record().mapOwn(effect -> keep(instance, effect, undoOf(instance.plan, effect)));
+    instance.keep(
+        instance
+            .record()
+            .mapOwn(effect -> keep(instance, effect, undoOf(instance.plan(), effect))));
   }
 
   /** Returns the undo task of an effect in a plan, or null. */
   static @Nullable PlanNode undoOf(WorkflowPlan plan, Effect effect) {
     PlanNode task = effect.undo() == null ? null : plan.named(effect.step());
-    return task == null || Compensation.undo(task) < 0 ? null : plan.node(task.task().undo());
+    return task == null || task.undo() < 0 ? null : plan.node(task.undo());
   }
 
   private static Effect keep(InstanceDraft instance, Effect effect, @Nullable PlanNode undo) {
@@ -162,11 +172,11 @@ final class UndoValues {
     List<String> reached = List.copyOf(path.subList(0, depth));
     // Only constants have types that JSON lacks, and only JSON can have any depth.
     boolean isConstant =
-        InstanceScope.isFixed(instance.plan, path.getFirst())
+        InstanceScope.isFixed(instance.plan(), path.getFirst())
             && !path.getFirst().equals(WorkflowPlan.MESSAGE);
     if (value != Value.Missing.MISSING && !isConstant) {
       return new KeptValues.Part(
-          reached, KeptValues.Form.JSON, instance.context.language().print(value));
+          reached, KeptValues.Form.JSON, instance.context().language().print(value));
     }
     WireWriter out = new WireWriter(32);
     ValueCodec.write(out, value);

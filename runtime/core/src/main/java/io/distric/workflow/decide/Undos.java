@@ -28,32 +28,37 @@ final class Undos {
 
   private static final String BY_HAND = "; check it and undo it by hand";
 
+  /** What a nested instance undoes when it opens again. */
+  enum Extent {
+    ALL,
+    /** It only continues the compensations that have begun. */
+    UNFINISHED
+  }
+
   private Undos() {}
 
   /** Starts the undo task of an own effect. Returns false if the undo has failed at once. */
   static boolean start(InstanceDraft instance, Effect pending) {
     EffectRecord record = instance.record();
     Undo undo = pending.requireUndo().begunAt(record.position() + 1);
-    PlanNode task = instance.plan.named(pending.step());
-    if (task == null || !task.id().equals(pending.step()) || Compensation.undo(task) < 0) {
+    PlanNode task = instance.plan().named(pending.step());
+    if (task == null || !task.id().equals(pending.step()) || task.undo() < 0) {
       String why = "the record has no details of '" + pending.step() + "' for this version";
-      instance.effects = record.with(pending.withUndo(undo.failed(why + BY_HAND)));
+      instance.keep(record.with(pending.withUndo(undo.failed(why + BY_HAND))));
       return false;
     }
-    PlanNode node = instance.plan.node(task.task().undo());
+    PlanNode node = instance.node(task.undo());
     Effect effect = UndoValues.atStart(instance, pending, node).withUndo(undo.named(node.id()));
-    instance.effects = record.with(effect);
+    instance.keep(record.with(effect));
     Resets.again(instance, node);
-    instance.noteClock(node, instance.context.now());
+    instance.step(node).fixClock(instance.now());
     String lack = lack(instance, effect, node);
     if (lack == null) {
-      instance.ready(node.ordinal());
+      Steps.ready(instance, node.ordinal());
       return true;
     }
-    Event.Failure cause = new Event.Failure(Compensation.RESULT_MISSING, lack + BY_HAND);
-    // Only a task that has a state can fail.
-    instance.tasks[node.ordinal()] = TaskState.ready(instance.tasks[node.ordinal()], 0);
-    instance.failBeforeAttempt(node.ordinal(), cause);
+    Event.Failure cause = new Event.Failure(Causes.RESULT_MISSING, lack + BY_HAND);
+    instance.step(node).failBeforeReady(cause);
     failed(instance, node, cause);
     return false;
   }
@@ -69,7 +74,7 @@ final class Undos {
           + lost
           + "', which was not kept, so its effect remains";
     }
-    Scope scope = instance.scope(undo);
+    Scope scope = UndoValues.scope(instance, undo);
     return effect.request().isCertain()
             || undo.task().needed().stream()
                 .noneMatch(it -> it.evaluate(scope) == Value.Missing.MISSING)
@@ -81,26 +86,23 @@ final class Undos {
   static void failed(InstanceDraft instance, PlanNode node, Event.Failure cause) {
     Effect effect = instance.record().lastUndone(node.id());
     if (effect != null && effect.awaitsUndo()) {
-      instance.effects =
-          instance.record().with(effect.withUndo(effect.requireUndo().failed(cause.message())));
+      instance.keep(
+          instance.record().with(effect.withUndo(effect.requireUndo().failed(cause.message()))));
     }
   }
 
-  /**
-   * Opens a nested instance again. Returns false if its undos have failed at once.
-   *
-   * @param all whether it undoes all its effects, and not only its unfinished compensations
-   */
-  static boolean reopen(InstanceDraft outer, EndedRun run, boolean all) {
+  /** Opens a nested instance again. Returns false if its undos have failed at once. */
+  static boolean reopen(InstanceDraft outer, EndedRun run, Extent extent) {
     RunPlace place = run.place();
-    PlanNode node = place.in(outer.plan);
-    WorkflowPlan plan = node == null ? null : StepSet.innerPlan(node, outer.scope());
+    PlanNode node = place.in(outer.plan());
+    WorkflowPlan plan = node == null ? null : node.innerPlan(outer.scope());
     if (node == null || plan == null) {
       abandon(outer, place, "this version does not run " + place.description());
       return false;
     }
     boolean ownCompensation = plan.body == null && plan.compensates && run.record().cause() != null;
-    boolean compensates = all || ownCompensation || run.record().undoing().isUnfinished();
+    boolean compensates =
+        extent == Extent.ALL || ownCompensation || run.record().undoing().isUnfinished();
     StoppedRun steps = run.steps();
     // A completed instance stays completed if only a child of it repeats its undos.
     UUID id =
@@ -108,56 +110,44 @@ final class Undos {
             ? steps.id()
             : NestedSteps.newId(outer, node.ordinal(), place.number());
     if (!outer.begun(node.ordinal())) {
-      outer.cancel(node.ordinal());
+      Steps.cancel(outer, node.ordinal());
     }
     TaskState task = outer.task(node.ordinal());
     NestedRuns runs = Objects.requireNonNullElseGet(task.runs(), NestedRuns::none);
-    outer.tasks[node.ordinal()] = task.with(runs.reopened(id));
-    outer.decision.followUps.add(
-        new FollowUp.Reopen(outer.id(), node.ordinal(), place, id, compensates));
+    outer.step(node).progress(runs.reopened(id));
+    outer.follow(new FollowUp.Reopen(outer.id(), node.ordinal(), place, id, compensates));
     return true;
   }
 
   /** Creates the instance that {@link #reopen} has announced. */
-  static void open(InstanceDraft outer, FollowUp.Reopen reopen, NestedStarts starts) {
-    outer.decision.currentTask = reopen.ordinal();
+  static void open(InstanceDraft outer, FollowUp.Reopen reopen) {
+    outer.decision().processes(reopen.ordinal());
     EndedRun run = Objects.requireNonNull(outer.record().ended().get(reopen.place()));
-    InstanceHeader header = Objects.requireNonNull(starts.header(outer, run, reopen.nested()));
+    InstanceHeader header = Objects.requireNonNull(NestedHeaders.of(outer, run, reopen.nested()));
     StoppedRun steps = run.steps();
     boolean same = steps != null && steps.id().equals(reopen.nested());
     InstanceState ended =
         steps != null && same ? steps.toState(header) : InstanceState.withoutSteps(header);
     EffectRecord record = run.record().reopened(true);
     EffectRecord.Cause cause = record.cause();
-    if (cause == null || !same || Blocks.isInterruption(cause)) {
+    if (cause == null || !same || Causes.wasStopped(cause)) {
       String why = reopen.compensates() ? " is undone" : " repeats undo tasks inside this one";
       String reason =
           cause == null ? "workflow instance " + outer.id() + why : cause.failure().message();
       record =
-          record.withCause(
-              new EffectRecord.Cause(new Event.Failure(Compensation.CANCELLED, reason), ""));
+          record.withCause(new EffectRecord.Cause(new Event.Failure(Causes.CANCELLED, reason), ""));
     }
     record = reopen.compensates() ? record.with(Undoing.UNFINISHED) : record;
     // An instance with a new id runs only undo tasks, and not on_failure.
     record = same ? record : record.handled(true);
-    InstanceDraft nested = outer.decision.reopen(Resets.forUndos(ended.with(record)));
+    InstanceDraft nested = outer.decision().draft(Resets.forUndos(ended.with(record)), null);
     Resets.cancelOpenSteps(nested);
     Flow.retry(nested);
-  }
-
-  /** Returns whether an instance has opened again only for the undos of those inside it. */
-  static boolean onlyPassesOn(InstanceDraft instance) {
-    EffectRecord record = instance.effects;
-    return record != null
-        && record.isReopened()
-        && record.undoing() == Undoing.NONE
-        && Compensation.cancelled(instance);
   }
 
   /** Fails the undos of a nested instance that cannot open again. */
   static void abandon(InstanceDraft outer, RunPlace place, String why) {
     EndedRun run = Objects.requireNonNull(outer.record().ended().get(place));
-    outer.effects =
-        outer.record().with(run.with(FailedUndos.abandoned(run.record(), why + BY_HAND)));
+    outer.keep(outer.record().with(run.with(FailedUndos.abandoned(run.record(), why + BY_HAND))));
   }
 }

@@ -4,11 +4,9 @@ import io.distric.access.AuditText;
 import io.distric.codec.WireReader;
 import io.distric.codec.WireWriter;
 import io.distric.command.Command;
-import io.distric.workflow.plan.AnswerRule;
 import io.distric.workflow.state.ClusterValues;
 import io.distric.workflow.state.EngineState;
 import io.distric.workflow.state.InstanceHeader;
-import io.distric.workflow.state.InstanceState;
 import io.distric.workflow.state.Signal;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -16,7 +14,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.SortedMap;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /**
  * An answer to an approval that the audit log does not have yet. The audit log is in another
@@ -34,7 +31,7 @@ public record UnrecordedAnswer(String key, String who, String what) {
   private static final String PREFIX = "answer/";
 
   /** While a partition has this many, it refuses further answers. */
-  private static final int ANSWERS_MAX = 10_000;
+  static final int ANSWERS_MAX = 10_000;
 
   private static final int PAYLOAD_CHARS_MAX = 500;
   private static final int WEAKENING_CHARS_MAX = 700;
@@ -65,15 +62,6 @@ public record UnrecordedAnswer(String key, String who, String what) {
     return new Command.SetValue(key, null, null);
   }
 
-  /** Returns why a signal has to wait for the audit log, or null if it does not. */
-  static @Nullable String noRoom(EngineState state, InstanceState receiver, Signal signal) {
-    return isFull(state)
-            && new SignalAdmission(receiver, state)
-                .passed(signal).stream().anyMatch(AnswerRule::isApproval)
-        ? ANSWERS_MAX + " answers are not in the audit log yet; send this one later"
-        : null;
-  }
-
   static boolean isFull(EngineState state) {
     return hasAtLeast(state.values.all(), ANSWERS_MAX);
   }
@@ -93,13 +81,12 @@ public record UnrecordedAnswer(String key, String who, String what) {
   }
 
   /** Stores which guards an allowed operation has weakened, and which approved tasks it changes. */
-  static void add(
-      ClusterValues values, Decision decision, InstanceHeader header, Guards.Verdict verdict) {
-    Guards.Weakening weakening = verdict.weakening();
+  static void add(ClusterValues values, Decision decision, InstanceHeader header, Verdict verdict) {
+    Verdict.Weakening weakening = verdict.weakening();
     if (weakening != null) {
       add(values, decision, header, weakening.who(), "weakens or can skip", weakening.what());
     }
-    Guards.Changes changes = verdict.changes();
+    Verdict.Changes changes = verdict.changes();
     if (changes != null) {
       decision.consequences.addAll(changes.tasks());
       String tasks =
@@ -124,7 +111,7 @@ public record UnrecordedAnswer(String key, String who, String what) {
             Locale.ROOT,
             "done: an operation on instance %s at %s %s %s",
             header.id(),
-            Instant.ofEpochMilli(decision.context.now()),
+            Instant.ofEpochMilli(decision.now()),
             verb,
             Failures.shortened(what, WEAKENING_CHARS_MAX)));
     String key =
@@ -132,7 +119,7 @@ public record UnrecordedAnswer(String key, String who, String what) {
             Locale.ROOT,
             "%s%019d/%s/%x",
             PREFIX,
-            decision.context.index(),
+            decision.context().index(),
             header.id(),
             what.hashCode());
     decision.change(values, new Command.SetValue(key, out.toByteArray(), null));
@@ -140,7 +127,7 @@ public record UnrecordedAnswer(String key, String who, String what) {
 
   /** Stores the answer to a step. */
   static void add(ClusterValues values, InstanceDraft instance, int ordinal, Signal signal) {
-    InstanceHeader header = instance.header;
+    InstanceHeader header = instance.header();
     String payload = new String(signal.payload(), StandardCharsets.UTF_8);
     WireWriter out = new WireWriter(256);
     out.text(signal.sender());
@@ -148,15 +135,15 @@ public record UnrecordedAnswer(String key, String who, String what) {
         String.format(
             Locale.ROOT,
             "done: answer step '%s' of instance %s of workflow '%s' at %s with the signal '%s': %s",
-            header.stepPrefix() + instance.plan.node(ordinal).id(),
+            header.stepPrefix() + instance.node(ordinal).id(),
             header.workflowInstance(),
-            instance.plan.workflow,
-            Instant.ofEpochMilli(instance.context.now()),
+            instance.plan().workflow,
+            Instant.ofEpochMilli(instance.now()),
             signal.name(),
             Failures.shortened(payload, PAYLOAD_CHARS_MAX)));
     String key =
         String.format(
-            Locale.ROOT, "%s%019d/%s", PREFIX, instance.context.index(), header.taskId(ordinal));
-    instance.decision.change(values, new Command.SetValue(key, out.toByteArray(), null));
+            Locale.ROOT, "%s%019d/%s", PREFIX, instance.context().index(), header.taskId(ordinal));
+    instance.decision().change(values, new Command.SetValue(key, out.toByteArray(), null));
   }
 }

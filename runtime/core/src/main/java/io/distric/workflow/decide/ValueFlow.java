@@ -182,7 +182,7 @@ final class ValueFlow {
   }
 
   private void addWork(Place place, Source value, PlanNode node, Step step) {
-    WorkflowPlan inner = StepSet.innerPlan(node, children);
+    WorkflowPlan inner = node.innerPlan(children);
     Map<String, String> elements = new TreeMap<>(place.elements);
     switch (step) {
       case Step.Task task -> addParameters(place, value, task);

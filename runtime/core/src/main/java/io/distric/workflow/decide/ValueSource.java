@@ -6,6 +6,7 @@ import io.distric.workflow.state.InstanceHeader;
 import io.distric.workflow.state.InstanceState;
 import io.distric.workflow.state.Nesting;
 import io.distric.workflow.state.TaskState;
+import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -36,8 +37,8 @@ record ValueSource(Kind kind, UUID owner, boolean isStep, boolean isEarlierRound
   /** Finds the source of a path that the undo of a step reads, as {@link InstanceScope} would. */
   static ValueSource of(InstanceDraft instance, String step, List<String> path) {
     String name = path.getFirst();
-    InstanceHeader header = instance.header;
-    @Nullable TaskState[] tasks = instance.tasks;
+    InstanceHeader header = instance.header();
+    List<@Nullable TaskState> tasks = instance.tasks();
     int around = -1;
     while (true) {
       Kind run = around < 0 ? Kind.OWN : Kind.OUTER;
@@ -54,15 +55,17 @@ record ValueSource(Kind kind, UUID owner, boolean isStep, boolean isEarlierRound
       PlanNode node = isError || InstanceScope.isOfInstance(name) ? null : header.plan.named(name);
       if (node != null) {
         boolean itself = around < 0 && name.equals(step);
-        return ofStep(header, node, tasks[node.ordinal()], around, itself, path);
+        return ofStep(header, node, tasks.get(node.ordinal()), around, itself, path);
       }
       InstanceState outer =
-          body == null || nesting == null ? null : instance.decision.instances.get(nesting.outer());
+          body == null || nesting == null
+              ? null
+              : instance.decision().instances.get(nesting.outer());
       if (isError || outer == null || nesting == null) {
         return new ValueSource(Kind.REASON, header.id(), false, false);
       }
       header = outer.header;
-      tasks = outer.tasks;
+      tasks = Arrays.asList(outer.tasks);
       around = nesting.ordinal();
     }
   }
@@ -87,7 +90,7 @@ record ValueSource(Kind kind, UUID owner, boolean isStep, boolean isEarlierRound
     Kind kind = Kind.OPEN;
     if (node.work() instanceof PlanNode.Wait wait && around >= 0 && wait.block() == around) {
       kind = Kind.REASON;
-    } else if (task != null && (itself ? task.stage().ended() : Resets.isFinished(node, task))) {
+    } else if (task != null && (itself ? task.stage().ended() : task.isFinished(node))) {
       kind = around < 0 ? Kind.OWN : Kind.OUTER;
     }
     return new ValueSource(kind, header.id(), true, false);

@@ -45,6 +45,24 @@ public record PlanNode(
     throw new IllegalStateException("internal error: step '" + id + "' is not a task");
   }
 
+  /** Returns the ordinal of the step that undoes this one, or -1. */
+  public int undo() {
+    return work instanceof RunTask task ? task.undo() : -1;
+  }
+
+  /** Returns the plan of the instances that this step runs, or null. */
+  public @Nullable WorkflowPlan innerPlan(ChildPlans children) {
+    if (!(work instanceof RunNested nested)) {
+      return null;
+    }
+    return switch (nested) {
+      case Foreach loop -> loop.body();
+      case Repeat loop -> loop.body();
+      case Block block -> block.body();
+      case RunWorkflow child -> children.child(child.workflow());
+    };
+  }
+
   /**
    * Returns whether the workflow goes on after a failure of the step. For a wait with a signal,
    * {@code optional} does not cover a limit that cannot be computed. It never covers the condition

@@ -287,6 +287,16 @@ public final class WorkflowPlan {
     return byId.get(id);
   }
 
+  /** Returns the step that corresponds to a step of another version, or null. */
+  public @Nullable PlanNode counterpart(PlanNode other) {
+    for (PlanNode node : nodes) {
+      if (node.id().equals(other.id()) && node.part() == other.part()) {
+        return node;
+      }
+    }
+    return null;
+  }
+
   private Resolved resolve(Options options) {
     TaskPolicy[] policies = new TaskPolicy[nodes.length];
     for (int i = 0; i < nodes.length; i++) {

@@ -57,6 +57,12 @@ public record AttemptHistory(
         undoKeys);
   }
 
+  /** Adds the last attempt of a step that has ended, if it has an error. */
+  public AttemptHistory withLastError(String step, TaskState task) {
+    Event.Failure error = task.error();
+    return error == null ? this : withPast(step, task, task.completedAt(), error);
+  }
+
   public AttemptHistory withLog(AttemptLogs.Entry log) {
     return new AttemptHistory(
         past, logs.with(log).limited(this::isPast), approvals, inputs, faults, taken, undoKeys);

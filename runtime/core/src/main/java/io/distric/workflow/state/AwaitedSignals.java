@@ -90,7 +90,7 @@ public final class AwaitedSignals {
       return false;
     }
     for (TaskState task : instance.tasks) {
-      NestedRuns runs = task == null ? null : task.runs();
+      NestedRuns runs = NestedRuns.of(task);
       if (runs != null && runs.open().stream().anyMatch(it -> includesApproval(it, instances))) {
         return true;
       }

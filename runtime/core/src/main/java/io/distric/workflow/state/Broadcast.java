@@ -38,8 +38,8 @@ public record Broadcast(RoutedSignal routed, Reach reach, Position position) {
     // A cancellation would stop the steps of on_failure in an instance that is already ending.
     boolean open =
         reach.cancels()
-            ? instance.phase == InstanceState.Phase.MAIN || instance.phase.isPending()
-            : instance.phase != InstanceState.Phase.HELD;
+            ? instance.phase == Phase.MAIN || instance.phase.isPending()
+            : instance.phase != Phase.HELD;
     return open
         && header.plan.body == null
         && header.sequence < position.sequenceEnd

@@ -74,7 +74,7 @@ public final class BusinessKeys {
 
   /** Adds an instance with a key, or changes its position. */
   void put(@Nullable InstanceState before, InstanceState after) {
-    if (after.phase == InstanceState.Phase.HELD) {
+    if (after.phase == Phase.HELD) {
       // A child workflow that has completed is not open.
       remove(after);
       return;
@@ -93,7 +93,7 @@ public final class BusinessKeys {
   /** Notes that an instance has moved to the disk. */
   void leaveHeap(InstanceState instance, StoredInstance onDisk) {
     String key = instance.header.start.key();
-    if (key != null && instance.phase != InstanceState.Phase.HELD && stored.add(onDisk, key)) {
+    if (key != null && instance.phase != Phase.HELD && stored.add(onDisk, key)) {
       remove(instance);
     }
   }

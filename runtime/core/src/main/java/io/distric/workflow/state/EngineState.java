@@ -145,6 +145,12 @@ public final class EngineState {
     return feature.isIn(level);
   }
 
+  /** Returns the open instance or the dead letter with an id, or null. */
+  public @Nullable InstanceState openOrFailed(UUID id) {
+    InstanceState open = instances.get(id);
+    return open == null ? deadLetters.get(id) : open;
+  }
+
   /**
    * Returns whether a search also finds the standard spelling of a typed value, see {@link
    * Spellings}.

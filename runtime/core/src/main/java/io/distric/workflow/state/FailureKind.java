@@ -62,7 +62,7 @@ public enum FailureKind {
 
   /** Returns whether a step {@code fail} in a loop, block or child has given a step its error. */
   private static boolean containsFailStep(@Nullable TaskState task, String code) {
-    NestedRuns runs = task == null ? null : task.runs();
+    NestedRuns runs = NestedRuns.of(task);
     for (int number = 0; runs != null && number < runs.stopped().byNumber().size(); number++) {
       StoppedRun run = runs.stopped().get(number);
       if (run != null && run.steps().stream().anyMatch(step -> isFailStep(step, code))) {

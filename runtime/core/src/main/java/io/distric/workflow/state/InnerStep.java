@@ -18,7 +18,7 @@ public record InnerStep(UUID instance, String id) {
 
   /** Returns them from the outermost to the innermost; empty if the step has failed by itself. */
   static List<InnerStep> allIn(@Nullable TaskState failed) {
-    NestedRuns runs = failed == null ? null : failed.runs();
+    NestedRuns runs = NestedRuns.of(failed);
     Event.Failure failure = runs == null ? null : runs.failure();
     if (runs == null || failure == null) {
       return List.of();

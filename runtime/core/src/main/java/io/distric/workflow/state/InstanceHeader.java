@@ -1,5 +1,7 @@
 package io.distric.workflow.state;
 
+import io.distric.api.Event;
+import io.distric.api.Status;
 import io.distric.api.TaskDemand;
 import io.distric.command.PauseMark;
 import io.distric.command.TaggedFields;
@@ -137,6 +139,22 @@ public final class InstanceHeader implements Timed {
             ? fields
             : fields.without(Field.RETENTION_BEFORE_MOVE);
     return WorkflowRetention.shorten(others, own);
+  }
+
+  /** Returns an event about the instance. */
+  public Event.InstanceChanged event(
+      long now, Status status, byte @Nullable [] output, Event.@Nullable Failure cause) {
+    return new Event.InstanceChanged(
+        now,
+        id(),
+        plan.workflow,
+        plan.version,
+        messageId,
+        ruleId,
+        status,
+        output,
+        cause,
+        fieldsWithRetention());
   }
 
   /** If the last record of an instance expired first, that of an earlier failure would count. */
@@ -379,6 +397,18 @@ public final class InstanceHeader implements Timed {
 
   public UUID taskId(int ordinal) {
     return new UUID(high, low | (ordinal + 1L));
+  }
+
+  /**
+   * Returns the idempotency key of a nested instance. It does not contain the id of that instance,
+   * because a retry can create another one.
+   */
+  public String nestedKey(int ordinal, String label) {
+    return (idempotencyKey == null ? id() : idempotencyKey)
+        + ":"
+        + plan.node(ordinal).id()
+        + ":"
+        + label;
   }
 
   public TaskPolicy policy(int ordinal) {

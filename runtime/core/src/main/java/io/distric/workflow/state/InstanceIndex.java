@@ -204,7 +204,7 @@ public final class InstanceIndex {
 
   /** A nested instance that has completed is in the history, although the state still has it. */
   private static boolean isListed(InstanceState state) {
-    return state.phase != InstanceState.Phase.HELD;
+    return state.phase != Phase.HELD;
   }
 
   /**

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 final class InstanceReader {
 
   private static final TaskState.Stage[] STAGES = TaskState.Stage.values();
-  private static final InstanceState.Phase[] PHASES = InstanceState.Phase.values();
+  private static final Phase[] PHASES = Phase.values();
 
   private final WireReader in;
 

@@ -36,7 +36,7 @@ public final class InstanceRecords {
     InstanceState open = instances.apply(id);
     if (open != null) {
       return Optional.of(open)
-          .filter(it -> it.phase != InstanceState.Phase.HELD)
+          .filter(it -> it.phase != Phase.HELD)
           .map(it -> of(Lineage.of(it, instances), it.status(), null, 0, limits))
           .map(record -> EffectLists.addTo(record, open, instances));
     }
@@ -150,8 +150,7 @@ public final class InstanceRecords {
     // If an operator has retried compensation, the steps in the stage RESET will run again.
     boolean mayRun =
         task != null
-            && (task.stage() != TaskState.Stage.RESET
-                || state.phase == InstanceState.Phase.COMPENSATION);
+            && (task.stage() != TaskState.Stage.RESET || state.phase == Phase.COMPENSATION);
     return (mayRun || node.part() == PlanNode.Part.MAIN) && !type(node).isEmpty();
   }
 

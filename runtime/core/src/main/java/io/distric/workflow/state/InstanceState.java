@@ -2,6 +2,7 @@ package io.distric.workflow.state;
 
 import io.distric.api.Event;
 import io.distric.api.Status;
+import io.distric.workflow.state.Phase.Transition;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -42,31 +43,6 @@ public final class InstanceState implements InstanceSlot {
 
   /** Estimated memory in bytes. Decisions depend on it, so it is equal on all replicas. */
   public final long bytes;
-
-  /** Part of the workflow that runs. Ordinals are part of the snapshot format: only append. */
-  public enum Phase {
-    /** The steps of the workflow. */
-    MAIN,
-    /** The steps that undo tasks after a failure or cancellation. */
-    COMPENSATION,
-    /** The steps of {@code on_failure}. */
-    ON_FAILURE,
-    /** The instance has failed, and compensation waits for running tasks. */
-    SETTLING,
-    /** A nested instance without a record has completed, and may have to be undone. */
-    HELD,
-    /** The instance waits for the time of its start. */
-    DELAYED,
-    /** The instance waits for others with the same business key. */
-    QUEUED,
-    /** The instance has waited for others, and starts with a later log entry. */
-    STARTING;
-
-    /** Returns whether the instance still waits for its start. */
-    public boolean isPending() {
-      return this == DELAYED || this == QUEUED || this == STARTING;
-    }
-  }
 
   public InstanceState(
       InstanceHeader header,
@@ -132,7 +108,7 @@ public final class InstanceState implements InstanceSlot {
   public List<InstanceState> openNested(Function<UUID, @Nullable InstanceState> open) {
     List<InstanceState> nested = new ArrayList<>(0);
     for (TaskState task : tasks) {
-      NestedRuns runs = task == null ? null : task.runs();
+      NestedRuns runs = NestedRuns.of(task);
       if (runs != null) {
         runs.open().stream().flatMap(id -> Stream.ofNullable(open.apply(id))).forEach(nested::add);
       }
@@ -144,6 +120,33 @@ public final class InstanceState implements InstanceSlot {
   public InstanceState withSignals(List<Signal> unused) {
     return new InstanceState(
         header, phase, compensating, error, failedTask, ended, tasks, unused, attempts, effects);
+  }
+
+  /**
+   * Returns the state of an ended instance whose steps go on, see {@link Transition#RETRY_STEPS}.
+   */
+  public InstanceState retryingSteps() {
+    Phase next = Transition.RETRY_STEPS.target();
+    return new InstanceState(
+        header, next, false, null, -1, ended, tasks, signals, attempts, effects);
+  }
+
+  /**
+   * Returns the state of an ended instance whose undos go on, see {@link Transition#RETRY_UNDOS}.
+   *
+   * @param step ordinal of the step whose failure has started the compensation, or -1
+   */
+  public InstanceState retryingUndos(Event.Failure cause, int step) {
+    Phase next = Transition.RETRY_UNDOS.target();
+    return new InstanceState(
+        header, next, true, cause, step, ended, tasks, signals, attempts, effects);
+  }
+
+  /** Returns the same state with other steps. Closes the gaps in the order of the ended ones. */
+  public InstanceState withSteps(@Nullable TaskState[] steps) {
+    int count = TaskState.renumber(steps);
+    return new InstanceState(
+        header, phase, compensating, error, failedTask, count, steps, signals, attempts, effects);
   }
 
   private static long bytes(@Nullable TaskState[] tasks) {

@@ -31,7 +31,7 @@ record InstanceSummary(long shape, int bytes, long due, int keyHash) {
     if (header.nesting != null
         || header.pause != null
         || header.labelBytes() > 0
-        || instance.phase == InstanceState.Phase.HELD
+        || instance.phase == Phase.HELD
         || !InstanceActivity.waits(instance)
         || hasNested(instance)) {
       return null;

@@ -45,9 +45,7 @@ public final class LabelIndex {
 
   /** A nested instance that has completed is in the history, although the state still has it. */
   private static @Nullable InstanceHeader indexed(@Nullable InstanceState state) {
-    return state == null
-            || state.header.plan.source.labels().isEmpty()
-            || state.phase == InstanceState.Phase.HELD
+    return state == null || state.header.plan.source.labels().isEmpty() || state.phase == Phase.HELD
         ? null
         : state.header;
   }

@@ -1,6 +1,7 @@
 package io.distric.workflow.state;
 
 import io.distric.api.Event;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -59,6 +60,11 @@ public final class NestedRuns {
     return new NestedRuns(items, labels, bytes[0]);
   }
 
+  /** Returns the progress of a step, or null if it has no state or no nested instances. */
+  public static @Nullable NestedRuns of(@Nullable TaskState task) {
+    return task == null ? null : task.runs();
+  }
+
   /** For {@code foreach}: the elements of the list as JSON. */
   public ChunkedList<byte[]> items() {
     return items;
@@ -77,6 +83,15 @@ public final class NestedRuns {
     }
     int end = label.indexOf(LABEL_SEPARATOR);
     return end < 0 ? label : label.substring(0, end);
+  }
+
+  /** Returns what a changed element was in the first run, as JSON; null for other elements. */
+  public byte @Nullable [] firstElement(int number) {
+    String label = labels.get(number);
+    int end = label == null ? -1 : label.indexOf(LABEL_SEPARATOR);
+    return label == null || end < 0
+        ? null
+        : label.substring(end + 1).getBytes(StandardCharsets.UTF_8);
   }
 
   /** Number of the next nested instance, from 0. */
@@ -142,7 +157,7 @@ public final class NestedRuns {
 
   /** Returns the memory that the elements of the list of a step take beyond {@link #bytes}. */
   static long elementBytes(@Nullable TaskState task) {
-    NestedRuns runs = task == null ? null : task.runs();
+    NestedRuns runs = of(task);
     return runs == null ? 0 : ELEMENT_BYTES * runs.items.size();
   }
 

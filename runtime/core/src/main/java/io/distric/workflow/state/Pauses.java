@@ -88,6 +88,19 @@ public final class Pauses implements StatePart<Pauses.Change> {
     return named.containsKey(target) ? target : null;
   }
 
+  /** Returns the pause of an instance, of its workflow, or of one that contains it; else null. */
+  public Pause.@Nullable Target stopping(InstanceHeader header, InstanceTable instances) {
+    Pause own = header.pause == null ? null : header.pause.own();
+    return own == null ? around(header, instances) : own.target();
+  }
+
+  /** Returns the pause of the workflow of an instance, or of one that contains it; else null. */
+  public Pause.@Nullable Target around(InstanceHeader header, InstanceTable instances) {
+    Pause.Target workflow = find(Pause.Kind.WORKFLOW, header.plan.workflow);
+    InstanceState outer = header.nesting == null ? null : instances.get(header.nesting.outer());
+    return workflow != null || outer == null ? workflow : stopping(outer.header, instances);
+  }
+
   /** Returns false if no instance can wait for a pause. */
   public boolean isInUse() {
     return marked > 0 || !named.isEmpty();

@@ -29,7 +29,7 @@ public enum SignalProgress {
   /** Returns the progress in an open instance or a dead letter; empty if there is none. */
   public static Optional<SignalProgress> of(UUID instance, long signal, EngineState state) {
     InstanceState open = state.instances.get(instance);
-    if (open == null || open.phase == InstanceState.Phase.HELD) {
+    if (open == null || open.phase == Phase.HELD) {
       return Optional.ofNullable(state.deadLetters.get(instance))
           .map(failed -> atEnd(held(failed), taken(failed), signal));
     }
@@ -83,7 +83,7 @@ public enum SignalProgress {
 
   /** Returns whether all open steps wait, also in nested instances, and no pause holds one back. */
   private static boolean isIdle(InstanceState instance, InstanceTable instances) {
-    if (instance.phase != InstanceState.Phase.MAIN || instance.header.isStopped()) {
+    if (instance.phase != Phase.MAIN || instance.header.isStopped()) {
       return false;
     }
     for (PlanNode node : instance.header.plan.nodes) {

@@ -3,7 +3,6 @@ package io.distric.workflow.state;
 import io.distric.api.Event;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.plan.WorkflowPlan;
-import io.distric.workflow.state.InstanceState.Phase;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

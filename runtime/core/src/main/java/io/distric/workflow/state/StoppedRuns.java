@@ -47,7 +47,7 @@ public record StoppedRuns(
 
   /** Returns the stopped instances in a step that hold signals. */
   static List<StoppedRun> holdersIn(@Nullable TaskState task) {
-    NestedRuns runs = task == null ? null : task.runs();
+    NestedRuns runs = NestedRuns.of(task);
     return runs == null ? List.of() : runs.stopped().holders;
   }
 

@@ -4,6 +4,10 @@ import io.distric.api.Event;
 import io.distric.api.Status;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.plan.WorkflowPlan;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -111,6 +115,17 @@ public record TaskState(
     };
   }
 
+  /** Returns whether the step has ended, and a retry without {@code from} does not run it again. */
+  public boolean isFinished(PlanNode node) {
+    return switch (stage) {
+      // A retry must not go on behind a finish.
+      case COMPLETED -> !(node.work() instanceof PlanNode.Finish);
+      case SKIPPED -> error == null;
+      case FAILED -> node.tolerates(error);
+      case READY, WAITING, RUNNING, CANCELLED, PAUSED, NESTED, RESET -> false;
+    };
+  }
+
   public static TaskState ready(@Nullable TaskState before, long position) {
     TaskState task = before == null ? NEW : before;
     return task.next(
@@ -190,6 +205,11 @@ public record TaskState(
         Stage.RESET, attempt, 0, 0, 0, 0, earliest, worker, 0, 0, null, null, progress);
   }
 
+  /** Does the same, but returns null if nothing is left of the step. */
+  public @Nullable TaskState retried(@Nullable NestedRuns progress, long earliest) {
+    return attempt == 0 && progress == null ? null : reset(progress, earliest);
+  }
+
   /** Returns the same state after at least this number of attempts. */
   public TaskState withAttempts(int attemptsMin) {
     return copy(Math.max(attempt, attemptsMin), order, branch, runs);
@@ -213,6 +233,25 @@ public record TaskState(
   /** Returns the same state with another position among the ended tasks. */
   public TaskState withOrder(int position) {
     return copy(attempt, position, branch, runs);
+  }
+
+  /** Closes the gaps in the order of the ended tasks. Returns their number. */
+  public static int renumber(@Nullable TaskState[] tasks) {
+    List<Integer> ended =
+        IntStream.range(0, tasks.length)
+            .filter(i -> orderOf(tasks[i]) > 0)
+            .boxed()
+            .sorted(Comparator.comparingInt(i -> orderOf(tasks[i])))
+            .toList();
+    for (int i = 0; i < ended.size(); i++) {
+      int ordinal = ended.get(i);
+      tasks[ordinal] = Objects.requireNonNull(tasks[ordinal]).withOrder(i + 1);
+    }
+    return ended.size();
+  }
+
+  private static int orderOf(@Nullable TaskState task) {
+    return task == null ? 0 : task.order();
   }
 
   /**

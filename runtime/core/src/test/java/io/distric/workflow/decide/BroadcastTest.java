@@ -43,7 +43,7 @@ final class BroadcastTest {
       }
       """;
 
-  private static final int MANY = 2 * BroadcastProcessor.STEP_MAX + 50;
+  private static final int MANY = 2 * Broadcaster.STEP_MAX + 50;
 
   private SignalRig rig = new SignalRig(DUNNING);
   private final List<Event> events = new ArrayList<>();
@@ -116,7 +116,7 @@ final class BroadcastTest {
     int steps = finish();
 
     // then
-    assertEquals("delivering " + BroadcastProcessor.STEP_MAX + " 0", result(first));
+    assertEquals("delivering " + Broadcaster.STEP_MAX + " 0", result(first));
     assertEquals(SignalRig.receipt(first).signals(), SignalRig.receipt(repeated).signals());
     assertEquals(2, steps);
     assertEquals(sorted(wanted), sorted(receivers(SignalStatus.DELIVERED)));
@@ -148,7 +148,7 @@ final class BroadcastTest {
     start(MANY, "{'customer':'a'}");
     Command[] messages =
         Stream.generate(() -> rig.message(List.of(), signal("closed", "customer:a")))
-            .limit(BroadcastProcessor.QUEUE_MAX)
+            .limit(Broadcaster.QUEUE_MAX)
             .toArray(Command[]::new);
     rig.world.rig.apply(messages);
     Command more = rig.message(List.of(), cancel("customer:b"));
@@ -166,7 +166,7 @@ final class BroadcastTest {
   void shouldRefuseALargePayload() {
     // given
     start(1, "{'customer':'a'}");
-    String payload = "{'a':'" + "x".repeat(BroadcastProcessor.PAYLOAD_BYTES_MAX) + "'}";
+    String payload = "{'a':'" + "x".repeat(Broadcaster.PAYLOAD_BYTES_MAX) + "'}";
 
     // when
     Applied applied =

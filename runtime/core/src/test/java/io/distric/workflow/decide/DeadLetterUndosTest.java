@@ -62,8 +62,7 @@ final class DeadLetterUndosTest {
     // given
     MoveRig rig = MoveRig.failing(TRIP, "{}", "charge", "leave");
     undo(rig);
-    assertEquals(
-        Compensation.COMPENSATION_FAILED, Objects.requireNonNull(rig.open().error()).code());
+    assertEquals(Causes.COMPENSATION_FAILED, Objects.requireNonNull(rig.open().error()).code());
     assertTrue(Objects.requireNonNull(StandingEffects.of(rig.open())).undoable());
     rig.world.failing.clear();
 

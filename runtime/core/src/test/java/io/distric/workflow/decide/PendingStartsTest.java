@@ -98,7 +98,7 @@ final class PendingStartsTest {
     rig.send(FIRST);
     // A later time gives higher ids, which the cancellation visits first.
     rig.world.advance(1000);
-    for (int i = 0; i < BroadcastProcessor.STEP_MAX; i++) {
+    for (int i = 0; i < Broadcaster.STEP_MAX; i++) {
       rig.send("{'c':'other-" + i + "','g':'x','n':0}");
     }
 

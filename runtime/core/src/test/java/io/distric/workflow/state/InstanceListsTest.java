@@ -216,7 +216,7 @@ final class InstanceListsTest {
     private List<InstanceRecord> allOpen() {
       return rigs.stream()
           .flatMap(rig -> rig.engine.view().inOrder().stream())
-          .filter(state -> state.phase != InstanceState.Phase.HELD)
+          .filter(state -> state.phase != Phase.HELD)
           .map(
               state ->
                   InstanceRecords.of(new Lineage(List.of(state)), state.status(), null, 0, null))

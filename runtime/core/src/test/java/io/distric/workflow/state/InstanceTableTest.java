@@ -115,7 +115,7 @@ final class InstanceTableTest {
   private InstanceState state(UUID id) {
     return new InstanceState(
         header(id, Long.MAX_VALUE),
-        InstanceState.Phase.MAIN,
+        Phase.MAIN,
         false,
         null,
         -1,
@@ -133,8 +133,7 @@ final class InstanceTableTest {
         random.nextBoolean() ? TaskState.Stage.WAITING : TaskState.Stage.COMPLETED;
     TaskState task =
         new TaskState(stage, 1, 0, 0, 0, 0, random.nextInt(5000), null, 0, 0, null, null, null);
-    InstanceState.Phase phase =
-        random.nextBoolean() ? InstanceState.Phase.MAIN : InstanceState.Phase.ON_FAILURE;
+    Phase phase = random.nextBoolean() ? Phase.MAIN : Phase.ON_FAILURE;
     return new InstanceState(
         header,
         phase,

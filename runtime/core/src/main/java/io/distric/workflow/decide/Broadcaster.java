@@ -16,8 +16,6 @@ import io.distric.workflow.state.RoutedSignal;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
-import java.util.function.Consumer;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * its own. The position of an unfinished broadcast is stored by the same log entry as its effects,
  * so that each instance is visited once on every replica. Used for one entry.
  */
-final class BroadcastProcessor {
+final class Broadcaster {
 
   /**
    * Number of instances that the messages of an entry visit, and that an {@code Advance} visits.
@@ -37,6 +35,9 @@ final class BroadcastProcessor {
 
   /** Each receiver stores the payload, and its events contain it. */
   static final int PAYLOAD_BYTES_MAX = 16 << 10;
+
+  /** Maximum length of the reason in a receipt, which is stored with the id of the message. */
+  static final int REASON_CHARS_MAX = 300;
 
   /**
    * Visits of a message after others have used up the entry, so that small broadcasts end at once.
@@ -51,7 +52,7 @@ final class BroadcastProcessor {
 
   private final EngineState state;
   private final EntryBudget budget;
-  private final Function<Consumer<Decision>, Outcome> decide;
+  private final Decider decider;
   private int visited;
   private int reached;
   private int refused;
@@ -59,16 +60,10 @@ final class BroadcastProcessor {
   /** The first reason in the events of the current broadcast. */
   private @Nullable String firstReason;
 
-  /**
-   * Creates the processor.
-   *
-   * @param decide applies the decision of a processor
-   */
-  BroadcastProcessor(
-      EngineState state, EntryBudget budget, Function<Consumer<Decision>, Outcome> decide) {
+  Broadcaster(EngineState state, EntryBudget budget, Decider decider) {
     this.state = state;
     this.budget = budget;
-    this.decide = decide;
+    this.decider = decider;
   }
 
   /** Returns why a message with a broadcast must be sent again, or null. */
@@ -96,7 +91,7 @@ final class BroadcastProcessor {
         routed.signal().name(),
         status,
         null,
-        firstReason == null ? null : Failures.shortened(firstReason, RuleSignals.REASON_CHARS_MAX),
+        firstReason == null ? null : Failures.shortened(firstReason, REASON_CHARS_MAX),
         new SignalReceipt.Counts(broadcast.reach().cancels(), reached, refused));
   }
 
@@ -118,7 +113,7 @@ final class BroadcastProcessor {
             ? broadcast
             : step(broadcast, Math.max(STEP_MIN, STEP_MAX - visited), NEW_BROADCASTS);
     if (rest != null) {
-      var _ = decide.apply(it -> it.change(state.broadcasts, new Broadcasts.Added(rest)));
+      var _ = decider.decide(it -> it.change(state.broadcasts, new Broadcasts.Added(rest)));
       return report(broadcast, SignalStatus.DELIVERING, null, null);
     }
     if (reached > 0) {
@@ -134,7 +129,7 @@ final class BroadcastProcessor {
         && budget.allows(STORED_BROADCASTS)) {
       Broadcast first = Objects.requireNonNull(state.broadcasts.first());
       Broadcast rest = step(first, STEP_MAX - visited, STORED_BROADCASTS);
-      var _ = decide.apply(it -> it.change(state.broadcasts, new Broadcasts.Continued(rest)));
+      var _ = decider.decide(it -> it.change(state.broadcasts, new Broadcasts.Continued(rest)));
       // A broadcast without instances counts too.
       visited++;
     }
@@ -196,11 +191,11 @@ final class BroadcastProcessor {
   private boolean waitsForAudit(Broadcast broadcast, InstanceState instance) {
     return broadcast.reach().cancels()
         ? UnrecordedAnswer.isCrowded(state.values.all())
-        : UnrecordedAnswer.noRoom(state, instance, broadcast.routed().signal()) != null;
+        : SignalAdmission.auditBacklog(state, instance, broadcast.routed().signal()) != null;
   }
 
   private void visit(Broadcast broadcast, InstanceState instance) {
-    Outcome outcome = decide.apply(decision -> deliver(decision, broadcast, instance));
+    Outcome outcome = decider.decide(decision -> deliver(decision, broadcast, instance));
     if (outcome instanceof Outcome.Rejection(var _, String reason)) {
       refused++;
       var _ = report(broadcast, SignalStatus.REFUSED, instance.header.id(), reason);
@@ -214,9 +209,9 @@ final class BroadcastProcessor {
     if (broadcast.reach().cancels()) {
       new Cancellations(state).byRule(decision, instance, routed);
     } else {
-      SignalProcessor.deliver(state, decision, instance, routed.signal());
+      SignalDelivery.deliver(state, decision, instance, routed.signal());
     }
-    if (!(decision.outcome instanceof Outcome.Rejection)) {
+    if (!(decision.outcome() instanceof Outcome.Rejection)) {
       decision.events.addFirst(
           broadcast.event(state.now, SignalStatus.DELIVERED, instance.header.id(), null));
     }
@@ -224,7 +219,8 @@ final class BroadcastProcessor {
 
   private SignalStatus report(
       Broadcast broadcast, SignalStatus status, @Nullable UUID instance, @Nullable String reason) {
-    var _ = decide.apply(it -> it.events.add(broadcast.event(state.now, status, instance, reason)));
+    var _ =
+        decider.decide(it -> it.events.add(broadcast.event(state.now, status, instance, reason)));
     firstReason = firstReason == null ? reason : firstReason;
     return status;
   }

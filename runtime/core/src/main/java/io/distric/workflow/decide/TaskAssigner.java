@@ -1,0 +1,60 @@
+package io.distric.workflow.decide;
+
+import io.distric.api.TaskDemand;
+import io.distric.command.Entry;
+import io.distric.workflow.state.EngineState;
+import io.distric.workflow.state.InstanceState;
+import io.distric.workflow.state.ReadyQueue;
+import io.distric.workflow.state.TaskState;
+import io.distric.workflow.state.WorkerRef;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
+
+/** Gives ready tasks to the worker slots that a log entry reserves, after its commands. */
+record TaskAssigner(EngineState state, DecisionRunner runner, PauseProcessor pauses) {
+
+  /** Returns the number of used slots for each reservation. */
+  int[] assign(List<Entry.SlotReservation> reservations) {
+    ReservedSlots slots = new ReservedSlots(reservations);
+    int parked = 0;
+    while (slots.left() > 0 && state.ready.size() > 0 && parked < PauseProcessor.REVIEWS_MAX) {
+      ReadyQueue.Waiting next =
+          runner.growth.assignsTasks() ? state.ready.poll(slots::accepts, state.now) : null;
+      if (next == null) {
+        break;
+      }
+      InstanceState instance = state.instances.get(next.high(), next.low());
+      if (instance == null) {
+        throw new IllegalStateException(
+            "internal error: a task in the ready queue has no workflow instance");
+      }
+      if (pauses.parks(instance, next.ordinal(), runner::newDecision)) {
+        parked++;
+        if (!runner.budget.allows(EntryBudget.Work.PARKING)) {
+          break;
+        }
+      } else {
+        start(instance, next.ordinal(), slots);
+      }
+    }
+    return slots.used();
+  }
+
+  private void start(InstanceState instance, int ordinal, ReservedSlots slots) {
+    TaskState task = Objects.requireNonNull(instance.tasks[ordinal]);
+    TaskDemand demand = state.demand(instance.header, ordinal, task);
+    String affinity = demand.affinity() ? affinity(instance, ordinal) : "";
+    WorkerRef worker = slots.take(demand.key(), affinity, state.sessions);
+    state.taskLimits.started(demand.type(), state.now);
+    state.connectionLimits.started(instance.header.connection(ordinal, task), state.now);
+    runner.decideOrFail(instance, d -> StartTaskProcessor.decide(d, instance, ordinal, worker));
+  }
+
+  /** Returns the affinity of a task, or an empty text if it has no value or cannot be computed. */
+  private String affinity(InstanceState instance, int ordinal) {
+    AtomicReference<String> affinity = new AtomicReference<>("");
+    runner.dryRun(d -> affinity.set(StartTaskProcessor.affinity(d.draft(instance), ordinal)));
+    return affinity.get();
+  }
+}
