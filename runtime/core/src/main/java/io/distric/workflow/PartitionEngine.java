@@ -249,8 +249,7 @@ public final class PartitionEngine {
   public Optional<String> sessionOf(UUID task) {
     UUID id = InstanceIds.instanceOf(task);
     int ordinal = InstanceIds.ordinalOf(task);
-    return Optional.ofNullable(state.instances.get(id))
-        .or(() -> Optional.ofNullable(state.deadLetters.get(id)))
+    return Optional.ofNullable(state.openOrFailed(id))
         .filter(instance -> ordinal >= 0 && ordinal < instance.tasks.length)
         .map(instance -> instance.tasks[ordinal])
         .map(TaskState::worker)
@@ -277,8 +276,7 @@ public final class PartitionEngine {
 
   /** Returns the {@link WorkflowRetention} of an open instance or dead letter. */
   public long retentionOf(UUID id) {
-    InstanceState open = state.instances.get(id);
-    InstanceState instance = open == null ? state.deadLetters.get(id) : open;
+    InstanceState instance = state.openOrFailed(id);
     return instance == null
         ? WorkflowRetention.NONE
         : WorkflowRetention.of(instance.header.fieldsWithRetention());
@@ -298,8 +296,7 @@ public final class PartitionEngine {
    */
   public Optional<ShownState> state(InstanceLists lists, UUID id) {
     EngineState read = lists.state();
-    return Optional.ofNullable(read.instances.get(id))
-        .or(() -> Optional.ofNullable(read.deadLetters.get(id)))
+    return Optional.ofNullable(read.openOrFailed(id))
         .filter(instance -> instance.header.plan.state != null)
         .flatMap(it -> atLevel(() -> new DryRuns(partition, language, read).state(it)));
   }

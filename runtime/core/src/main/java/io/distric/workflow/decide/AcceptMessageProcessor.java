@@ -17,7 +17,6 @@ import io.distric.workflow.plan.WorkflowPlan;
 import io.distric.workflow.state.DedupRecord;
 import io.distric.workflow.state.DefinitionTable;
 import io.distric.workflow.state.EngineState;
-import io.distric.workflow.state.InstanceHeader;
 import io.distric.workflow.state.InstanceIds;
 import io.distric.workflow.state.LastingIds;
 import io.distric.workflow.state.Outcome;
@@ -30,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Accepts a message, unless its id was accepted before. Starts the workflows of its rules, and
- * sends their signals.
+ * sends their signals. Used for one command.
  */
 final class AcceptMessageProcessor {
 
@@ -38,75 +37,71 @@ final class AcceptMessageProcessor {
       "did not exist in the catalog; add it with 'distric apply' and send the message again";
 
   private final EngineState state;
-  private final Broadcaster broadcasts;
+  private final AcceptMessage message;
+  private final @Nullable RuleSignals signals;
 
-  AcceptMessageProcessor(EngineState state, Broadcaster broadcasts) {
+  /** Position of the command in its entry. */
+  private final int position;
+
+  /** Number of earlier events of the entry, and so the position of the first own event. */
+  private final int events;
+
+  AcceptMessageProcessor(EngineState state, AcceptMessage message, int position, int events) {
     this.state = state;
-    this.broadcasts = broadcasts;
+    this.message = message;
+    this.signals = RuleSignals.of(state, message);
+    this.position = position;
+    this.events = events;
   }
 
-  /**
-   * Processes the command.
-   *
-   * @param position position of the command in its entry
-   * @param events number of earlier events of the entry, and so the position of the first event of
-   *     this command
-   */
-  Outcome process(AcceptMessage message, int position, int events, Decider decider) {
-    RuleSignals signals = RuleSignals.of(state, message);
-    Outcome outcome =
-        decider.decide(decision -> decide(decision, message, position, events, signals));
+  Outcome process(Decider decider, Broadcaster broadcaster) {
+    Outcome outcome = decider.decide(this::decide);
     if (signals == null
         || !(outcome instanceof Outcome.Accepted accepted)
         || accepted.duplicate()) {
       return outcome;
     }
-    Outcome.Accepted receipt = signals.send(accepted, broadcasts, decider);
-    if (hasId(message, source(message))) {
-      var _ = decider.decide(decision -> remember(decision, message, receipt));
+    Outcome.Accepted receipt = signals.send(accepted, broadcaster, decider);
+    if (hasId()) {
+      var _ = decider.decide(decision -> remember(decision, receipt));
     }
     return receipt;
   }
 
-  private void decide(
-      Decision decision,
-      AcceptMessage message,
-      int position,
-      int events,
-      @Nullable RuleSignals signals) {
-    EntryContext context = decision.context();
-    SourceOffset source = source(message);
+  private void decide(Decision decision) {
+    SourceOffset source = source();
     if (source != null && state.sources.contains(source)) {
-      decision.answer(
-          new Outcome.Accepted(
-              message.catalogVersion(), List.of(), List.of(), state.index, events, true));
+      decision.answer(withoutEffect(List.of()));
       return;
     }
-    boolean hasId = hasId(message, source);
-    DedupRecord known = hasId ? state.dedup.find(message.client(), message.messageId()) : null;
-    if (known != null) {
-      decision.answer(repeated(context, message, known));
-      if (decision.outcome() instanceof Outcome.Accepted) {
-        SourceProcessor.accept(decision, state, source);
-      }
+    DedupRecord known = hasId() ? state.dedup.find(message.client(), message.messageId()) : null;
+    if (known == null) {
+      decideNew(decision);
       return;
     }
+    decision.answer(repeated(known));
+    if (decision.outcome() instanceof Outcome.Accepted) {
+      SourceProcessor.accept(decision, state, source);
+    }
+  }
+
+  private void decideNew(Decision decision) {
     PlannedTime planned =
-        context.has(EngineFeature.SCHEDULES) ? PlannedTime.of(message.fields()) : null;
+        state.has(EngineFeature.SCHEDULES) ? PlannedTime.of(message.fields()) : null;
     if (planned != null && isLeftOut(planned)) {
       return;
     }
-    List<WorkflowPlan> plans = plans(decision, message);
+    List<WorkflowPlan> plans = plans(decision);
     if (plans.size() < message.runs().size()) {
       return;
     }
-    List<UUID> ids = ids(context, message, position);
-    if (Restarts.isTrial(context, message)) {
-      decision.answer(tryOut(context, message, ids, plans, events));
+    List<UUID> ids = ids(decision.context());
+    if (Restarts.isTrial(decision.context(), message)) {
+      decision.answer(tryOut(Decision.trial(decision.context(), state.instances), ids, plans));
       return;
     }
-    MessageStarts starts = starts(decision, message, ids, plans, signals);
-    if (starts == null) {
+    MessageStarts starts = new MessageStarts(state, decision, signals);
+    if (!starts.addAll(message, ids, plans)) {
       return;
     }
     String noRoom = signals == null ? null : signals.noRoom(decision, starts.created());
@@ -114,57 +109,48 @@ final class AcceptMessageProcessor {
       decision.reject(Outcome.Reason.OVERLOADED, noRoom);
       return;
     }
-    publish(decision, message, ids);
-    starts.commit();
-    Outcome.Accepted receipt = receipt(context, message, ids, events, starts);
-    decision.answer(receipt);
-    if (planned != null) {
-      boolean skipped = context.has(EngineFeature.SKIPPED_RUNS) && starts.created().isEmpty();
-      decision.change(state.planned, new PlannedTimes.Passed(planned, skipped));
-    }
-    SourceProcessor.accept(decision, state, source);
-    // The receipt of a message with signals is not complete yet.
-    if (hasId && signals == null) {
-      remember(decision, message, receipt);
-    }
+    accept(decision, starts, ids, planned);
   }
 
-  /** The schedule has already started its workflow for this time, or misses it in a pause. */
-  private boolean isLeftOut(PlannedTime planned) {
-    return !state.planned.accepts(planned)
-        || state.pauses.find(Pause.Kind.SCHEDULE, planned.schedule()) != null;
+  private void accept(
+      Decision decision, MessageStarts starts, List<UUID> ids, @Nullable PlannedTime planned) {
+    publish(decision, ids);
+    starts.commit();
+    Outcome.Accepted receipt = receipt(ids, starts);
+    decision.answer(receipt);
+    if (planned != null) {
+      boolean skipped = state.has(EngineFeature.SKIPPED_RUNS) && starts.created().isEmpty();
+      decision.change(state.planned, new PlannedTimes.Passed(planned, skipped));
+    }
+    SourceProcessor.accept(decision, state, source());
+    // The receipt of a message with signals is not complete yet.
+    if (hasId() && signals == null) {
+      remember(decision, receipt);
+    }
   }
 
   /** Changes nothing. The receipt names only an open instance that would prevent the start. */
-  private Outcome tryOut(
-      EntryContext context,
-      AcceptMessage message,
-      List<UUID> ids,
-      List<WorkflowPlan> plans,
-      int events) {
-    Decision discarded = Decision.trial(context, state.instances);
-    MessageStarts starts = starts(discarded, message, ids, plans, null);
-    if (starts == null) {
-      return discarded.outcome();
+  private Outcome tryOut(Decision trial, List<UUID> ids, List<WorkflowPlan> plans) {
+    MessageStarts starts = new MessageStarts(state, trial, null);
+    if (!starts.addAll(message, ids, plans)) {
+      return trial.outcome();
     }
-    List<UUID> others = starts.created().isEmpty() ? ids : List.of();
-    return new Outcome.Accepted(
-        message.catalogVersion(), List.of(), others, state.index, events, true);
+    return withoutEffect(starts.created().isEmpty() ? ids : List.of());
   }
 
-  private static Outcome.Accepted receipt(
-      EntryContext context,
-      AcceptMessage message,
-      List<UUID> ids,
-      int events,
-      MessageStarts starts) {
+  private Outcome withoutEffect(List<UUID> ids) {
+    return new Outcome.Accepted(
+        message.catalogVersion(), List.of(), ids, state.index, events, true);
+  }
+
+  private Outcome.Accepted receipt(List<UUID> ids, MessageStarts starts) {
     String reply =
-        context.has(EngineFeature.REPLIES) ? message.fields().text(TaggedFields.Field.REPLY) : null;
+        state.has(EngineFeature.REPLIES) ? message.fields().text(TaggedFields.Field.REPLY) : null;
     return new Outcome.Accepted(
         message.catalogVersion(),
         message.matched(),
         ids,
-        context.index(),
+        state.index,
         events,
         false,
         List.of(),
@@ -173,7 +159,8 @@ final class AcceptMessageProcessor {
         starts.receipts());
   }
 
-  private @Nullable SourceOffset source(AcceptMessage message) {
+  /** Returns the record of a broker from which the message comes, or null. */
+  private @Nullable SourceOffset source() {
     return state.has(EngineFeature.SOURCE_POSITIONS) ? SourceOffset.of(message.fields()) : null;
   }
 
@@ -181,11 +168,18 @@ final class AcceptMessageProcessor {
    * A record of a source without an id gets one from its offset. The dedup window does not need
    * this id, because {@link SourcePositions} recognizes the record.
    */
-  private static boolean hasId(AcceptMessage message, @Nullable SourceOffset source) {
+  private boolean hasId() {
+    SourceOffset source = source();
     return source == null || !source.messageId().equals(message.messageId());
   }
 
-  private void remember(Decision decision, AcceptMessage message, Outcome.Accepted receipt) {
+  /** The schedule has already started its workflow for this time, or misses it in a pause. */
+  private boolean isLeftOut(PlannedTime planned) {
+    return !state.planned.accepts(planned)
+        || state.pauses.find(Pause.Kind.SCHEDULE, planned.schedule()) != null;
+  }
+
+  private void remember(Decision decision, Outcome.Accepted receipt) {
     DedupRecord id =
         new DedupRecord(
             message.client(), message.messageId(), message.bodyHash(), decision.now(), receipt);
@@ -197,7 +191,7 @@ final class AcceptMessageProcessor {
     }
   }
 
-  private static void publish(Decision decision, AcceptMessage message, List<UUID> ids) {
+  private void publish(Decision decision, List<UUID> ids) {
     List<String> roles =
         decision.has(EngineFeature.SENDER_ROLES) ? SenderRoles.of(message.fields()) : List.of();
     decision.events.add(
@@ -222,10 +216,10 @@ final class AcceptMessageProcessor {
   }
 
   /** Returns the outcome for a message whose id was already used. */
-  private static Outcome repeated(EntryContext context, AcceptMessage message, DedupRecord known) {
+  private Outcome repeated(DedupRecord known) {
     // A provider can change the body when it repeats an event, and cannot choose another id.
     if (known.hadBody(message.bodyHash())
-        || (context.has(EngineFeature.ENDPOINT_IDS)
+        || (state.has(EngineFeature.ENDPOINT_IDS)
             && message.client().startsWith(Sender.ENDPOINT_PREFIX))) {
       return known.receipt();
     }
@@ -238,7 +232,7 @@ final class AcceptMessageProcessor {
   }
 
   /** Returns a plan for each run. Returns fewer if it has rejected the command. */
-  private List<WorkflowPlan> plans(Decision decision, AcceptMessage message) {
+  private List<WorkflowPlan> plans(Decision decision) {
     List<WorkflowPlan> plans = new ArrayList<>(message.runs().size());
     for (Run run : message.runs()) {
       if (run.version() == Run.NO_VERSION) {
@@ -274,56 +268,17 @@ final class AcceptMessageProcessor {
     return WorkflowPlan.unusable(run.workflow(), run.version(), fault);
   }
 
-  private List<UUID> ids(EntryContext context, AcceptMessage message, int position) {
+  private List<UUID> ids(EntryContext context) {
     int count = message.runs().size();
     List<UUID> ids = new ArrayList<>(count);
     long entropy = Mix.mix(context.seed(), position);
     while (ids.size() < count) {
       entropy = Mix.mix(entropy, ids.size());
       UUID id = InstanceIds.of(context.now(), message.client(), message.messageId(), entropy);
-      boolean taken =
-          state.instances.get(id.getMostSignificantBits(), id.getLeastSignificantBits()) != null;
-      if (!taken && !ids.contains(id)) {
+      if (state.instances.get(id) == null && !ids.contains(id)) {
         ids.add(id);
       }
     }
     return ids;
-  }
-
-  /**
-   * Returns the instances to start. If a run starts none because of its business key, replaces its
-   * id by that of the other instance with this key. Returns null if it has rejected the command.
-   */
-  private @Nullable MessageStarts starts(
-      Decision decision,
-      AcceptMessage message,
-      List<UUID> ids,
-      List<WorkflowPlan> plans,
-      @Nullable RuleSignals signals) {
-    EntryContext context = decision.context();
-    Guards guards = new Guards(context);
-    MessageStarts starts = new MessageStarts(state, decision, signals);
-    for (int i = 0; i < ids.size(); i++) {
-      InstanceHeader header =
-          new StartHeaders(state, context, message).of(i, ids.get(i), plans.get(i));
-      String why = Restarts.notAllowed(header.plan, message, message.runs().get(i));
-      if (why != null) {
-        decision.reject(Outcome.Reason.START_NOT_ALLOWED, why);
-        return null;
-      }
-      Verdict verdict = guards.start(header, message, message.runs().get(i));
-      if (verdict.refusal() != null) {
-        boolean retry = message.runs().get(i).fields().text(TaggedFields.Field.RETRIED_BY) != null;
-        decision.reject(
-            retry ? Outcome.Reason.APPROVAL_AVOIDED : Outcome.Reason.START_NOT_ALLOWED,
-            verdict.refusal());
-        return null;
-      }
-      ids.set(i, starts.add(header, verdict.approvals()));
-      if (ids.get(i).equals(header.id())) {
-        UnrecordedAnswer.add(state.values, decision, header, verdict);
-      }
-    }
-    return starts;
   }
 }

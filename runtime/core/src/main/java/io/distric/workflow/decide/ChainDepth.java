@@ -15,7 +15,7 @@ final class ChainDepth {
 
   /** Returns the input of a task for a worker. Inputs for other workers stay as they are. */
   static byte[] addTo(byte[] input, InstanceDraft instance, WorkerRef worker) {
-    WorkflowLanguage language = instance.context().language();
+    WorkflowLanguage language = instance.language();
     if (!WorkerHello.isCoordinator(worker.worker())
         || !(language.parse(input) instanceof Value.Fields given)) {
       return input;

@@ -74,7 +74,7 @@ final class ElementLabels {
       } else if (first.get(number).equals(elements.get(i))) {
         labels.add(number == i ? null : Integer.toString(number));
       } else {
-        byte[] json = instance.context().language().print(first.get(number));
+        byte[] json = instance.language().print(first.get(number));
         labels.add(
             Integer.toString(number)
                 + NestedRuns.LABEL_SEPARATOR
@@ -115,7 +115,7 @@ final class ElementLabels {
             int number = Integer.parseInt(label);
             list.addAll(
                 Collections.nCopies(Math.max(0, number + 1 - list.size()), Value.Missing.MISSING));
-            list.set(number, instance.context().language().parse(element));
+            list.set(number, instance.language().parse(element));
           }
         });
     return list;

@@ -28,8 +28,7 @@ public final class EntryProcessor {
   private final EngineState state;
   private final Entry entry;
   private final DecisionRunner runner;
-
-  private final AcceptMessageProcessor accept;
+  private final Broadcaster broadcaster;
   private final PauseProcessor pauses;
 
   public EntryProcessor(
@@ -44,7 +43,7 @@ public final class EntryProcessor {
     this.runner =
         new DecisionRunner(
             state, () -> EntryContext.of(partition, language, state, entry.seed(), RULES));
-    this.accept = new AcceptMessageProcessor(state, new Broadcaster(state, runner.budget, runner));
+    this.broadcaster = new Broadcaster(state, runner.budget, runner);
     this.pauses = new PauseProcessor(state, runner.budget, runner);
   }
 
@@ -81,7 +80,8 @@ public final class EntryProcessor {
     }
     return switch (command) {
       case Command.AcceptMessage message ->
-          accept.process(message, position, runner.applier.events(), runner);
+          new AcceptMessageProcessor(state, message, position, runner.applier.events())
+              .process(runner, broadcaster);
       case Command.CompleteTask report ->
           runner.report(
               report.task(), withinLimit(report.result()), d -> ReportProcessor.decide(d, report));
@@ -137,22 +137,25 @@ public final class EntryProcessor {
       Cooldowns.Swept swept = new Cooldowns.Swept(state.now, state.limits.timersPerAdvance());
       var _ = decide(d -> d.change(state.cooldowns, swept));
     }
-    // An instance that pauses has a timer that is due at once, see Starts.startWaiting. Without a
-    // limit for follow-ups, this loop would start a long queue of instances in one entry.
+    fireTimers();
+    return Outcome.Done.DONE;
+  }
+
+  private void fireTimers() {
+    // An instance in the phase STARTING has a timer that is due at once. Without a limit for
+    // follow-ups, this loop would start a long queue of instances in one entry.
     int end = runner.followed() + FollowUp.ENTRY_MAX;
-    for (int fired = 0;
-        fired < state.limits.timersPerAdvance() && runner.followed() < end;
-        fired++) {
+    int timersMax = state.limits.timersPerAdvance();
+    for (int fired = 0; fired < timersMax && runner.followed() < end; fired++) {
       boolean fires = runner.budget.allows(EntryBudget.Work.TIMERS) && runner.growth.firesTimers();
       InstanceState instance = fires ? state.firstDue() : null;
       if (instance == null) {
-        break;
+        return;
       }
       runner.growth.nextCause();
       if (!pauses.changesBeforeTimer(instance)) {
         runner.decideOrFail(instance, decision -> Timers.fire(decision.draft(instance)));
       }
     }
-    return Outcome.Done.DONE;
   }
 }

@@ -277,7 +277,7 @@ final class Flow {
     byte[] result =
         value == Value.Missing.MISSING
             ? null
-            : instance.counted(StepBudget.json(() -> instance.context().language().print(value)));
+            : instance.counted(StepBudget.json(() -> instance.language().print(value)));
     instance.step(node).choose(branch, result);
   }
 

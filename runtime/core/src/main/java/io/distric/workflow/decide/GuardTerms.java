@@ -157,15 +157,11 @@ final class GuardTerms {
           found.add(effect(plan, node, child.workflow()));
           called.add(child.workflow());
         }
-        case PlanNode.Foreach loop -> {
-          found.add(effect(plan, node, ""));
-          addEffects(loop.body(), new BitSet(), found, called);
-        }
-        case PlanNode.Repeat loop -> {
-          found.add(effect(plan, node, ""));
-          addEffects(loop.body(), new BitSet(), found, called);
-        }
         case PlanNode.Block block -> addEffects(block.body(), new BitSet(), found, called);
+        case PlanNode.WithBody loop -> {
+          found.add(effect(plan, node, ""));
+          addEffects(loop.body(), new BitSet(), found, called);
+        }
         case PlanNode.Wait _, PlanNode.Choose _, PlanNode.Fail _, PlanNode.Finish _ -> {}
       }
     }

@@ -130,9 +130,7 @@ final class GuardedSteps {
     for (PlanNode node : plan.nodes) {
       List<Guarded> inner =
           switch (node.work()) {
-            case PlanNode.Foreach loop -> steps(loop.body());
-            case PlanNode.Repeat loop -> steps(loop.body());
-            case PlanNode.Block block -> steps(block.body());
+            case PlanNode.WithBody step -> steps(step.body());
             case PlanNode.RunWorkflow child -> child(child.workflow());
             case PlanNode.Detach start -> child(start.workflow());
             case PlanNode.RunTask _, PlanNode.Wait _, PlanNode.Choose _ -> List.of();

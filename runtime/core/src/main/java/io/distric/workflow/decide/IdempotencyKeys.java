@@ -62,7 +62,7 @@ final class IdempotencyKeys {
 
   /** Returns the hash of the parts of an input that decide about its effect. */
   static long body(InstanceDraft instance, PlanNode node, byte[] input) {
-    WorkflowLanguage language = instance.context().language();
+    WorkflowLanguage language = instance.language();
     byte[] json =
         UrlTemplate.isHttp(node.task().type())
             ? language.print(withoutHeaders(language.parse(input)))
@@ -163,7 +163,7 @@ final class IdempotencyKeys {
 
   /** Returns the parts of the input of a task that decide about its effect. */
   static Value effect(InstanceDraft instance, PlanNode.RunTask task, Scope scope) {
-    Value input = instance.context().language().parse(task.input().bind(scope));
+    Value input = instance.language().parse(task.input().bind(scope));
     return UrlTemplate.isHttp(task.type()) ? withoutHeaders(input) : input;
   }
 
@@ -178,7 +178,7 @@ final class IdempotencyKeys {
   }
 
   static String hash(InstanceDraft instance, Value value) {
-    byte[] json = instance.context().language().print(value);
+    byte[] json = instance.language().print(value);
     return Long.toHexString(new JsonHash().of(json, 0, json.length));
   }
 
@@ -220,7 +220,7 @@ final class IdempotencyKeys {
           && task != null
           && task.isFinished(node)
           && failed.scope().lookup(id) instanceof Value.Fields step) {
-        first.putIfAbsent(id, failed.context().language().print(step));
+        first.putIfAbsent(id, failed.language().print(step));
       }
     }
     return first;

@@ -7,6 +7,7 @@ import io.distric.api.Status;
 import io.distric.command.EngineFeature;
 import io.distric.command.TaggedFields;
 import io.distric.workflow.plan.PlanNode;
+import io.distric.workflow.plan.WorkflowLanguage;
 import io.distric.workflow.plan.WorkflowPlan;
 import io.distric.workflow.state.ApprovalHistory;
 import io.distric.workflow.state.AttemptHistory;
@@ -107,6 +108,10 @@ final class InstanceDraft {
 
   long now() {
     return context.now();
+  }
+
+  WorkflowLanguage language() {
+    return context.language();
   }
 
   EffectRules rules() {

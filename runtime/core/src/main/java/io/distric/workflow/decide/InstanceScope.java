@@ -186,7 +186,7 @@ final class InstanceScope implements Scope, ChildPlans {
     return nesting != null
             && outer != null
             && outer.draft.node(nesting.ordinal()).work() instanceof PlanNode.RunWorkflow child
-        ? child.input(draft.plan(), outer, draft.context().language())
+        ? child.input(draft.plan(), outer, draft.language())
         : draft.header().input;
   }
 
@@ -223,7 +223,7 @@ final class InstanceScope implements Scope, ChildPlans {
   }
 
   private Value parse(byte @Nullable [] json) {
-    return json == null ? Value.Missing.MISSING : draft.context().language().parse(json);
+    return json == null ? Value.Missing.MISSING : draft.language().parse(json);
   }
 
   private Value instance() {
@@ -256,7 +256,7 @@ final class InstanceScope implements Scope, ChildPlans {
     }
     if (!node.id().equals(name)) {
       // The node is the repeat or block that contains the step.
-      Value inside = LastRound.step(task.runs(), name, draft.context().language());
+      Value inside = LastRound.step(task.runs(), name, draft.language());
       return task.stage().ended() ? keep(name, inside) : inside;
     }
     LinkedHashMap<String, Value> fields = new LinkedHashMap<>();

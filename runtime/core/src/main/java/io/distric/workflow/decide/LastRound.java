@@ -39,7 +39,7 @@ final class LastRound {
         steps.put(id, new Value.Fields(step));
       }
     }
-    return round.context().language().print(new Value.Fields(steps));
+    return round.language().print(new Value.Fields(steps));
   }
 
   /** Adds the steps of a round or block that has ended, if its report has them. */

@@ -168,7 +168,7 @@ final class LegacyDoubts {
   private static Set<String> taskTerms(InstanceDraft instance) {
     Set<String> terms = new TreeSet<>();
     for (WorkflowPlan plan : plans(instance)) {
-      StepTerms steps = new StepTerms(plan, instance.context().language());
+      StepTerms steps = new StepTerms(plan, instance.language());
       for (Step step : plan.source.allSteps()) {
         if (!(step instanceof Step.Task task && task.undo().isPresent())) {
           long hash =
@@ -192,7 +192,7 @@ final class LegacyDoubts {
     for (WorkflowPlan plan : plans(instance)) {
       if (Arrays.stream(plan.nodes)
           .anyMatch(it -> hasUndo(it, instance.scope(), new TreeSet<>()))) {
-        long hash = new StepTerms(plan, instance.context().language()).undos();
+        long hash = new StepTerms(plan, instance.language()).undos();
         terms.add(plan.workflow + " " + plan.compensates + " " + hash);
       }
     }

@@ -73,21 +73,9 @@ final class LegacyEarlierEffects {
 
   /** The plan does not contain the steps of child workflows, so each of them may have an undo. */
   private static boolean mayHaveUndo(PlanNode node) {
-    return switch (node.work()) {
-      case PlanNode.RunTask task -> task.undo() >= 0;
-      case PlanNode.Foreach loop ->
-          Arrays.stream(loop.body().nodes).anyMatch(LegacyEarlierEffects::mayHaveUndo);
-      case PlanNode.Repeat loop ->
-          Arrays.stream(loop.body().nodes).anyMatch(LegacyEarlierEffects::mayHaveUndo);
-      case PlanNode.Block block ->
-          Arrays.stream(block.body().nodes).anyMatch(LegacyEarlierEffects::mayHaveUndo);
-      case PlanNode.RunWorkflow _ -> true;
-      case PlanNode.Wait _,
-          PlanNode.Choose _,
-          PlanNode.Fail _,
-          PlanNode.Finish _,
-          PlanNode.Detach _ ->
-          false;
-    };
+    if (node.work() instanceof PlanNode.WithBody step) {
+      return Arrays.stream(step.body().nodes).anyMatch(LegacyEarlierEffects::mayHaveUndo);
+    }
+    return node.undo() >= 0 || node.work() instanceof PlanNode.RunWorkflow;
   }
 }

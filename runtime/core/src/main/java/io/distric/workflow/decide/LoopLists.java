@@ -61,7 +61,7 @@ final class LoopLists {
     List<byte @Nullable []> json = new ArrayList<>(elements.size());
     long bytes = 0;
     for (Value element : elements) {
-      byte[] item = StepBudget.json(() -> instance.context().language().print(element));
+      byte[] item = StepBudget.json(() -> instance.language().print(element));
       bytes += item.length;
       StepBudget.require(bytes);
       json.add(item);
@@ -75,8 +75,7 @@ final class LoopLists {
       case Value.Missing _ -> "missing";
       case Value.Fields _ -> "an object";
       case Value.Text _ -> "a text";
-      case Value _ ->
-          new String(instance.context().language().print(value), StandardCharsets.UTF_8);
+      case Value _ -> new String(instance.language().print(value), StandardCharsets.UTF_8);
     };
   }
 }

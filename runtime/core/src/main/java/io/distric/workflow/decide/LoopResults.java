@@ -88,7 +88,7 @@ final class LoopResults {
 
   private static byte[] reduce(InstanceDraft instance, ReadParts list, int number, byte[] result) {
     ReadParts parts = list.element(number);
-    WorkflowLanguage language = instance.context().language();
+    WorkflowLanguage language = instance.language();
     return parts.isWhole() ? result : language.print(parts.keep(language.parse(result)));
   }
 

@@ -5,10 +5,12 @@ import io.distric.api.InputViolation;
 import io.distric.api.StartReceipt;
 import io.distric.api.StartReceipt.Effect;
 import io.distric.api.Status;
+import io.distric.command.Command.AcceptMessage;
 import io.distric.command.Command.Run;
 import io.distric.command.EngineFeature;
 import io.distric.command.KeyLimit;
 import io.distric.command.TaggedFields.Field;
+import io.distric.workflow.plan.WorkflowPlan;
 import io.distric.workflow.state.ApprovalHistory;
 import io.distric.workflow.state.Broadcast;
 import io.distric.workflow.state.Cooldowns;
@@ -17,6 +19,7 @@ import io.distric.workflow.state.EngineState;
 import io.distric.workflow.state.InstanceHeader;
 import io.distric.workflow.state.InstanceState;
 import io.distric.workflow.state.OpenInstances;
+import io.distric.workflow.state.Outcome;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -73,11 +76,39 @@ final class MessageStarts {
   }
 
   /**
-   * Adds a run, and returns the id of the instance that the receipt names for it.
+   * Adds the runs of a message. Returns false if a guard has rejected the message.
    *
-   * @param run the instance that the run would start
+   * @param ids the id for each run. If a run starts no instance because of its business key, its id
+   *     is replaced by that of the other instance with this key
    */
-  UUID add(InstanceHeader run, ApprovalHistory approvals) {
+  boolean addAll(AcceptMessage message, List<UUID> ids, List<WorkflowPlan> plans) {
+    StartHeaders headers = new StartHeaders(state, decision.context(), message);
+    for (int i = 0; i < ids.size(); i++) {
+      Run run = message.runs().get(i);
+      InstanceHeader header = headers.of(i, ids.get(i), plans.get(i));
+      String why = Restarts.notAllowed(header.plan, message, run);
+      if (why != null) {
+        decision.reject(Outcome.Reason.START_NOT_ALLOWED, why);
+        return false;
+      }
+      Verdict verdict = new Guards(decision.context()).start(header, message, run);
+      if (verdict.refusal() != null) {
+        boolean retry = run.fields().text(Field.RETRIED_BY) != null;
+        decision.reject(
+            retry ? Outcome.Reason.APPROVAL_AVOIDED : Outcome.Reason.START_NOT_ALLOWED,
+            verdict.refusal());
+        return false;
+      }
+      ids.set(i, add(header, verdict.approvals()));
+      if (ids.get(i).equals(header.id())) {
+        UnrecordedAnswer.add(state.values, decision, header, verdict);
+      }
+    }
+    return true;
+  }
+
+  /** Adds the instance that a run would start, and returns the id that the receipt names for it. */
+  private UUID add(InstanceHeader run, ApprovalHistory approvals) {
     if (!looksAtOthers(run)) {
       return startOrSkip(run, approvals);
     }

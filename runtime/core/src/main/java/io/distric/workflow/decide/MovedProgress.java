@@ -55,7 +55,7 @@ final class MovedProgress {
       return step + "is running, and has no valid list in that version";
     }
     List<byte @Nullable []> items = new ArrayList<>();
-    elements.forEach(element -> items.add(moved.context().language().print(element)));
+    elements.forEach(element -> items.add(moved.language().print(element)));
     ChunkedList<String> labels = ElementLabels.of(moved, node, elements);
     if (labels == null) {
       return step + "has started elements that differ in that version; try again when it has ended";

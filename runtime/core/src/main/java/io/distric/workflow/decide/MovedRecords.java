@@ -15,7 +15,6 @@ import io.distric.workflow.state.Nesting;
 import io.distric.workflow.state.OpenInstances;
 import io.distric.workflow.state.RunPlace;
 import io.distric.workflow.state.StoppedRun;
-import io.distric.workflow.state.TaskState;
 import io.distric.workflow.state.Undoing;
 import java.util.List;
 import java.util.Map;
@@ -274,8 +273,7 @@ final class MovedRecords {
   }
 
   private static boolean isContinued(InstanceDraft outer, PlanNode node, EndedRun run) {
-    TaskState task = outer.find(node.ordinal());
-    NestedRuns runs = NestedRuns.of(task);
+    NestedRuns runs = NestedRuns.of(outer.find(node.ordinal()));
     StoppedRun kept = runs == null ? null : runs.stopped().get(run.place().number());
     return kept != null && run.steps() != null && kept.id().equals(run.steps().id());
   }

@@ -222,7 +222,7 @@ final class NestedEnds {
     runs =
         isBlock
             ? LastRound.keep(runs, end)
-            : LastRound.keepFinished(runs, end, instance.context().language());
+            : LastRound.keepFinished(runs, end, instance.language());
     boolean stoppedByWait =
         isBlock
             && Blocks.hasEnded(instance, node)

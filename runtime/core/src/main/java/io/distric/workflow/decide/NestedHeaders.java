@@ -16,7 +16,6 @@ import io.distric.workflow.state.NestedLoad;
 import io.distric.workflow.state.NestedRuns;
 import io.distric.workflow.state.Nesting;
 import io.distric.workflow.state.RunPlace;
-import io.distric.workflow.state.TaskState;
 import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -48,8 +47,7 @@ final class NestedHeaders {
         switch ((PlanNode.RunNested) node.work()) {
           case PlanNode.Foreach _ -> Objects.requireNonNull(runs.items().get(number));
           case PlanNode.Repeat _, PlanNode.Block _ -> InstanceDraft.NOTHING;
-          case PlanNode.RunWorkflow child ->
-              child.input(plan, outer.scope(), outer.context().language());
+          case PlanNode.RunWorkflow child -> child.input(plan, outer.scope(), outer.language());
         };
     return of(
         outer,
@@ -121,8 +119,7 @@ final class NestedHeaders {
     }
     int elements = 1;
     if (outer.node(ordinal).work() instanceof PlanNode.Foreach loop) {
-      TaskState task = outer.find(ordinal);
-      NestedRuns runs = NestedRuns.of(task);
+      NestedRuns runs = NestedRuns.of(outer.find(ordinal));
       elements =
           runs == null ? loop.parallel() : Math.clamp(runs.items().size(), 1, loop.parallel());
     }
@@ -145,12 +142,11 @@ final class NestedHeaders {
     DeclaredKey.Start start =
         new DeclaredKey.Start(
             input, message(outer.decision(), outer.header()), outer.header().receivedAt);
-    String key = DeclaredKey.of(child, outer.context().level(), outer.context().language(), start);
+    String key = DeclaredKey.of(child, outer.context().level(), outer.language(), start);
     if (key != null && outer.has(EngineFeature.TYPED_KEYS)) {
       key = DeclaredKey.standard(child, key);
     }
-    return DeclaredLabels.replace(
-            fields, child, outer.context().level(), outer.context().language(), start)
+    return DeclaredLabels.replace(fields, child, outer.context().level(), outer.language(), start)
         .with(Field.BUSINESS_KEY, key)
         .with(Field.CHILD_KEY, key);
   }

@@ -70,9 +70,7 @@ final class SignalAdmission {
     for (PlanNode node : plan.nodes) {
       switch (node.work()) {
         case PlanNode.Wait wait -> waits.add(new Reachable(plan, node.ordinal(), wait));
-        case PlanNode.Foreach loop -> addWaits(loop.body());
-        case PlanNode.Repeat loop -> addWaits(loop.body());
-        case PlanNode.Block block -> addWaits(block.body());
+        case PlanNode.WithBody step -> addWaits(step.body());
         case PlanNode.RunWorkflow child ->
             calls.computeIfAbsent(plan.workflow, _ -> new TreeSet<>()).add(child.workflow());
         case PlanNode.RunTask _,

@@ -112,7 +112,7 @@ final class TimeOptions {
     String found =
         value == Value.Missing.MISSING
             ? "missing"
-            : new String(instance.context().language().print(value), StandardCharsets.UTF_8);
+            : new String(instance.language().print(value), StandardCharsets.UTF_8);
     return "the option '"
         + option
         + "' of '"

@@ -80,7 +80,7 @@ final class UndoValues {
 
   /** Returns the variables with which an effect is undone. */
   static Scope scope(InstanceDraft instance, Effect effect) {
-    return new KeptScope(instance.scope(), effect.values(), instance.context().language());
+    return new KeptScope(instance.scope(), effect.values(), instance.language());
   }
 
   /** Copies the values that another run of an instance, or the next round, would replace. */
@@ -175,8 +175,7 @@ final class UndoValues {
         InstanceScope.isFixed(instance.plan(), path.getFirst())
             && !path.getFirst().equals(WorkflowPlan.MESSAGE);
     if (value != Value.Missing.MISSING && !isConstant) {
-      return new KeptValues.Part(
-          reached, KeptValues.Form.JSON, instance.context().language().print(value));
+      return new KeptValues.Part(reached, KeptValues.Form.JSON, instance.language().print(value));
     }
     WireWriter out = new WireWriter(32);
     ValueCodec.write(out, value);

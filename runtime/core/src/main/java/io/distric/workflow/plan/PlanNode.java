@@ -52,15 +52,10 @@ public record PlanNode(
 
   /** Returns the plan of the instances that this step runs, or null. */
   public @Nullable WorkflowPlan innerPlan(ChildPlans children) {
-    if (!(work instanceof RunNested nested)) {
-      return null;
+    if (work instanceof RunWorkflow child) {
+      return children.child(child.workflow());
     }
-    return switch (nested) {
-      case Foreach loop -> loop.body();
-      case Repeat loop -> loop.body();
-      case Block block -> block.body();
-      case RunWorkflow child -> children.child(child.workflow());
-    };
+    return work instanceof WithBody step ? step.body() : null;
   }
 
   /**
@@ -228,6 +223,11 @@ public record PlanNode(
     String word();
   }
 
+  /** Runs steps of the same workflow as nested instances: a loop, or the block of a wait. */
+  public sealed interface WithBody extends RunNested {
+    WorkflowPlan body();
+  }
+
   /**
    * Runs the steps of its body for each element of a list.
    *
@@ -237,7 +237,7 @@ public record PlanNode(
    * @param reads the parts of its results and elements that expressions read
    */
   public record Foreach(CompiledExpression in, int parallel, WorkflowPlan body, LoopReads reads)
-      implements RunNested {
+      implements WithBody {
     @Override
     public String word() {
       return "foreach";
@@ -254,7 +254,7 @@ public record PlanNode(
    */
   public record Repeat(
       long everyMillis, @Nullable CompiledExpression every, int max, WorkflowPlan body)
-      implements RunNested {
+      implements WithBody {
     @Override
     public String word() {
       return "repeat";
@@ -271,7 +271,7 @@ public record PlanNode(
    * @param body the steps
    */
   public record Block(int owner, List<String> undoOn, boolean endsWait, WorkflowPlan body)
-      implements RunNested {
+      implements WithBody {
     @Override
     public String word() {
       return "while";
