@@ -123,7 +123,7 @@ public final class InstanceLists {
 
   /** Returns whether an open instance, or one that it contains, waits for an approval. */
   public boolean awaitsApproval(UUID instance) {
-    return AwaitedSignals.includesApproval(instance, state.instances);
+    return AwaitedSignals.includesApproval(instance, state.instances::get);
   }
 
   /** Returns how far an open instance or dead letter is with a signal; empty if there is none. */

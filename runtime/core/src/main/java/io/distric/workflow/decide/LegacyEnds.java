@@ -101,7 +101,7 @@ final class LegacyEnds {
     LegacyResets resets =
         new LegacyResets(
             decision.context(),
-            HeldAnswers.dropped(decision, stopped.toState(header), new BitSet()));
+            HeldAnswers.dropped(decision, InstanceState.of(stopped, header), new BitSet()));
     InstanceState next =
         stopped.undoFailure() == null ? resets.unfinished() : resets.undos(firstUndo);
     Flow.retry(decision.draft(next, null));

@@ -132,7 +132,7 @@ final class LegacyMovedEffects {
       String obstacle = MoveRefusals.missingStep(run, after);
       InstanceHeader before = NestedHeaders.of(old, oldNode.ordinal(), number, run.id());
       if (obstacle == null && before != null) {
-        obstacle = obstacle(run.toState(before), run.toState(after));
+        obstacle = obstacle(InstanceState.of(run, before), InstanceState.of(run, after));
       }
       if (obstacle != null) {
         return obstacle;

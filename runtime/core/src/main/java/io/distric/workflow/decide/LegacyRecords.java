@@ -214,7 +214,8 @@ final class LegacyRecords {
       return null;
     }
     Event.Failure cause = run.hasCompleted() ? null : run.cause();
-    InstanceDraft draft = ofEnded(run.toState(header), NestedHeaders.place(outer, header), cause);
+    InstanceDraft draft =
+        ofEnded(InstanceState.of(run, header), NestedHeaders.place(outer, header), cause);
     StoppedRun rest =
         run.hasCompleted() && !(node.work() instanceof PlanNode.Block)
             ? null

@@ -99,7 +99,7 @@ final class LegacyUndoKeys {
       if (run != null && header != null) {
         int addedBefore = added;
         boolean waits = outerWaits || waitsForItsTurn(runs, number, run);
-        InstanceState after = withKeys(run.toState(header), true, waits);
+        InstanceState after = withKeys(InstanceState.of(run, header), true, waits);
         stopped = added > addedBefore ? stopped.with(number, withKeysOf(after, run)) : stopped;
       }
     }

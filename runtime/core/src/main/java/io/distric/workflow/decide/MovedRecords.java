@@ -280,7 +280,7 @@ final class MovedRecords {
 
   private static InstanceState state(InstanceHeader header, EndedRun run) {
     StoppedRun steps = run.steps();
-    return (steps == null ? InstanceState.withoutSteps(header) : steps.toState(header))
+    return (steps == null ? InstanceState.withoutSteps(header) : InstanceState.of(steps, header))
         .with(run.record());
   }
 

@@ -106,7 +106,7 @@ final class RecordRules implements EffectRules {
       Flow.start(nested);
     } else {
       InstanceState failed =
-          HeldAnswers.dropped(outer.decision(), stopped.toState(header), new BitSet());
+          HeldAnswers.dropped(outer.decision(), InstanceState.of(stopped, header), new BitSet());
       EffectRecord record = HandOvers.forRetry(outer.record(), place);
       Flow.retry(outer.decision().draft(Resets.steps(failed.with(record)), null));
     }

@@ -127,7 +127,9 @@ final class Undos {
     StoppedRun steps = run.steps();
     boolean same = steps != null && steps.id().equals(reopen.nested());
     InstanceState ended =
-        steps != null && same ? steps.toState(header) : InstanceState.withoutSteps(header);
+        steps != null && same
+            ? InstanceState.of(steps, header)
+            : InstanceState.withoutSteps(header);
     EffectRecord record = run.record().reopened(true);
     EffectRecord.Cause cause = record.cause();
     if (cause == null || !same || Causes.wasStopped(cause)) {

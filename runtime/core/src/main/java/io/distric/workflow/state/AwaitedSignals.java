@@ -10,6 +10,7 @@ import io.distric.workflow.plan.PlanNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -84,8 +85,9 @@ public final class AwaitedSignals {
   }
 
   /** Returns whether an open instance, or one that it contains, waits for an approval. */
-  public static boolean includesApproval(UUID id, InstanceTable instances) {
-    InstanceState instance = instances.get(id);
+  public static boolean includesApproval(
+      UUID id, Function<UUID, @Nullable InstanceState> instances) {
+    InstanceState instance = instances.apply(id);
     if (instance == null) {
       return false;
     }

@@ -165,7 +165,7 @@ public final class DeadLetters implements StatePart<DeadLetters.Change> {
     if (failed.bytes > LISTED_BYTES_MAX) {
       large.put(letter.instance(), letter);
     }
-    if (store != null && failed.bytes <= InstanceStore.INSTANCE_BYTES_MAX) {
+    if (store != null && failed.bytes <= InstanceActivity.INSTANCE_BYTES_MAX) {
       unwritten.add(failed);
       unwrittenBytes += failed.bytes;
     }

@@ -10,9 +10,12 @@ enum InstanceActivity {
   /** An instance with more nested ones normally stays, because the end of each changes it. */
   static final int NESTED_MAX = 64;
 
+  /** On disk, its record and the rest of the segment must fit into an {@code int}. */
+  static final long INSTANCE_BYTES_MAX = 512 << 20;
+
   static InstanceActivity of(InstanceState instance) {
     InstanceActivity activity = hasManyEnded(instance) ? CHANGES_SOON : WAITS;
-    activity = instance.bytes > InstanceStore.INSTANCE_BYTES_MAX ? BUSY : activity;
+    activity = instance.bytes > INSTANCE_BYTES_MAX ? BUSY : activity;
     for (TaskState task : instance.tasks) {
       if (task == null) {
         continue;

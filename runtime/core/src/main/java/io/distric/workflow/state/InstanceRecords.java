@@ -81,7 +81,7 @@ public final class InstanceRecords {
             .logs()
             .addTo(completedAt == 0 ? fields : fields.without(TaggedFields.Field.PAUSE))
             .with(TaggedFields.Field.MESSAGE, messageForRetry(header, status))
-            .with(TaggedFields.Field.PAST_ATTEMPTS, PastAttempt.toText(state))
+            .with(TaggedFields.Field.PAST_ATTEMPTS, PastAttempt.toText(state.attempts.past()))
             .with(TaggedFields.Field.AWAITED_SIGNALS, AwaitedSignals.toText(lineage))
             .with(
                 TaggedFields.Field.WAITING_FOR,

@@ -2,9 +2,12 @@ package io.distric.workflow.state;
 
 import io.distric.api.Event;
 import io.distric.api.Status;
+import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.state.Phase.Transition;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -80,6 +83,25 @@ public final class InstanceState implements InstanceSlot {
     @Nullable TaskState[] tasks = new TaskState[header.plan.nodes.length];
     return new InstanceState(
         header, Phase.MAIN, false, null, -1, 0, tasks, List.of(), AttemptHistory.NONE, null);
+  }
+
+  /** Returns the state at the end of a stopped run, for the plan of a header. */
+  public static InstanceState of(StoppedRun run, InstanceHeader header) {
+    List<StoppedRun.Step> steps = run.steps();
+    @Nullable TaskState[] before = new TaskState[steps.size()];
+    Map<String, Integer> ordinals = new TreeMap<>();
+    for (int i = 0; i < before.length; i++) {
+      before[i] = steps.get(i).task();
+      ordinals.put(steps.get(i).name(), i);
+    }
+    @Nullable TaskState[] tasks = new TaskState[header.plan.nodes.length];
+    for (PlanNode node : header.plan.nodes) {
+      Integer old = ordinals.get(StoppedRun.name(header.plan, node));
+      tasks[node.ordinal()] = old == null ? null : before[old];
+    }
+    TaskState.continueAttempts(header.plan, before, tasks);
+    return new InstanceState(
+        header, Phase.MAIN, false, run.cause(), -1, 0, tasks, run.signals(), run.attempts(), null);
   }
 
   /** Returns the same state with other constant properties. */

@@ -35,9 +35,6 @@ final class InstanceStore {
   /** Number of bytes that are read at once for a snapshot or a step of the compaction. */
   static final int CHUNK_BYTES = 64 << 10;
 
-  /** A record and the rest of its segment must fit into an {@code int}. */
-  static final long INSTANCE_BYTES_MAX = 512 << 20;
-
   private static final long CACHE_BYTES_MAX = 8 << 20;
   private static final int CACHE_PARTS = 64;
 

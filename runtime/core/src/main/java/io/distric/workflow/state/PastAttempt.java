@@ -66,12 +66,12 @@ public record PastAttempt(
   }
 
   /** Returns the attempts as a JSON list, or null if there are none. */
-  static @Nullable String toText(InstanceState instance) {
-    if (instance.attempts.past().isEmpty()) {
+  static @Nullable String toText(List<PastAttempt> attempts) {
+    if (attempts.isEmpty()) {
       return null;
     }
     JsonText out = new JsonText(256).list();
-    for (PastAttempt past : instance.attempts.past()) {
+    for (PastAttempt past : attempts) {
       out.object();
       out.name("task_definition_id").text(past.step);
       out.name("attempt").number(past.attempt);

@@ -154,7 +154,8 @@ final class RestoredInstances {
         in.uuid(),
         in.varint(),
         known.shape.header.plan,
-        known.summary,
+        known.summary.bytes(),
+        known.summary.due(),
         batchLocation + known.start,
         known.length);
   }

@@ -5,8 +5,6 @@ import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.plan.WorkflowPlan;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -106,24 +104,6 @@ public record StoppedRun(
 
   public boolean hasCompleted() {
     return (flags & COMPLETED) != 0;
-  }
-
-  /** Returns the state at its end, for the plan of a header. */
-  public InstanceState toState(InstanceHeader header) {
-    @Nullable TaskState[] before = new TaskState[steps.size()];
-    Map<String, Integer> ordinals = new TreeMap<>();
-    for (int i = 0; i < before.length; i++) {
-      before[i] = steps.get(i).task();
-      ordinals.put(steps.get(i).name(), i);
-    }
-    @Nullable TaskState[] tasks = new TaskState[header.plan.nodes.length];
-    for (PlanNode node : header.plan.nodes) {
-      Integer old = ordinals.get(name(header.plan, node));
-      tasks[node.ordinal()] = old == null ? null : before[old];
-    }
-    TaskState.continueAttempts(header.plan, before, tasks);
-    return new InstanceState(
-        header, Phase.MAIN, false, cause, -1, 0, tasks, signals, attempts, null);
   }
 
   /** Returns the memory that the elements of its own lists take beyond {@link #bytes}. */

@@ -65,21 +65,16 @@ final class StoredInstance implements InstanceSlot, Timed {
 
   /** Creates the slot of an instance that is not decoded. */
   StoredInstance(
-      UUID id,
-      long sequence,
-      WorkflowPlan plan,
-      InstanceSummary summary,
-      long location,
-      int length) {
+      UUID id, long sequence, WorkflowPlan plan, int bytes, long due, long location, int length) {
     this.high = id.getMostSignificantBits();
     this.low = id.getLeastSignificantBits();
     this.sequence = sequence;
     this.plan = plan;
     this.nested = null;
-    this.bytes = summary.bytes();
+    this.bytes = bytes;
     this.length = length;
     this.location = location;
-    this.timerKey = summary.due();
+    this.timerKey = due;
     this.ready = NONE_READY;
   }
 

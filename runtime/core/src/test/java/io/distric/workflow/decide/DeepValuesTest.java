@@ -4,14 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.distric.command.EngineLimits;
 import io.distric.dsl.value.Json;
 import io.distric.dsl.value.Value;
 import io.distric.workflow.EngineRig;
 import io.distric.workflow.plan.ParseCache;
 import io.distric.workflow.plan.WorkflowLanguage;
-import io.distric.workflow.state.Pauses;
-import java.util.Map;
+import io.distric.workflow.state.EngineState;
 import org.junit.jupiter.api.Test;
 
 final class DeepValuesTest {
@@ -34,9 +32,8 @@ final class DeepValuesTest {
   }
 
   private Value parse(byte[] json, int level) {
-    return new EntryContext(
-            0, 1, 0, 0, level, EngineLimits.INITIAL, cache, Map.of(), (_, _) -> null, new Pauses())
-        .language()
-        .parse(json);
+    EngineState state = new EngineState(cache);
+    state.level = level;
+    return EntryContext.of(0, cache, state, 0, EntryProcessor.RULES).language().parse(json);
   }
 }

@@ -201,15 +201,15 @@ final class StoppedLoopsTest {
     InputStream snapshot = new ByteArrayInputStream(EngineRig.snapshot(world.rig.engine));
     SnapshotFormat.read(List.of(snapshot), state, EngineFeature.LEVEL_MAX);
     InstanceState instance = Objects.requireNonNull(state.instances.get(world.instance()));
-    EntryContext context = EntryContext.of(0, world.rig.language(), state, 0);
+    EntryContext context = EntryContext.of(0, world.rig.language(), state, 0, EntryProcessor.RULES);
     Growth growth = Growth.of(state, new EntryBudget(state), List.of());
 
     for (int i = 0; i < 10; i++) {
       // when: a decision runs again, as after a stack overflow
-      Decision decision = new Decision(context, state.instances, 0);
+      Decision decision = Decision.trial(context, state.instances);
 
       // then
-      assertTrue(growth.keepsStopped(new InstanceDraft(decision, instance)));
+      assertTrue(growth.keepsStopped(decision.view(instance)));
     }
   }
 
