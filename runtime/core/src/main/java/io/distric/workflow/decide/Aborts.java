@@ -16,12 +16,12 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** Keeps the effects of an instance that ends at once, without compensation. */
-final class Aborts {
+public final class Aborts {
 
   private Aborts() {}
 
   /** Completes the record. Returns the steps that should have been undone. */
-  static List<String> prepare(InstanceDraft instance, Event.Failure cause) {
+  public static List<String> prepare(InstanceDraft instance, Event.Failure cause) {
     boolean undoes =
         Causes.compensates(instance)
             || instance.header().isInBlock()

@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * {@link EngineFeature#APPROVED_VALUES}. The verdict lists each change. If the approval has roles,
  * a change of more than the address counts as an answer to it. Used once, on the apply thread.
  */
-final class ApprovedValues {
+public final class ApprovedValues {
 
   private final Decision decision;
   private final InstanceState instance;
@@ -56,7 +56,8 @@ final class ApprovedValues {
    * @param instance the outermost instance
    * @param earlier the verdict of the other checks
    */
-  ApprovedValues(Decision decision, InstanceState instance, Requester sender, Verdict earlier) {
+  public ApprovedValues(
+      Decision decision, InstanceState instance, Requester sender, Verdict earlier) {
     this.decision = decision;
     this.instance = instance;
     this.sender = sender;
@@ -71,7 +72,7 @@ final class ApprovedValues {
    * @param repaired the {@link Protection#key}s of the steps
    * @param supplies whether the sender has chosen a result
    */
-  Verdict repair(Set<String> repaired, boolean supplies) {
+  public Verdict repair(Set<String> repaired, boolean supplies) {
     Verdict verdict = earlier;
     if (applies()) {
       ValueFlow flow = protections.flow();
@@ -89,7 +90,7 @@ final class ApprovedValues {
    * Decides about a retry from a step. An approver may have seen the results of the steps that are
    * not behind the approval. The others were always unknown, so each operator may repeat them.
    */
-  static Verdict ofRetry(
+  public static Verdict ofRetry(
       Decision decision, InstanceState failed, BitSet anew, Requester sender, Verdict earlier) {
     if (anew.isEmpty() || !decision.has(EngineFeature.APPROVED_VALUES)) {
       return earlier;
@@ -158,7 +159,7 @@ final class ApprovedValues {
    *
    * @param family the instance first, and then its nested ones
    */
-  Verdict move(List<OpenInstances.Moved> family) {
+  public Verdict move(List<OpenInstances.Moved> family) {
     if (!applies()) {
       return earlier;
     }

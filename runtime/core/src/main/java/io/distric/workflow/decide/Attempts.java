@@ -14,7 +14,7 @@ import io.distric.workflow.state.TaskState;
 import io.distric.workflow.state.WorkerRef;
 
 /** Handles task attempts that fail, time out or lose their worker. */
-final class Attempts {
+public final class Attempts {
 
   /** Longest delay that a server can request with {@code Retry-After}: 1 hour. */
   private static final long RETRY_AFTER_MILLIS_MAX = 3_600_000;
@@ -26,10 +26,11 @@ final class Attempts {
    * @param retryable false if another attempt would fail too
    * @param retryAfterMillis shortest delay before the next attempt
    */
-  record Fault(Event.Failure cause, String exactCode, boolean retryable, long retryAfterMillis) {
+  public record Fault(
+      Event.Failure cause, String exactCode, boolean retryable, long retryAfterMillis) {
 
     /** Returns a fault that another attempt would have too. */
-    static Fault lasting(TaskError error, String message) {
+    public static Fault lasting(TaskError error, String message) {
       return new Fault(new Event.Failure(error.code(), message), error.code(), false, 0);
     }
   }
@@ -37,7 +38,7 @@ final class Attempts {
   private Attempts() {}
 
   /** Handles a failed attempt: schedules a retry or fails the task. */
-  static void failed(InstanceDraft instance, int ordinal, Fault fault) {
+  public static void failed(InstanceDraft instance, int ordinal, Fault fault) {
     Event.Failure cause = fault.cause();
     String exactCode = fault.exactCode();
     boolean retryable = fault.retryable();
@@ -105,7 +106,7 @@ final class Attempts {
    * Handles an attempt whose worker was lost: another worker gets the task immediately, or when the
    * lease has ended if the task is exclusive.
    */
-  static void lost(InstanceDraft instance, int ordinal, long leaseMillis) {
+  public static void lost(InstanceDraft instance, int ordinal, long leaseMillis) {
     instance.decision().processes(ordinal);
     TaskState task = instance.task(ordinal);
     WorkerRef worker = task.worker();
@@ -147,14 +148,14 @@ final class Attempts {
   }
 
   /** Returns whether only an operator can start a task again, because of {@code at_most_once}. */
-  static boolean startsOnce(InstanceDraft instance, int ordinal) {
+  public static boolean startsOnce(InstanceDraft instance, int ordinal) {
     return instance.has(EngineFeature.AT_MOST_ONCE)
         && instance.node(ordinal).work() instanceof PlanNode.RunTask task
         && task.options().isSet(Options.AT_MOST_ONCE);
   }
 
   /** Handles an attempt that the worker did not start. This does not count as a failure. */
-  static void released(InstanceDraft instance, int ordinal) {
+  public static void released(InstanceDraft instance, int ordinal) {
     Requests.ended(instance, instance.node(ordinal), Request.End.NO_EFFECT);
     if (instance.phase() == Phase.SETTLING) {
       Compensation.settled(instance, ordinal);

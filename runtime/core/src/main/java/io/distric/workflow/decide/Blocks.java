@@ -18,10 +18,10 @@ import java.util.UUID;
  * which runs the steps as one nested instance. It stays open until the wait has ended, and until
  * the steps were stopped and, after a signal in {@code undo_on}, undone.
  */
-final class Blocks {
+public final class Blocks {
 
   /** Number of the only nested instance of a block. */
-  static final int RUN = 0;
+  public static final int RUN = 0;
 
   private Blocks() {}
 
@@ -58,7 +58,7 @@ final class Blocks {
   }
 
   /** Does the next thing for a block whose nested instance does not run. */
-  static void advance(InstanceDraft instance, int ordinal) {
+  public static void advance(InstanceDraft instance, int ordinal) {
     if (!instance.isIn(ordinal, Stage.NESTED) || !instance.runs(ordinal).open().isEmpty()) {
       return;
     }
@@ -109,7 +109,7 @@ final class Blocks {
   }
 
   /** Drops the state of the steps of a block, which cannot continue any more. */
-  static void forgetRun(InstanceDraft instance, int ordinal) {
+  public static void forgetRun(InstanceDraft instance, int ordinal) {
     NestedRuns runs = instance.runs(ordinal);
     instance.step(ordinal).progress(runs.with(runs.stopped().with(RUN, null)));
   }
@@ -129,7 +129,7 @@ final class Blocks {
   }
 
   /** Ends a nested instance early, without undoing it. Running tasks with an undo may finish. */
-  static void stop(InstanceDraft instance, String reason) {
+  public static void stop(InstanceDraft instance, String reason) {
     SignalWork.stops(instance, -1, undoesAtStop(instance));
     if (instance.error() != null) {
       return;
@@ -147,13 +147,13 @@ final class Blocks {
   }
 
   /** Returns whether the wait of a block has got one of the signals in its undo_on. */
-  static boolean hasUndoSignal(InstanceDraft instance, PlanNode node) {
+  public static boolean hasUndoSignal(InstanceDraft instance, PlanNode node) {
     Block block = (Block) node.work();
     return Causes.hasUndoSignal(block, instance.find(block.owner()));
   }
 
   /** Returns whether an instance runs the steps of a {@code while}. */
-  static boolean isBlock(InstanceDraft instance) {
+  public static boolean isBlock(InstanceDraft instance) {
     Nesting nesting = instance.header().nesting;
     InstanceState outer =
         nesting == null || !nesting.inBlock()
@@ -168,7 +168,7 @@ final class Blocks {
     return instance.isIn(((Block) block.work()).owner(), Stage.PAUSED);
   }
 
-  static boolean hasEnded(InstanceDraft instance, PlanNode block) {
+  public static boolean hasEnded(InstanceDraft instance, PlanNode block) {
     return instance.ended(((Block) block.work()).owner());
   }
 

@@ -23,12 +23,12 @@ import org.jspecify.annotations.Nullable;
  * its own. The position of an unfinished broadcast is stored by the same log entry as its effects,
  * so that each instance is visited once on every replica. Used for one entry.
  */
-final class Broadcaster {
+public final class Broadcaster {
 
   /**
    * Number of instances that the messages of an entry visit, and that an {@code Advance} visits.
    */
-  static final int STEP_MAX = 200;
+  public static final int STEP_MAX = 200;
 
   /** While so many broadcasts are unfinished, messages with another one are refused. */
   static final int QUEUE_MAX = 1000;
@@ -60,7 +60,7 @@ final class Broadcaster {
   /** The first reason in the events of the current broadcast. */
   private @Nullable String firstReason;
 
-  Broadcaster(EngineState state, EntryBudget budget, Decider decider) {
+  public Broadcaster(EngineState state, EntryBudget budget, Decider decider) {
     this.state = state;
     this.budget = budget;
     this.decider = decider;
@@ -123,7 +123,7 @@ final class Broadcaster {
   }
 
   /** Continues the stored broadcasts, the oldest first. */
-  void resume() {
+  public void resume() {
     while (visited < STEP_MAX
         && state.broadcasts.dueAt() <= state.now
         && budget.allows(STORED_BROADCASTS)) {

@@ -11,15 +11,15 @@ import io.distric.workflow.state.Phase;
 import io.distric.workflow.state.RoutedSignal;
 
 /** Cancels an instance for a client or a rule, if the guards allow it. */
-final class Cancellations {
+public final class Cancellations {
 
   private final EngineState state;
 
-  Cancellations(EngineState state) {
+  public Cancellations(EngineState state) {
     this.state = state;
   }
 
-  void decide(Decision decision, Command.CancelInstance cancel) {
+  public void decide(Decision decision, Command.CancelInstance cancel) {
     InstanceState instance = state.instances.get(cancel.instance());
     if (instance == null || instance.phase == Phase.HELD) {
       decision.reject(
@@ -47,7 +47,7 @@ final class Cancellations {
   }
 
   /** Returns whether a broadcast is going to cancel an instance that waits for its start. */
-  boolean isAhead(Broadcast broadcast, InstanceState pending) {
+  public boolean isAhead(Broadcast broadcast, InstanceState pending) {
     return broadcast.reach().cancels()
         && broadcast.isOnItsWayTo(pending)
         && Senders.signal(pending.header.plan, broadcast.routed().signal().requester()) == null;

@@ -17,45 +17,45 @@ import org.jspecify.annotations.Nullable;
  * Tells why an instance ends. Cancellations and stops are stored as its error, like failures, so
  * the code of the error tells them apart.
  */
-final class Causes {
+public final class Causes {
 
-  static final String CANCELLED = "cancelled";
-  static final String TIMEOUT = "timeout";
-  static final String WORKER_LOST = "worker_lost";
-  static final String REPEAT_MAX = "repeat_max";
-  static final String COMPENSATION_FAILED = "compensation_failed";
+  public static final String CANCELLED = "cancelled";
+  public static final String TIMEOUT = "timeout";
+  public static final String WORKER_LOST = "worker_lost";
+  public static final String REPEAT_MAX = "repeat_max";
+  public static final String COMPENSATION_FAILED = "compensation_failed";
 
   /** An undo needs a value that its task has not returned. */
-  static final String RESULT_MISSING = "result_missing";
+  public static final String RESULT_MISSING = "result_missing";
 
   /** The end of a wait or a {@code finish} has stopped the instance. */
-  static final String INTERRUPTED = "interrupted";
+  public static final String INTERRUPTED = "interrupted";
 
   /** The steps of a block could not be undone after the end of its wait. */
-  static final String NOT_UNDONE = "not_undone";
+  public static final String NOT_UNDONE = "not_undone";
 
-  static final Event.Failure DEADLINE =
+  public static final Event.Failure DEADLINE =
       new Event.Failure("deadline", "the instance did not end by its deadline");
 
   private Causes() {}
 
   /** Returns whether a request to cancel it ends an instance, and no failure. */
-  static boolean isCancelled(InstanceDraft instance) {
+  public static boolean isCancelled(InstanceDraft instance) {
     return instance.has(EngineFeature.UNDO_AFTER_CANCELLATION) && endsBy(instance, CANCELLED);
   }
 
   /** Returns whether the end of a wait or a {@code finish} ends an instance. */
-  static boolean isStopping(InstanceDraft instance) {
+  public static boolean isStopping(InstanceDraft instance) {
     return endsBy(instance, INTERRUPTED);
   }
 
   /** Returns the same for an instance that has ended. */
-  static boolean wasStopped(EffectRecord.Cause cause) {
+  public static boolean wasStopped(EffectRecord.Cause cause) {
     return cause.step().isEmpty() && cause.failure().code().equals(INTERRUPTED);
   }
 
   /** Returns whether a {@code finish} ends an instance, see {@link Finishing}. */
-  static boolean isFinishing(InstanceDraft instance) {
+  public static boolean isFinishing(InstanceDraft instance) {
     return isStopping(instance) && !Objects.requireNonNull(instance.error()).details().isEmpty();
   }
 
@@ -65,7 +65,7 @@ final class Causes {
   }
 
   /** Returns whether an instance has opened again only for the undos of those inside it. */
-  static boolean onlyPassesOn(InstanceDraft instance) {
+  public static boolean onlyPassesOn(InstanceDraft instance) {
     EffectRecord record = instance.effects();
     return record != null
         && record.isReopened()
@@ -77,7 +77,7 @@ final class Causes {
    * Returns whether an instance undoes its tasks if it ends now: because of {@code compensate}, or
    * because a wait around it has got one of the signals in its {@code undo_on}.
    */
-  static boolean compensates(InstanceDraft instance) {
+  public static boolean compensates(InstanceDraft instance) {
     boolean undoes = instance.header().compensates();
     Nesting nesting = instance.header().nesting;
     while (!undoes && nesting != null && nesting.inBlock()) {
@@ -94,19 +94,19 @@ final class Causes {
   }
 
   /** Returns whether the wait of a block has got one of the signals in its {@code undo_on}. */
-  static boolean hasUndoSignal(PlanNode.Block block, @Nullable TaskState wait) {
+  public static boolean hasUndoSignal(PlanNode.Block block, @Nullable TaskState wait) {
     WorkerRef signal =
         wait == null || wait.stage() != TaskState.Stage.COMPLETED ? null : wait.worker();
     return signal != null && block.undoOn().contains(signal.session());
   }
 
   /** Returns a failure of an instance in the form that the record of its effects has. */
-  static EffectRecord.Cause of(InstanceDraft instance, Event.Failure failure, int ordinal) {
+  public static EffectRecord.Cause of(InstanceDraft instance, Event.Failure failure, int ordinal) {
     return new EffectRecord.Cause(failure, ordinal < 0 ? "" : instance.node(ordinal).id());
   }
 
   /** Writes into the record of its effects why an instance ends. */
-  static void record(InstanceDraft instance, Event.Failure failure) {
+  public static void record(InstanceDraft instance, Event.Failure failure) {
     instance.keep(instance.record().withCause(of(instance, failure, instance.failedTask())));
   }
 }

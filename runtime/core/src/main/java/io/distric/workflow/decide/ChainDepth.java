@@ -9,12 +9,12 @@ import io.distric.workflow.state.WorkerRef;
 import java.util.LinkedHashMap;
 
 /** Tells the tasks that coordinators run how many sent messages have led to their instance. */
-final class ChainDepth {
+public final class ChainDepth {
 
   private ChainDepth() {}
 
   /** Returns the input of a task for a worker. Inputs for other workers stay as they are. */
-  static byte[] addTo(byte[] input, InstanceDraft instance, WorkerRef worker) {
+  public static byte[] addTo(byte[] input, InstanceDraft instance, WorkerRef worker) {
     WorkflowLanguage language = instance.language();
     if (!WorkerHello.isCoordinator(worker.worker())
         || !(language.parse(input) instanceof Value.Fields given)) {

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * other, the last one first. If an effect cannot be undone, compensation continues with the next
  * one. It first waits for running tasks that can be undone.
  */
-final class Compensation {
+public final class Compensation {
 
   private Compensation() {}
 
@@ -32,7 +32,7 @@ final class Compensation {
    * Returns whether compensation waits for a running task or for nested instances instead of
    * cancelling the step.
    */
-  static boolean mayFinish(InstanceDraft instance, PlanNode node) {
+  public static boolean mayFinish(InstanceDraft instance, PlanNode node) {
     if (instance.isIn(node.ordinal(), Stage.NESTED)) {
       return !instance.runs(node.ordinal()).open().isEmpty();
     }
@@ -72,7 +72,7 @@ final class Compensation {
   }
 
   /** Changes the phase of an ending instance, and its status if it is going to undo its tasks. */
-  static void enter(InstanceDraft instance, Transition transition) {
+  public static void enter(InstanceDraft instance, Transition transition) {
     instance.take(transition);
     if (!instance.isCompensating()
         && Causes.compensates(instance)

@@ -10,7 +10,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Records the missing values and wrong types that the conditions of an instance read. */
-final class ConditionChecks {
+public final class ConditionChecks {
 
   /** Maximum number of characters of the expression in a message. */
   private static final int CHARACTERS_MAX = 200;
@@ -18,7 +18,7 @@ final class ConditionChecks {
   private ConditionChecks() {}
 
   /** Records the faults of an expression. Returns why its step must fail, or null. */
-  static Event.@Nullable Failure refusal(InstanceDraft instance, @Nullable Probe probe) {
+  public static Event.@Nullable Failure refusal(InstanceDraft instance, @Nullable Probe probe) {
     if (probe == null || !instance.has(EngineFeature.CONDITION_FAULTS)) {
       return null;
     }

@@ -5,7 +5,7 @@ import io.distric.workflow.state.Outcome;
 import java.util.function.Consumer;
 
 /** Applies decisions one after the other, for a command that needs several of them. */
-interface Decider {
+public interface Decider {
 
   /** Applies the decision of a processor. If that throws an exception, rejects the command. */
   Outcome decide(Consumer<Decision> processor);

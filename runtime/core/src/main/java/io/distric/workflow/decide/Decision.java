@@ -20,32 +20,32 @@ import org.jspecify.annotations.Nullable;
  * The changes that one command causes. The code that decides only collects them here. They reach
  * the state together, and only if no exception has interrupted the decision.
  */
-final class Decision {
+public final class Decision {
 
   /** The current state of all instances. */
-  final InstanceTable instances;
+  public final InstanceTable instances;
 
   /** The instances to change. */
-  final List<InstanceDraft> drafts = new ArrayList<>(1);
+  public final List<InstanceDraft> drafts = new ArrayList<>(1);
 
   /** The changes other than {@link #drafts}, in order. They are applied before the drafts. */
-  final List<Change<?>> changes = new ArrayList<>(1);
+  public final List<Change<?>> changes = new ArrayList<>(1);
 
-  final List<Event> events = new ArrayList<>(2);
+  public final List<Event> events = new ArrayList<>(2);
 
   /** Ids of the tasks whose running attempts workers must stop. */
-  final List<UUID> cancellations = new ArrayList<>(0);
+  public final List<UUID> cancellations = new ArrayList<>(0);
 
   /** Changes of other instances that follow from this decision, in order. */
-  final List<FollowUp> followUps = new ArrayList<>(0);
+  public final List<FollowUp> followUps = new ArrayList<>(0);
 
-  final List<Applied.Fault> conditionFaults = new ArrayList<>(0);
+  public final List<Applied.Fault> conditionFaults = new ArrayList<>(0);
 
   /** The tasks and undos that a move or repair changes. Only a dry run reads this. */
-  final List<MoveEffect> consequences = new ArrayList<>(0);
+  public final List<MoveEffect> consequences = new ArrayList<>(0);
 
   /** The limits of the entry. Only decisions that are applied have any. */
-  final Growth growth;
+  public final Growth growth;
 
   /** Size of the values that {@link Growth#keep} has counted for this decision. */
   long keptBytes;
@@ -61,8 +61,8 @@ final class Decision {
   private long nextPosition;
 
   /** A change and the part of the state that it belongs to. */
-  record Change<C>(StatePart<C> part, C change) {
-    void apply() {
+  public record Change<C>(StatePart<C> part, C change) {
+    public void apply() {
       part.apply(change);
     }
   }
@@ -72,7 +72,7 @@ final class Decision {
    *
    * @param nextPosition first free position in the ready queue
    */
-  Decision(EntryContext context, InstanceTable instances, long nextPosition, Growth growth) {
+  public Decision(EntryContext context, InstanceTable instances, long nextPosition, Growth growth) {
     this.context = context;
     this.instances = instances;
     this.nextPosition = nextPosition;
@@ -80,44 +80,44 @@ final class Decision {
   }
 
   /** Creates a decision that is never applied. */
-  static Decision trial(EntryContext context, InstanceTable instances) {
+  public static Decision trial(EntryContext context, InstanceTable instances) {
     return new Decision(context, instances, 0, Growth.UNLIMITED);
   }
 
   /** Creates a decision that is never applied, and has only the instances that it gets to read. */
-  static Decision forReading(EntryContext context) {
+  public static Decision forReading(EntryContext context) {
     return trial(context, new InstanceTable());
   }
 
   /** Adds an instance to a decision {@link #forReading}, and returns a view of it. */
-  InstanceDraft read(InstanceState instance) {
+  public InstanceDraft read(InstanceState instance) {
     instances.put(instance);
     return view(instance);
   }
 
-  EntryContext context() {
+  public EntryContext context() {
     return context;
   }
 
-  boolean has(EngineFeature feature) {
+  public boolean has(EngineFeature feature) {
     return context.has(feature);
   }
 
-  long now() {
+  public long now() {
     return context.now();
   }
 
-  EffectRules rules(InstanceState instance) {
+  public EffectRules rules(InstanceState instance) {
     return context.rules().of(instance.effects);
   }
 
   /** Returns a draft for reading an instance. Its changes are not applied. */
-  InstanceDraft view(InstanceState instance) {
+  public InstanceDraft view(InstanceState instance) {
     return new InstanceDraft(this, instance, instance);
   }
 
   /** Returns a draft that replaces an instance when the decision is applied. */
-  InstanceDraft draft(InstanceState instance) {
+  public InstanceDraft draft(InstanceState instance) {
     return draft(instance, instance);
   }
 
@@ -126,17 +126,17 @@ final class Decision {
    *
    * @param stored null for a nested instance that has ended, and opens again
    */
-  InstanceDraft draft(InstanceState start, @Nullable InstanceState stored) {
+  public InstanceDraft draft(InstanceState start, @Nullable InstanceState stored) {
     return added(new InstanceDraft(this, start, stored));
   }
 
   /** Returns the draft of a new instance. */
-  InstanceDraft draft(InstanceHeader header) {
+  public InstanceDraft draft(InstanceHeader header) {
     return added(new InstanceDraft(this, header));
   }
 
   /** Returns the draft of an instance that this decision already has, or else creates one. */
-  InstanceDraft draftOnce(InstanceState instance) {
+  public InstanceDraft draftOnce(InstanceState instance) {
     return drafts.stream()
         .filter(draft -> draft.id().equals(instance.header.id()))
         .findFirst()
@@ -149,7 +149,7 @@ final class Decision {
   }
 
   /** Records a change of a part of the state. It takes effect when the decision is applied. */
-  <C> void change(StatePart<C> part, C change) {
+  public <C> void change(StatePart<C> part, C change) {
     changes.add(new Change<>(part, change));
   }
 
@@ -157,7 +157,7 @@ final class Decision {
    * Adds definitions, which the rest of this decision can already use. Call it before the first
    * draft is created.
    */
-  void define(DefinitionTable table, Map<DefinitionTable.Key, DefinitionTable.Use> added) {
+  public void define(DefinitionTable table, Map<DefinitionTable.Key, DefinitionTable.Use> added) {
     added.values().forEach(use -> change(table, use));
     context =
         context.with(
@@ -167,52 +167,52 @@ final class Decision {
   }
 
   /** Reserves a position at the end of the ready queue. */
-  long takePosition() {
+  public long takePosition() {
     return nextPosition++;
   }
 
-  long nextPosition() {
+  public long nextPosition() {
     return nextPosition;
   }
 
   /** Sets what the sender of the command gets. */
-  void answer(Outcome answer) {
+  public void answer(Outcome answer) {
     outcome = answer;
   }
 
-  void reject(Outcome.Reason reason, String message) {
+  public void reject(Outcome.Reason reason, String message) {
     outcome = new Outcome.Rejection(reason, message);
   }
 
-  Outcome outcome() {
+  public Outcome outcome() {
     return outcome;
   }
 
   /** Sets the attempt that a worker has to start. */
-  void assign(Assignment attempt) {
+  public void assign(Assignment attempt) {
     assignment = attempt;
   }
 
-  @Nullable Assignment assignment() {
+  public @Nullable Assignment assignment() {
     return assignment;
   }
 
   /** Names the step that fails if an exception interrupts the decision from here on. */
-  void processes(int ordinal) {
+  public void processes(int ordinal) {
     currentStep = ordinal;
   }
 
   /** Names the failure that the message about such an exception must not hide. */
-  void processes(Event.Failure failure) {
+  public void processes(Event.Failure failure) {
     currentFailure = failure;
   }
 
   /** Returns the ordinal of the step that is being processed, or -1. */
-  int currentStep() {
+  public int currentStep() {
     return currentStep;
   }
 
-  Event.@Nullable Failure currentFailure() {
+  public Event.@Nullable Failure currentFailure() {
     return currentFailure;
   }
 }

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Finds the versions of workflows. */
 @FunctionalInterface
-interface Definitions {
+public interface Definitions {
 
   DefinitionTable.@Nullable Use get(String workflow, long version);
 

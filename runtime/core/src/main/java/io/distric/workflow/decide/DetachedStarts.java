@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  * Starts the workflow of a step with {@code detached}. The new instance and the result of the step
  * belong to one decision. The record keeps the start, so a step that runs again starts nothing.
  */
-final class DetachedStarts {
+public final class DetachedStarts {
   /** The fields that say on whose behalf an instance runs, and where it belongs. */
   private static final List<Field> INHERITED =
       List.of(
@@ -54,7 +54,7 @@ final class DetachedStarts {
 
   private final EngineState state;
 
-  DetachedStarts(EngineState state) {
+  public DetachedStarts(EngineState state) {
     this.state = state;
   }
 
@@ -63,7 +63,7 @@ final class DetachedStarts {
    *
    * @param turn {@link Turn#NEXT_ENTRY} if the entry has done enough
    */
-  void start(InstanceDraft outer, int ordinal, Turn turn) {
+  public void start(InstanceDraft outer, int ordinal, Turn turn) {
     outer.decision().processes(ordinal);
     Lineage lineage = outer.lineage();
     if (outer.ended(ordinal) || isAboutToStop(outer) || postpones(outer, ordinal, turn)) {

@@ -22,12 +22,12 @@ import org.jspecify.annotations.Nullable;
  * instances have rules of their own, which the engine reaches only through this interface. An
  * instance and its nested ones always have the same rules.
  */
-interface EffectRules {
+public interface EffectRules {
 
   /** The two kinds of rules. The processor of log entries supplies them. */
   record Choice(EffectRules withRecord, EffectRules withoutRecord) {
 
-    EffectRules of(@Nullable EffectRecord record) {
+    public EffectRules of(@Nullable EffectRecord record) {
       return record == null ? withoutRecord : withRecord;
     }
   }

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * <p>An element that has changed is recognized by a field that identifies the elements. Its label
  * also has the first element as JSON, after a space, so that each task can compare its own input.
  */
-final class ElementLabels {
+public final class ElementLabels {
 
   /** Maximum number of fields that are tried as the one that identifies the elements. */
   private static final int FIELDS_MAX = 32;
@@ -38,7 +38,8 @@ final class ElementLabels {
   private ElementLabels() {}
 
   /** Returns null if it cannot tell which elements have run before. */
-  static @Nullable ChunkedList<String> of(InstanceDraft instance, PlanNode node, List<Value> list) {
+  public static @Nullable ChunkedList<String> of(
+      InstanceDraft instance, PlanNode node, List<Value> list) {
     PlanNode.Foreach loop = (PlanNode.Foreach) node.work();
     WorkflowPlan.Body body = loop.body().body;
     Map<String, byte[]> recorded = recorded(instance, node);

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * Ends instances. One that fails or is cancelled first cancels its open steps, and then goes
  * through {@link Compensation}. One that is aborted ends at once.
  */
-final class Endings {
+public final class Endings {
 
   private Endings() {}
 
@@ -47,7 +47,7 @@ final class Endings {
    * @param ordinal the current task; -1 for the deadline of the instance
    * @param result result of the task if it has completed, else null
    */
-  static void failAfterInternalError(
+  public static void failAfterInternalError(
       InstanceDraft instance, int ordinal, byte @Nullable [] result, Event.Failure cause) {
     if (ordinal < 0) {
       fail(instance, ordinal, cause);
@@ -75,7 +75,7 @@ final class Endings {
   }
 
   /** Cancels an instance on request. It undoes its tasks if it has {@code compensate}. */
-  static void cancel(InstanceDraft instance, String reason) {
+  public static void cancel(InstanceDraft instance, String reason) {
     Event.Failure earlier = instance.error();
     boolean repeated = Causes.isCancelled(instance);
     if (!instance.has(EngineFeature.UNDO_AFTER_CANCELLATION)
@@ -92,12 +92,12 @@ final class Endings {
   }
 
   /** Cancels an instance without undoing its tasks. */
-  static void cancelAtOnce(InstanceDraft instance, String reason) {
+  public static void cancelAtOnce(InstanceDraft instance, String reason) {
     abort(instance, Status.CANCELLED, new Event.Failure(Causes.CANCELLED, reason));
   }
 
   /** Ends an instance at once, without compensation. Its error names the effects that remain. */
-  static void abort(InstanceDraft instance, Status status, Event.Failure cause) {
+  public static void abort(InstanceDraft instance, Status status, Event.Failure cause) {
     Event.Failure earlier =
         instance.has(EngineFeature.EARLIER_FAILURE_IN_ERROR) ? instance.error() : null;
     String message =
@@ -128,7 +128,7 @@ final class Endings {
   }
 
   /** Ends an instance that has not completed, after its undos and its {@code on_failure}. */
-  static void endAs(InstanceDraft instance, Status status) {
+  public static void endAs(InstanceDraft instance, Status status) {
     end(instance, new Ending(status, null, List.of()));
   }
 

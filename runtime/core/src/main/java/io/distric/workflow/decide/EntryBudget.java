@@ -17,16 +17,16 @@ import org.jspecify.annotations.Nullable;
  * the disk, and can go back only after the entry. All instances count, wherever they are, so that
  * all replicas stop at the same one. Used for one entry.
  */
-final class EntryBudget {
+public final class EntryBudget {
 
   /** The estimated memory of instances after which a {@link Work} waits for the next entry. */
-  static final long BYTES_MAX = 16 << 20;
+  public static final long BYTES_MAX = 16 << 20;
 
   /** A larger instance counts once, although the end of each of its nested ones changes it. */
   private static final long SMALL_BYTES_MAX = 4 << 10;
 
   /** The result of {@link #refusal}. */
-  static final Outcome TOO_MANY_DEAD_LETTERS =
+  public static final Outcome TOO_MANY_DEAD_LETTERS =
       new Outcome.Rejection(
           Outcome.Reason.OVERLOADED,
           "too many large dead letters are retried or moved at once; repeat this request");
@@ -38,7 +38,7 @@ final class EntryBudget {
   private long deadLetterBytes;
 
   /** Each kind of work has its own limit, so that none keeps another from continuing. */
-  enum Work {
+  public enum Work {
     TIMERS,
     NEW_BROADCASTS,
     STORED_BROADCASTS,
@@ -49,18 +49,18 @@ final class EntryBudget {
     ASSIGNMENTS
   }
 
-  EntryBudget(EngineState state) {
+  public EntryBudget(EngineState state) {
     this.state = state;
   }
 
-  void count(InstanceState instance) {
+  public void count(InstanceState instance) {
     if (instance.bytes <= SMALL_BYTES_MAX || large.add(instance.header.id())) {
       bytes += instance.bytes;
     }
   }
 
   /** Refuses a command that would bring too many dead letters into the heap at once. */
-  @Nullable Outcome refusal(Command command) {
+  public @Nullable Outcome refusal(Command command) {
     UUID id =
         switch (command) {
           case Command.RetryInstance retry -> retry.instance();
@@ -79,7 +79,7 @@ final class EntryBudget {
   }
 
   /** Returns whether some work can continue. Its limit begins with the first call. */
-  boolean allows(Work work) {
+  public boolean allows(Work work) {
     return !state.has(EngineFeature.INSTANCES_ON_DISK)
         || bytes < ends.computeIfAbsent(work, _ -> bytes + BYTES_MAX);
   }

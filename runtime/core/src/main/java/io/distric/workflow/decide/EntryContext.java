@@ -23,7 +23,7 @@ import java.util.function.LongSupplier;
  * @param pauses the current pauses
  * @param nextSequence returns the position of the next instance in the order of creation
  */
-record EntryContext(
+public record EntryContext(
     int partition,
     long index,
     long now,
@@ -37,14 +37,14 @@ record EntryContext(
     LongSupplier nextSequence,
     EffectRules.Choice rules) {
 
-  EntryContext {
+  public EntryContext {
     if (EngineFeature.DEEP_VALUES.isIn(level)) {
       language = new DeepValues(language);
     }
   }
 
   /** Returns the context for the current state. */
-  static EntryContext of(
+  public static EntryContext of(
       int partition,
       WorkflowLanguage language,
       EngineState state,
@@ -67,7 +67,7 @@ record EntryContext(
 
   /** Returns whether the commands of the entry have left the state as this context shows it. */
   @SuppressWarnings("ReferenceEquality") // a change replaces the limits
-  boolean shows(EngineState state) {
+  public boolean shows(EngineState state) {
     return level == state.level && limits == state.limits;
   }
 
@@ -89,12 +89,12 @@ record EntryContext(
   }
 
   /** Returns whether the engine level has a feature. */
-  boolean has(EngineFeature feature) {
+  public boolean has(EngineFeature feature) {
     return feature.isIn(level);
   }
 
   /** Returns whether a task type means the built-in task, and not a user's type with its name. */
-  boolean isBuiltIn(String type) {
+  public boolean isBuiltIn(String type) {
     return !TaskOwners.TYPES.contains(type) || TaskOwners.allowsBuiltIn(type, level, values);
   }
 }

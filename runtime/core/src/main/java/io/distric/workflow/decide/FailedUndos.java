@@ -13,7 +13,7 @@ import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /** Reports the undos in a record that have failed, and prepares their repetition. */
-final class FailedUndos {
+public final class FailedUndos {
 
   /** The step in which an undo has failed, and why. */
   private record First(String step, String why) {
@@ -26,7 +26,7 @@ final class FailedUndos {
   private FailedUndos() {}
 
   /** Makes the first failed undo the error of an instance. */
-  static void report(InstanceDraft instance, Event.Failure cause) {
+  public static void report(InstanceDraft instance, Event.Failure cause) {
     First first = first(instance.record());
     PlanNode node = instance.plan().named(first.step);
     String message = Failures.withEarlier(first.text(), cause);
@@ -36,7 +36,7 @@ final class FailedUndos {
   }
 
   /** Returns the first failed undo in the nested instances of a step, or null. */
-  static Event.@Nullable Failure inStep(EffectRecord record, String step) {
+  public static Event.@Nullable Failure inStep(EffectRecord record, String step) {
     return failedRuns(record).stream()
         .filter(run -> run.place().step().equals(step))
         .findFirst()
@@ -70,7 +70,7 @@ final class FailedUndos {
   }
 
   /** Returns a record whose unfinished compensations go on, at any depth. */
-  static EffectRecord repeated(EffectRecord record) {
+  public static EffectRecord repeated(EffectRecord record) {
     EffectRecord again =
         record
             .mapOwn(it -> it.hasFailedUndo() ? it.withUndo(it.requireUndo().repeated()) : it)
@@ -80,7 +80,7 @@ final class FailedUndos {
   }
 
   /** Returns a record in which all undos have failed that a compensation would start. */
-  static EffectRecord abandoned(EffectRecord record, String why) {
+  public static EffectRecord abandoned(EffectRecord record, String why) {
     return record
         .mapOwn(it -> it.awaitsUndo() ? it.withUndo(it.requireUndo().failed(why)) : it)
         .mapEnded(
@@ -96,7 +96,7 @@ final class FailedUndos {
    *
    * @param chosen gets the id and the place of each failed undo, such as {@code each[3].refund}
    */
-  static EffectRecord doneByHand(
+  public static EffectRecord doneByHand(
       EffectRecord record, String prefix, BiPredicate<String, String> chosen) {
     if (!record.hasFailedUndo()) {
       return record;

@@ -5,13 +5,13 @@ import io.distric.dsl.value.ValueTooLargeException;
 import org.jspecify.annotations.Nullable;
 
 /** Builds the failures and messages that several parts of the engine need. */
-final class Failures {
+public final class Failures {
 
-  static final Event.Failure INTERNAL =
+  public static final Event.Failure INTERNAL =
       new Event.Failure("internal", "the engine could not go on with this instance");
 
   /** Separates two failures in the message of an instance. Stored instances contain this text. */
-  static final String EARLIER = "; it had failed by: ";
+  public static final String EARLIER = "; it had failed by: ";
 
   private static final String VALUE_TOO_LARGE = "value_too_large";
   private static final String NO_ROOM = "no_room";
@@ -19,7 +19,7 @@ final class Failures {
   private Failures() {}
 
   /** Returns the failure for an exceeded limit, or null if the exception is a bug. */
-  static Event.@Nullable Failure ofLimit(Throwable fault) {
+  public static Event.@Nullable Failure ofLimit(Throwable fault) {
     String message = String.valueOf(fault.getMessage());
     if (fault instanceof ValueTooLargeException) {
       return new Event.Failure(VALUE_TOO_LARGE, message);
@@ -31,7 +31,7 @@ final class Failures {
    * Returns the failure of a step. For a bug, it names only the class of the exception: its message
    * can differ between releases, but the state must be equal on all replicas.
    */
-  static Event.Failure ofFault(
+  public static Event.Failure ofFault(
       String place, boolean completed, Throwable fault, Event.@Nullable Failure currentFailure) {
     String before = currentFailure == null ? "" : "; before it: " + currentFailure.message();
     Event.Failure limit = ofLimit(fault);
@@ -50,12 +50,12 @@ final class Failures {
   }
 
   /** Appends the original failure of the instance to the message of a later one. */
-  static String withEarlier(String message, Event.Failure earlier) {
+  public static String withEarlier(String message, Event.Failure earlier) {
     return message + EARLIER + earlier.message();
   }
 
   /** Cuts a text after a number of characters, and marks the cut. */
-  static String shortened(String text, int max) {
+  public static String shortened(String text, int max) {
     return text.codePointCount(0, text.length()) <= max
         ? text
         : text.substring(0, text.offsetByCodePoints(0, max)) + "…";

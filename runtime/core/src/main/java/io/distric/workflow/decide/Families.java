@@ -11,12 +11,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the family of an instance: itself and its open and held nested instances. */
-final class Families {
+public final class Families {
 
   /** Maximum number of nested instances in a move, which takes one log entry. */
-  static final int NESTED_MAX = 10_000;
+  public static final int NESTED_MAX = 10_000;
 
-  static final String TOO_MANY =
+  public static final String TOO_MANY =
       "it has more than "
           + NESTED_MAX
           + " elements, rounds and child workflows that run or may have to be undone";
@@ -24,7 +24,7 @@ final class Families {
   private Families() {}
 
   /** Returns an instance and its nested ones, each after its outer one. */
-  static List<InstanceState> of(InstanceState outermost, InstanceTable instances) {
+  public static List<InstanceState> of(InstanceState outermost, InstanceTable instances) {
     List<InstanceState> all = new ArrayList<>(List.of(outermost));
     for (int i = 0; i < all.size() && all.size() <= NESTED_MAX + 1; i++) {
       for (TaskState task : all.get(i).tasks) {
@@ -35,7 +35,7 @@ final class Families {
   }
 
   /** Returns the instances that a step runs or holds. */
-  static List<InstanceState> nested(@Nullable TaskState task, InstanceTable instances) {
+  public static List<InstanceState> nested(@Nullable TaskState task, InstanceTable instances) {
     NestedRuns runs = NestedRuns.of(task);
     if (runs == null) {
       return List.of();
@@ -47,7 +47,7 @@ final class Families {
   }
 
   /** Returns whether a family is too large for a move. */
-  static boolean isTooLarge(InstanceState outermost, InstanceTable instances) {
+  public static boolean isTooLarge(InstanceState outermost, InstanceTable instances) {
     return of(outermost, instances).size() > NESTED_MAX + 1;
   }
 }

@@ -15,7 +15,7 @@ import java.util.UUID;
  * Handles the step {@code finish}. It stops the instances of its workflow as {@link Blocks#stop}
  * does. The details of their error mark this reason, see {@link Finishing}.
  */
-final class Finishes {
+public final class Finishes {
 
   private Finishes() {}
 
@@ -26,7 +26,7 @@ final class Finishes {
   }
 
   /** Stops the instance of the step and those around it together, so that none of them goes on. */
-  static void stopWorkflow(InstanceDraft instance, FollowUp.Finish finish) {
+  public static void stopWorkflow(InstanceDraft instance, FollowUp.Finish finish) {
     Decision decision = instance.decision();
     decision.processes(finish.ordinal());
     List<InstanceDraft> lineage = new ArrayList<>(List.of(instance));
@@ -60,7 +60,7 @@ final class Finishes {
   }
 
   /** Stops a nested instance of a finished workflow. One that is ending goes on with that. */
-  static void stop(InstanceDraft instance, String reason) {
+  public static void stop(InstanceDraft instance, String reason) {
     SignalWork.stops(instance, -1, false);
     if (instance.error() == null) {
       Endings.fail(instance, new Event.Failure(Causes.INTERRUPTED, reason, Finishing.NESTED));

@@ -26,14 +26,14 @@ import org.jspecify.annotations.Nullable;
  * {@link Compensation} undoes completed tasks, and then the steps of {@code on_failure} run. If one
  * of these fails, only the steps that depend on it are skipped.
  */
-final class Flow {
+public final class Flow {
 
   private static final String STEP_FAILED = "step_failed";
 
   private Flow() {}
 
   /** Starts the first steps of a new instance. */
-  static void start(InstanceDraft instance) {
+  public static void start(InstanceDraft instance) {
     instance.publish(Status.RUNNING);
     if (!failsByInput(instance)) {
       begin(instance, Part.MAIN);
@@ -50,8 +50,8 @@ final class Flow {
     return cause != null;
   }
 
-  /** Continues an instance that an operator retries, see {@link Retries}. */
-  static void retry(InstanceDraft instance) {
+  /** Continues an instance that an operator retries, see {@code Retries}. */
+  public static void retry(InstanceDraft instance) {
     if (instance.phase() == Phase.COMPENSATION) {
       instance.publish(Status.COMPENSATING, null, instance.error());
       instance.rules().undoNext(instance);
@@ -64,14 +64,14 @@ final class Flow {
   }
 
   /** Starts all steps whose predecessors have ended. */
-  static void startRunnable(InstanceDraft instance) {
+  public static void startRunnable(InstanceDraft instance) {
     if (instance.phase() == Phase.MAIN) {
       startRunnable(instance, Part.MAIN);
     }
   }
 
   /** Does the same for the part that is running. */
-  static void startRunnable(InstanceDraft instance, Part part) {
+  public static void startRunnable(InstanceDraft instance, Part part) {
     ArrayDeque<Integer> ended = new ArrayDeque<>(1);
     for (PlanNode node : instance.plan().nodes) {
       if (node.part() == part
@@ -85,7 +85,7 @@ final class Flow {
   }
 
   /** Continues after a task that has completed. */
-  static void completed(InstanceDraft instance, int ordinal, byte[] result) {
+  public static void completed(InstanceDraft instance, int ordinal, byte[] result) {
     Steps.complete(instance, ordinal, result);
     continueAfter(instance, ordinal);
   }
@@ -98,7 +98,7 @@ final class Flow {
   }
 
   /** Continues after a step that cannot start, or that fails without a worker. */
-  static void failedBeforeAttempt(InstanceDraft instance, int ordinal, Event.Failure cause) {
+  public static void failedBeforeAttempt(InstanceDraft instance, int ordinal, Event.Failure cause) {
     NestedSteps.abortOpen(instance, ordinal);
     instance.step(ordinal).failBeforeAttempt(cause);
     continueAfterFailure(instance, ordinal, cause);
@@ -136,7 +136,7 @@ final class Flow {
   }
 
   /** Starts the steps of {@code on_failure}, after compensation. */
-  static void beginOnFailure(InstanceDraft instance) {
+  public static void beginOnFailure(InstanceDraft instance) {
     instance.take(Transition.HANDLE_FAILURE);
     if (!instance.rules().prepareOnFailure(instance)) {
       finishAfterFailure(instance);

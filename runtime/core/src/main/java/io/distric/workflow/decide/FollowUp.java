@@ -12,10 +12,10 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A change of one instance that follows from a change of another one. {@link FollowUps} processes
+ * A change of one instance that follows from a change of another one. {@code FollowUps} processes
  * it within the same log entry.
  */
-sealed interface FollowUp {
+public sealed interface FollowUp {
 
   /**
    * Number of follow-ups that an entry processes before loops and instances with a business key
@@ -39,7 +39,7 @@ sealed interface FollowUp {
    */
   record Start(UUID instance, int ordinal, int number, UUID nested) implements FollowUp {
 
-    boolean isOfSameStep(FollowUp other) {
+    public boolean isOfSameStep(FollowUp other) {
       return other instanceof Start start
           && start.ordinal == ordinal
           && start.instance.equals(instance);
@@ -84,7 +84,7 @@ sealed interface FollowUp {
   }
 
   /**
-   * Opens a nested instance that has ended, see {@link Undos#reopen}.
+   * Opens a nested instance that has ended, see {@code Undos.reopen}.
    *
    * @param compensates whether it undoes all its effects
    */
@@ -97,19 +97,19 @@ sealed interface FollowUp {
   /** Ends a nested instance without undoing its tasks, or removes it if it is held. */
   record Abort(UUID instance, String reason) implements FollowUp {}
 
-  /** Ends an instance inside the block of a wait early, see {@link Blocks#stop}. */
+  /** Ends an instance inside the block of a wait early, see {@code Blocks.stop}. */
   record Stop(UUID instance, String reason) implements FollowUp {}
 
-  /** Ends a workflow with an output, see {@link Finishes#stopWorkflow}. */
+  /** Ends a workflow with an output, see {@code Finishes.stopWorkflow}. */
   record Finish(UUID instance, int ordinal, byte[] output) implements FollowUp {}
 
-  /** Ends an instance inside a finished workflow, see {@link Finishes#stop}. */
+  /** Ends an instance inside a finished workflow, see {@code Finishes.stop}. */
   record StopFinished(UUID instance, String reason) implements FollowUp {}
 
   /** Starts the workflow of a step with {@code detached}. */
   record Detach(UUID instance, int ordinal) implements FollowUp {}
 
-  /** Continues the block of a wait, see {@link Blocks#advance}. */
+  /** Continues the block of a wait, see {@code Blocks.advance}. */
   record AdvanceBlock(UUID instance, int ordinal) implements FollowUp {}
 
   /** A follow-up that only one kind of {@link EffectRules} has, and that processes itself. */
@@ -124,7 +124,7 @@ sealed interface FollowUp {
   }
 
   /**
-   * Brings the mark of an instance in line with the pauses, see {@link PauseMarks}.
+   * Brings the mark of an instance in line with the pauses, see {@code PauseMarks}.
    *
    * @param changed whether the review follows a change of the instance
    */
@@ -154,7 +154,7 @@ sealed interface FollowUp {
   /** Completes a step that waits for a signal, if the signal has already arrived. */
   record TakeSignal(UUID instance, int ordinal) implements FollowUp {}
 
-  /** Tells the instances around a wait that it has begun, see {@link SignalWork}. */
+  /** Tells the instances around a wait that it has begun, see {@code SignalWork}. */
   record WaitBegan(UUID instance, int ordinal) implements FollowUp {}
 
   /** Gives a new instance the first signal that was kept for its business key. */

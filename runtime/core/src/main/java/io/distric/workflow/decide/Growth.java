@@ -24,13 +24,13 @@ import org.jspecify.annotations.Nullable;
  * limit too. The commands, timers and nested starts after it wait for a later entry. An instance
  * fails only if a single command or timer computes too much.
  */
-final class Growth {
+public final class Growth {
 
   /** For decisions that change no state. */
   static final Growth UNLIMITED = new Growth();
 
   /** The outcome of a command that the entry does not accept any more. Its sender repeats it. */
-  static final Outcome BUSY =
+  public static final Outcome BUSY =
       new Outcome.Rejection(
           Outcome.Reason.OVERLOADED, "other workflows are computing large values; try again");
 
@@ -71,14 +71,14 @@ final class Growth {
   }
 
   /** Returns the limits of an entry whose unprocessed follow-ups are in a queue. */
-  static Growth of(EngineState state, EntryBudget budget, Collection<FollowUp> pending) {
+  public static Growth of(EngineState state, EntryBudget budget, Collection<FollowUp> pending) {
     return state.has(EngineFeature.MEMORY_BUDGET)
         ? new Growth(new Entry(state, budget, pending))
         : UNLIMITED;
   }
 
   /** Returns whether a detached workflow can start. It leaves a part of the room to messages. */
-  Turn turnToDetach() {
+  public Turn turnToDetach() {
     if (entry == null) {
       return Turn.NOW;
     }
@@ -100,13 +100,13 @@ final class Growth {
   }
 
   /** Returns the size of a record of effects above which its loops start nothing more. */
-  long recordBytesMax(InstanceDraft instance) {
+  public long recordBytesMax(InstanceDraft instance) {
     long half = room.bytesFor(instance.header().receivedAt) / 2;
     return Math.min(RECORD_BYTES_MAX, Math.max(half, room.valueBytesMax()));
   }
 
   /** Returns false for a command that can compute values, if the entry has enough of them. */
-  boolean admits(Command command) {
+  public boolean admits(Command command) {
     return keptBytes <= bytesMax(room.bytes()) / 4
         || !(command instanceof Command.AcceptMessage
             || command instanceof Command.EndAttempt
@@ -116,23 +116,23 @@ final class Growth {
             || command instanceof Command.MoveInstance);
   }
 
-  boolean firesTimers() {
+  public boolean firesTimers() {
     return keptBytes <= bytesMax(room.bytes()) / 2;
   }
 
   /** Begins a command or timer. The values of earlier commands do not count for it. */
-  void nextCause() {
+  public void nextCause() {
     keptBefore = keptBytes;
     stoppedBytes = 0;
   }
 
   /** Returns whether the entry can give another task to a worker. */
-  boolean assignsTasks() {
+  public boolean assignsTasks() {
     return entry == null || entry.budget.allows(EntryBudget.Work.ASSIGNMENTS);
   }
 
   /** Returns whether a step can plan nested starts. Each one must then pass {@link #starts}. */
-  Turn turnToPlan(InstanceDraft outer) {
+  public Turn turnToPlan(InstanceDraft outer) {
     if (entry == null) {
       return Turn.NOW;
     }
@@ -143,7 +143,7 @@ final class Growth {
   }
 
   /** Returns whether a planned instance can start now. */
-  boolean starts(InstanceState outer, UUID nested) {
+  public boolean starts(InstanceState outer, UUID nested) {
     return entry == null
         || (hasRoom(entry.state, outer.header, nested.equals(firstOpen(Arrays.asList(outer.tasks))))
             && firesTimers()
@@ -185,7 +185,7 @@ final class Growth {
    *
    * @throws NoRoomException if the instance or the command would exceed its limit
    */
-  void keep(InstanceDraft instance, long bytes) {
+  public void keep(InstanceDraft instance, long bytes) {
     if (entry == null) {
       return;
     }
@@ -199,7 +199,7 @@ final class Growth {
   }
 
   /** Fails if an instance is so large that no waiting would give it room. */
-  void requireRoom(InstanceDraft instance, long moreBytes) {
+  public void requireRoom(InstanceDraft instance, long moreBytes) {
     InstanceState stored = instance.before();
     if (entry == null || stored == null) {
       return;
@@ -224,7 +224,7 @@ final class Growth {
    * Counts a nested instance that stops, and returns whether there is room for its state. One
    * failure can stop all instances in the room, and each outer one keeps the states again.
    */
-  boolean keepsStopped(InstanceDraft instance) {
+  public boolean keepsStopped(InstanceDraft instance) {
     if (entry == null) {
       return true;
     }
@@ -234,7 +234,7 @@ final class Growth {
   }
 
   /** Counts the values of a decision that is applied. */
-  void count(Decision decision) {
+  public void count(Decision decision) {
     if (entry != null) {
       keptBytes += decision.keptBytes;
       stoppedBytes += decision.stoppedBytes;

@@ -34,11 +34,11 @@ import java.util.stream.Stream;
  * <p>Each transport, rule and bulk operation ends in a command whose processor asks this class. The
  * server checks the roles of its routes before.
  */
-final class Guards {
+public final class Guards {
 
   private final EntryContext context;
 
-  Guards(EntryContext context) {
+  public Guards(EntryContext context) {
     this.context = context;
   }
 
@@ -46,7 +46,7 @@ final class Guards {
    * Decides about a start. Rules and planned times of schedules may start each workflow. A retry
    * repeats a start that was allowed, with the same input, but its version must keep the guards.
    */
-  Verdict start(InstanceHeader header, Command.AcceptMessage message, Command.Run run) {
+  public Verdict start(InstanceHeader header, Command.AcceptMessage message, Command.Run run) {
     Verdict allowed = new Verdict(null, ApprovalHistory.NONE);
     String retriedBy = run.fields().text(Field.RETRIED_BY);
     if (!context.has(EngineFeature.GUARDS)) {
@@ -101,12 +101,12 @@ final class Guards {
    * Returns whether a message may change the input of an instance that waits for its start. A
    * signal that the instance already holds could approve an input that its sender has not seen.
    */
-  boolean mayChangeInput(InstanceState pending) {
+  public boolean mayChangeInput(InstanceState pending) {
     return pending.signals.isEmpty() || protections(pending.header).ahead(pending).isEmpty();
   }
 
   /** Returns the fields of a new instance without those that only its start needs. */
-  static TaggedFields instanceFields(TaggedFields fields) {
+  public static TaggedFields instanceFields(TaggedFields fields) {
     boolean unidentified =
         SenderRoles.of(fields).contains(SenderRoles.UNIDENTIFIED)
             && fields.text(Field.RETRIED_BY) == null;
@@ -118,7 +118,7 @@ final class Guards {
   }
 
   /** Adds the guards to the record of an instance whose retry is a new start. */
-  void noteEnd(InstanceDraft instance) {
+  public void noteEnd(InstanceDraft instance) {
     InstanceRecord ended = instance.finished();
     if (ended == null
         || instance.header().nesting != null
@@ -134,7 +134,7 @@ final class Guards {
   }
 
   /** Decides about a move. Guards that the instance has passed matter again for a later retry. */
-  Verdict move(InstanceState instance, InstanceHeader moved, Requester sender) {
+  public Verdict move(InstanceState instance, InstanceHeader moved, Requester sender) {
     ApprovalHistory approvals = instance.attempts.approvals();
     if (!context.has(EngineFeature.GUARDS)) {
       return new Verdict(null, approvals);
@@ -174,7 +174,7 @@ final class Guards {
    *
    * @param anew the steps that run again although they may have finished
    */
-  Verdict retry(InstanceState failed, BitSet anew, Requester sender) {
+  public Verdict retry(InstanceState failed, BitSet anew, Requester sender) {
     ApprovalHistory approvals = failed.attempts.approvals();
     if (anew.isEmpty() || !context.has(EngineFeature.GUARDS)) {
       return new Verdict(null, approvals);
@@ -209,7 +209,7 @@ final class Guards {
   }
 
   /** Decides about a cancellation. After an optional step, the outer instance would go on. */
-  Verdict cancel(Lineage lineage, Requester sender) {
+  public Verdict cancel(Lineage lineage, Requester sender) {
     InstanceState outermost = lineage.outermost();
     List<Loss> lost =
         context.has(EngineFeature.GUARDS) ? inOptionalStep(lineage.instances()) : List.of();
@@ -222,7 +222,7 @@ final class Guards {
   }
 
   /** Returns whether a new instance with the same key may cancel one. It answers no approval. */
-  boolean mayReplace(Lineage lineage) {
+  public boolean mayReplace(Lineage lineage) {
     return cancel(lineage, Requester.UNKNOWN).refusal() == null;
   }
 
@@ -257,7 +257,7 @@ final class Guards {
   }
 
   /** Lets a sender weaken or skip guards if this sender could answer all their waits. */
-  static Verdict avoid(
+  public static Verdict avoid(
       InstanceHeader outermost,
       ApprovalHistory approvals,
       List<Loss> lost,
@@ -294,7 +294,7 @@ final class Guards {
     return new Verdict(null, after, new Verdict.Weakening(sender.name(), all), null);
   }
 
-  Protections protections(InstanceHeader header) {
+  public Protections protections(InstanceHeader header) {
     return new Protections(new GuardedSteps(header, List.of(), context));
   }
 

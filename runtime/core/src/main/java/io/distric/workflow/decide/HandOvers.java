@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * Passes records between nested instances and outer ones. Beyond a limit, a record that nothing is
  * going to undo is reduced to counts, so that such a loop does not grow.
  */
-final class HandOvers {
+public final class HandOvers {
 
   /** Number of nested instances, at all depths, up to which a record has all details. */
   static final int RUNS_MAX = 1000;
@@ -45,7 +45,7 @@ final class HandOvers {
    *
    * @param stopped the state that its step keeps, or null
    */
-  static EndedRun of(InstanceDraft ended, @Nullable StoppedRun stopped) {
+  public static EndedRun of(InstanceDraft ended, @Nullable StoppedRun stopped) {
     EffectRecord record = ended.record();
     EffectCounts counts = record.counts();
     boolean mayReopen =
@@ -65,7 +65,7 @@ final class HandOvers {
   /**
    * Returns the state of the steps of an instance, in the form in which an outer instance keeps it.
    */
-  static StoppedRun stopped(
+  public static StoppedRun stopped(
       InstanceDraft instance, Event.Failure cause, Event.@Nullable Failure undoFailure, int flags) {
     List<StoppedRun.Step> steps = new ArrayList<>();
     for (PlanNode node : instance.plan().nodes) {
@@ -79,7 +79,7 @@ final class HandOvers {
   }
 
   /** Adds what the nested instance with an id has left to the record of the outer one. */
-  static void add(InstanceDraft outer, EndedRun ended, UUID id) {
+  public static void add(InstanceDraft outer, EndedRun ended, UUID id) {
     EffectRecord record = outer.record();
     EffectRecord inner = ended.record();
     EffectCounts counts = inner.counts();
@@ -225,7 +225,7 @@ final class HandOvers {
    * Returns the record with which a nested instance continues. The outer record keeps its copy
    * until the instance ends.
    */
-  static EffectRecord forRetry(EffectRecord outer, RunPlace place) {
+  public static EffectRecord forRetry(EffectRecord outer, RunPlace place) {
     EndedRun earlier = outer.ended().get(place);
     return earlier == null
         ? outer.newInside(place)
@@ -233,7 +233,7 @@ final class HandOvers {
   }
 
   /** Returns the record with which a nested instance starts from its beginning. */
-  static EffectRecord forNewRun(EffectRecord outer, RunPlace place) {
+  public static EffectRecord forNewRun(EffectRecord outer, RunPlace place) {
     return outer.ended().get(place) == null
         ? outer.newInside(place)
         : ofEarlierRun(forRetry(outer, place));

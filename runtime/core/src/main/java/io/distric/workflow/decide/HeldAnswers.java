@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * Drops the unused answers to the approvals that a retry repeats, because their senders have not
  * seen the new values. See {@link EngineFeature#APPROVED_VALUES}.
  */
-final class HeldAnswers {
+public final class HeldAnswers {
 
   private HeldAnswers() {}
 
@@ -35,7 +35,7 @@ final class HeldAnswers {
    *
    * @param anew the steps that run again although they may have finished
    */
-  static InstanceState dropped(Decision decision, InstanceState failed, BitSet anew) {
+  public static InstanceState dropped(Decision decision, InstanceState failed, BitSet anew) {
     if (failed.signals.isEmpty() || !decision.has(EngineFeature.APPROVED_VALUES)) {
       return failed;
     }
@@ -53,7 +53,7 @@ final class HeldAnswers {
   }
 
   /** Adds an event for each answer that a retry has dropped. */
-  static void report(Decision decision, InstanceState failed, InstanceState retried) {
+  public static void report(Decision decision, InstanceState failed, InstanceState retried) {
     if (!decision.has(EngineFeature.UNUSED_SIGNALS)) {
       return;
     }

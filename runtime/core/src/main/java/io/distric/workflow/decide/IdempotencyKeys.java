@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The first key of a task names only its place, so that it is the same after a restore. Later
  * ones end with the number of superseded effects, with a hash of the parameters, or with both.
  */
-final class IdempotencyKeys {
+public final class IdempotencyKeys {
 
   /** Headers of HTTP tasks are not compared, because a new access token is no new effect. */
   private static final String HEADERS = "headers";
@@ -49,7 +49,7 @@ final class IdempotencyKeys {
   private IdempotencyKeys() {}
 
   /** Returns the key that a task sets itself, or null. */
-  static @Nullable String own(InstanceDraft instance, PlanNode node) {
+  public static @Nullable String own(InstanceDraft instance, PlanNode node) {
     return node.task().idempotencyKey() == null
         ? null
         : own(node, UndoValues.scope(instance, node));
@@ -61,7 +61,7 @@ final class IdempotencyKeys {
   }
 
   /** Returns the hash of the parts of an input that decide about its effect. */
-  static long body(InstanceDraft instance, PlanNode node, byte[] input) {
+  public static long body(InstanceDraft instance, PlanNode node, byte[] input) {
     WorkflowLanguage language = instance.language();
     byte[] json =
         UrlTemplate.isHttp(node.task().type())
@@ -110,12 +110,12 @@ final class IdempotencyKeys {
    * Returns whether the steps that start now are in an {@code on_failure} that may have run before
    * an upgrade.
    */
-  static boolean mayRepeatOnFailure(InstanceDraft instance) {
+  public static boolean mayRepeatOnFailure(InstanceDraft instance) {
     return instance.header().fields.text(TaggedFields.Field.FAILED_BEFORE) != null
         && isInOnFailure(instance);
   }
 
-  static boolean isInOnFailure(InstanceDraft instance) {
+  public static boolean isInOnFailure(InstanceDraft instance) {
     return instance.lineage().instances().stream().anyMatch(each -> each.phase == Phase.ON_FAILURE);
   }
 
@@ -162,7 +162,7 @@ final class IdempotencyKeys {
   }
 
   /** Returns the parts of the input of a task that decide about its effect. */
-  static Value effect(InstanceDraft instance, PlanNode.RunTask task, Scope scope) {
+  public static Value effect(InstanceDraft instance, PlanNode.RunTask task, Scope scope) {
     Value input = instance.language().parse(task.input().bind(scope));
     return UrlTemplate.isHttp(task.type()) ? withoutHeaders(input) : input;
   }
@@ -177,13 +177,13 @@ final class IdempotencyKeys {
     return new Value.Fields(request);
   }
 
-  static String hash(InstanceDraft instance, Value value) {
+  public static String hash(InstanceDraft instance, Value value) {
     byte[] json = instance.language().print(value);
     return Long.toHexString(new JsonHash().of(json, 0, json.length));
   }
 
   /** Returns the variables as they were before a retry ran steps again. */
-  static Scope firstRun(InstanceDraft instance) {
+  public static Scope firstRun(InstanceDraft instance) {
     return InstanceScope.first(instance, IdempotencyKeys::hasChanged);
   }
 
@@ -210,7 +210,7 @@ final class IdempotencyKeys {
    *
    * @param anew the steps that run again, also if they have finished
    */
-  static SortedMap<String, byte[]> firstResults(InstanceDraft failed, BitSet anew) {
+  public static SortedMap<String, byte[]> firstResults(InstanceDraft failed, BitSet anew) {
     SortedMap<String, byte[]> first = new TreeMap<>(failed.header().history.first());
     for (String id : failed.plan().stepIds()) {
       PlanNode node = failed.plan().named(id);
@@ -227,7 +227,7 @@ final class IdempotencyKeys {
   }
 
   /** Returns whether another task can get the id of a task that has started. */
-  static boolean reusesIds(InstanceState instance, WorkflowPlan plan) {
+  public static boolean reusesIds(InstanceState instance, WorkflowPlan plan) {
     for (PlanNode old : instance.header.plan.nodes) {
       TaskState task = instance.tasks[old.ordinal()];
       if (task != null && task.attempt() > 0) {

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Compares the input of an instance with the declarations of its workflow. */
-final class InputChecks {
+public final class InputChecks {
 
   /** Maximum number of violations in a receipt, which the dedup window stores. */
   private static final int LISTED_MAX = 20;
@@ -34,7 +34,7 @@ final class InputChecks {
   private InputChecks() {}
 
   /** Adds the violations of an input to the fields of a new instance. */
-  static TaggedFields withViolations(
+  public static TaggedFields withViolations(
       TaggedFields fields, EntryContext context, WorkflowPlan plan, byte[] input) {
     return plan.inputs.isEmpty()
         ? fields
@@ -49,7 +49,7 @@ final class InputChecks {
    * Returns the violations for the receipt of a message. A start without a rule has only those of
    * its labels here, because its input is the message, whose violations the receipt lists anyway.
    */
-  static List<InputViolation> listed(List<InstanceHeader> started) {
+  public static List<InputViolation> listed(List<InstanceHeader> started) {
     for (InstanceHeader instance : started) {
       if (isFlagged(instance)) {
         return started.stream()
@@ -89,7 +89,7 @@ final class InputChecks {
   }
 
   /** Returns why an instance must not run its steps, or null if it can. */
-  static Event.@Nullable Failure refusal(EntryContext context, InstanceHeader instance) {
+  public static Event.@Nullable Failure refusal(EntryContext context, InstanceHeader instance) {
     if (!context.has(EngineFeature.STRICT_INPUT)
         || !instance.plan.defaults.isSet(Options.STRICT_INPUT)
         || !isFlagged(instance)) {
@@ -113,7 +113,7 @@ final class InputChecks {
   }
 
   /** Returns the names of the fields in which two objects differ. */
-  static SortedSet<String> differences(Value before, Value after) {
+  public static SortedSet<String> differences(Value before, Value after) {
     Map<String, Value> old = fields(before);
     Map<String, Value> now = fields(after);
     SortedSet<String> names = new TreeSet<>(old.keySet());

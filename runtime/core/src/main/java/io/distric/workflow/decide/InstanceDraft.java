@@ -35,11 +35,11 @@ import org.jspecify.annotations.Nullable;
  * single steps are in {@link StepDraft}. The draft only records changes: its callers decide on
  * them.
  */
-final class InstanceDraft {
+public final class InstanceDraft {
 
   /** An empty JSON object. */
   @SuppressWarnings("MutablePublicArray") // never changed, like all JSON of an instance
-  static final byte[] NOTHING = {'{', '}'};
+  public static final byte[] NOTHING = {'{', '}'};
 
   private final Decision decision;
   private final EntryContext context;
@@ -87,55 +87,55 @@ final class InstanceDraft {
     this.effects = state.effects;
   }
 
-  InstanceState toState() {
+  public InstanceState toState() {
     return new InstanceState(
         header, phase, compensating, error, failedTask, ended, tasks, signals, attempts, effects);
   }
 
   // ---- the surroundings
 
-  Decision decision() {
+  public Decision decision() {
     return decision;
   }
 
-  EntryContext context() {
+  public EntryContext context() {
     return context;
   }
 
-  boolean has(EngineFeature feature) {
+  public boolean has(EngineFeature feature) {
     return context.has(feature);
   }
 
-  long now() {
+  public long now() {
     return context.now();
   }
 
-  WorkflowLanguage language() {
+  public WorkflowLanguage language() {
     return context.language();
   }
 
-  EffectRules rules() {
+  public EffectRules rules() {
     return context.rules().of(effects);
   }
 
   /** Returns the stored state of the instance, or null if the instance is new. */
-  @Nullable InstanceState before() {
+  public @Nullable InstanceState before() {
     return before;
   }
 
   /** Returns this instance and the stored ones that contain it. */
-  Lineage lineage() {
+  public Lineage lineage() {
     return Lineage.of(toState(), decision.instances::get);
   }
 
   /** Returns whether a pause keeps the instance from beginning its next steps. */
-  boolean isPaused() {
+  public boolean isPaused() {
     return context.pauses().isInUse()
         && context.pauses().stopping(header, decision.instances) != null;
   }
 
   /** Returns the variables of its expressions. */
-  InstanceScope scope() {
+  public InstanceScope scope() {
     if (scope == null) {
       scope = new InstanceScope(this, null);
     }
@@ -144,117 +144,117 @@ final class InstanceDraft {
 
   // ---- the content; InstanceState explains it
 
-  UUID id() {
+  public UUID id() {
     return header.id();
   }
 
-  InstanceHeader header() {
+  public InstanceHeader header() {
     return header;
   }
 
-  WorkflowPlan plan() {
+  public WorkflowPlan plan() {
     return header.plan;
   }
 
-  PlanNode node(int ordinal) {
+  public PlanNode node(int ordinal) {
     return header.plan.node(ordinal);
   }
 
-  Phase phase() {
+  public Phase phase() {
     return phase;
   }
 
-  boolean isCompensating() {
+  public boolean isCompensating() {
     return compensating;
   }
 
-  Event.@Nullable Failure error() {
+  public Event.@Nullable Failure error() {
     return error;
   }
 
-  int failedTask() {
+  public int failedTask() {
     return failedTask;
   }
 
-  List<Signal> signals() {
+  public List<Signal> signals() {
     return signals;
   }
 
-  AttemptHistory attempts() {
+  public AttemptHistory attempts() {
     return attempts;
   }
 
-  @Nullable EffectRecord effects() {
+  public @Nullable EffectRecord effects() {
     return effects;
   }
 
   /** Returns the record of an instance that has one. */
-  EffectRecord record() {
+  public EffectRecord record() {
     return Objects.requireNonNull(effects, "the instance has no record of its effects");
   }
 
   /** Returns whether the instance ends at once, before its tasks or their undo tasks have ended. */
-  boolean isAborted() {
+  public boolean isAborted() {
     return aborted;
   }
 
   /** Returns what the history gets of the instance, or null if it has not ended. */
-  @Nullable InstanceRecord finished() {
+  public @Nullable InstanceRecord finished() {
     return finished;
   }
 
   /** Returns whether the instance must be removed from the state. */
-  boolean isGone() {
+  public boolean isGone() {
     return gone;
   }
 
   // ---- the steps
 
   /** Returns a step, in order to change it. */
-  StepDraft step(int ordinal) {
+  public StepDraft step(int ordinal) {
     return new StepDraft(this, ordinal);
   }
 
-  StepDraft step(PlanNode node) {
+  public StepDraft step(PlanNode node) {
     return step(node.ordinal());
   }
 
   /** Returns the states of all steps, in the order of the plan. */
-  List<@Nullable TaskState> tasks() {
+  public List<@Nullable TaskState> tasks() {
     return Collections.unmodifiableList(Arrays.asList(tasks));
   }
 
   /** Returns the state of a step, or null if it has none yet. */
-  @Nullable TaskState find(int ordinal) {
+  public @Nullable TaskState find(int ordinal) {
     return tasks[ordinal];
   }
 
   /** Returns the state of a step that has one. */
-  TaskState task(int ordinal) {
+  public TaskState task(int ordinal) {
     return Objects.requireNonNull(tasks[ordinal], "the step has no state yet");
   }
 
   /** Returns the progress of a step that has nested instances. */
-  NestedRuns runs(int ordinal) {
+  public NestedRuns runs(int ordinal) {
     return Objects.requireNonNull(task(ordinal).runs(), "the step has no nested instances");
   }
 
-  boolean isIn(int ordinal, TaskState.Stage stage) {
+  public boolean isIn(int ordinal, TaskState.Stage stage) {
     TaskState task = tasks[ordinal];
     return task != null && task.stage() == stage;
   }
 
   /** Returns whether a step has started or was skipped. */
-  boolean begun(int ordinal) {
+  public boolean begun(int ordinal) {
     return tasks[ordinal] != null && !isIn(ordinal, TaskState.Stage.RESET);
   }
 
-  boolean ended(int ordinal) {
+  public boolean ended(int ordinal) {
     TaskState task = tasks[ordinal];
     return task != null && task.stage().ended();
   }
 
-  int endedSteps() {
+  public int endedSteps() {
     return ended;
   }
 
@@ -276,13 +276,13 @@ final class InstanceDraft {
   // ---- the transitions
 
   /** Changes the phase. Only tests check the old one: an exception would change old decisions. */
-  void take(Transition transition) {
+  public void take(Transition transition) {
     assert recovering || transition.leaves(phase) : transition + " in the phase " + phase;
     phase = transition.target();
   }
 
   /** Begins to handle an exception, which can fail the instance in any phase. */
-  void recover() {
+  public void recover() {
     recovering = true;
   }
 
@@ -291,24 +291,24 @@ final class InstanceDraft {
    *
    * @param ordinal the step that has failed, or -1
    */
-  void fail(Event.Failure cause, int ordinal) {
+  public void fail(Event.Failure cause, int ordinal) {
     error = cause;
     failedTask = ordinal;
   }
 
   /** Replaces the failure by one that says more. The failed step stays. */
-  void restateFailure(Event.Failure cause) {
+  public void restateFailure(Event.Failure cause) {
     error = cause;
   }
 
   /** Lets the instance go on as if it had not failed. */
-  void forgetFailure() {
+  public void forgetFailure() {
     error = null;
     compensating = false;
   }
 
   /** Gives the instance the status {@code compensating}. It ends as {@code compensated} then. */
-  void beginCompensating(Event.@Nullable Failure cause) {
+  public void beginCompensating(Event.@Nullable Failure cause) {
     if (!compensating) {
       compensating = true;
       publish(Status.COMPENSATING, null, cause);
@@ -316,95 +316,95 @@ final class InstanceDraft {
   }
 
   /** Takes that status back, because some effects remain. */
-  void stopCompensating() {
+  public void stopCompensating() {
     compensating = false;
   }
 
   /**
    * Lets the instance end at once. In {@code on_failure}, its tasks and undos have already ended.
    */
-  void abort() {
+  public void abort() {
     aborted = phase != Phase.ON_FAILURE;
   }
 
   /** Ends the instance, and gives the history a record of it. */
-  void end(InstanceRecord record) {
+  public void end(InstanceRecord record) {
     finished = record;
     gone = true;
   }
 
   /** Adds something to the record of an instance that has ended. */
-  void amendEnd(UnaryOperator<InstanceRecord> addition) {
+  public void amendEnd(UnaryOperator<InstanceRecord> addition) {
     finished = addition.apply(Objects.requireNonNull(finished));
   }
 
   /** Keeps an instance in the state although it has ended. */
-  void hold() {
+  public void hold() {
     take(Transition.HOLD);
     gone = false;
   }
 
   /** Removes a held instance from the state. */
-  void release() {
+  public void release() {
     gone = true;
   }
 
   /** Keeps the next version of the record of its effects. */
-  void keep(EffectRecord record) {
+  public void keep(EffectRecord record) {
     effects = record;
   }
 
   /** Keeps the next version of what the instance remembers about attempts and answers. */
-  void keep(AttemptHistory history) {
+  public void keep(AttemptHistory history) {
     attempts = history;
   }
 
   /** Replaces what an outermost instance remembers about its approvals. */
-  void keep(ApprovalHistory approvals) {
+  public void keep(ApprovalHistory approvals) {
     attempts = attempts.with(approvals);
   }
 
   /** Adds faults of conditions. */
-  void keep(List<ConditionFault> faults) {
+  public void keep(List<ConditionFault> faults) {
     attempts = faults.isEmpty() ? attempts : attempts.withFaults(faults);
   }
 
   /** Keeps a signal until a step waits for it. */
-  void keep(Signal signal) {
+  public void keep(Signal signal) {
     signals = Stream.concat(signals.stream(), Stream.of(signal)).toList();
   }
 
   /** Removes a kept signal, because a step takes it. */
-  void use(Signal signal) {
+  public void use(Signal signal) {
     List<Signal> rest = new ArrayList<>(signals);
     rest.remove(signal);
     signals = List.copyOf(rest);
   }
 
   /** Sets a field without a value in the header. */
-  void mark(TaggedFields.Field field) {
+  public void mark(TaggedFields.Field field) {
     header = header.with(header.deadline, header.fields.with(field, ""));
   }
 
   // ---- what the decision gets
 
-  void follow(FollowUp followUp) {
+  public void follow(FollowUp followUp) {
     decision.followUps.add(followUp);
   }
 
   /** Counts a computed value that the instance stores or publishes, see {@link Growth#keep}. */
-  byte[] counted(byte[] json) {
+  public byte[] counted(byte[] json) {
     decision.growth.keep(this, json.length);
     return json;
   }
 
   /** Adds an event such as {@code instance.started}. */
-  void publish(Status status) {
+  public void publish(Status status) {
     publish(status, null, null);
   }
 
   /** Adds an event about the instance. The bodies of loops have only events about their tasks. */
-  void publish(Status status, byte @Nullable [] output, Event.@Nullable Failure cause) {
+  public void publish(Status status, byte @Nullable [] output, Event.@Nullable Failure cause) {
     if (plan().body == null && !Causes.onlyPassesOn(this)) {
       decision.events.add(header.event(now(), status, output, cause));
     }

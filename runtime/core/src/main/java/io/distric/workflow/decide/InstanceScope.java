@@ -29,16 +29,16 @@ import org.jspecify.annotations.Nullable;
  * number and the results of the round before by the id of the loop. JSON is parsed when an
  * expression reads it for the first time. The checker knows these fields from {@code StepShapes}.
  */
-final class InstanceScope implements Scope, ChildPlans {
+public final class InstanceScope implements Scope, ChildPlans {
 
   private static final String MESSAGE = WorkflowPlan.MESSAGE;
 
-  static final String INPUT = "input";
-  static final String ERROR = "error";
-  static final String CONFIGURATION = "configuration";
-  static final String INSTANCE = "instance";
+  public static final String INPUT = "input";
+  public static final String ERROR = "error";
+  public static final String CONFIGURATION = "configuration";
+  public static final String INSTANCE = "instance";
   private static final String RESULT = "result";
-  static final String ROUND = "round";
+  public static final String ROUND = "round";
 
   /** Names with a meaning of their own, also if a step has this id. */
   private static final List<String> FIXED = List.of(INPUT, MESSAGE, CONFIGURATION, INSTANCE, ERROR);
@@ -66,24 +66,24 @@ final class InstanceScope implements Scope, ChildPlans {
    * Returns the variables as they were before a retry ran steps again. Nested instances do not keep
    * earlier results, so their steps that have another effect since then are missing.
    */
-  static InstanceScope first(InstanceDraft draft, Changes changes) {
+  public static InstanceScope first(InstanceDraft draft, Changes changes) {
     return new InstanceScope(draft, changes);
   }
 
   /** Returns whether a name has the same value in all runs of an instance with this plan. */
-  static boolean isFixed(WorkflowPlan plan, String name) {
+  public static boolean isFixed(WorkflowPlan plan, String name) {
     return name.equals(MESSAGE)
         || (name.equals(CONFIGURATION) && plan.fixed.configuration() != null)
         || (!FIXED.contains(name) && plan.fixed.constants().containsKey(name));
   }
 
   /** Returns whether each child workflow has its own value for a name. */
-  static boolean isOfInstance(String name) {
+  public static boolean isOfInstance(String name) {
     return name.equals(INPUT) || name.equals(INSTANCE);
   }
 
   /** Evaluates a condition. */
-  boolean isTrue(CompiledExpression condition) {
+  public boolean isTrue(CompiledExpression condition) {
     return condition.evaluate(this).equals(Value.Bool.TRUE);
   }
 

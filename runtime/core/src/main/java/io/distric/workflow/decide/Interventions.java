@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * Collects the steps that an operator skips and the values that an operator changes. Finds the
  * guards that this affects; {@link Guards} decides who may do so. Used once.
  */
-final class Interventions {
+public final class Interventions {
 
   // The elements are those of Protection.key.
   private final Set<String> skipped = new TreeSet<>();
@@ -27,7 +27,7 @@ final class Interventions {
   private final Set<String> visited = new TreeSet<>();
 
   /** Notes a step that does not run, or whose result is not its own. */
-  void skip(WorkflowPlan plan, PlanNode node) {
+  public void skip(WorkflowPlan plan, PlanNode node) {
     skipped.add(Protection.key(plan.workflow, node.id()));
     change(plan, node);
     if (node.work() instanceof PlanNode.Wait wait && wait.block() >= 0) {
@@ -36,7 +36,8 @@ final class Interventions {
   }
 
   /** Notes the new steps of a loop, block or child workflow that has completed, at any depth. */
-  void skipAdded(WorkflowPlan old, ChildPlans oldChildren, WorkflowPlan plan, ChildPlans children) {
+  public void skipAdded(
+      WorkflowPlan old, ChildPlans oldChildren, WorkflowPlan plan, ChildPlans children) {
     if (plan.body == null && !visited.add(plan.workflow)) {
       return;
     }
@@ -53,17 +54,17 @@ final class Interventions {
   }
 
   /** Returns the {@link Protection#key}s of the steps that {@link #skip} has noted. */
-  Set<String> skipped() {
+  public Set<String> skipped() {
     return Collections.unmodifiableSet(skipped);
   }
 
   /** Notes a step that gets another result. */
-  void change(WorkflowPlan plan, PlanNode node) {
+  public void change(WorkflowPlan plan, PlanNode node) {
     changed.add(Protection.key(plan.workflow, node.id()));
   }
 
   /** Notes the fields in which two inputs of a workflow differ. */
-  void changeInput(String workflow, Value before, Value after) {
+  public void changeInput(String workflow, Value before, Value after) {
     for (String name : InputChecks.differences(before, after)) {
       changed.add(Protection.key(workflow, StepReads.INPUT + "." + name));
       changed.add(Protection.key(workflow, StepReads.INPUT));
@@ -75,7 +76,7 @@ final class Interventions {
    *
    * @param change says how the operation affects them
    */
-  List<Protections.Loss> affected(Protections protections, String change) {
+  public List<Protections.Loss> affected(Protections protections, String change) {
     List<Protection> guards = changed.isEmpty() ? List.of() : protections.select(this::affects);
     return Stream.concat(guards.stream(), protections.overriddenBy(skipped))
         .distinct()

@@ -13,20 +13,20 @@ import org.jspecify.annotations.Nullable;
  * Results and states of the steps in the last round of a {@code repeat}, or in the block of a wait.
  * Expressions outside the loop read them by their ids, like steps without a loop.
  */
-final class LastRound {
+public final class LastRound {
 
   /** Position in {@link NestedRuns#results} of the object with the result of each step. */
-  static final int RESULTS = 0;
+  public static final int RESULTS = 0;
 
   /** Position in {@link NestedRuns#results} of the status, error and sender of each step. */
-  static final int STEPS = 1;
+  public static final int STEPS = 1;
 
   private static final String RESULT = "result";
 
   private LastRound() {}
 
   /** Returns the steps of a round as JSON, without the results that {@link #RESULTS} contains. */
-  static byte[] steps(InstanceDraft round) {
+  public static byte[] steps(InstanceDraft round) {
     LinkedHashMap<String, Value> steps = new LinkedHashMap<>();
     for (String id : round.plan().stepIds()) {
       if (round.scope().lookup(id) instanceof Value.Fields(var fields)) {
@@ -43,7 +43,7 @@ final class LastRound {
   }
 
   /** Adds the steps of a round or block that has ended, if its report has them. */
-  static NestedRuns keep(NestedRuns runs, FollowUp.Ended end) {
+  public static NestedRuns keep(NestedRuns runs, FollowUp.Ended end) {
     return end.steps() == null
         ? runs
         : runs.completed(RESULTS, end.result()).completed(STEPS, end.steps());
@@ -53,7 +53,8 @@ final class LastRound {
    * Adds the steps of a round that its own {@code finish} has ended; reports of other stopped runs
    * have none. A step that it has cancelled keeps its values from the round before.
    */
-  static NestedRuns keepFinished(NestedRuns runs, FollowUp.Ended end, WorkflowLanguage language) {
+  public static NestedRuns keepFinished(
+      NestedRuns runs, FollowUp.Ended end, WorkflowLanguage language) {
     if (end.steps() == null) {
       return runs;
     }

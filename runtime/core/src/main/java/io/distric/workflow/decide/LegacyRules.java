@@ -23,9 +23,9 @@ import org.jspecify.annotations.Nullable;
  * The rules for an instance that has started below {@link EngineFeature#EFFECT_RECORD}. They infer
  * its effects from the steps of its current version. Logs of older releases need them unchanged.
  */
-final class LegacyRules implements EffectRules {
+public final class LegacyRules implements EffectRules {
 
-  static final EffectRules RULES = new LegacyRules();
+  public static final EffectRules RULES = new LegacyRules();
 
   private LegacyRules() {}
 

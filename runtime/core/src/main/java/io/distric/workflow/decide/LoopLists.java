@@ -12,10 +12,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Computes the list of a {@code foreach} when the step starts. */
-final class LoopLists {
+public final class LoopLists {
 
   /** Maximum number of elements in the list of a {@code foreach}. */
-  static final int ITEMS_MAX = 100_000;
+  public static final int ITEMS_MAX = 100_000;
 
   private static final String NO_LIST = "foreach_no_list";
   private static final String TOO_MANY = "foreach_too_long";

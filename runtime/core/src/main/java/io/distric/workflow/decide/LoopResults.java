@@ -16,7 +16,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Collects the results of nested instances, and keeps them within the size limit of results. */
-final class LoopResults {
+public final class LoopResults {
 
   private static final String TOO_LARGE = "result_too_large";
 
@@ -26,7 +26,7 @@ final class LoopResults {
   private LoopResults() {}
 
   /** Adds the result of a completed instance. Sets the failure if the results are too large. */
-  static NestedRuns add(
+  public static NestedRuns add(
       InstanceDraft instance, PlanNode node, NestedRuns runs, FollowUp.Ended end) {
     if (!(node.work() instanceof Foreach loop)) {
       NestedRuns last = runs.completed(LastRound.RESULTS, end.result());

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * skipped, or changes a delayed instance with its business key. Nothing changes before {@link
  * #commit}, because the message can still be refused.
  */
-final class MessageStarts {
+public final class MessageStarts {
 
   private final EngineState state;
   private final Decision decision;
@@ -68,7 +68,7 @@ final class MessageStarts {
     }
   }
 
-  MessageStarts(EngineState state, Decision decision, @Nullable RuleSignals signals) {
+  public MessageStarts(EngineState state, Decision decision, @Nullable RuleSignals signals) {
     this.state = state;
     this.decision = decision;
     this.signals = signals;
@@ -81,7 +81,7 @@ final class MessageStarts {
    * @param ids the id for each run. If a run starts no instance because of its business key, its id
    *     is replaced by that of the other instance with this key
    */
-  boolean addAll(AcceptMessage message, List<UUID> ids, List<WorkflowPlan> plans) {
+  public boolean addAll(AcceptMessage message, List<UUID> ids, List<WorkflowPlan> plans) {
     StartHeaders headers = new StartHeaders(state, decision.context(), message);
     for (int i = 0; i < ids.size(); i++) {
       Run run = message.runs().get(i);
@@ -280,21 +280,21 @@ final class MessageStarts {
   }
 
   /** Returns the new instances. */
-  List<InstanceHeader> created() {
+  public List<InstanceHeader> created() {
     return starts.stream().filter(it -> it.before == null).map(it -> it.header).toList();
   }
 
   /** Returns the invalid inputs, for the receipt. */
-  List<InputViolation> violations() {
+  public List<InputViolation> violations() {
     return InputChecks.listed(used);
   }
 
-  List<StartReceipt> receipts() {
+  public List<StartReceipt> receipts() {
     return List.copyOf(receipts);
   }
 
   /** Adds the changes to the decision. */
-  void commit() {
+  public void commit() {
     for (Start start : starts) {
       if (start.before == null) {
         begin(decision.draft(start.header), start.approvals);

@@ -36,7 +36,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** Describes how an instance and its nested ones differ after a move. Used once. */
-final class MoveComparison {
+public final class MoveComparison {
 
   /** Maximum number of effects that are listed for an instance. */
   private static final int EFFECTS_MAX = 200;
@@ -60,7 +60,7 @@ final class MoveComparison {
    *
    * @param family the instances before the move, the outermost one first
    */
-  MoveComparison(List<InstanceState> family, WorkflowLanguage language, long now) {
+  public MoveComparison(List<InstanceState> family, WorkflowLanguage language, long now) {
     this.outermost = family.getFirst().header.id();
     this.language = language;
     this.now = now;
@@ -83,7 +83,7 @@ final class MoveComparison {
   }
 
   /** Compares inputs and timers, before any timer has fired. */
-  void afterMove(EngineState trial, List<InstanceRecord> finished) {
+  public void afterMove(EngineState trial, List<InstanceRecord> finished) {
     ended(finished);
     for (InstanceState old : family) {
       UUID id = old.header.id();
@@ -105,12 +105,12 @@ final class MoveComparison {
   }
 
   /** Adds effects that the processor of the command has found. */
-  void addAll(List<MoveEffect> found) {
+  public void addAll(List<MoveEffect> found) {
     effects.addAll(found);
   }
 
   /** Notes instances that have ended. */
-  void ended(List<InstanceRecord> finished) {
+  public void ended(List<InstanceRecord> finished) {
     finished.forEach(record -> after.put(record.id(), record));
   }
 
@@ -241,7 +241,7 @@ final class MoveComparison {
    *
    * @param complete whether all timers that are due have fired
    */
-  List<MoveEffect> atRest(EngineState trial, boolean complete) {
+  public List<MoveEffect> atRest(EngineState trial, boolean complete) {
     InstanceRecord end = after.get(outermost);
     Optional.ofNullable(trial.openOrFailed(outermost)).stream()
         .flatMap(instance -> Families.of(instance, trial.instances).stream())

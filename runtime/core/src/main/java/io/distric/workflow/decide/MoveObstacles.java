@@ -13,7 +13,7 @@ import io.distric.workflow.state.TaskState.Stage;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the reasons for which an instance does not fit another version of its workflow. */
-final class MoveObstacles {
+public final class MoveObstacles {
 
   private MoveObstacles() {}
 
@@ -28,7 +28,7 @@ final class MoveObstacles {
     return null;
   }
 
-  static String belongsTo(Nesting nesting) {
+  public static String belongsTo(Nesting nesting) {
     return "it belongs to instance " + nesting.outer() + "; move that one";
   }
 

@@ -11,21 +11,21 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The reasons for which the past of a task refuses a move. */
-final class MoveRefusals {
+public final class MoveRefusals {
 
   /** The task type that only reads, and so can be repeated with any input. */
-  static final String READ = "http.get";
+  public static final String READ = "http.get";
 
   private MoveRefusals() {}
 
-  static String mayHaveHadItsEffect(InstanceDraft instance, PlanNode node) {
+  public static String mayHaveHadItsEffect(InstanceDraft instance, PlanNode node) {
     return step(instance, node.id())
         + " may have had its effect, and has other parameters in that version; check its"
         + " effect, then keep its parameters or give it the option idempotency_key";
   }
 
   /** Returns why a nested instance that has ended does not fit the plan of a header, or null. */
-  static @Nullable String missingStep(StoppedRun run, InstanceHeader header) {
+  public static @Nullable String missingStep(StoppedRun run, InstanceHeader header) {
     List<String> names =
         Arrays.stream(header.plan.nodes).map(node -> StoppedRun.name(header.plan, node)).toList();
     for (StoppedRun.Step step : run.steps()) {

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * values that the move changes, and gets the undo task of the new version. Changes no state, and
  * adds what the dry run lists to the decision. Used once.
  */
-final class MovedRecords {
+public final class MovedRecords {
 
   private final Decision decision;
 
@@ -69,14 +69,14 @@ final class MovedRecords {
       boolean undone,
       boolean compensated) {}
 
-  MovedRecords(Decision decision) {
+  public MovedRecords(Decision decision) {
     this.decision = decision;
     this.oldVersion = Decision.forReading(decision.context());
     this.newVersion = Decision.forReading(decision.context());
   }
 
   /** Replaces the moved states, each after its outer one. Returns why it cannot, or null. */
-  @Nullable String move(List<OpenInstances.Moved> family) {
+  public @Nullable String move(List<OpenInstances.Moved> family) {
     family.forEach(member -> open.add(Objects.toString(member.before().header.idempotencyKey)));
     family.stream()
         .map(OpenInstances.Moved::before)

@@ -11,15 +11,15 @@ import io.distric.workflow.state.Outcome;
  * Moves an instance to another version of its workflow. {@link SafeMoves} decides from {@link
  * EngineFeature#SAFE_MOVES} on, and {@link SingleMoves} below that level.
  */
-final class Moves {
+public final class Moves {
 
   private final EngineState state;
 
-  Moves(EngineState state) {
+  public Moves(EngineState state) {
     this.state = state;
   }
 
-  Outcome process(Command.MoveInstance command, Decider decider) {
+  public Outcome process(Command.MoveInstance command, Decider decider) {
     Retries.prepare(state, command.instance(), decider);
     Outcome outcome = decider.decide(decision -> decide(decision, command));
     if (outcome != Outcome.Done.DONE) {
@@ -59,13 +59,13 @@ final class Moves {
     }
   }
 
-  static Outcome notFound(Command.MoveInstance move) {
+  public static Outcome notFound(Command.MoveInstance move) {
     return new Outcome.Rejection(
         Outcome.Reason.NOT_FOUND,
         "there is no open or failed workflow instance with the id " + move.instance());
   }
 
-  static Outcome refused(InstanceState instance, Command.MoveInstance move, String why) {
+  public static Outcome refused(InstanceState instance, Command.MoveInstance move, String why) {
     return new Outcome.Rejection(
         Outcome.Reason.NOT_POSSIBLE, Move.refusal(instance, move.version(), why));
   }

@@ -25,7 +25,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Reports the end of a nested instance to the step that ran it, see {@link NestedSteps}. */
-final class NestedEnds {
+public final class NestedEnds {
 
   private static final Event.Failure COMPLETED = new Event.Failure(Causes.CANCELLED, "");
 
@@ -57,7 +57,7 @@ final class NestedEnds {
    *
    * @param stopped the state that its step keeps, or null
    */
-  static FollowUp.Ended summary(
+  public static FollowUp.Ended summary(
       InstanceDraft instance, Ending ending, @Nullable StoppedRun stopped) {
     Nesting nesting = Objects.requireNonNull(instance.header().nesting);
     WorkflowPlan.Body body = instance.plan().body;
@@ -167,7 +167,7 @@ final class NestedEnds {
    *
    * @param turn when the next elements of a {@code foreach} start
    */
-  static void ended(InstanceDraft instance, FollowUp.HandOver report, Turn turn) {
+  public static void ended(InstanceDraft instance, FollowUp.HandOver report, Turn turn) {
     FollowUp.Ended end = report.end();
     int ordinal = end.ordinal();
     instance.decision().processes(ordinal);
@@ -234,7 +234,7 @@ final class NestedEnds {
         : runs.failed(at(place(instance, node, end), error));
   }
 
-  static String place(InstanceDraft outer, PlanNode node, FollowUp.Ended end) {
+  public static String place(InstanceDraft outer, PlanNode node, FollowUp.Ended end) {
     int round = end.number() + (outer.has(EngineFeature.ROUNDS) ? 0 : 1);
     return switch (node.work()) {
       case PlanNode.Foreach _ -> "element " + end.number() + " of '" + node.id() + "'";
@@ -252,7 +252,7 @@ final class NestedEnds {
   }
 
   /** Returns a failure with the place of the nested instance in which it occurred. */
-  static Event.Failure at(String place, Event.Failure failure) {
+  public static Event.Failure at(String place, Event.Failure failure) {
     return new Event.Failure(failure.code(), place + ": " + failure.message(), failure.details());
   }
 }

@@ -24,19 +24,19 @@ import org.jspecify.annotations.Nullable;
  * Computes what an element, a round or a child workflow starts with: its plan, input, keys and
  * labels.
  */
-final class NestedHeaders {
+public final class NestedHeaders {
 
   private NestedHeaders() {}
 
   /** Returns the place of a nested instance that a step runs now. */
-  static RunPlace place(InstanceDraft outer, InstanceHeader nested) {
+  public static RunPlace place(InstanceDraft outer, InstanceHeader nested) {
     Nesting nesting = Objects.requireNonNull(nested.nesting);
     String label = outer.runs(nesting.ordinal()).label(nesting.number());
     return RunPlace.of(outer.plan(), outer.node(nesting.ordinal()), label, nesting.number());
   }
 
   /** Returns the header of a nested instance, or null if its workflow cannot run. */
-  static @Nullable InstanceHeader of(InstanceDraft outer, int ordinal, int number, UUID id) {
+  public static @Nullable InstanceHeader of(InstanceDraft outer, int ordinal, int number, UUID id) {
     PlanNode node = outer.node(ordinal);
     WorkflowPlan plan = node.innerPlan(outer.scope());
     if (plan == null) {
@@ -59,13 +59,14 @@ final class NestedHeaders {
   }
 
   /** Returns the header with which an ended instance opens again; null if the plan lacks it. */
-  static @Nullable InstanceHeader of(InstanceDraft outer, EndedRun run, UUID id) {
+  public static @Nullable InstanceHeader of(InstanceDraft outer, EndedRun run, UUID id) {
     return of(
         outer, run.place(), id, Objects.requireNonNullElse(run.input(), InstanceDraft.NOTHING));
   }
 
   /** Returns the header of an instance with a known input, or null if the plan lacks its place. */
-  static @Nullable InstanceHeader of(InstanceDraft outer, RunPlace place, UUID id, byte[] input) {
+  public static @Nullable InstanceHeader of(
+      InstanceDraft outer, RunPlace place, UUID id, byte[] input) {
     PlanNode node = place.in(outer.plan());
     WorkflowPlan plan = node == null ? null : node.innerPlan(outer.scope());
     if (node == null || plan == null) {
@@ -163,7 +164,7 @@ final class NestedHeaders {
   /**
    * Returns the message that started the outermost instance. The bodies of loops do not store it.
    */
-  static byte @Nullable [] message(Decision decision, InstanceHeader header) {
+  public static byte @Nullable [] message(Decision decision, InstanceHeader header) {
     InstanceState outer =
         header.plan.body == null || header.nesting == null
             ? null

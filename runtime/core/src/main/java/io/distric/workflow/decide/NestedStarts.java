@@ -10,11 +10,11 @@ import io.distric.workflow.state.StoppedRun;
 import io.distric.workflow.state.TaskState;
 
 /** Starts elements, rounds and child workflows, or continues them after a retry. */
-final class NestedStarts {
+public final class NestedStarts {
 
   private NestedStarts() {}
 
-  static void start(InstanceDraft outer, FollowUp.Start start) {
+  public static void start(InstanceDraft outer, FollowUp.Start start) {
     int ordinal = start.ordinal();
     outer.decision().processes(ordinal);
     if (!outer.isIn(ordinal, TaskState.Stage.NESTED) || Blocks.startsTooLate(outer, start)) {

@@ -31,7 +31,7 @@ import java.util.UUID;
  *
  * <p>The timer of such a step starts the next round or the next elements, see {@link #nextRound}.
  */
-final class NestedSteps {
+public final class NestedSteps {
 
   /**
    * Maximum number of elements that a step starts at once. The next ones start with a later log
@@ -125,7 +125,7 @@ final class NestedSteps {
   }
 
   /** Takes back a planned start and the later ones of its step. A timer plans them again. */
-  static void postpone(InstanceDraft instance, FollowUp.Start start) {
+  public static void postpone(InstanceDraft instance, FollowUp.Start start) {
     int ordinal = start.ordinal();
     instance.decision().processes(ordinal);
     if (!instance.isIn(ordinal, TaskState.Stage.NESTED)
@@ -162,7 +162,7 @@ final class NestedSteps {
    * Continues or ends a step after one of its nested instances has ended. If the step has failed or
    * the outer instance is ending, it first waits for the end of the others.
    */
-  static void continueStep(InstanceDraft instance, PlanNode node, boolean last, Turn turn) {
+  public static void continueStep(InstanceDraft instance, PlanNode node, boolean last, Turn turn) {
     int ordinal = node.ordinal();
     NestedRuns runs = instance.runs(ordinal);
     RunNested work = (RunNested) node.work();
@@ -277,7 +277,7 @@ final class NestedSteps {
   }
 
   /** Cancels or stops the nested instances that have not ended. No more of them start. */
-  static void cancelOpen(InstanceDraft instance, int ordinal) {
+  public static void cancelOpen(InstanceDraft instance, int ordinal) {
     Event.Failure stop = Causes.isStopping(instance) ? instance.error() : null;
     for (UUID nested : stopStarting(instance, ordinal)) {
       if (stop == null) {

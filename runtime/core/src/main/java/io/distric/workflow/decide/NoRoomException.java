@@ -1,7 +1,7 @@
 package io.distric.workflow.decide;
 
 /** Reports that a value fits its budget, but not the memory of the partition. */
-final class NoRoomException extends RuntimeException {
+public final class NoRoomException extends RuntimeException {
 
   private static final long serialVersionUID = 1L;
 

@@ -23,30 +23,30 @@ import org.jspecify.annotations.Nullable;
  * the ready queue or puts them back, and extends its time limits by the time that it has waited.
  * Each change of an instance is followed by such a review while a partition has pauses.
  */
-final class PauseMarks {
+public final class PauseMarks {
 
   private final EngineState state;
   private final Decision decision;
 
-  PauseMarks(EngineState state, Decision decision) {
+  public PauseMarks(EngineState state, Decision decision) {
     this.state = state;
     this.decision = decision;
   }
 
   /** Returns whether a review would change an instance. */
-  boolean isOutdated(InstanceState instance) {
+  public boolean isOutdated(InstanceState instance) {
     return !isSame(instance.header.pause, wanted(instance, Pauses.own(instance)))
         || hasMisplacedTask(instance);
   }
 
   /** Returns whether a pause keeps a task from starting. */
-  boolean holds(InstanceState instance, int ordinal) {
+  public boolean holds(InstanceState instance, int ordinal) {
     return state.pauses.stopping(instance.header, state.instances) != null
         || heldBy(instance, ordinal) != null;
   }
 
   /** Lets a review follow each change of an instance, as long as there are pauses. */
-  void planReviews() {
+  public void planReviews() {
     if (state.pauses.isInUse()) {
       for (InstanceDraft draft : decision.drafts) {
         decision.followUps.add(new FollowUp.ReviewPauses(draft.id(), true));
@@ -62,7 +62,7 @@ final class PauseMarks {
    * @param own the pause that this very instance has from now on, or null
    * @param changed false: the instance has not changed since its last review
    */
-  void review(InstanceState instance, @Nullable Pause own, boolean changed) {
+  public void review(InstanceState instance, @Nullable Pause own, boolean changed) {
     PauseMark old = instance.header.pause;
     PauseMark mark = wanted(instance, own);
     if (old == null && mark != null && !changed) {
@@ -87,7 +87,7 @@ final class PauseMarks {
   }
 
   /** Updates the steps of an instance after a {@link #review}. */
-  void apply(InstanceDraft draft, InstanceState instance, @Nullable PauseMark replaced) {
+  public void apply(InstanceDraft draft, InstanceState instance, @Nullable PauseMark replaced) {
     for (PlanNode node : draft.plan().nodes) {
       int ordinal = node.ordinal();
       TaskState task = draft.find(ordinal);
@@ -202,7 +202,7 @@ final class PauseMarks {
   /**
    * Returns the deadline after a mark that ends now. The time counts only from the planned start.
    */
-  static long deadline(InstanceHeader header, long now) {
+  public static long deadline(InstanceHeader header, long now) {
     if (header.pause == null || header.deadline == Long.MAX_VALUE) {
       return header.deadline;
     }
@@ -222,7 +222,7 @@ final class PauseMarks {
   }
 
   /** Returns the nested instances that are open, or whose tasks can be being undone. */
-  static List<UUID> nested(InstanceState instance) {
+  public static List<UUID> nested(InstanceState instance) {
     List<UUID> ids = new ArrayList<>(0);
     for (TaskState task : instance.tasks) {
       NestedRuns runs = NestedRuns.of(task);

@@ -16,19 +16,19 @@ import org.jspecify.annotations.Nullable;
  * Passes the {@link PauseMark} of a started instance on to those that wait for its business key. A
  * queue can be long, so it is reviewed only if the pause in front of it may have changed.
  */
-record PausedQueues(EngineState state) {
+public record PausedQueues(EngineState state) {
   /** Number of started instances whose marks count; the highest value of {@code parallel}. */
   private static final int STARTED_MAX = 1000;
 
   /** Returns the started instances for which an instance waits. */
-  List<InstanceHeader> ahead(InstanceState instance) {
+  public List<InstanceHeader> ahead(InstanceState instance) {
     return instance.phase == Phase.QUEUED && applies(instance.header)
         ? state.keys.started(instance.header, STARTED_MAX)
         : List.of();
   }
 
   /** Returns the first mark among the instances {@link #ahead}, or null. */
-  @Nullable PauseMark markAhead(InstanceState instance) {
+  public @Nullable PauseMark markAhead(InstanceState instance) {
     return ahead(instance).stream()
         .map(it -> it.pause)
         .filter(Objects::nonNull)

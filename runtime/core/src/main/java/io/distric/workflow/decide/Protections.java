@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * operation would weaken or skip; {@link Guards} decides who may do so. Used once, on the apply
  * thread.
  */
-final class Protections {
+public final class Protections {
 
   private final GuardedSteps found;
 
@@ -32,7 +32,7 @@ final class Protections {
    *
    * @param change says how, in a clause such as "it removes 'separate'"
    */
-  record Loss(Protection guard, String change) {
+  public record Loss(Protection guard, String change) {
     String text() {
       return guard.text() + ": " + change;
     }
@@ -92,7 +92,7 @@ final class Protections {
   }
 
   /** Returns the approvals that the instance has not passed. */
-  List<Protection> ahead(InstanceState instance) {
+  public List<Protection> ahead(InstanceState instance) {
     return protections(found.outermost.stream().filter(it -> !hasPassed(instance, it)));
   }
 

@@ -22,9 +22,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The {@link EffectRules} for an instance with an {@link EffectRecord}, which is each new instance.
  */
-final class RecordRules implements EffectRules {
+public final class RecordRules implements EffectRules {
 
-  static final EffectRules RULES = new RecordRules();
+  public static final EffectRules RULES = new RecordRules();
 
   private RecordRules() {}
 

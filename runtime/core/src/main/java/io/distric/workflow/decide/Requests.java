@@ -15,7 +15,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Writes the attempts of tasks into the record of their instance, if it has one. */
-final class Requests {
+public final class Requests {
 
   /** The built-in task types that only read or compute. */
   private static final List<String> HARMLESS =
@@ -38,7 +38,7 @@ final class Requests {
   private Requests() {}
 
   /** Records the start of an attempt, and chooses its key. */
-  static void started(InstanceDraft instance, PlanNode node, byte[] input) {
+  public static void started(InstanceDraft instance, PlanNode node, byte[] input) {
     EffectRecord record = instance.effects();
     if (record == null) {
       return;
@@ -70,7 +70,7 @@ final class Requests {
     return new KeptValues.Part(List.of(node.id()), KeptValues.Form.JSON, bytes);
   }
 
-  static Effect newEffect(InstanceDraft instance, PlanNode node, Request request) {
+  public static Effect newEffect(InstanceDraft instance, PlanNode node, Request request) {
     return newEffect(instance.plan(), instance.record(), node, request);
   }
 
@@ -84,7 +84,7 @@ final class Requests {
         node.id(), request, position, position, flags, KeptValues.NONE, undo(plan, node));
   }
 
-  static boolean isHarmless(PlanNode.RunTask task) {
+  public static boolean isHarmless(PlanNode.RunTask task) {
     return HARMLESS.contains(task.type());
   }
 
@@ -115,14 +115,15 @@ final class Requests {
   }
 
   /** Records an attempt that has ended with an error. */
-  static void failed(InstanceDraft instance, PlanNode node, String exactCode, boolean retryable) {
+  public static void failed(
+      InstanceDraft instance, PlanNode node, String exactCode, boolean retryable) {
     boolean refused = !retryable && !NO_VERDICT.contains(exactCode);
     Request.End answer = refused ? Request.End.REFUSED : Request.End.NO_EFFECT;
     ended(instance, node, TaskError.leavesEffectUnknown(exactCode) ? Request.End.UNKNOWN : answer);
   }
 
   /** Records the end of the last attempt of a step. Does nothing for steps that are no tasks. */
-  static void ended(InstanceDraft instance, PlanNode node, Request.End end) {
+  public static void ended(InstanceDraft instance, PlanNode node, Request.End end) {
     EffectRecord record = instance.effects();
     if (record == null || !(node.work() instanceof PlanNode.RunTask)) {
       return;
@@ -143,7 +144,7 @@ final class Requests {
   }
 
   /** Returns the request of the last attempt of a task that has started. */
-  static Request last(InstanceDraft instance, PlanNode node) {
+  public static Request last(InstanceDraft instance, PlanNode node) {
     EffectRecord record = instance.record();
     return node.part() == Part.UNDO
         ? Objects.requireNonNull(
@@ -155,7 +156,7 @@ final class Requests {
    * Returns a record in which a task has had its effect, because an operator has supplied its
    * result.
    */
-  static EffectRecord supplied(
+  public static EffectRecord supplied(
       WorkflowPlan plan, EffectRecord record, PlanNode node, String result) {
     KeptValues.Part step = outcome(node, "{\"status\":\"completed\",\"result\":" + result + "}");
     Effect last = record.last(node.id());

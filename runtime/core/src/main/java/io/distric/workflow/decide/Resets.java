@@ -19,15 +19,15 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** Computes the state from which a retry continues an instance, and resets single steps. */
-final class Resets {
+public final class Resets {
 
   /** Time in which an interrupted attempt must have ended. */
-  static final long INTERRUPT_MILLIS = 2000;
+  public static final long INTERRUPT_MILLIS = 2000;
 
   private Resets() {}
 
   /** Returns the state in which the steps run again that have not finished. */
-  static InstanceState steps(InstanceState failed) {
+  public static InstanceState steps(InstanceState failed) {
     return steps(failed, new BitSet());
   }
 
@@ -36,7 +36,7 @@ final class Resets {
    *
    * @param anew steps that run from their beginning, also if they have finished
    */
-  static InstanceState steps(InstanceState failed, BitSet anew) {
+  public static InstanceState steps(InstanceState failed, BitSet anew) {
     InstanceHeader header = failed.header;
     @Nullable TaskState[] tasks = failed.tasks.clone();
     AttemptHistory past = failed.attempts;
@@ -69,7 +69,7 @@ final class Resets {
   }
 
   /** Returns the state in which a dead letter repeats its failed undos. */
-  static InstanceState undos(InstanceState failed) {
+  public static InstanceState undos(InstanceState failed) {
     EffectRecord record = FailedUndos.repeated(Objects.requireNonNull(failed.effects));
     // A move can have added 'compensate'. A workflow that a finish has stopped never compensates.
     EffectRecord.Cause cause = Objects.requireNonNull(record.cause());
@@ -78,7 +78,7 @@ final class Resets {
   }
 
   /** Returns the state in which an ended instance compensates, with the cause in its record. */
-  static InstanceState forUndos(InstanceState ended) {
+  public static InstanceState forUndos(InstanceState ended) {
     EffectRecord record = Objects.requireNonNull(ended.effects);
     EffectRecord.Cause cause = Objects.requireNonNull(record.cause());
     WorkflowPlan plan = ended.header.plan;
@@ -99,7 +99,7 @@ final class Resets {
   }
 
   /** Ends the steps that an instance has left open, or that a move has added since its end. */
-  static void cancelOpenSteps(InstanceDraft instance) {
+  public static void cancelOpenSteps(InstanceDraft instance) {
     for (PlanNode node : instance.plan().nodes) {
       int ordinal = node.ordinal();
       if (!instance.ended(ordinal) && (node.part() == Part.MAIN || instance.begun(ordinal))) {
@@ -109,7 +109,7 @@ final class Resets {
   }
 
   /** Lets the steps of {@code on_failure} run again. */
-  static void onFailure(InstanceDraft instance) {
+  public static void onFailure(InstanceDraft instance) {
     for (PlanNode node : instance.plan().nodes) {
       if (node.part() == Part.ON_FAILURE) {
         again(instance, node);
@@ -118,7 +118,7 @@ final class Resets {
   }
 
   /** Lets a step run again, if it has ended. */
-  static void again(InstanceDraft instance, PlanNode node) {
+  public static void again(InstanceDraft instance, PlanNode node) {
     if (instance.ended(node.ordinal())) {
       instance
           .step(node)
@@ -154,7 +154,7 @@ final class Resets {
    * Returns the earliest time at which a task can start again after a retry by an operator: when
    * the last attempt of an exclusive task must have ended. Returns 0 for other tasks.
    */
-  static long earliestRetry(InstanceHeader instance, int ordinal, TaskState task) {
+  public static long earliestRetry(InstanceHeader instance, int ordinal, TaskState task) {
     if (!instance.policy(ordinal).exclusive()) {
       return 0;
     }
@@ -169,7 +169,7 @@ final class Resets {
    * Returns whether a retry continues a loop that has failed after a round. From its beginning, it
    * would lose the signals that it has taken, and give new ones the idempotency keys of these.
    */
-  static boolean keepsRounds(PlanNode.Repeat loop, TaskState task) {
+  public static boolean keepsRounds(PlanNode.Repeat loop, TaskState task) {
     Event.Failure error = task.error();
     return loop.body().waits()
         && error != null

@@ -18,19 +18,19 @@ import org.jspecify.annotations.Nullable;
  * The rules for a start that repeats an ended instance with another input. It has the guards of a
  * retry, and also those of a direct start.
  */
-final class Restarts {
+public final class Restarts {
 
   private Restarts() {}
 
   /** Returns whether a message only asks if its start would be allowed. */
-  static boolean isTrial(EntryContext context, Command.AcceptMessage message) {
+  public static boolean isTrial(EntryContext context, Command.AcceptMessage message) {
     return context.has(EngineFeature.RESTARTS_AFTER_UNDO)
         && message.runs().size() == 1
         && message.runs().getFirst().fields().text(Field.TRIAL_START) != null;
   }
 
   /** Returns why {@code allow.start} refuses a restart; null if not, and for other starts. */
-  static @Nullable String notAllowed(
+  public static @Nullable String notAllowed(
       WorkflowPlan plan, Command.AcceptMessage message, Command.Run run) {
     if (run.fields().bytes(Field.EARLIER_INPUT) == null) {
       return null;
@@ -66,7 +66,7 @@ final class Restarts {
    * Removes the earlier input, and a business key that the workflow has computed from it. Whoever
    * chooses the input counts as a starter, and so cannot approve it, also after further retries.
    */
-  static TaggedFields instanceFields(
+  public static TaggedFields instanceFields(
       TaggedFields fields,
       EntryContext context,
       Command.AcceptMessage message,

@@ -22,15 +22,15 @@ import org.jspecify.annotations.Nullable;
  * Continues a dead letter when an operator retries it. The retry first has to pass the rules for
  * effects and the guards. Then its steps are reset, and {@link Starts} runs them again.
  */
-final class Retries {
+public final class Retries {
 
   private final EngineState state;
 
-  Retries(EngineState state) {
+  public Retries(EngineState state) {
     this.state = state;
   }
 
-  Outcome process(Command.RetryInstance retry, Decider decider) {
+  public Outcome process(Command.RetryInstance retry, Decider decider) {
     prepare(state, retry.instance(), decider);
     return decider.decide(decision -> decide(decision, retry));
   }
@@ -124,7 +124,7 @@ final class Retries {
   }
 
   /** Returns the rejection of a retry if other instances have the business key, or null. */
-  @Nullable Outcome keyInUse(EntryContext context, InstanceState failed) {
+  public @Nullable Outcome keyInUse(EntryContext context, InstanceState failed) {
     if (state.has(EngineFeature.QUEUED_RETRIES)
         || context.rules().of(failed.effects).retriesOnlyUndos(failed)
         || state.keys.mayStart(failed.header)) {
@@ -156,7 +156,7 @@ final class Retries {
             .anyMatch(each -> each.id().equals(step) || isInLoop(step, each));
   }
 
-  static Outcome notFound(UUID id) {
+  public static Outcome notFound(UUID id) {
     return new Outcome.Rejection(
         Outcome.Reason.NOT_FOUND, "there is no failed workflow instance with the id " + id);
   }

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * Sends the signals and cancellations of one message, after its workflows have started. Each signal
  * is a decision of its own, because it can change or end the receiver of the next one.
  */
-final class RuleSignals {
+public final class RuleSignals {
 
   /** Maximum number of instances with the same business key among which a receiver is chosen. */
   private static final int CANDIDATES_MAX = 100;
@@ -58,7 +58,7 @@ final class RuleSignals {
   }
 
   /** Returns the signals of a message, or null if it has none. */
-  static @Nullable RuleSignals of(EngineState state, AcceptMessage message) {
+  public static @Nullable RuleSignals of(EngineState state, AcceptMessage message) {
     MessageSignals sent = MessageSignals.of(message.fields());
     return sent.isEmpty() || !state.has(EngineFeature.RULE_SIGNALS)
         ? null
@@ -82,7 +82,7 @@ final class RuleSignals {
    *
    * @param started the instances that the message starts
    */
-  @Nullable String noRoom(Decision decision, List<InstanceHeader> started) {
+  public @Nullable String noRoom(Decision decision, List<InstanceHeader> started) {
     if (actions.stream().anyMatch(it -> it.reach.isBroadcast())
         && Broadcaster.noRoom(state) != null) {
       return Broadcaster.noRoom(state);
@@ -133,7 +133,7 @@ final class RuleSignals {
   }
 
   /** Sends the signals, and returns the receipt of the message with their results. */
-  Outcome.Accepted send(Outcome.Accepted accepted, Broadcaster broadcasts, Decider decider) {
+  public Outcome.Accepted send(Outcome.Accepted accepted, Broadcaster broadcasts, Decider decider) {
     List<SignalReceipt> receipts = new ArrayList<>(actions.size());
     List<UUID> instances = new ArrayList<>(accepted.instances());
     for (Action action : actions) {
@@ -169,7 +169,7 @@ final class RuleSignals {
   }
 
   /** Returns the cancellations that the message is going to send. */
-  List<Broadcast> cancellations() {
+  public List<Broadcast> cancellations() {
     return actions.stream().filter(it -> it.reach.cancels()).map(this::broadcast).toList();
   }
 
@@ -232,7 +232,7 @@ final class RuleSignals {
   }
 
   /** Plans {@link #handOver} for instances that open: new ones, and failed ones after a retry. */
-  static void planHandOvers(Decision decision, EngineState state) {
+  public static void planHandOvers(Decision decision, EngineState state) {
     for (InstanceDraft draft : decision.drafts) {
       // A dead letter that opens only for its undos leaves the signals to its restart.
       if (state.instances.get(draft.header().high, draft.header().low) == null
@@ -244,7 +244,7 @@ final class RuleSignals {
   }
 
   /** Gives an instance the first signal that was kept for it, and plans the next one. */
-  static void handOver(Decision decision, InstanceState receiver, EngineState state) {
+  public static void handOver(Decision decision, InstanceState receiver, EngineState state) {
     KeptSignals kept = state.keptSignals;
     KeptSignals.Kept first = kept.first(receiver.header, state.findsAnySpelling());
     if (first == null) {
@@ -260,7 +260,7 @@ final class RuleSignals {
   }
 
   /** Removes kept signals whose time has passed. */
-  static void expireDue(Decision decision, EngineState state) {
+  public static void expireDue(Decision decision, EngineState state) {
     state
         .keptSignals
         .expired(decision.now(), state.limits.timersPerAdvance())

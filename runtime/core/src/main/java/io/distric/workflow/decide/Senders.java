@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * Checks the roles of a sender, and the option {@code separate}: nobody may approve what they have
  * started or already approved.
  */
-final class Senders {
+public final class Senders {
 
   /** An administrator could create a key with any role. */
   private static final String ADMIN = "admin";
@@ -30,12 +30,12 @@ final class Senders {
   private Senders() {}
 
   /** Returns why a sender may not signal a workflow, or null. */
-  static @Nullable String signal(WorkflowPlan plan, Requester sender) {
+  public static @Nullable String signal(WorkflowPlan plan, Requester sender) {
     return plan.source.allow().signal().map(roles -> lacks(roles, sender)).orElse(null);
   }
 
   /** Returns why a sender may not signal an instance or one that contains it, or null. */
-  static @Nullable String signal(Lineage lineage, Requester sender) {
+  public static @Nullable String signal(Lineage lineage, Requester sender) {
     return firstLack(lineage.signalRoles().stream(), sender);
   }
 
@@ -44,7 +44,7 @@ final class Senders {
    *
    * @param place the wait, see {@link Lineage#place}; empty for a wait that has not begun
    */
-  static @Nullable String answer(
+  public static @Nullable String answer(
       InstanceState outermost, AnswerRule rule, String place, Requester sender) {
     String lack = rule.roles().isEmpty() ? null : lacks(rule.roles(), sender);
     return lack != null || !rule.separate()
@@ -53,13 +53,13 @@ final class Senders {
   }
 
   /** Returns whether a sender has one of some roles. Nobody passes an empty list. */
-  static boolean hasRole(List<String> roles, Requester sender) {
+  public static boolean hasRole(List<String> roles, Requester sender) {
     return !roles.isEmpty()
         && (sender.roles().contains(ADMIN) || !Collections.disjoint(roles, sender.roles()));
   }
 
   /** Returns why a sender does not pass a list of roles, or null. */
-  static @Nullable String lacks(List<String> roles, Requester sender) {
+  public static @Nullable String lacks(List<String> roles, Requester sender) {
     if (hasRole(roles, sender)) {
       return null;
     }

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * They are computed again, because the results that they read do not change. An instance stores
  * only those that it could not compute after a move.
  */
-final class SentValues {
+public final class SentValues {
 
   /** Maximum size of an input that is kept, in bytes. */
   static final int INPUT_BYTES_MAX = 16 << 10;
@@ -33,7 +33,7 @@ final class SentValues {
   private SentValues() {}
 
   /** Returns the input of the last attempt of a task; null if it had none, or if it is unknown. */
-  static byte @Nullable [] of(InstanceDraft instance, PlanNode node) {
+  public static byte @Nullable [] of(InstanceDraft instance, PlanNode node) {
     TaskState task = instance.find(node.ordinal());
     if (task == null || !wasSent(node, task)) {
       return null;
@@ -86,7 +86,7 @@ final class SentValues {
   }
 
   /** Returns the inputs for the record of an instance that ends. */
-  static SentInputs atEnd(InstanceDraft instance) {
+  public static SentInputs atEnd(InstanceDraft instance) {
     if (!instance.has(EngineFeature.SENT_INPUTS)) {
       return SentInputs.NONE;
     }
@@ -106,7 +106,7 @@ final class SentValues {
   }
 
   /** Stores the inputs that an instance has sent, if its new version has others. */
-  static void keepChanged(InstanceDraft old, InstanceDraft moved) {
+  public static void keepChanged(InstanceDraft old, InstanceDraft moved) {
     keep(moved, SentInputs.NONE);
     keep(
         moved,
@@ -125,7 +125,7 @@ final class SentValues {
   }
 
   /** Returns the inputs for a {@link StoppedRun}, whose workflow can move before its retry. */
-  static SentInputs ofStopped(InstanceDraft instance) {
+  public static SentInputs ofStopped(InstanceDraft instance) {
     return instance.has(EngineFeature.SENT_INPUTS)
         ? stored(instance, (node, _) -> instance.task(node.ordinal()).result() != null)
         : SentInputs.NONE;

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * Decides whether an instance keeps a signal for a later step. It looks at all waits that the
  * instance can reach, also in loops and child workflows.
  */
-final class SignalAdmission {
+public final class SignalAdmission {
 
   private final InstanceState receiver;
   private final Lineage lineage;
@@ -57,7 +57,8 @@ final class SignalAdmission {
   }
 
   /** Returns why a signal has to wait for the audit log, or null if it does not. */
-  static @Nullable String auditBacklog(EngineState state, InstanceState receiver, Signal signal) {
+  public static @Nullable String auditBacklog(
+      EngineState state, InstanceState receiver, Signal signal) {
     return UnrecordedAnswer.isFull(state)
             && new SignalAdmission(receiver, state)
                 .passed(signal).stream().anyMatch(AnswerRule::isApproval)

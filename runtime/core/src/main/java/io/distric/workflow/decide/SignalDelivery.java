@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * its nested instances too. Each signal is used once: by the step that waits for it, or else by the
  * next step that begins to wait for it.
  */
-final class SignalDelivery {
+public final class SignalDelivery {
 
   /**
    * A step that waits for a signal.
@@ -39,7 +39,8 @@ final class SignalDelivery {
    * Gives a signal of any origin to an instance. If the instance does not accept it, rejects the
    * command and changes nothing.
    */
-  static void deliver(EngineState state, Decision decision, InstanceState receiver, Signal signal) {
+  public static void deliver(
+      EngineState state, Decision decision, InstanceState receiver, Signal signal) {
     Waiting waiting = find(decision, receiver, signal);
     if (waiting != null) {
       InstanceDraft instance = decision.draft(waiting.instance());
@@ -77,7 +78,7 @@ final class SignalDelivery {
   }
 
   /** Gives a step the first signal that has arrived at its instance or at an outer one. */
-  static void takeKept(EngineState state, InstanceDraft instance, int ordinal) {
+  public static void takeKept(EngineState state, InstanceDraft instance, int ordinal) {
     Decision decision = instance.decision();
     decision.processes(ordinal);
     if (instance.ended(ordinal)) {

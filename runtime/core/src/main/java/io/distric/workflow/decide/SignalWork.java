@@ -20,12 +20,12 @@ import java.util.function.Predicate;
  * end of its wait until a wait begins that follows this one. A wait in a parallel branch does not
  * count, because the state may still lack the effect of the signal.
  */
-final class SignalWork {
+public final class SignalWork {
 
   private SignalWork() {}
 
   /** Notes that a wait has taken a signal. */
-  static void taken(InstanceDraft instance, int ordinal, Signal signal) {
+  public static void taken(InstanceDraft instance, int ordinal, Signal signal) {
     if (signal.id() == Signal.NO_ID || !isInsideState(instance)) {
       return;
     }
@@ -48,7 +48,7 @@ final class SignalWork {
   }
 
   /** Removes the signals whose waits come before a wait that has begun. */
-  static void waitBegan(Decision decision, InstanceState instance, int ordinal) {
+  public static void waitBegan(Decision decision, InstanceState instance, int ordinal) {
     List<InstanceState> chain = fromOutermost(decision, instance);
     for (int depth = 0; depth < chain.size(); depth++) {
       List<InstanceState> inside = chain.subList(depth, chain.size());

@@ -12,12 +12,12 @@ import io.distric.workflow.state.Phase.Transition;
 import java.util.Objects;
 
 /** Starts new instances. Some of them wait for a time, or for others with their business key. */
-final class Starts {
+public final class Starts {
 
   private Starts() {}
 
   /** Starts an instance, or lets it wait. */
-  static void begin(InstanceDraft instance) {
+  public static void begin(InstanceDraft instance) {
     if (InputChecks.refusal(instance.context(), instance.header()) != null) {
       // It fails at once, and so replaces no other instance with its business key.
       start(instance);
@@ -33,7 +33,7 @@ final class Starts {
   /**
    * Handles the timer of an instance that has not started: its deadline, or the end of its delay.
    */
-  static void timerFires(InstanceDraft instance) {
+  public static void timerFires(InstanceDraft instance) {
     if (instance.header().timesOutAt() > instance.now()) {
       if (instance.phase() == Phase.STARTING) {
         startWaiting(instance, Turn.NOW);
@@ -63,7 +63,7 @@ final class Starts {
   }
 
   /** Starts an instance, or lets it wait for its time or for others with its business key. */
-  static void startOrWait(InstanceDraft instance, BusinessKeys keys) {
+  public static void startOrWait(InstanceDraft instance, BusinessKeys keys) {
     boolean delayed = instance.phase() == Phase.DELAYED;
     String reason = "instance " + instance.id() + " with the same business key replaces it";
     // During its delay, the instance replaces only others that have not started.
@@ -85,7 +85,7 @@ final class Starts {
   }
 
   /** Starts an instance that has waited. The next one with the same key may start too. */
-  static void startWaiting(InstanceDraft instance, Turn turn) {
+  public static void startWaiting(InstanceDraft instance, Turn turn) {
     if (turn != Turn.NOW) {
       instance.take(Transition.START_LATER);
       return;
@@ -110,7 +110,7 @@ final class Starts {
    * Continues a retried instance, or lets it wait for its business key. In the queue, it has the
    * place of its creation. It replaces no other instance, and undo tasks never wait.
    */
-  static void retry(InstanceDraft instance, BusinessKeys keys) {
+  public static void retry(InstanceDraft instance, BusinessKeys keys) {
     if (instance.phase() == Phase.MAIN && !keys.mayStart(instance.header())) {
       instance.take(Transition.QUEUE);
       instance.publish(Status.PENDING);

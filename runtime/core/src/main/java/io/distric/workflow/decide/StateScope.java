@@ -21,10 +21,10 @@ import org.jspecify.annotations.Nullable;
  * The variables of the clause {@code state}. They are those of the output, but the steps in the
  * block of a wait have their results while the block still runs.
  */
-record StateScope(InstanceDraft instance) implements Scope, ChildPlans {
+public record StateScope(InstanceDraft instance) implements Scope, ChildPlans {
 
   /** Computes the state; empty if the workflow declares none. It never fails the instance. */
-  static Optional<ShownState> compute(InstanceDraft instance) {
+  public static Optional<ShownState> compute(InstanceDraft instance) {
     Binding state = instance.plan().state;
     if (state == null) {
       return Optional.empty();
@@ -49,7 +49,7 @@ record StateScope(InstanceDraft instance) implements Scope, ChildPlans {
   }
 
   /** Adds the state and the open signals to the record of an instance that ends. */
-  static InstanceRecord addTo(InstanceRecord ended, InstanceDraft instance) {
+  public static InstanceRecord addTo(InstanceRecord ended, InstanceDraft instance) {
     if (!instance.has(EngineFeature.SHOWN_STATE) || instance.plan().source.state().isEmpty()) {
       return ended;
     }

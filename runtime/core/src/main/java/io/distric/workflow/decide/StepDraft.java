@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The changes of one step in an {@link InstanceDraft}. {@link TaskState.Stage} lists its stages.
  */
-final class StepDraft {
+public final class StepDraft {
 
   private static final long NEVER = Long.MAX_VALUE;
 
@@ -29,7 +29,7 @@ final class StepDraft {
   // ---- tasks
 
   /** Puts a task into the ready queue, or lets it wait for the earliest start of its retry. */
-  void ready() {
+  public void ready() {
     TaskState before = instance.find(ordinal);
     TaskState ready = TaskState.ready(before, instance.decision().takePosition());
     long earliest = before != null && before.stage() == Stage.RESET ? before.mark() : 0;
@@ -37,46 +37,46 @@ final class StepDraft {
   }
 
   /** Stores which of its connections a task uses. */
-  void chooseConnection(int choice) {
+  public void chooseConnection(int choice) {
     set(state().withConnection(choice));
   }
 
   /** Keeps a task out of the ready queue until a time. */
-  void delay(long until) {
+  public void delay(long until) {
     set(state().delayed(until));
   }
 
   /** Keeps a task out of the ready queue until it is made {@link #ready} again. */
-  void park() {
+  public void park() {
     set(state().parked());
   }
 
-  void startAttempt(WorkerRef worker, long timesOut) {
+  public void startAttempt(WorkerRef worker, long timesOut) {
     set(state().running(worker, instance.now(), timesOut));
     publish(Status.RUNNING, null);
   }
 
   /** Tells the worker to stop the current attempt. */
-  void interrupt() {
+  public void interrupt() {
     instance.decision().cancellations.add(instance.header().taskId(ordinal));
   }
 
   /** Stores whether the attempt that just ended without a result may have had an effect. */
-  void mayHaveTakenEffect(boolean may) {
+  public void mayHaveTakenEffect(boolean may) {
     if (instance.has(EngineFeature.UNDO_OF_UNKNOWN_EFFECTS)) {
       set(state().mayHaveTakenEffect(may));
     }
   }
 
   /** Plans the next attempt after one that has failed. */
-  void retryAt(long time, Event.Failure cause) {
+  public void retryAt(long time, Event.Failure cause) {
     keepAttempt(cause);
     set(state().retrying(time, cause));
     publish(Status.PENDING, cause);
   }
 
   /** Puts a task back into the ready queue, because its worker was lost. */
-  void redeliver(Event.Failure cause) {
+  public void redeliver(Event.Failure cause) {
     keepAttempt(cause);
     set(state().redelivered(instance.decision().takePosition(), cause));
     publish(Status.PENDING, cause);
@@ -91,90 +91,90 @@ final class StepDraft {
   // ---- waits
 
   /** Begins a wait that ends by itself at a time. */
-  void beginWait(long until) {
+  public void beginWait(long until) {
     set(TaskState.paused(instance.now(), until));
     publish(Status.PENDING, null);
   }
 
   /** Starts a step that the engine ends itself, in a follow-up. */
-  void await(FollowUp end) {
+  public void await(FollowUp end) {
     beginWait(NEVER);
     instance.follow(end);
   }
 
   /** Gives a wait a later end, because a pause has lasted for some time. */
-  void extendWait(long until, long pausedMillis) {
+  public void extendWait(long until, long pausedMillis) {
     set(state().extendedTo(until, pausedMillis));
   }
 
   /** Stores who has sent the signal that is about to complete a wait. */
-  void takeSignal(String sender, String name) {
+  public void takeSignal(String sender, String name) {
     set(state().signalled(sender, name));
   }
 
   /** Sets the timer of a step that is no task. */
-  void setTimer(long time) {
+  public void setTimer(long time) {
     set(state().dueAt(time));
   }
 
   // ---- steps with nested instances
 
-  void beginNested(NestedRuns runs) {
+  public void beginNested(NestedRuns runs) {
     set(TaskState.NEW.nested(runs, instance.now(), NEVER));
     publish(Status.RUNNING, null);
   }
 
   /** Stores the progress of the nested instances. */
-  void progress(NestedRuns runs) {
+  public void progress(NestedRuns runs) {
     set(state().with(runs));
   }
 
   /** Stores the progress, and the time at which the next elements or the next round start. */
-  void progress(NestedRuns runs, long nextStart) {
+  public void progress(NestedRuns runs, long nextStart) {
     set(state().nested(runs, instance.now(), nextStart));
   }
 
   // ---- ends
 
-  void complete(byte[] result) {
+  public void complete(byte[] result) {
     set(state().completed(instance.nextOrder(), instance.now(), result));
     var _ = publish(state(), Status.COMPLETED, result, null);
   }
 
   /** Completes a switch. */
-  void choose(int branch, byte @Nullable [] result) {
+  public void choose(int branch, byte @Nullable [] result) {
     set(TaskState.chosen(instance.nextOrder(), branch, instance.now(), result));
   }
 
   /** Gives a completed switch the number that its branch has in another version. */
-  void renumberBranch(int branch) {
+  public void renumberBranch(int branch) {
     set(TaskState.chosen(state().order(), branch, state().completedAt(), state().result()));
   }
 
   /** Skips a step. The cause is the failure of a step before it, or null. */
-  void skip(Event.@Nullable Failure cause) {
+  public void skip(Event.@Nullable Failure cause) {
     TaskState earlier = instance.find(ordinal);
     TaskState skipped = TaskState.skipped(instance.nextOrder(), instance.now(), cause);
     boolean counts = instance.has(EngineFeature.ATTEMPTS_AFTER_SKIP);
     set(earlier != null && counts ? skipped.withAttempts(earlier.attempt()) : skipped);
   }
 
-  void cancel() {
+  public void cancel() {
     set(TaskState.cancelled(instance.find(ordinal), instance.nextOrder(), instance.now()));
   }
 
-  void fail(Event.Failure cause) {
+  public void fail(Event.Failure cause) {
     fail(cause, state());
   }
 
   /** Fails a step that cannot start. Its earlier attempts have ended, so the event names none. */
-  void failBeforeAttempt(Event.Failure cause) {
+  public void failBeforeAttempt(Event.Failure cause) {
     boolean hadAttempts = state().attempt() > 0 && instance.has(EngineFeature.EFFECT_RECORD);
     fail(cause, hadAttempts ? TaskState.NEW : state());
   }
 
   /** Does the same for a task that has not become ready. */
-  void failBeforeReady(Event.Failure cause) {
+  public void failBeforeReady(Event.Failure cause) {
     set(TaskState.ready(instance.find(ordinal), 0));
     failBeforeAttempt(cause);
   }
@@ -191,12 +191,12 @@ final class StepDraft {
   }
 
   /** Fails a step that has started, after the other steps of this moment have started too. */
-  void failLater(Event.Failure cause) {
+  public void failLater(Event.Failure cause) {
     instance.follow(new FollowUp.Fail(instance.id(), ordinal, cause));
   }
 
   /** Does the same for a step that is about to start. */
-  void failAtStart(Event.Failure cause) {
+  public void failAtStart(Event.Failure cause) {
     TaskState before = instance.find(ordinal);
     TaskState paused = TaskState.paused(instance.now(), NEVER);
     // Workers ignore an attempt with a number that they have run before.
@@ -206,28 +206,28 @@ final class StepDraft {
   }
 
   /** Lets a step that has ended run again. Its last error stays among the past attempts. */
-  void reset(long earliestStart) {
+  public void reset(long earliestStart) {
     instance.keep(instance.attempts().withLastError(node().id(), state()));
     instance.put(ordinal, state().retried(null, earliestStart));
     instance.forgetEnd();
   }
 
   /** Drops the state of a step that has not begun. */
-  void forget() {
+  public void forget() {
     instance.put(ordinal, null);
   }
 
   // ---- all steps
 
   /** Fixes the value of {@code clock()} for the step, unless an earlier run has done so. */
-  void fixClock(long time) {
+  public void fixClock(long time) {
     if (node().readsClock() && instance.effects() != null) {
       instance.keep(instance.record().withClock(node().id(), time));
     }
   }
 
   /** Adds an event such as {@code task.started}. */
-  void publish(Status status, Event.@Nullable Failure cause) {
+  public void publish(Status status, Event.@Nullable Failure cause) {
     var _ = publish(state(), status, null, cause);
   }
 

@@ -22,26 +22,26 @@ import org.jspecify.annotations.Nullable;
  * The steps of an instance, or of a {@link StoppedRun} in it, while an operation changes them. Used
  * once, on the apply thread.
  */
-final class StepSet {
+public final class StepSet {
 
-  final WorkflowPlan plan;
+  public final WorkflowPlan plan;
 
   /** One for each node of the plan. */
-  final @Nullable TaskState[] tasks;
+  public final @Nullable TaskState[] tasks;
 
   /** The ordinals of the steps that the instance did not have when it last ran. */
-  final BitSet added = new BitSet();
+  public final BitSet added = new BitSet();
 
   /** The beginning of the places of the steps, such as {@code each[3].}. */
-  final String prefix;
+  public final String prefix;
 
   /** The steps that contain these, and the step that runs them; null for the instance itself. */
-  final @Nullable Outer outer;
+  public final @Nullable Outer outer;
 
   private AttemptHistory attempts;
 
   /** A step, and one of its nested instances. */
-  record Outer(StepSet steps, PlanNode node, StoppedRun run) {}
+  public record Outer(StepSet steps, PlanNode node, StoppedRun run) {}
 
   private StepSet(
       WorkflowPlan plan,
@@ -57,22 +57,22 @@ final class StepSet {
   }
 
   /** Returns a copy of the steps of an instance. */
-  static StepSet of(InstanceState instance) {
+  public static StepSet of(InstanceState instance) {
     return new StepSet(instance.header.plan, instance.tasks.clone(), instance.attempts, "", null);
   }
 
   /** Returns an instance with these steps. */
-  InstanceState writtenTo(InstanceState instance) {
+  public InstanceState writtenTo(InstanceState instance) {
     return instance.withSteps(tasks).with(attempts);
   }
 
   /** Keeps the error of a step that is about to be replaced. */
-  void keepLastError(PlanNode node, TaskState task) {
+  public void keepLastError(PlanNode node, TaskState task) {
     attempts = attempts.withLastError(node.id(), task);
   }
 
   /** Applies a change to these steps, and then to those of the stopped runs at any depth. */
-  void edit(ChildPlans children, Consumer<StepSet> change) {
+  public void edit(ChildPlans children, Consumer<StepSet> change) {
     change.accept(this);
     for (PlanNode node : plan.nodes) {
       TaskState task = tasks[node.ordinal()];

@@ -10,7 +10,7 @@ import io.distric.workflow.state.Request;
 import io.distric.workflow.state.TaskState;
 
 /** Starts and ends single steps, with all that belongs to it. {@link Flow} decides what follows. */
-final class Steps {
+public final class Steps {
 
   /** The code of a step {@code fail} whose expression gives none. */
   private static final String FAILED = "failed";
@@ -22,7 +22,7 @@ final class Steps {
   /**
    * Lets a task wait for a worker. If its URL or a duration is invalid, it fails in a follow-up.
    */
-  static void ready(InstanceDraft instance, int ordinal) {
+  public static void ready(InstanceDraft instance, int ordinal) {
     PlanNode node = instance.node(ordinal);
     instance.step(ordinal).ready();
     if (node.task().references().connections().size() > 1

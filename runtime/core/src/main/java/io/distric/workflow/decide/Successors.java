@@ -18,12 +18,12 @@ import java.util.stream.IntStream;
  * if its task went on from an effect that was undone later: the confirmation of a reservation that
  * was released does not confirm the next one.
  */
-final class Successors {
+public final class Successors {
 
   private Successors() {}
 
   /** Supersedes the successors of the effects that were undone since the last call. */
-  static void supersede(InstanceDraft instance) {
+  public static void supersede(InstanceDraft instance) {
     EffectRecord record = instance.effects();
     if (record == null || record.undoneSince().isEmpty()) {
       return;
@@ -72,7 +72,7 @@ final class Successors {
   }
 
   /** Supersedes what the steps of {@code on_failure} have done for earlier failures. */
-  static EffectRecord ofNewFailure(EffectRecord record) {
+  public static EffectRecord ofNewFailure(EffectRecord record) {
     SortedMap<String, CountedEffects> counted = new TreeMap<>(record.counted());
     counted.replaceAll((_, effects) -> effects.onFailure() ? effects.supersededAgain() : effects);
     return record

@@ -16,12 +16,12 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Computes the input of a task and its references, by the rules of the engine level. */
-final class TaskInputs {
+public final class TaskInputs {
 
   private TaskInputs() {}
 
   /** Returns the input of a task, with encoded values in its URL. */
-  static byte[] of(InstanceDraft instance, PlanNode node) {
+  public static byte[] of(InstanceDraft instance, PlanNode node) {
     return bind(instance, node, node.task().input(), node.task().url());
   }
 
@@ -45,7 +45,7 @@ final class TaskInputs {
   }
 
   /** Returns the references to secrets and to a connection for the result of {@link #of}. */
-  static TaskReferences references(InstanceDraft instance, PlanNode node, byte[] input) {
+  public static TaskReferences references(InstanceDraft instance, PlanNode node, byte[] input) {
     ReferencePlan plan = node.task().references();
     Binding marked = plan.marked();
     CompiledExpression connection = plan.connection();
@@ -68,7 +68,7 @@ final class TaskInputs {
   }
 
   /** Returns the position of the chosen connection among those of a task, which has some. */
-  static int connection(InstanceDraft instance, PlanNode node) {
+  public static int connection(InstanceDraft instance, PlanNode node) {
     PlanNode.RunTask task = node.task();
     CompiledExpression name = Objects.requireNonNull(task.references().connection());
     return name.evaluate(UndoValues.scope(instance, node)) instanceof Value.Text(String chosen)
@@ -79,7 +79,7 @@ final class TaskInputs {
   /**
    * Fails a task that has become ready if a value adds a dot segment or an empty one to its URL.
    */
-  static void checkUrl(InstanceDraft instance, int ordinal) {
+  public static void checkUrl(InstanceDraft instance, int ordinal) {
     PlanNode node = instance.node(ordinal);
     PlanNode.RunTask task = node.task();
     UrlTemplate template = task.url();

@@ -16,11 +16,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Evaluates the options whose durations and times are expressions. */
-final class TimeOptions {
+public final class TimeOptions {
 
-  static final String DURATION = "a duration such as 10m";
+  public static final String DURATION = "a duration such as 10m";
 
-  static final String INVALID = "option_invalid";
+  public static final String INVALID = "option_invalid";
   private static final int VALUE_CHARS_MAX = 100;
 
   /**
@@ -29,12 +29,12 @@ final class TimeOptions {
    * @param time {@link Long#MAX_VALUE}: never
    * @param failure why the time cannot be computed, or null
    */
-  record Deadline(long time, Event.@Nullable Failure failure) {}
+  public record Deadline(long time, Event.@Nullable Failure failure) {}
 
   private TimeOptions() {}
 
   /** Returns the policy of a task, with the values of its computed durations. */
-  static TaskPolicy policy(InstanceDraft instance, int ordinal) {
+  public static TaskPolicy policy(InstanceDraft instance, int ordinal) {
     TaskPolicy policy = instance.header().policy(ordinal);
     for (PlanNode.Time time : times(instance, ordinal)) {
       if (evaluate(UndoValues.scope(instance, instance.node(ordinal)), time.value())
@@ -46,7 +46,7 @@ final class TimeOptions {
   }
 
   /** Fails a ready task before a worker gets it, if one of its durations has no valid value. */
-  static void check(InstanceDraft instance, int ordinal) {
+  public static void check(InstanceDraft instance, int ordinal) {
     for (PlanNode.Time time : times(instance, ordinal)) {
       Value value = evaluate(UndoValues.scope(instance, instance.node(ordinal)), time.value());
       boolean isLimit = time.name().equals(ComputedTimes.TIMEOUT);
@@ -72,7 +72,7 @@ final class TimeOptions {
   }
 
   /** Returns why the deadline of an instance has no valid value, or null. */
-  static Event.@Nullable Failure refusal(InstanceDraft instance) {
+  public static Event.@Nullable Failure refusal(InstanceDraft instance) {
     DeclaredDeadline deadline = instance.plan().deadline;
     if (deadline == null || instance.header().limitMillis() != Long.MAX_VALUE) {
       return null;
@@ -87,7 +87,7 @@ final class TimeOptions {
    *
    * @param ended the time at which the last round has ended
    */
-  static Deadline nextRound(
+  public static Deadline nextRound(
       InstanceDraft instance, PlanNode node, PlanNode.Repeat loop, long ended) {
     if (loop.every() == null) {
       return new Deadline(ended + loop.everyMillis(), null);
@@ -107,7 +107,7 @@ final class TimeOptions {
   }
 
   /** Returns the message for an option whose value has another type. */
-  static String needs(
+  public static String needs(
       InstanceDraft instance, String option, String owner, String expected, Value value) {
     String found =
         value == Value.Missing.MISSING

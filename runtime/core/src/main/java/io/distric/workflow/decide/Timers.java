@@ -5,12 +5,12 @@ import io.distric.workflow.state.Phase;
 import io.distric.workflow.state.TaskState;
 
 /** Fires the timers of an instance: its deadline, the end of its delay, and those of its steps. */
-final class Timers {
+public final class Timers {
 
   private Timers() {}
 
   /** Handles all timers of an instance that are due. */
-  static void fire(InstanceDraft instance) {
+  public static void fire(InstanceDraft instance) {
     long now = instance.now();
     if (failIfOverdue(instance)) {
       return;
@@ -31,7 +31,7 @@ final class Timers {
   }
 
   /** Fails a running instance if its deadline has passed. Returns whether it did. */
-  static boolean failIfOverdue(InstanceDraft instance) {
+  public static boolean failIfOverdue(InstanceDraft instance) {
     if (instance.phase() != Phase.MAIN
         || instance.header().timesOutAt() > instance.now()
         || instance.isPaused()) {

@@ -1,7 +1,7 @@
 package io.distric.workflow.decide;
 
 /** When the engine does some work that can wait, such as starting the next element of a loop. */
-enum Turn {
+public enum Turn {
   NOW,
   /** The current log entry has done enough. */
   NEXT_ENTRY,

@@ -22,10 +22,10 @@ import org.jspecify.annotations.Nullable;
  * before it can change: when its instance ends, when a move changes it, and when the undo begins.
  * The undo task reads all others from its instance.
  */
-final class UndoValues {
+public final class UndoValues {
 
   /** Size up to which each element or round gets its own copy of a shared value, in bytes. */
-  static final int SHARED_BYTES_MAX = 4 << 10;
+  public static final int SHARED_BYTES_MAX = 4 << 10;
 
   /** Estimated size of a value with its name, without its text and the values inside it. */
   private static final int VALUE_BYTES = 16;
@@ -72,19 +72,19 @@ final class UndoValues {
   private UndoValues() {}
 
   /** Returns the variables of a task. An undo task has those of the effect that it undoes. */
-  static Scope scope(InstanceDraft instance, PlanNode task) {
+  public static Scope scope(InstanceDraft instance, PlanNode task) {
     EffectRecord record = task.part() == PlanNode.Part.UNDO ? instance.effects() : null;
     Effect undone = record == null ? null : record.lastUndone(task.id());
     return undone == null ? instance.scope() : scope(instance, undone);
   }
 
   /** Returns the variables with which an effect is undone. */
-  static Scope scope(InstanceDraft instance, Effect effect) {
+  public static Scope scope(InstanceDraft instance, Effect effect) {
     return new KeptScope(instance.scope(), effect.values(), instance.language());
   }
 
   /** Copies the values that another run of an instance, or the next round, would replace. */
-  static void keepAll(InstanceDraft instance) {
+  public static void keepAll(InstanceDraft instance) {
     instance.keep(
         instance
             .record()
@@ -92,7 +92,7 @@ final class UndoValues {
   }
 
   /** Returns the undo task of an effect in a plan, or null. */
-  static @Nullable PlanNode undoOf(WorkflowPlan plan, Effect effect) {
+  public static @Nullable PlanNode undoOf(WorkflowPlan plan, Effect effect) {
     PlanNode task = effect.undo() == null ? null : plan.named(effect.step());
     return task == null || task.undo() < 0 ? null : plan.node(task.undo());
   }
@@ -109,7 +109,7 @@ final class UndoValues {
   }
 
   /** Adds the current value at a path if a run has it. */
-  static KeptValues keep(
+  public static KeptValues keep(
       InstanceDraft instance, KeptValues values, List<String> path, ValueSource source) {
     boolean own = source.kind() == ValueSource.Kind.OWN;
     if (values.covers(path) || !(own || source.kind() == ValueSource.Kind.OUTER)) {
@@ -120,7 +120,7 @@ final class UndoValues {
   }
 
   /** Copies the remaining values of an undo that begins, so that its repetition sends the same. */
-  static Effect atStart(InstanceDraft instance, Effect effect, PlanNode undo) {
+  public static Effect atStart(InstanceDraft instance, Effect effect, PlanNode undo) {
     KeptValues values = effect.values();
     for (List<String> path : undo.task().reads()) {
       ValueSource.Kind kind = ValueSource.of(instance, effect.step(), path).kind();
@@ -133,7 +133,7 @@ final class UndoValues {
   }
 
   /** Returns a value that an undo task reads and that is no longer known, or null. */
-  static @Nullable String lost(Effect effect, PlanNode undo) {
+  public static @Nullable String lost(Effect effect, PlanNode undo) {
     return undo.task().reads().stream()
         .filter(effect.values()::lacks)
         .findFirst()
@@ -141,7 +141,7 @@ final class UndoValues {
         .orElse(null);
   }
 
-  static boolean isMissing(KeptValues.Part part) {
+  public static boolean isMissing(KeptValues.Part part) {
     return part.form() == KeptValues.Form.TYPED
         && ValueCodec.read(new WireReader(part.bytes()), 0) == Value.Missing.MISSING;
   }
@@ -151,7 +151,7 @@ final class UndoValues {
    *
    * @param bytesMax a value that is larger than about this size is only marked as shared
    */
-  static KeptValues.Part copy(InstanceDraft instance, List<String> path, int bytesMax) {
+  public static KeptValues.Part copy(InstanceDraft instance, List<String> path, int bytesMax) {
     try {
       return read(instance, path, bytesMax);
     } catch (RuntimeException fault) {

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * Starts the undo of one entry in a record. An undo task runs in the instance that has made the
  * effect, so a nested instance that has ended opens again for it.
  */
-final class Undos {
+public final class Undos {
 
   private static final String BY_HAND = "; check it and undo it by hand";
 
@@ -120,7 +120,7 @@ final class Undos {
   }
 
   /** Creates the instance that {@link #reopen} has announced. */
-  static void open(InstanceDraft outer, FollowUp.Reopen reopen) {
+  public static void open(InstanceDraft outer, FollowUp.Reopen reopen) {
     outer.decision().processes(reopen.ordinal());
     EndedRun run = Objects.requireNonNull(outer.record().ended().get(reopen.place()));
     InstanceHeader header = Objects.requireNonNull(NestedHeaders.of(outer, run, reopen.nested()));
@@ -148,7 +148,7 @@ final class Undos {
   }
 
   /** Fails the undos of a nested instance that cannot open again. */
-  static void abandon(InstanceDraft outer, RunPlace place, String why) {
+  public static void abandon(InstanceDraft outer, RunPlace place, String why) {
     EndedRun run = Objects.requireNonNull(outer.record().ended().get(place));
     outer.keep(outer.record().with(run.with(FailedUndos.abandoned(run.record(), why + BY_HAND))));
   }

@@ -31,7 +31,7 @@ public record UnrecordedAnswer(String key, String who, String what) {
   private static final String PREFIX = "answer/";
 
   /** While a partition has this many, it refuses further answers. */
-  static final int ANSWERS_MAX = 10_000;
+  public static final int ANSWERS_MAX = 10_000;
 
   private static final int PAYLOAD_CHARS_MAX = 500;
   private static final int WEAKENING_CHARS_MAX = 700;
@@ -62,7 +62,7 @@ public record UnrecordedAnswer(String key, String who, String what) {
     return new Command.SetValue(key, null, null);
   }
 
-  static boolean isFull(EngineState state) {
+  public static boolean isFull(EngineState state) {
     return hasAtLeast(state.values.all(), ANSWERS_MAX);
   }
 
@@ -81,7 +81,8 @@ public record UnrecordedAnswer(String key, String who, String what) {
   }
 
   /** Stores which guards an allowed operation has weakened, and which approved tasks it changes. */
-  static void add(ClusterValues values, Decision decision, InstanceHeader header, Verdict verdict) {
+  public static void add(
+      ClusterValues values, Decision decision, InstanceHeader header, Verdict verdict) {
     Verdict.Weakening weakening = verdict.weakening();
     if (weakening != null) {
       add(values, decision, header, weakening.who(), "weakens or can skip", weakening.what());
@@ -126,7 +127,7 @@ public record UnrecordedAnswer(String key, String who, String what) {
   }
 
   /** Stores the answer to a step. */
-  static void add(ClusterValues values, InstanceDraft instance, int ordinal, Signal signal) {
+  public static void add(ClusterValues values, InstanceDraft instance, int ordinal, Signal signal) {
     InstanceHeader header = instance.header();
     String payload = new String(signal.payload(), StandardCharsets.UTF_8);
     WireWriter out = new WireWriter(256);

@@ -18,10 +18,10 @@ import org.jspecify.annotations.Nullable;
  * @param isStep whether the value belongs to a step, and is no input or element
  * @param isEarlierRound whether it is a result of the round before, which the next round replaces
  */
-record ValueSource(Kind kind, UUID owner, boolean isStep, boolean isEarlierRound) {
+public record ValueSource(Kind kind, UUID owner, boolean isStep, boolean isEarlierRound) {
 
   /** Kinds of values. */
-  enum Kind {
+  public enum Kind {
     /** Only a move changes it, such as a constant or the input of the outermost instance. */
     FIXED,
     /** It says why the undo runs: the error, or a wait around the task. */
@@ -35,7 +35,7 @@ record ValueSource(Kind kind, UUID owner, boolean isStep, boolean isEarlierRound
   }
 
   /** Finds the source of a path that the undo of a step reads, as {@link InstanceScope} would. */
-  static ValueSource of(InstanceDraft instance, String step, List<String> path) {
+  public static ValueSource of(InstanceDraft instance, String step, List<String> path) {
     String name = path.getFirst();
     InstanceHeader header = instance.header();
     List<@Nullable TaskState> tasks = instance.tasks();

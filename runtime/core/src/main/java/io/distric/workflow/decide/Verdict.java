@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param weakening what the audit log has to say about an allowed operation, or null
  * @param changes the changes behind answered approvals, or null
  */
-record Verdict(
+public record Verdict(
     @Nullable String refusal,
     ApprovalHistory approvals,
     @Nullable Weakening weakening,
@@ -27,7 +27,7 @@ record Verdict(
   }
 
   /** Returns the verdict of a further check of the same operation, with both weakenings. */
-  Verdict and(Verdict next) {
+  public Verdict and(Verdict next) {
     if (weakening == null || next.refusal != null) {
       return next;
     }

@@ -12,7 +12,7 @@ import java.time.Duration;
 import java.time.Instant;
 
 /** Starts the steps that wait for a signal or a time, and ends them when their time has passed. */
-final class Waits {
+public final class Waits {
 
   /** Longer waits never end by themselves. */
   private static final Duration LENGTH_MAX = Duration.ofDays(3_650_000);
@@ -34,7 +34,8 @@ final class Waits {
   }
 
   /** Computes the end of a wait that has begun at {@code start}. It is not before the start. */
-  static Deadline deadline(InstanceDraft instance, PlanNode node, PlanNode.Wait work, long start) {
+  public static Deadline deadline(
+      InstanceDraft instance, PlanNode node, PlanNode.Wait work, long start) {
     long time =
         work.timeoutMillis() == Long.MAX_VALUE ? Long.MAX_VALUE : start + work.timeoutMillis();
     if (work.length() != null) {
@@ -86,7 +87,7 @@ final class Waits {
   }
 
   /** Extends the time-out of a wait for a signal by the time of a pause. Ignores other steps. */
-  static void extend(InstanceDraft instance, PlanNode node, long millis) {
+  public static void extend(InstanceDraft instance, PlanNode node, long millis) {
     TaskState task = instance.task(node.ordinal());
     if (task.stage() == TaskState.Stage.PAUSED && node.work() instanceof PlanNode.Wait wait) {
       instance.step(node).extendWait(extended(instance, wait, task.mark(), millis), millis);
@@ -94,7 +95,7 @@ final class Waits {
   }
 
   /** Returns the end of a wait after a pause. Only a time-out is extended, and only up to until. */
-  static long extended(InstanceDraft instance, PlanNode.Wait wait, long end, long millis) {
+  public static long extended(InstanceDraft instance, PlanNode.Wait wait, long end, long millis) {
     if (wait.signals().isEmpty() || end == Long.MAX_VALUE) {
       return end;
     }

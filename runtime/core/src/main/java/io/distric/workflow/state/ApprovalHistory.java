@@ -28,7 +28,7 @@ public record ApprovalHistory(
   /**
    * An answer.
    *
-   * @param place the wait, see {@link Lineage#place}
+   * @param place the wait, see {@code Lineage.place}
    */
   public record Answer(String sender, String place) {}
 
@@ -104,7 +104,7 @@ public record ApprovalHistory(
     return answers.stream().filter(it -> !it.place.equals(place)).map(Answer::sender);
   }
 
-  boolean isEmpty() {
+  public boolean isEmpty() {
     return answers.isEmpty() && passed.isEmpty() && unidentified.isEmpty();
   }
 
@@ -119,7 +119,7 @@ public record ApprovalHistory(
             + passed.stream().mapToLong(Protection::bytes).sum();
   }
 
-  void writeTo(WireWriter out) {
+  public void writeTo(WireWriter out) {
     out.varint(answers.size());
     for (Answer answer : answers) {
       out.text(answer.sender);
@@ -130,7 +130,7 @@ public record ApprovalHistory(
     unidentified.forEach(out::text);
   }
 
-  static ApprovalHistory readFrom(WireReader in) {
+  public static ApprovalHistory readFrom(WireReader in) {
     return new ApprovalHistory(
         in.list(2, () -> new Answer(in.text(), in.text())),
         Protection.read(in),

@@ -21,7 +21,7 @@ import java.util.TreeMap;
  * @param faults the first different faults of its conditions, and of those in its loops
  * @param taken empty unless the workflow declares a state
  * @param undoKeys the idempotency keys of the undo tasks that have started, by step; empty if the
- *     instance has an {@link EffectRecord}
+ *     instance has an {@code EffectRecord}
  */
 public record AttemptHistory(
     List<PastAttempt> past,
@@ -102,7 +102,7 @@ public record AttemptHistory(
   }
 
   /** Returns the estimated memory in bytes. */
-  long bytes() {
+  public long bytes() {
     long bytes = logs.bytes() + approvals.bytes() + inputs.bytes() + taken.bytes();
     for (PastAttempt attempt : past) {
       bytes += attempt.bytes();

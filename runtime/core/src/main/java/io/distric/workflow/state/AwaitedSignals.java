@@ -29,7 +29,7 @@ public final class AwaitedSignals {
    * Returns the names in the order of the steps, with {@link InstanceFilter#APPROVAL} after each
    * approval.
    */
-  static List<String> names(InstanceState instance) {
+  public static List<String> names(InstanceState instance) {
     List<Awaited> all = of(instance);
     return all.isEmpty() ? List.of() : all.stream().flatMap(Awaited::names).toList();
   }

@@ -29,7 +29,7 @@ public final class BusinessKeys {
   private final NavigableMap<Position, UUID> instances = new TreeMap<>();
   private final StoredKeys stored = new StoredKeys();
 
-  BusinessKeys(InstanceTable table) {
+  public BusinessKeys(InstanceTable table) {
     this.table = table;
   }
 
@@ -73,7 +73,7 @@ public final class BusinessKeys {
   }
 
   /** Adds an instance with a key, or changes its position. */
-  void put(@Nullable InstanceState before, InstanceState after) {
+  public void put(@Nullable InstanceState before, InstanceState after) {
     if (after.phase == Phase.HELD) {
       // A child workflow that has completed is not open.
       remove(after);
@@ -86,12 +86,12 @@ public final class BusinessKeys {
   }
 
   /** Removes an instance with a key. */
-  void remove(InstanceState instance) {
+  public void remove(InstanceState instance) {
     instances.remove(Position.of(instance));
   }
 
   /** Notes that an instance has moved to the disk. */
-  void leaveHeap(InstanceState instance, StoredInstance onDisk) {
+  public void leaveHeap(InstanceState instance, StoredInstance onDisk) {
     String key = instance.header.start.key();
     if (key != null && instance.phase != Phase.HELD && stored.add(onDisk, key)) {
       remove(instance);
@@ -99,12 +99,12 @@ public final class BusinessKeys {
   }
 
   /** Adds an instance on disk by the hash of its key. Returns false if it needs {@link #put}. */
-  boolean addOnDisk(StoredInstance onDisk, int hash) {
+  public boolean addOnDisk(StoredInstance onDisk, int hash) {
     return stored.add(onDisk, hash);
   }
 
   /** Notes that an instance is in the heap again. */
-  void enterHeap(InstanceState instance, StoredInstance onDisk) {
+  public void enterHeap(InstanceState instance, StoredInstance onDisk) {
     if (onDisk.keyHash != 0) {
       stored.remove(onDisk);
       put(null, instance);
@@ -118,7 +118,7 @@ public final class BusinessKeys {
   }
 
   /** Returns the standard spelling of a key if only that has open instances, else the key. */
-  String spelling(String workflow, String key) {
+  public String spelling(String workflow, String key) {
     String standard = Spellings.ofNumber(key);
     if (standard.equals(key) || find(workflow, key) != null) {
       return key;

@@ -47,7 +47,7 @@ public final class ChunkedList<T> {
   }
 
   /** Returns a copy with an element at a position, which can be beyond the end; null: none. */
-  ChunkedList<T> with(int position, @Nullable T element) {
+  public ChunkedList<T> with(int position, @Nullable T element) {
     int chunk = position / CHUNK;
     @Nullable Object[][] copy = Arrays.copyOf(chunks, Math.max(chunks.length, chunk + 1));
     for (int i = chunks.length; i < copy.length; i++) {
@@ -60,7 +60,7 @@ public final class ChunkedList<T> {
   }
 
   /** Returns a copy with an element at the end. */
-  ChunkedList<T> with(T element) {
+  public ChunkedList<T> with(T element) {
     return with(size, element);
   }
 

@@ -39,7 +39,7 @@ public final class ClientUses implements StatePart<ClientUses.AttemptEnded> {
   private final List<ClientUse> stopped = new ArrayList<>();
 
   /** An attempt of a client's task has ended after some milliseconds. */
-  record AttemptEnded(String type, String client, long millis) {}
+  public record AttemptEnded(String type, String client, long millis) {}
 
   private static final class OfType {
     /** Its order must not matter, because it can differ between replicas. */
@@ -100,13 +100,13 @@ public final class ClientUses implements StatePart<ClientUses.AttemptEnded> {
   }
 
   /** Returns the number of waiting tasks of a type. */
-  int waiting(String type) {
+  public int waiting(String type) {
     OfType known = types.get(type);
     return known == null ? 0 : known.tasks - known.running;
   }
 
   /** Returns the number of waiting and running tasks of each type that has any. */
-  SortedMap<String, Integer> tasks() {
+  public SortedMap<String, Integer> tasks() {
     SortedMap<String, Integer> tasks = new TreeMap<>();
     types.forEach(
         (name, type) -> {
@@ -131,7 +131,7 @@ public final class ClientUses implements StatePart<ClientUses.AttemptEnded> {
   }
 
   /** A task has started, or the state with a running task was restored. */
-  void started(String type, String client) {
+  public void started(String type, String client) {
     OfType known = ofType(type);
     get(known, type, client).add(1, 0);
     known.tasks++;

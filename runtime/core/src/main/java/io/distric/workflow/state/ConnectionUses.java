@@ -8,24 +8,24 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Counts the waiting and running tasks of each connection. Confined to the apply thread. */
-final class ConnectionUses {
+public final class ConnectionUses {
 
   private final TreeMap<String, Integer> running = new TreeMap<>();
 
   /** The order of the demands must not matter, because it can differ between replicas. */
   private final TreeMap<String, Map<TaskDemand, Integer>> waiting = new TreeMap<>();
 
-  int running(String connection) {
+  public int running(String connection) {
     return running.getOrDefault(connection, 0);
   }
 
   /** Returns the number of waiting tasks of a connection for each demand. */
-  Map<TaskDemand, Integer> waiting(String connection) {
+  public Map<TaskDemand, Integer> waiting(String connection) {
     return waiting.getOrDefault(connection, Collections.emptySortedMap());
   }
 
   /** Ignores tasks without a connection, whose name is empty. */
-  void countRunning(String connection, int tasks) {
+  public void countRunning(String connection, int tasks) {
     if (!connection.isEmpty()) {
       running.merge(connection, tasks, ConnectionUses::sumOrNull);
     }

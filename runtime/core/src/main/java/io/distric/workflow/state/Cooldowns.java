@@ -93,7 +93,7 @@ public final class Cooldowns implements StatePart<Cooldowns.Change> {
   }
 
   /** Returns the estimated memory in bytes. */
-  long bytes() {
+  public long bytes() {
     return bytes;
   }
 
@@ -161,7 +161,7 @@ public final class Cooldowns implements StatePart<Cooldowns.Change> {
   }
 
   /** Returns a function that lists the current cooldowns. Any thread can call it. */
-  Supplier<List<Cooldown>> current() {
+  public Supplier<List<Cooldown>> current() {
     Cooldown[] shared = log;
     int end = length;
     Cooldown removed = lastRemoved;

@@ -121,7 +121,7 @@ public record DeadLetter(
     return new Position(failedAt, instance);
   }
 
-  static DeadLetter of(InstanceState failed) {
+  public static DeadLetter of(InstanceState failed) {
     InstanceHeader header = failed.header;
     return new DeadLetter(
         header.id(),

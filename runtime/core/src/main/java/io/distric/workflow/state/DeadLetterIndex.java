@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * Sorts the dead letters for lists and for their removal, so that only the results have to be read
  * from the disk. Confined to the apply thread.
  */
-final class DeadLetterIndex {
+public final class DeadLetterIndex {
 
   private static final Comparator<Entry> BY_ID =
       Comparator.comparingLong(Entry::high).thenComparingLong(Entry::low);
@@ -41,7 +41,8 @@ final class DeadLetterIndex {
    *
    * @param bytes the value of {@link InstanceState#bytes}
    */
-  record Entry(long high, long low, long sequence, long failedAt, FailureKind kind, long bytes)
+  public record Entry(
+      long high, long low, long sequence, long failedAt, FailureKind kind, long bytes)
       implements Comparable<Entry> {
 
     /** Returns an entry that only marks a place in a list. */
@@ -51,7 +52,7 @@ final class DeadLetterIndex {
           high, id.getLeastSignificantBits(), sequence, failedAt, FailureKind.ERROR, 0);
     }
 
-    UUID id() {
+    public UUID id() {
       return new UUID(high, low);
     }
 
@@ -67,9 +68,9 @@ final class DeadLetterIndex {
   }
 
   /** The number of dead letters with one cause, and the first and the last of them. */
-  record Group(int size, Entry first, Entry last) {}
+  public record Group(int size, Entry first, Entry last) {}
 
-  Entry add(InstanceState failed, DeadLetter letter) {
+  public Entry add(InstanceState failed, DeadLetter letter) {
     FailureKind kind = FailureKind.of(failed);
     Entry entry =
         new Entry(
@@ -81,11 +82,11 @@ final class DeadLetterIndex {
     return entry;
   }
 
-  @Nullable Entry find(UUID id) {
+  public @Nullable Entry find(UUID id) {
     return byId.find(Entry.at(id, 0, 0));
   }
 
-  Entry remove(DeadLetter letter) {
+  public Entry remove(DeadLetter letter) {
     Entry entry = Objects.requireNonNull(find(letter.instance()));
     byId.remove(entry);
     byCreation.remove(entry);
@@ -99,31 +100,31 @@ final class DeadLetterIndex {
   }
 
   /** Returns all entries by their kind, and within a kind the first failure first. */
-  Stream<Entry> inOrderOfRemoval() {
+  public Stream<Entry> inOrderOfRemoval() {
     return StreamSupport.stream(byRemoval.spliterator(), false);
   }
 
   /** Returns the entries of a kind, the first failure first. */
-  Stream<Entry> ofKind(FailureKind kind) {
+  public Stream<Entry> ofKind(FailureKind kind) {
     Iterable<Entry> rest = () -> byRemoval.after(new Entry(0, 0, 0, Long.MIN_VALUE, kind, 0));
     return StreamSupport.stream(rest.spliterator(), false).takeWhile(it -> it.kind == kind);
   }
 
   /** Returns all entries, the first failure first. */
-  Stream<Entry> byAge() {
+  public Stream<Entry> byAge() {
     return inOrderOfRemoval().sorted(BY_AGE);
   }
 
-  List<Entry> newest(DeadLetterFilter filter, DeadLetter.Position after, int limit) {
+  public List<Entry> newest(DeadLetterFilter filter, DeadLetter.Position after, int limit) {
     Entry place = Entry.at(after.instance(), 0, after.failedAt());
     return SortedMerge.highest(matching(filter).map(all -> all.before(place)).toList(), limit);
   }
 
-  List<Entry> before(UUID id, int limit) {
+  public List<Entry> before(UUID id, int limit) {
     return first(byId.before(Entry.at(id, 0, 0)), limit);
   }
 
-  List<Entry> oldest(DeadLetter.Creation after, int limit) {
+  public List<Entry> oldest(DeadLetter.Creation after, int limit) {
     return first(byCreation.after(Entry.at(after.instance(), after.sequence(), 0)), limit);
   }
 
@@ -135,11 +136,11 @@ final class DeadLetterIndex {
     return found;
   }
 
-  Stream<Group> groups(DeadLetterFilter filter) {
+  public Stream<Group> groups(DeadLetterFilter filter) {
     return matching(filter).map(all -> new Group(all.size(), all.first(), all.last()));
   }
 
-  void count(SortedMap<String, InstanceCounts> counts) {
+  public void count(SortedMap<String, InstanceCounts> counts) {
     byCause.forEach(
         (cause, all) ->
             counts.merge(

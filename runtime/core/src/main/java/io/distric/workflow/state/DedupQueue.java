@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * The records of a {@link DedupWindow} that have the same lifetime, the oldest first. Guarded by
  * the lock of the window.
  */
-final class DedupQueue {
+public final class DedupQueue {
 
   /** Each key begins with no bytes, so a search for them finds a record by its hash alone. */
   private static final byte[] NO_KEY = {};
@@ -99,7 +99,7 @@ final class DedupQueue {
   }
 
   /** Returns a view of the current records. */
-  DedupLog.Records records() {
+  public DedupLog.Records records() {
     return log.records();
   }
 

@@ -113,7 +113,7 @@ public record DedupRecord(
     return in.remaining() == 16 * instances;
   }
 
-  static DedupRecord readFrom(WireReader in) {
+  public static DedupRecord readFrom(WireReader in) {
     in.i64(); // the hash of the key
     long time = in.i64();
     String client = in.text();

@@ -57,17 +57,17 @@ public final class DedupWindow implements StatePart<DedupWindow.Change> {
    */
   public record Erased(List<UUID> ids) implements Change {}
 
-  int keys() {
+  public int keys() {
     return keys;
   }
 
   /** Returns the estimated memory in bytes, which {@code dedupBytesMax} limits. */
-  long bytes() {
+  public long bytes() {
     return bytes;
   }
 
   /** Returns the engine time of the oldest ordinary record, or {@link Long#MAX_VALUE}. */
-  long oldest() {
+  public long oldest() {
     return ordinary.oldest();
   }
 
@@ -76,7 +76,7 @@ public final class DedupWindow implements StatePart<DedupWindow.Change> {
     return forgotten;
   }
 
-  long salt() {
+  public long salt() {
     return salt;
   }
 
@@ -177,12 +177,12 @@ public final class DedupWindow implements StatePart<DedupWindow.Change> {
   }
 
   /** Returns a view of the current records, without the {@link #lasting} ones. */
-  DedupLog.Records records() {
+  public DedupLog.Records records() {
     return ordinary.records();
   }
 
   /** Returns the queues that {@link LastingIds} stores, by their number of days. */
-  Map<Integer, DedupQueue> lasting() {
+  public Map<Integer, DedupQueue> lasting() {
     return queues.tailMap(1);
   }
 
@@ -207,7 +207,7 @@ public final class DedupWindow implements StatePart<DedupWindow.Change> {
   }
 
   /** Call it after the last record of a snapshot, so that all are found. */
-  void indexRestored() {
+  public void indexRestored() {
     queues.values().forEach(DedupQueue::indexRestored);
   }
 

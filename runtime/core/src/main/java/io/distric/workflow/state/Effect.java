@@ -37,7 +37,7 @@ public record Effect(
   /** A step has started a detached workflow. The key of the request is the id of its instance. */
   public static final int START = 16;
 
-  static final int FLAGS_MAX = 31;
+  public static final int FLAGS_MAX = 31;
 
   private static final long OVERHEAD = 120;
 

@@ -266,7 +266,7 @@ public final class EffectRecord {
   }
 
   /** Returns a copy with these effects, and at least this position. */
-  EffectRecord withOwn(List<Effect> all, int positionMin) {
+  public EffectRecord withOwn(List<Effect> all, int positionMin) {
     return change(
         copy -> {
           copy.own = List.copyOf(all);

@@ -80,7 +80,7 @@ public final class EndedRuns {
   }
 
   /** Tests the runs in the order of their ends, up to the first one that fails. */
-  boolean allMatch(Predicate<EndedRun> test) {
+  public boolean allMatch(Predicate<EndedRun> test) {
     return all.allMatch(test);
   }
 

@@ -35,7 +35,7 @@ public final class Finishing {
   }
 
   /** Returns the error that users see. A workflow that is about to complete has none. */
-  static Event.@Nullable Failure shown(InstanceState instance) {
+  public static Event.@Nullable Failure shown(InstanceState instance) {
     return instance.failedTask < 0 && output(instance.error) != null ? null : instance.error;
   }
 }

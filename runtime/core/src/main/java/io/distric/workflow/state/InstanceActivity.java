@@ -1,19 +1,19 @@
 package io.distric.workflow.state;
 
 /** The activity of an instance decides whether it can move to disk. */
-enum InstanceActivity {
+public enum InstanceActivity {
   WAITS,
   /** It needs a worker, or has many nested instances. */
   CHANGES_SOON,
   BUSY;
 
   /** An instance with more nested ones normally stays, because the end of each changes it. */
-  static final int NESTED_MAX = 64;
+  public static final int NESTED_MAX = 64;
 
   /** On disk, its record and the rest of the segment must fit into an {@code int}. */
-  static final long INSTANCE_BYTES_MAX = 512 << 20;
+  public static final long INSTANCE_BYTES_MAX = 512 << 20;
 
-  static InstanceActivity of(InstanceState instance) {
+  public static InstanceActivity of(InstanceState instance) {
     InstanceActivity activity = hasManyEnded(instance) ? CHANGES_SOON : WAITS;
     activity = instance.bytes > INSTANCE_BYTES_MAX ? BUSY : activity;
     for (TaskState task : instance.tasks) {
@@ -31,7 +31,7 @@ enum InstanceActivity {
   }
 
   /** Returns whether an instance moves to the disk when it has not changed for some time. */
-  static boolean waits(InstanceState instance) {
+  public static boolean waits(InstanceState instance) {
     return of(instance) == WAITS;
   }
 

@@ -13,7 +13,7 @@ public record InstanceCounts(long pending, long running, long compensating, long
   public static final InstanceCounts NONE = new InstanceCounts(0, 0, 0, 0);
 
   /** Returns the counts of instances with one status. Failed ones are dead letters. */
-  static InstanceCounts of(Status status, long count) {
+  public static InstanceCounts of(Status status, long count) {
     return switch (status) {
       case PENDING -> new InstanceCounts(count, 0, 0, 0);
       case RUNNING -> new InstanceCounts(0, count, 0, 0);

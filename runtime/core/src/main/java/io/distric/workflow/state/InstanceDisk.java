@@ -16,7 +16,7 @@ public record InstanceDisk(InstanceFiles files, LongSupplier budget) {
     this(files, () -> heapBytesMax);
   }
 
-  long heapBytesMax() {
+  public long heapBytesMax() {
     return budget.getAsLong();
   }
 }

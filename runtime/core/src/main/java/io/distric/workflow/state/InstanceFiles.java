@@ -26,7 +26,7 @@ public final class InstanceFiles implements AutoCloseable {
   private static final int SEGMENT_BYTES = 64 << 20;
   private static final String SUFFIX = ".instances";
 
-  final Path folder;
+  public final Path folder;
 
   /** A segment of this size gets no more records. */
   final int segmentBytes;
@@ -47,7 +47,7 @@ public final class InstanceFiles implements AutoCloseable {
   private boolean closed;
 
   /** Whether instances stay in the heap, because the last attempt to write them has failed. */
-  volatile boolean unwritable;
+  public volatile boolean unwritable;
 
   private InstanceFiles(Path folder, int segmentBytes) {
     this.folder = folder;
@@ -175,7 +175,7 @@ public final class InstanceFiles implements AutoCloseable {
   }
 
   /** Deletes the retired segments that no hold needs. */
-  synchronized void deleteRetired() {
+  public synchronized void deleteRetired() {
     holds.removeIf(hold -> hold.refersTo(null));
     List<Segment> unneeded = retired.stream().filter(segment -> !isHeld(segment)).toList();
     retired.removeAll(unneeded);

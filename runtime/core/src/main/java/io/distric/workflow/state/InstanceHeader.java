@@ -62,7 +62,7 @@ public final class InstanceHeader implements Timed {
    * Name and IP address of the client, by which worker slots are shared. The name alone is not
    * enough, because all users of an API key have the same one.
    */
-  final String client;
+  public final String client;
 
   /** Affinity that the rule has set for all tasks, or null. */
   public final @Nullable String affinity;
@@ -78,13 +78,13 @@ public final class InstanceHeader implements Timed {
   /** The pause for which the instance waits, or null. */
   public final @Nullable PauseMark pause;
 
-  /** Position and sort key in the {@link TimerHeap}, which alone changes them. */
-  int timerSlot = -1;
+  /** Position and sort key in the {@code TimerHeap}, which alone changes them. */
+  public int timerSlot = -1;
 
-  long timerKey;
+  public long timerKey;
 
-  /** Position among the unsorted instances of the {@link InstanceIndex}, which alone changes it. */
-  int unsortedPosition = -1;
+  /** Position among the unsorted instances of the {@code InstanceIndex}, which alone changes it. */
+  public int unsortedPosition = -1;
 
   public InstanceHeader(
       UUID id,
@@ -367,7 +367,7 @@ public final class InstanceHeader implements Timed {
   }
 
   /** Returns the position of the outermost instance in the order of creation. */
-  long age() {
+  public long age() {
     return nesting == null ? sequence : nesting.age();
   }
 
@@ -381,8 +381,8 @@ public final class InstanceHeader implements Timed {
         + (nesting == null ? history.bytes() : 0);
   }
 
-  /** Returns the estimated memory that the {@link LabelIndex} needs for it, in bytes. */
-  long labelBytes() {
+  /** Returns the estimated memory that the {@code LabelIndex} needs for it, in bytes. */
+  public long labelBytes() {
     return LABEL_BYTES * plan.source.labels().size();
   }
 
@@ -423,7 +423,7 @@ public final class InstanceHeader implements Timed {
   }
 
   /** Returns which workers can run a task with {@code EngineFeature.TASK_LOCALITY}. */
-  TaskDemand demand(int ordinal, TaskState task, boolean withAffinity) {
+  public TaskDemand demand(int ordinal, TaskState task, boolean withAffinity) {
     PlanNode.RunTask work = plan.node(ordinal).task();
     WorkerRef last = task.failures() == 0 ? null : task.worker();
     return new TaskDemand(

@@ -49,7 +49,7 @@ public final class InstanceIndex {
    * @param taskStatuses the statuses of the tasks, see {@link InstanceRecords#bit}
    * @param signals names of the signals for which the steps wait
    */
-  record Group(
+  public record Group(
       Status status, Origin origin, int taskStatuses, List<String> signals, Trouble trouble) {
 
     static final Comparator<Group> ORDER =
@@ -59,7 +59,7 @@ public final class InstanceIndex {
             .thenComparing(Group::signals, Group::compare)
             .thenComparing(Group::trouble);
 
-    static Group of(InstanceState state) {
+    public static Group of(InstanceState state) {
       return new Group(
           state.status(),
           origin(state.header),
@@ -116,7 +116,7 @@ public final class InstanceIndex {
    *
    * @param old the previous state; null: the instance is new
    */
-  void put(@Nullable InstanceState old, InstanceState state) {
+  public void put(@Nullable InstanceState old, InstanceState state) {
     int position = old == null ? -1 : old.header.unsortedPosition;
     if (old != null && position >= 0) {
       old.header.unsortedPosition = -1;
@@ -135,7 +135,7 @@ public final class InstanceIndex {
   }
 
   /** Removes an instance, given its last state. */
-  void remove(InstanceState last) {
+  public void remove(InstanceState last) {
     int position = last.header.unsortedPosition;
     if (position < 0) {
       leaveGroup(last);
@@ -150,7 +150,7 @@ public final class InstanceIndex {
   }
 
   /** Keeps only the id of an instance, so that its state can leave the heap. */
-  void release(InstanceState state) {
+  public void release(InstanceState state) {
     if (state.header.unsortedPosition >= 0) {
       remove(state);
       enterGroup(state);
@@ -172,7 +172,7 @@ public final class InstanceIndex {
   }
 
   /** Adds one or more instances on disk to a group. */
-  void enterGroup(String workflow, Group group, List<StoredInstance> instances) {
+  public void enterGroup(String workflow, Group group, List<StoredInstance> instances) {
     SortedIds ids = ids(workflow, group);
     for (StoredInstance stored : instances) {
       ids.add(stored.high, stored.low);

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * Writes the instances of a table to a snapshot file. Each has the form of a record of the {@link
  * InstanceStore}, so that those on disk are copied without decoding them.
  */
-record InstanceList(InstanceTable.Copy table) implements ListCopy {
+public record InstanceList(InstanceTable.Copy table) implements ListCopy {
 
   @Override
   public Version version() {

@@ -1,7 +1,7 @@
 package io.distric.workflow.state;
 
 /**
- * The memory that the open instances of a partition take on this node. Unlike {@link EngineGauges},
+ * The memory that the open instances of a partition take on this node. Unlike {@code EngineGauges},
  * it differs between replicas.
  *
  * @param heapBytes estimated memory in the heap, with indexes and cooldowns

@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the instances in one block of a snapshot, or in one record of an {@link InstanceStore}. */
-final class InstanceReader {
+/** Reads the instances in one block of a snapshot, or in one record of an {@code InstanceStore}. */
+public final class InstanceReader {
 
   private static final TaskState.Stage[] STAGES = TaskState.Stage.values();
   private static final Phase[] PHASES = Phase.values();
@@ -32,10 +32,10 @@ final class InstanceReader {
   private final boolean hasRetries;
 
   /** The parts of an instance that its bytes only refer to. */
-  record Origin(WorkflowPlan plan, StoredInstance.@Nullable Nested nested) {}
+  public record Origin(WorkflowPlan plan, StoredInstance.@Nullable Nested nested) {}
 
   /** Finds the origin of an instance: in the state that a snapshot fills, or in its slot. */
-  interface Origins {
+  public interface Origins {
     Origin find(UUID id, String workflow, long version, NestedCodec.@Nullable Place place);
   }
 
@@ -44,7 +44,7 @@ final class InstanceReader {
    *
    * @param level engine level of the snapshot
    */
-  InstanceReader(WireReader in, int level) {
+  public InstanceReader(WireReader in, int level) {
     this.in = in;
     this.hasFields = EngineFeature.TAGGED_FIELDS.isIn(level);
     this.hasNested = EngineFeature.ALL_STEPS.isIn(level);
@@ -52,12 +52,12 @@ final class InstanceReader {
   }
 
   /** Reads an instance of a snapshot. */
-  InstanceState read(Origins origins) {
+  public InstanceState read(Origins origins) {
     return read(header(origins));
   }
 
   /** Reads the record of an instance on disk. Any thread. */
-  InstanceState read(StoredInstance stored) {
+  public InstanceState read(StoredInstance stored) {
     InstanceState instance = read((_, _, _, _) -> new Origin(stored.plan, stored.nested));
     if (instance.high != stored.high || instance.low != stored.low) {
       throw in.damaged("the record belongs to the instance " + instance.header.id());

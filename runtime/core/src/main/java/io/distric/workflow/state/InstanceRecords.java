@@ -128,7 +128,7 @@ public final class InstanceRecords {
   }
 
   /** Returns the statuses of the listed tasks, see {@link #bit}. */
-  static int taskStatuses(InstanceState state) {
+  public static int taskStatuses(InstanceState state) {
     int statuses = 0;
     for (PlanNode node : state.header.plan.nodes) {
       TaskState task = state.tasks[node.ordinal()];
@@ -141,7 +141,7 @@ public final class InstanceRecords {
 
   /** Returns the bit that stands for a status in a set of statuses. */
   @SuppressWarnings("EnumOrdinal") // the bits are not stored
-  static int bit(Status status) {
+  public static int bit(Status status) {
     return 1 << status.ordinal();
   }
 

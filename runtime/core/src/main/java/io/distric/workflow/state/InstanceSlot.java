@@ -1,4 +1,4 @@
 package io.distric.workflow.state;
 
-/** An instance in the heap or on disk, as an {@link InstanceTable} holds it. */
-sealed interface InstanceSlot permits InstanceState, StoredInstance {}
+/** An instance in the heap or on disk, as an {@code InstanceTable} holds it. */
+public sealed interface InstanceSlot permits InstanceState, StoredInstance {}

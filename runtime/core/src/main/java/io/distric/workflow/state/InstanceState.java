@@ -203,7 +203,7 @@ public final class InstanceState implements InstanceSlot {
   }
 
   /** Returns the time of its first timer, or {@link Long#MAX_VALUE} if it has none. */
-  long due() {
+  public long due() {
     if (header.isStopped() && phase.isPending()) {
       return Long.MAX_VALUE;
     }

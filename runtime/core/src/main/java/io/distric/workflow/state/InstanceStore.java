@@ -27,13 +27,13 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A failed read is final: this state cannot process further entries as the other replicas do.
  */
-final class InstanceStore {
+public final class InstanceStore {
 
   /** Size of the length and the checksum. */
   private static final int HEAD_BYTES = 8;
 
   /** Number of bytes that are read at once for a snapshot or a step of the compaction. */
-  static final int CHUNK_BYTES = 64 << 10;
+  public static final int CHUNK_BYTES = 64 << 10;
 
   private static final long CACHE_BYTES_MAX = 8 << 20;
   private static final int CACHE_PARTS = 64;
@@ -57,19 +57,19 @@ final class InstanceStore {
   private int compactedTo;
   private volatile @Nullable UncheckedIOException failure;
 
-  InstanceStore(InstanceDisk disk) {
+  public InstanceStore(InstanceDisk disk) {
     this.files = disk.files();
     this.state = files.nextState();
     this.cacheBytesMax = Math.min(CACHE_BYTES_MAX, disk.heapBytesMax() / CACHE_PARTS);
   }
 
   /** Returns why the state is unusable, or null. Any thread. */
-  @Nullable UncheckedIOException failure() {
+  public @Nullable UncheckedIOException failure() {
     return failure;
   }
 
   /** Makes the state unusable, and returns the exception to throw. */
-  UncheckedIOException fail(String attempt, Exception cause) {
+  public UncheckedIOException fail(String attempt, Exception cause) {
     UncheckedIOException failed =
         new UncheckedIOException(
             attempt
@@ -84,7 +84,7 @@ final class InstanceStore {
   }
 
   /** Writes instances. If this fails, nothing has changed. */
-  List<StoredInstance> write(List<InstanceState> instances) throws IOException {
+  public List<StoredInstance> write(List<InstanceState> instances) throws IOException {
     WireWriter out = new WireWriter(512 * instances.size());
     InstanceWriter writer = new InstanceWriter(out, EngineFeature.LEVEL_MAX);
     int[] starts = new int[instances.size() + 1];
@@ -106,7 +106,7 @@ final class InstanceStore {
   }
 
   /** Adds a record of a snapshot to a batch for {@link #append}, and returns its size there. */
-  static int addTo(WireWriter batch, Slice record) {
+  public static int addTo(WireWriter batch, Slice record) {
     int start = batch.size();
     batch.i64(0);
     batch.raw(record.array(), record.offset(), record.length());
@@ -115,7 +115,7 @@ final class InstanceStore {
   }
 
   /** Returns a record that {@link #addTo} has added at an offset, with a size. */
-  static Slice recordIn(WireWriter batch, int start, int length) {
+  public static Slice recordIn(WireWriter batch, int start, int length) {
     return new Slice(batch.buffer(), start + HEAD_BYTES, length - HEAD_BYTES);
   }
 
@@ -134,7 +134,7 @@ final class InstanceStore {
   }
 
   /** Writes records, and returns the location of the first. If this fails, nothing has changed. */
-  long append(WireWriter records) throws IOException {
+  public long append(WireWriter records) throws IOException {
     Segment segment = current == null ? files.create(state) : current;
     segments.put(segment.number, segment);
     current = null;
@@ -149,7 +149,7 @@ final class InstanceStore {
   }
 
   /** Returns an instance, which stays on disk. Two calls can return different objects. */
-  InstanceState get(StoredInstance stored) {
+  public InstanceState get(StoredInstance stored) {
     InstanceState instance = cache.get(stored);
     if (instance == null) {
       instance = new Reader().read(stored);
@@ -165,7 +165,7 @@ final class InstanceStore {
   }
 
   /** Frees the record of an instance that is in the heap again. Earlier views still read it. */
-  void release(StoredInstance stored) {
+  public void release(StoredInstance stored) {
     if (cache.remove(stored) != null) {
       cacheBytes -= stored.bytes;
     }
@@ -184,7 +184,7 @@ final class InstanceStore {
   }
 
   /** Gives up all files, because the state is replaced. */
-  void retire() {
+  public void retire() {
     segments.values().forEach(files::retire);
     segments.clear();
     current = null;
@@ -197,7 +197,7 @@ final class InstanceStore {
    *
    * @throws IOException if the copy cannot be written; nothing has changed
    */
-  int compact(Function<UUID, @Nullable InstanceSlot> slots) throws IOException {
+  public int compact(Function<UUID, @Nullable InstanceSlot> slots) throws IOException {
     Segment last = current;
     if (last != null && last.outdated) {
       current = null;
@@ -281,7 +281,7 @@ final class InstanceStore {
   }
 
   /** Reads instances on one thread. While their records are neighbours, it reads ahead. */
-  final class Reader {
+  public final class Reader {
     private byte[] chunk = {};
     private long chunkLocation;
 
@@ -297,7 +297,7 @@ final class InstanceStore {
     }
 
     /** Appends the bytes of an instance, without decoding them. */
-    void copy(StoredInstance stored, WireWriter out) {
+    public void copy(StoredInstance stored, WireWriter out) {
       try {
         WireReader in = record(stored);
         if (in.i64() != stored.high || in.i64() != stored.low) {

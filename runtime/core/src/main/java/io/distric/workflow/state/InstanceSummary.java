@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param due see {@link InstanceState#due}
  * @param keyHash see {@link StoredKeys#hash}; 0: it has no business key
  */
-record InstanceSummary(long shape, int bytes, long due, int keyHash) {
+public record InstanceSummary(long shape, int bytes, long due, int keyHash) {
 
   private static final int BYTES = 2 * Long.BYTES + 2 * Integer.BYTES;
 
@@ -26,7 +26,7 @@ record InstanceSummary(long shape, int bytes, long due, int keyHash) {
    * Returns null for an instance of which the heap keeps more than a summary has, and for one that
    * a start must decode for its nested instances.
    */
-  static @Nullable InstanceSummary of(InstanceState instance) {
+  public static @Nullable InstanceSummary of(InstanceState instance) {
     InstanceHeader header = instance.header;
     if (header.nesting != null
         || header.pause != null
@@ -58,7 +58,7 @@ record InstanceSummary(long shape, int bytes, long due, int keyHash) {
   }
 
   /** Ends the record of an instance. */
-  static void append(WireWriter record, InstanceState instance) {
+  public static void append(WireWriter record, InstanceState instance) {
     InstanceSummary summary = of(instance);
     if (summary != null) {
       record.i64(summary.shape);
@@ -70,7 +70,7 @@ record InstanceSummary(long shape, int bytes, long due, int keyHash) {
   }
 
   /** Returns the summary of a record, or null. */
-  static @Nullable InstanceSummary read(Slice record) {
+  public static @Nullable InstanceSummary read(Slice record) {
     int offset = offset(record);
     if (offset == record.length() - 1) {
       return null;
@@ -80,7 +80,7 @@ record InstanceSummary(long shape, int bytes, long due, int keyHash) {
   }
 
   /** Returns the number of bytes before the end that {@link #append} has written. */
-  static int offset(Slice record) {
+  public static int offset(Slice record) {
     if (record.length() <= BYTES) {
       throw new DamagedBytesException("the snapshot is damaged: an instance is too short");
     }

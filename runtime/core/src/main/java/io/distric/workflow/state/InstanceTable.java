@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * pages. A copy of the table shares them until the table changes them, so that copying takes
  * microseconds even with millions of instances. Confined to the apply thread.
  *
- * <p>An instance can be on disk, see {@link WaitingInstances}. Reading leaves it there, and throws
+ * <p>An instance can be on disk, see {@code WaitingInstances}. Reading leaves it there, and throws
  * an {@link java.io.UncheckedIOException} if the disk fails.
  */
 public final class InstanceTable {
@@ -51,16 +51,16 @@ public final class InstanceTable {
     this(null);
   }
 
-  InstanceTable(@Nullable InstanceStore store) {
+  public InstanceTable(@Nullable InstanceStore store) {
     this.store = store;
   }
 
-  int size() {
+  public int size() {
     return size;
   }
 
   /** Returns the estimated memory of the instances in bytes, as if all were in the heap. */
-  long bytes() {
+  public long bytes() {
     return bytes;
   }
 
@@ -85,22 +85,22 @@ public final class InstanceTable {
     return slot(high, low) instanceof InstanceState state ? state : null;
   }
 
-  @Nullable InstanceSlot slot(long high, long low) {
+  public @Nullable InstanceSlot slot(long high, long low) {
     return at(pages, slotOf(high, low));
   }
 
-  @Nullable InstanceSlot slot(UUID id) {
+  public @Nullable InstanceSlot slot(UUID id) {
     return slot(id.getMostSignificantBits(), id.getLeastSignificantBits());
   }
 
   /** Notes that an instance is on disk. */
-  void exchange(StoredInstance stored) {
+  public void exchange(StoredInstance stored) {
     int slot = slotOf(stored.high, stored.low);
     set(slot, stored, stamp(stamps, slot));
   }
 
   /** Notes that an instance is in the heap again. */
-  void exchange(InstanceState state) {
+  public void exchange(InstanceState state) {
     int slot = slotOf(state.high, state.low);
     bytes += state.bytes - ((StoredInstance) Objects.requireNonNull(at(pages, slot))).bytes;
     set(slot, state, stamp(stamps, slot));
@@ -124,14 +124,14 @@ public final class InstanceTable {
   }
 
   /** Makes room for a number of instances, which is much cheaper while the table is empty. */
-  void reserve(long count) {
+  public void reserve(long count) {
     while (count > hashes.length / 3 * 2L) {
       grow();
     }
   }
 
   /** Adds a new instance that is on disk. */
-  void add(StoredInstance stored) {
+  public void add(StoredInstance stored) {
     int slot = slotOf(stored.high, stored.low);
     if (hashes[slot] != 0) {
       throw new IllegalStateException(new UUID(stored.high, stored.low) + " exists twice");
@@ -144,7 +144,7 @@ public final class InstanceTable {
   }
 
   /** Removes an instance in the heap. Returns its state, or null if there is none. */
-  @Nullable InstanceState remove(long high, long low) {
+  public @Nullable InstanceState remove(long high, long low) {
     int slot = slotOf(high, low);
     InstanceState old = (InstanceState) at(pages, slot);
     if (old != null) {
@@ -205,7 +205,7 @@ public final class InstanceTable {
   }
 
   /** Returns the instances in the heap, in any order. */
-  List<InstanceState> inHeap() {
+  public List<InstanceState> inHeap() {
     return slots(pages).filter(InstanceState.class::isInstance).map(this::read).toList();
   }
 
@@ -221,7 +221,7 @@ public final class InstanceTable {
     };
   }
 
-  static long sequence(InstanceSlot slot) {
+  public static long sequence(InstanceSlot slot) {
     return switch (slot) {
       case InstanceState state -> state.header.sequence;
       case StoredInstance stored -> stored.sequence;
@@ -229,7 +229,7 @@ public final class InstanceTable {
   }
 
   /** Returns a number that separates instances with the same sequence. */
-  static long tag(InstanceSlot slot) {
+  public static long tag(InstanceSlot slot) {
     return switch (slot) {
       case InstanceState state -> state.high ^ state.low;
       case StoredInstance stored -> stored.high ^ stored.low;
@@ -241,7 +241,7 @@ public final class InstanceTable {
   }
 
   /** Returns a copy, which later changes of the table do not affect. */
-  Copy copy() {
+  public Copy copy() {
     Arrays.fill(shared, true);
     return new Copy(pages.clone(), stamps.clone(), ++copies, removed.copy(), store);
   }
@@ -251,14 +251,14 @@ public final class InstanceTable {
    *
    * @param number counts the copies of the table, from 1
    */
-  record Copy(
+  public record Copy(
       @Nullable InstanceSlot[][] pages,
       int[][] stamps,
       int number,
       RemovedInstances.Copy removed,
       @Nullable InstanceStore store) {
 
-    @Nullable InstanceState get(UUID id) {
+    public @Nullable InstanceState get(UUID id) {
       long high = id.getMostSignificantBits();
       long low = id.getLeastSignificantBits();
       int mask = pages.length * pages[0].length - 1;
@@ -272,7 +272,7 @@ public final class InstanceTable {
     }
 
     /** Returns the instances in the order of their creation. Reads each when it is needed. */
-    Stream<InstanceState> inOrder() {
+    public Stream<InstanceState> inOrder() {
       return Arrays.stream(changedSince(0)).map(reader());
     }
 
@@ -281,7 +281,7 @@ public final class InstanceTable {
      *
      * @param copy the number of that copy; 0: returns all
      */
-    InstanceSlot[] changedSince(long copy) {
+    public InstanceSlot[] changedSince(long copy) {
       List<InstanceSlot> changed = new ArrayList<>();
       for (int page = 0; page < pages.length; page++) {
         for (int i = 0; i < stamps[page].length; i++) {

@@ -11,11 +11,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Writes instances for an {@link InstanceReader}, in the form of one engine level. Records are
- * copied between the {@link InstanceStore} and the snapshot files of level 8 and above, so these
+ * copied between the {@code InstanceStore} and the snapshot files of level 8 and above, so these
  * levels must have the same form.
  */
 @SuppressWarnings("EnumOrdinal") // constants are only appended, because the format has ordinals
-final class InstanceWriter {
+public final class InstanceWriter {
 
   /** Added to the phase of an instance if an {@link EffectRecord} ends it. */
   static final int RECORDED = 64;
@@ -32,14 +32,14 @@ final class InstanceWriter {
   private final boolean hasNested;
   private final boolean hasRetries;
 
-  InstanceWriter(WireWriter block, int level) {
+  public InstanceWriter(WireWriter block, int level) {
     this.block = block;
     this.hasFields = EngineFeature.TAGGED_FIELDS.isIn(level);
     this.hasNested = EngineFeature.ALL_STEPS.isIn(level);
     this.hasRetries = EngineFeature.NESTED_RETRIES.isIn(level);
   }
 
-  void write(InstanceState state) {
+  public void write(InstanceState state) {
     InstanceHeader header = state.header;
     block.uuid(header.id());
     block.varint(header.sequence);
@@ -117,7 +117,7 @@ final class InstanceWriter {
   }
 
   /** Starts the tables of repeated values again, so that the next bytes can be read alone. */
-  void forgetRepeated() {
+  public void forgetRepeated() {
     words.truncate(0);
     workers.truncate(0);
     options.truncate(0);

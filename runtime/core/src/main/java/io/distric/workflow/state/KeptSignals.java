@@ -70,7 +70,7 @@ public final class KeptSignals implements StatePart<KeptSignals.Change> {
   }
 
   /** Returns the estimated memory in bytes. */
-  long bytes() {
+  public long bytes() {
     return bytes;
   }
 
@@ -83,7 +83,7 @@ public final class KeptSignals implements StatePart<KeptSignals.Change> {
    * Returns the first signal for an instance, or null. Signals with the same spelling of the key
    * keep their order.
    *
-   * @param anySpelling see {@link EngineState#findsAnySpelling}
+   * @param anySpelling see {@code EngineState.findsAnySpelling}
    */
   public @Nullable Kept first(InstanceHeader instance, boolean anySpelling) {
     String key = instance.start.key();
@@ -224,7 +224,7 @@ public final class KeptSignals implements StatePart<KeptSignals.Change> {
         .forEach(kept -> apply(new Removed(kept)));
   }
 
-  List<Kept> all() {
+  public List<Kept> all() {
     return List.copyOf(byKey.values());
   }
 

@@ -68,7 +68,7 @@ public record KeyHistory(
     return bytes;
   }
 
-  void writeTo(WireWriter out) {
+  public void writeTo(WireWriter out) {
     out.flag(!isEmpty());
     if (!isEmpty()) {
       write(out, moved, WireWriter::text);
@@ -79,7 +79,8 @@ public record KeyHistory(
     }
   }
 
-  static <T> void write(WireWriter out, Map<String, T> map, BiConsumer<WireWriter, T> value) {
+  public static <T> void write(
+      WireWriter out, Map<String, T> map, BiConsumer<WireWriter, T> value) {
     out.varint(map.size());
     map.forEach(
         (key, each) -> {
@@ -88,7 +89,7 @@ public record KeyHistory(
         });
   }
 
-  static KeyHistory readFrom(WireReader in) {
+  public static KeyHistory readFrom(WireReader in) {
     return in.flag()
         ? new KeyHistory(
             read(in, in::text),
@@ -99,7 +100,7 @@ public record KeyHistory(
         : NONE;
   }
 
-  static <T> SortedMap<String, T> read(WireReader in, Supplier<T> value) {
+  public static <T> SortedMap<String, T> read(WireReader in, Supplier<T> value) {
     SortedMap<String, T> map = new TreeMap<>();
     in.list(2, () -> Map.entry(in.text(), value.get()))
         .forEach(entry -> map.put(entry.getKey(), entry.getValue()));

@@ -29,7 +29,7 @@ public final class LabelIndex {
    * @param next null if the instance is removed
    */
   @SuppressWarnings("ReferenceEquality") // a shortcut: most changes keep the header
-  void replace(@Nullable InstanceState old, @Nullable InstanceState next) {
+  public void replace(@Nullable InstanceState old, @Nullable InstanceState next) {
     InstanceHeader from = indexed(old);
     InstanceHeader to = indexed(next);
     if (from == to) {

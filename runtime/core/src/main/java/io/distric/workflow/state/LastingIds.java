@@ -23,7 +23,7 @@ public final class LastingIds implements StatePart<LastingIds.Added> {
    */
   public record Added(int days, DedupRecord id) {}
 
-  LastingIds(DedupWindow window) {
+  public LastingIds(DedupWindow window) {
     this.window = window;
   }
 

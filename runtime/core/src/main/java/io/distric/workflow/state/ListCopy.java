@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  * A copy of a part that can have millions of elements. It knows which of them have changed since an
  * earlier copy, so that a snapshot file needs only these. Immutable.
  */
-interface ListCopy {
+public interface ListCopy {
 
   /** Two counters that tell the copies of one part apart. Only the part knows what they count. */
   record Version(long changes, long removals) {}

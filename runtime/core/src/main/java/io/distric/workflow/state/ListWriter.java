@@ -7,7 +7,7 @@ import java.io.IOException;
  * number, and a tag that separates equal numbers. An entry replaces or removes the element that has
  * the same key in earlier files.
  */
-final class ListWriter {
+public final class ListWriter {
 
   static final int END = 0;
   static final int ELEMENT = 1;
@@ -22,7 +22,7 @@ final class ListWriter {
    *
    * @param numberMin removes all elements with lower numbers
    */
-  ListWriter(SnapshotWriter out, long numberMin) throws IOException {
+  public ListWriter(SnapshotWriter out, long numberMin) throws IOException {
     this.out = out;
     out.divide();
     out.block.varint(numberMin);
@@ -32,7 +32,8 @@ final class ListWriter {
     return number == otherNumber ? Long.compare(tag, otherTag) : Long.compare(number, otherNumber);
   }
 
-  void element(long number, long tag, byte[] bytes, int offset, int length) throws IOException {
+  public void element(long number, long tag, byte[] bytes, int offset, int length)
+      throws IOException {
     key(ELEMENT, number, tag);
     out.block.varint(length);
     out.block.raw(bytes, offset, length);
@@ -59,7 +60,7 @@ final class ListWriter {
     lastTag = tag;
   }
 
-  void end() throws IOException {
+  public void end() throws IOException {
     out.block.u8(END);
     out.flush();
   }

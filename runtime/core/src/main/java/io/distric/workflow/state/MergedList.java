@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * Reads a list that {@link ListWriter} has written to each file of a snapshot. For each key, the
  * entry in the newest file counts.
  */
-final class MergedList {
+public final class MergedList {
 
   /** The files with further entries, the newest first. */
   private final List<Cursor> cursors = new ArrayList<>();
@@ -22,7 +22,7 @@ final class MergedList {
   private @Nullable Cursor current;
 
   /** Goes to the next list of each file. The newest file comes first. */
-  MergedList(List<SnapshotReader> files) throws IOException {
+  public MergedList(List<SnapshotReader> files) throws IOException {
     for (SnapshotReader file : files) {
       numberMin = Math.max(numberMin, file.afterDivider().varint());
       Cursor cursor = new Cursor(file);
@@ -33,7 +33,7 @@ final class MergedList {
   }
 
   /** Returns the next element, or null at the end. The next call overwrites its bytes. */
-  @Nullable Slice next() throws IOException {
+  public @Nullable Slice next() throws IOException {
     while (true) {
       if (current != null) {
         pass(current.number, current.tag);

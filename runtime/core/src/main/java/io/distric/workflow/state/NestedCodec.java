@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * Reads and writes the parts of a snapshot about nested instances, signals and past attempts. The
  * number in calls of {@link WireReader#list} is the minimum size of an element in bytes.
  */
-final class NestedCodec {
+public final class NestedCodec {
 
   /**
    * Is added to the number of past attempts, which is always lower, if their errors have details
@@ -54,7 +54,7 @@ final class NestedCodec {
   private static final int DROPPED_EFFECTS = 2;
 
   /** The stored part of a {@link Nesting}. */
-  record Place(UUID outer, int ordinal, int number) {}
+  public record Place(UUID outer, int ordinal, int number) {}
 
   private NestedCodec() {}
 
@@ -85,7 +85,7 @@ final class NestedCodec {
   }
 
   /** The roles follow the sender in the same text. No client or role has a line break. */
-  static void write(WireWriter out, Signal signal) {
+  public static void write(WireWriter out, Signal signal) {
     out.text(signal.name());
     out.bytes(signal.payload());
     StringBuilder sender = new StringBuilder(signal.sender());
@@ -96,7 +96,7 @@ final class NestedCodec {
     out.text(sender.toString());
   }
 
-  static Signal readSignal(WireReader in) {
+  public static Signal readSignal(WireReader in) {
     String name = in.text();
     byte[] payload = in.bytes();
     String[] parts = in.text().split(SIGNAL_ID, 2);

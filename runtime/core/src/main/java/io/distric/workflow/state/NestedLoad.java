@@ -28,7 +28,7 @@ public final class NestedLoad {
 
   private final AtomicLong bytes = new AtomicLong();
 
-  NestedLoad() {}
+  public NestedLoad() {}
 
   /** Returns the room that the nested instances take, in bytes. */
   public long bytes() {
@@ -53,7 +53,7 @@ public final class NestedLoad {
     return text == null ? 1 : Integer.parseInt(text);
   }
 
-  void replace(@Nullable InstanceState old, @Nullable InstanceState next) {
+  public void replace(@Nullable InstanceState old, @Nullable InstanceState next) {
     long change = bytesOf(next) - bytesOf(old);
     if (change != 0) {
       bytes.addAndGet(change);

@@ -156,7 +156,7 @@ public final class NestedRuns {
   }
 
   /** Returns the memory that the elements of the list of a step take beyond {@link #bytes}. */
-  static long elementBytes(@Nullable TaskState task) {
+  public static long elementBytes(@Nullable TaskState task) {
     NestedRuns runs = of(task);
     return runs == null ? 0 : ELEMENT_BYTES * runs.items.size();
   }
@@ -167,7 +167,7 @@ public final class NestedRuns {
   }
 
   /** Returns the progress with values from a snapshot. */
-  NestedRuns restored(
+  public NestedRuns restored(
       int newNext,
       List<UUID> newOpen,
       ChunkedList<UUID> newHeld,

@@ -10,19 +10,19 @@ public final class OutermostLoad {
 
   private long bytes;
 
-  OutermostLoad() {}
+  public OutermostLoad() {}
 
   /** Returns the room that the outermost instances take, in bytes. */
   public long bytes() {
     return bytes;
   }
 
-  void replace(@Nullable InstanceState old, @Nullable InstanceState next) {
+  public void replace(@Nullable InstanceState old, @Nullable InstanceState next) {
     bytes += bytesOf(next) - bytesOf(old);
   }
 
   /** Adds an outermost instance on disk. */
-  void add(StoredInstance stored) {
+  public void add(StoredInstance stored) {
     bytes += room(stored.bytes);
   }
 

@@ -20,7 +20,7 @@ public record PastAttempt(
     String step, int attempt, String worker, long startedAt, long endedAt, Event.Failure error) {
 
   /** Maximum number of past attempts that an instance keeps. The oldest are removed. */
-  static final int KEPT_MAX = 50;
+  public static final int KEPT_MAX = 50;
 
   private static final int MESSAGE_MAX = 300;
 
@@ -66,7 +66,7 @@ public record PastAttempt(
   }
 
   /** Returns the attempts as a JSON list, or null if there are none. */
-  static @Nullable String toText(List<PastAttempt> attempts) {
+  public static @Nullable String toText(List<PastAttempt> attempts) {
     if (attempts.isEmpty()) {
       return null;
     }

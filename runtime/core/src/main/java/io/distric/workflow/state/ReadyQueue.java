@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * own lane with a queue for each client, so that tasks without a suitable worker do not block
  * others. Confined to the apply thread.
  *
- * <p>From engine level 3 on (see {@link EngineState}), tasks of the oldest instance start first, so
+ * <p>From engine level 3 on (see {@code EngineState}), tasks of the oldest instance start first, so
  * that instances end and free their memory. Up to level 2, tasks start in the order of arrival.
  * From engine level 5 on, this order applies to the tasks of each client, and clients share the
  * slots ({@link ClientUses}).
@@ -47,7 +47,7 @@ public final class ReadyQueue {
   /** Counts the waiting and running tasks of each client. */
   public final ClientUses clients = new ClientUses();
 
-  final ConnectionUses connections = new ConnectionUses();
+  public final ConnectionUses connections = new ConnectionUses();
 
   /** Number of waiting tasks for each demand that not every worker meets. */
   private final Map<TaskDemand, Integer> special = new LinkedHashMap<>();
@@ -71,7 +71,7 @@ public final class ReadyQueue {
    */
   public record Waiting(long high, long low, int ordinal, long instance, long place) {}
 
-  ReadyQueue(InstanceTable instances, TaskLimits limits, TaskLimits connectionLimits) {
+  public ReadyQueue(InstanceTable instances, TaskLimits limits, TaskLimits connectionLimits) {
     this.connectionLimits = connectionLimits;
     this.instances = instances;
     this.limits = limits;
@@ -90,7 +90,7 @@ public final class ReadyQueue {
    * with the highest priority comes first, then the one with the oldest task. The map is replaced,
    * not changed.
    */
-  SequencedMap<TaskDemand, Integer> special() {
+  public SequencedMap<TaskDemand, Integer> special() {
     if (specialView.isEmpty() && !special.isEmpty()) {
       SequencedMap<TaskDemand, Integer> ordered = new LinkedHashMap<>();
       for (TreeMap<String, ClientUse.Lane> lanes : byPriority.reversed()) {
@@ -106,7 +106,7 @@ public final class ReadyQueue {
     return specialView;
   }
 
-  void add(int priority, TaskDemand demand, String connection, String client, Waiting task) {
+  public void add(int priority, TaskDemand demand, String connection, String client, Waiting task) {
     String key = connection.isEmpty() ? demand.key() : demand.key() + " via " + connection;
     ClientUse.Lane lane =
         byPriority
@@ -129,7 +129,7 @@ public final class ReadyQueue {
    * Withdraws a task that has started or ended. Its entry stays in the queue until it is the first
    * one, or until there are too many withdrawn entries.
    */
-  void withdraw(TaskDemand demand, String connection, String client) {
+  public void withdraw(TaskDemand demand, String connection, String client) {
     connections.countWaiting(connection, demand, -1);
     clients.withdrawn(demand.type(), client);
     count(demand, -1);

@@ -28,7 +28,7 @@ public final class RefusedRecords implements StatePart<RefusedRecords.Change> {
   public record Expired(long until) implements Change {}
 
   /** Returns the time of the oldest record; {@link Long#MAX_VALUE} if there is none. */
-  long oldest() {
+  public long oldest() {
     return refused.isEmpty() ? Long.MAX_VALUE : refused.getFirst().at();
   }
 

@@ -9,10 +9,10 @@ import java.util.List;
  * The instances that have left an {@link InstanceTable} after a copy was made, so that a snapshot
  * file can remove them from the earlier files. Confined to the apply thread.
  */
-final class RemovedInstances {
+public final class RemovedInstances {
 
   /** So many removals are remembered, or a quarter of the size of the table if that is more. */
-  static final int REMEMBERED_MIN = 1 << 16;
+  public static final int REMEMBERED_MIN = 1 << 16;
 
   /** The sequence and the tag of each instance. Copies share it, so it is only appended to. */
   private long[] keys = {};
@@ -22,8 +22,8 @@ final class RemovedInstances {
   private long sequenceMax = -1;
   private long copiedSequenceMax = -1;
 
-  /** The key of an instance in a {@link ListWriter}. */
-  record Key(long sequence, long tag) {}
+  /** The key of an instance in a {@code ListWriter}. */
+  public record Key(long sequence, long tag) {}
 
   void noteAdded(long sequence) {
     sequenceMax = Math.max(sequenceMax, sequence);
@@ -57,10 +57,10 @@ final class RemovedInstances {
    * @param forgotten number of the first removals, which are not among the keys
    * @param count number of all removals
    */
-  record Copy(long[] keys, long forgotten, long count) {
+  public record Copy(long[] keys, long forgotten, long count) {
 
     /** Returns the removals after a number of them, in the order of their keys. */
-    List<Key> after(long earlier) {
+    public List<Key> after(long earlier) {
       List<Key> found = new ArrayList<>();
       for (int i = (int) (earlier - forgotten); i < count - forgotten; i++) {
         found.add(new Key(keys[2 * i], keys[2 * i + 1]));

@@ -33,7 +33,7 @@ public final class Sessions {
   }
 
   /** Returns the number of running tasks in all sessions. */
-  int running() {
+  public int running() {
     return running;
   }
 
@@ -62,7 +62,7 @@ public final class Sessions {
         .toList();
   }
 
-  void started(WorkerRef worker, InstanceHeader instance) {
+  public void started(WorkerRef worker, InstanceHeader instance) {
     Running at = bySession.get(worker.session());
     if (at == null) {
       at = new Running(worker);
@@ -73,7 +73,7 @@ public final class Sessions {
     running++;
   }
 
-  void ended(WorkerRef worker, InstanceHeader instance) {
+  public void ended(WorkerRef worker, InstanceHeader instance) {
     Running at = bySession.get(worker.session());
     if (at == null) {
       throw new IllegalStateException(

@@ -10,7 +10,7 @@ import java.util.List;
  * @param payload JSON
  * @param sender name of the client that has sent it
  * @param roles roles of this client
- * @param id lets the sender follow its {@link SignalProgress}; {@link #NO_ID} if it has none
+ * @param id lets the sender follow its {@code SignalProgress}; {@link #NO_ID} if it has none
  */
 public record Signal(String name, byte[] payload, String sender, List<String> roles, long id) {
 

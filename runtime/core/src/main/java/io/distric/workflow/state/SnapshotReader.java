@@ -14,10 +14,10 @@ public final class SnapshotReader {
   private static final int BLOCK_BYTES_MAX = 1 << 30;
 
   /** The current block. */
-  WireReader block = new WireReader(new byte[0]);
+  public WireReader block = new WireReader(new byte[0]);
 
   /** The element of a {@link MergedList} that the next call reads instead of the block, or null. */
-  @Nullable Slice element;
+  public @Nullable Slice element;
 
   /** Holds the current block, unless that is large. */
   private final byte[] buffer = new byte[96 << 10];
@@ -28,14 +28,14 @@ public final class SnapshotReader {
   private int level = EngineFeature.LEVEL_MIN;
   private InstanceReader instances = new InstanceReader(block, level);
 
-  SnapshotReader(InputStream in, int levelMax, InstanceReader.Origins origins) {
+  public SnapshotReader(InputStream in, int levelMax, InstanceReader.Origins origins) {
     this.in = in;
     this.levelMax = levelMax;
     this.origins = origins;
   }
 
   /** Reads the engine level, which determines the format of the instances in further blocks. */
-  int level() {
+  public int level() {
     level = block.varintIn(EngineFeature.LEVEL_MIN, Integer.MAX_VALUE);
     if (level > levelMax) {
       throw new DamagedBytesException(UnknownLevelException.message(level, levelMax));
@@ -44,17 +44,17 @@ public final class SnapshotReader {
   }
 
   /** Reads an element that {@link SnapshotWriter#record} has written. */
-  byte[] record() throws IOException {
+  public byte[] record() throws IOException {
     return slice().toByteArray();
   }
 
   /** Does the same without a copy. Reading on overwrites the bytes. */
-  Slice slice() throws IOException {
+  public Slice slice() throws IOException {
     return element == null ? next().slice() : element;
   }
 
   /** Reads one of the elements that {@link SnapshotWriter#instances} has written. */
-  InstanceState instance() throws IOException {
+  public InstanceState instance() throws IOException {
     if (element == null) {
       next();
       return instances.read(origins);
@@ -63,7 +63,7 @@ public final class SnapshotReader {
   }
 
   /** Decodes the record of an instance, see {@link InstanceList}. */
-  InstanceState instance(Slice record) {
+  public InstanceState instance(Slice record) {
     WireReader alone =
         new WireReader(record.array(), record.offset(), InstanceSummary.offset(record));
     InstanceState instance = new InstanceReader(alone, level).read(origins);
@@ -72,7 +72,7 @@ public final class SnapshotReader {
   }
 
   /** Returns the block after the next one that {@link SnapshotWriter#divide} has written. */
-  WireReader afterDivider() throws IOException {
+  public WireReader afterDivider() throws IOException {
     for (int length = length(); length != 0; length = length()) {
       read(length);
     }
@@ -80,7 +80,7 @@ public final class SnapshotReader {
   }
 
   /** Returns the current block, or reads the next one if the current block has ended. */
-  WireReader next() throws IOException {
+  public WireReader next() throws IOException {
     return block.remaining() > 0 ? block : read(length());
   }
 

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  * key is twice the number of the section, plus 1 if a release that does not know it must refuse the
  * snapshot. Gaps between the numbers have no meaning.
  */
-enum SnapshotSection {
+public enum SnapshotSection {
   HEADER,
   DEFINITIONS,
   INSTANCES,
@@ -34,23 +34,23 @@ enum SnapshotSection {
   DEAD_LETTERS(2 * 4 + 1, EngineFeature.TAGGED_FIELDS);
 
   /** The sections that follow the header. The header ends with the numbers of their elements. */
-  static final List<SnapshotSection> COUNTED = List.of(DEFINITIONS, INSTANCES, DEDUP);
+  public static final List<SnapshotSection> COUNTED = List.of(DEFINITIONS, INSTANCES, DEDUP);
 
   /** The sections of which a snapshot file can have only the changes, see {@link ListCopy}. */
-  static final List<SnapshotSection> LISTS = List.of(INSTANCES, DEDUP, DEAD_LETTERS);
+  public static final List<SnapshotSection> LISTS = List.of(INSTANCES, DEDUP, DEAD_LETTERS);
 
   /** The sections that have a key. */
-  static final List<SnapshotSection> KEYED =
+  public static final List<SnapshotSection> KEYED =
       Stream.of(values()).filter(section -> section.key != 0).toList();
 
   /** 0 for a section with a fixed place. */
-  final long key;
+  public final long key;
 
   /** The lowest engine level whose snapshots can contain this section. */
-  final int levelMin;
+  public final int levelMin;
 
   /** An optional section that only newer releases know. The next snapshot contains it again. */
-  record Unknown(long key, List<byte[]> records) {}
+  public record Unknown(long key, List<byte[]> records) {}
 
   SnapshotSection() {
     this.key = 0;

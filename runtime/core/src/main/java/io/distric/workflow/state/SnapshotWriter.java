@@ -7,32 +7,32 @@ import java.util.Iterator;
 import java.util.List;
 
 /** Writes the elements of a snapshot in blocks, each with its length. */
-final class SnapshotWriter {
+public final class SnapshotWriter {
 
   private static final int BLOCK_BYTES = 1 << 16;
 
   /** The current block. Call {@link #flushIfFull} after each element that is written to it. */
-  final WireWriter block = new WireWriter(BLOCK_BYTES * 2);
+  public final WireWriter block = new WireWriter(BLOCK_BYTES * 2);
 
   /** The engine level of the state. */
-  final int level;
+  public final int level;
 
   private final OutputStream out;
   private final InstanceWriter instanceWriter;
 
-  SnapshotWriter(OutputStream out, int level) {
+  public SnapshotWriter(OutputStream out, int level) {
     this.out = out;
     this.level = level;
     this.instanceWriter = new InstanceWriter(block, level);
   }
 
   /** Writes an element for {@link SnapshotReader#record}. */
-  void record(byte[] record) throws IOException {
+  public void record(byte[] record) throws IOException {
     block.bytes(record);
     flushIfFull();
   }
 
-  void records(List<byte[]> records) throws IOException {
+  public void records(List<byte[]> records) throws IOException {
     for (byte[] record : records) {
       record(record);
     }
@@ -47,12 +47,12 @@ final class SnapshotWriter {
   }
 
   /** Ends the block, and adds an empty one, to which a reader can skip. */
-  void divide() throws IOException {
+  public void divide() throws IOException {
     flush();
     out.write(new byte[Integer.BYTES]);
   }
 
-  void flushIfFull() throws IOException {
+  public void flushIfFull() throws IOException {
     if (block.size() >= BLOCK_BYTES) {
       flush();
     }
@@ -61,7 +61,7 @@ final class SnapshotWriter {
   /**
    * Ends the block. Tables of repeated values start again, so that each block can be read alone.
    */
-  void flush() throws IOException {
+  public void flush() throws IOException {
     int size = block.size();
     if (size == 0) {
       return;

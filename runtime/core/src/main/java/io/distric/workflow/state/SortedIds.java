@@ -11,7 +11,7 @@ import java.util.UUID;
  * A set of ids in the order of {@link UUID#compareTo}. The ids are numbers in sorted arrays, so
  * that one needs about 24 bytes and no object. Not thread-safe.
  */
-final class SortedIds {
+public final class SortedIds {
 
   private static final int CHUNK_IDS_MAX = 128;
 
@@ -23,12 +23,12 @@ final class SortedIds {
 
   private int size;
 
-  int size() {
+  public int size() {
     return size;
   }
 
   /** Adds an id that the set does not contain. */
-  void add(long high, long low) {
+  public void add(long high, long low) {
     if (chunks.isEmpty()) {
       chunks.add(new Chunk(new long[4], 0));
     }
@@ -43,7 +43,7 @@ final class SortedIds {
   }
 
   /** Removes an id that the set contains. */
-  void remove(long high, long low) {
+  public void remove(long high, long low) {
     int index = chunkOf(high, low);
     Chunk chunk = chunks.get(index);
     chunk.delete(chunk.lower(high, low));
@@ -81,7 +81,7 @@ final class SortedIds {
   }
 
   /** Returns the ids that are lower than one, the highest first. Valid until the set changes. */
-  Iterator<UUID> before(UUID id) {
+  public Iterator<UUID> before(UUID id) {
     if (chunks.isEmpty()) {
       return new Backwards(0, 0);
     }

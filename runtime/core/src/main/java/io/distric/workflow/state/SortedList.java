@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * A sorted set that needs little more than one reference for each element, because the elements are
  * in short arrays. Iterators are valid until the set changes. Not thread-safe.
  */
-final class SortedList<T> implements Iterable<T> {
+public final class SortedList<T> implements Iterable<T> {
 
   private static final int CHUNK_MAX = 128;
 
@@ -23,24 +23,24 @@ final class SortedList<T> implements Iterable<T> {
 
   private int size;
 
-  SortedList(Comparator<T> order) {
+  public SortedList(Comparator<T> order) {
     this.order = order;
   }
 
-  int size() {
+  public int size() {
     return size;
   }
 
-  T first() {
+  public T first() {
     return chunks.getFirst().getFirst();
   }
 
-  T last() {
+  public T last() {
     return chunks.getLast().getLast();
   }
 
   /** Adds an element that the set does not contain. */
-  void add(T element) {
+  public void add(T element) {
     if (chunks.isEmpty()) {
       chunks.add(new ArrayList<>(1));
     }
@@ -57,7 +57,7 @@ final class SortedList<T> implements Iterable<T> {
   }
 
   /** Removes an element that the set contains. */
-  void remove(T element) {
+  public void remove(T element) {
     int index = chunkOf(element);
     ArrayList<T> chunk = chunks.get(index);
     chunk.remove(search(index, element));
@@ -69,7 +69,7 @@ final class SortedList<T> implements Iterable<T> {
   }
 
   /** Returns the element that has the same place in the order as another one, or null. */
-  @Nullable T find(T place) {
+  public @Nullable T find(T place) {
     int index = chunkOf(place);
     int position = search(index, place);
     return position < 0 ? null : chunks.get(index).get(position);
@@ -81,14 +81,14 @@ final class SortedList<T> implements Iterable<T> {
   }
 
   /** Returns the elements that are higher than one, the lowest first. */
-  Iterator<T> after(T place) {
+  public Iterator<T> after(T place) {
     int index = chunkOf(place);
     int position = search(index, place);
     return new Walk(index, position < 0 ? -position - 1 : position + 1, 1);
   }
 
   /** Returns the elements that are lower than one, the highest first. */
-  Iterator<T> before(T place) {
+  public Iterator<T> before(T place) {
     int index = chunkOf(place);
     int position = search(index, place);
     return new Walk(index, position < 0 ? -position - 2 : position - 1, -1);

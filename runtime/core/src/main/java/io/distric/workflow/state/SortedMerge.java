@@ -7,14 +7,14 @@ import java.util.List;
 import java.util.PriorityQueue;
 
 /** Merges sorted sequences, and reads only as much of them as the result needs. */
-final class SortedMerge {
+public final class SortedMerge {
 
   private SortedMerge() {}
 
   private record Head<T>(T element, Iterator<T> rest) {}
 
   /** Returns the highest elements of sequences that are in descending order, the highest first. */
-  static <T extends Comparable<T>> List<T> highest(List<Iterator<T>> sequences, int limit) {
+  public static <T extends Comparable<T>> List<T> highest(List<Iterator<T>> sequences, int limit) {
     PriorityQueue<Head<T>> heads =
         new PriorityQueue<>(Comparator.comparing(Head<T>::element, Comparator.reverseOrder()));
     sequences.forEach(sequence -> advance(sequence, heads));

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  * An immutable sorted map whose changed copies share most of their memory with it. It is an AVL
  * tree, so a change copies a number of nodes that is logarithmic in its size.
  */
-final class SortedTree<K extends Comparable<K>, V> {
+public final class SortedTree<K extends Comparable<K>, V> {
 
   private final @Nullable Node<K, V> root;
 
@@ -19,7 +19,7 @@ final class SortedTree<K extends Comparable<K>, V> {
     }
   }
 
-  SortedTree() {
+  public SortedTree() {
     this(null);
   }
 
@@ -27,7 +27,7 @@ final class SortedTree<K extends Comparable<K>, V> {
     this.root = root;
   }
 
-  @Nullable V get(K key) {
+  public @Nullable V get(K key) {
     Node<K, V> node = root;
     while (node != null && key.compareTo(node.key) != 0) {
       node = key.compareTo(node.key) < 0 ? node.left : node.right;
@@ -36,17 +36,17 @@ final class SortedTree<K extends Comparable<K>, V> {
   }
 
   /** Returns the value of the highest key, or null if the map is empty. */
-  @Nullable V last() {
+  public @Nullable V last() {
     return root == null ? null : last(root).value;
   }
 
   /** Tests the values in the order of their keys, up to the first one that fails. */
-  boolean allMatch(Predicate<V> test) {
+  public boolean allMatch(Predicate<V> test) {
     return allMatch(root, test);
   }
 
   /** Returns a copy with a value; null removes the key. */
-  SortedTree<K, V> with(K key, @Nullable V value) {
+  public SortedTree<K, V> with(K key, @Nullable V value) {
     return value == null && get(key) == null ? this : new SortedTree<>(with(root, key, value));
   }
 

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * A part of the replicated state of a partition, with everything that a replica must be able to do
  * with it. Called on the apply thread.
  *
- * <p>A part must name its {@link SnapshotSection}, and {@link EngineState#part} must have a case
+ * <p>A part must name its {@link SnapshotSection}, and {@code EngineState.part} must have a case
  * for each section. Snapshots are written and read section by section, so they contain every part.
  *
  * @param <C> a change of this part, see {@code Decision.change}
@@ -48,26 +48,26 @@ public interface StatePart<C> {
    */
   record Copy(int size, Content content, @Nullable ListCopy list) {
 
-    Copy(int size, Content content) {
+    public Copy(int size, Content content) {
       this(size, content, null);
     }
 
-    static Copy of(List<byte[]> records) {
+    public static Copy of(List<byte[]> records) {
       return new Copy(records.size(), snapshot -> snapshot.records(records));
     }
 
     /** Returns a copy of a map whose values can change. Encodes them at once. */
-    static <V> Copy encoded(Map<String, V> elements, BiConsumer<WireWriter, V> writer) {
+    public static <V> Copy encoded(Map<String, V> elements, BiConsumer<WireWriter, V> writer) {
       return of(records(elements, writer));
     }
 
     /** Returns a copy of a map that does not change. The thread that writes it encodes it. */
-    static <V> Copy sharing(Map<String, V> elements, BiConsumer<WireWriter, V> writer) {
+    public static <V> Copy sharing(Map<String, V> elements, BiConsumer<WireWriter, V> writer) {
       return new Copy(elements.size(), snapshot -> snapshot.records(records(elements, writer)));
     }
 
     /** Returns a copy of a table. The instances are written in the order of their creation. */
-    static Copy of(InstanceTable instances) {
+    public static Copy of(InstanceTable instances) {
       InstanceTable.Copy copy = instances.copy();
       return new Copy(
           instances.size(),

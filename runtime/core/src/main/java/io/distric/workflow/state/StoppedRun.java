@@ -38,7 +38,7 @@ public record StoppedRun(
   /** It has completed inside the block of a wait. A retry does not continue it. */
   public static final int COMPLETED = 4;
 
-  static final int FLAGS_MAX = EFFECTS + AWAITS_UNDO + COMPLETED;
+  public static final int FLAGS_MAX = EFFECTS + AWAITS_UNDO + COMPLETED;
 
   private static final long OVERHEAD = 200;
 
@@ -56,7 +56,7 @@ public record StoppedRun(
     }
 
     /** Returns whether it is a step {@code fail}. A task of that type has a worker. */
-    boolean isFail() {
+    public boolean isFail() {
       return name.endsWith(" 'fail' " + id()) && task != null && task.worker() == null;
     }
 
@@ -70,7 +70,7 @@ public record StoppedRun(
   }
 
   /** Returns the id of its workflow, with which the name of each step begins. */
-  String workflow() {
+  public String workflow() {
     return steps.isEmpty() ? "" : steps.getFirst().name().split(" [A-Z_]+ '", 2)[0];
   }
 
@@ -107,7 +107,7 @@ public record StoppedRun(
   }
 
   /** Returns the memory that the elements of its own lists take beyond {@link #bytes}. */
-  long elementBytes() {
+  public long elementBytes() {
     long bytes = 0;
     for (Step step : steps) {
       bytes += NestedRuns.elementBytes(step.task());
@@ -116,7 +116,7 @@ public record StoppedRun(
   }
 
   /** Returns the estimated memory in bytes. */
-  long bytes() {
+  public long bytes() {
     long bytes = OVERHEAD + cause.message().length();
     for (Step step : steps) {
       bytes += step.name().length() + (step.task() == null ? 0 : step.task().bytes());

@@ -27,7 +27,7 @@ public record StoppedRuns(
   static final StoppedRuns NONE = new StoppedRuns(ChunkedList.empty(), 0, -1, -1, 0, List.of());
 
   /** Creates the instances from a list by number, with null for numbers without one. */
-  static StoppedRuns of(List<@Nullable StoppedRun> runs) {
+  public static StoppedRuns of(List<@Nullable StoppedRun> runs) {
     int failedUndos = 0;
     long bytes = 0;
     for (StoppedRun run : runs) {
@@ -46,7 +46,7 @@ public record StoppedRuns(
   }
 
   /** Returns the stopped instances in a step that hold signals. */
-  static List<StoppedRun> holdersIn(@Nullable TaskState task) {
+  public static List<StoppedRun> holdersIn(@Nullable TaskState task) {
     NestedRuns runs = NestedRuns.of(task);
     return runs == null ? List.of() : runs.stopped().holders;
   }

@@ -11,45 +11,45 @@ import org.jspecify.annotations.Nullable;
  * ahead of it in the middle of a log entry. There are millions of these objects, so each field
  * counts.
  */
-final class StoredInstance implements InstanceSlot, Timed {
+public final class StoredInstance implements InstanceSlot, Timed {
 
   private static final long[] NONE_READY = {};
 
-  final long high;
-  final long low;
-  final long sequence;
-  final WorkflowPlan plan;
+  public final long high;
+  public final long low;
+  public final long sequence;
+  public final WorkflowPlan plan;
 
   /** Null if the instance is not nested. */
-  final @Nullable Nested nested;
+  public final @Nullable Nested nested;
 
   /** The ordinal and the position in the queue of each ready task, one after the other. */
   private final long[] ready;
 
   /** The value of {@link InstanceState#bytes}. */
-  final int bytes;
+  public final int bytes;
 
   /** Size of the record in bytes. */
-  final int length;
+  public final int length;
 
-  /** Position of the record, see {@link InstanceFiles}. Compaction changes it during snapshots. */
-  volatile long location;
+  /** Position of the record, see {@code InstanceFiles}. Compaction changes it during snapshots. */
+  public volatile long location;
 
   /** Time of the first timer, or {@link Long#MAX_VALUE}. */
-  final long timerKey;
+  public final long timerKey;
 
-  /** Position in the {@link TimerHeap}, which alone changes it. */
-  int timerSlot = -1;
+  /** Position in the {@code TimerHeap}, which alone changes it. */
+  public int timerSlot = -1;
 
   /** Hash and chain of {@link StoredKeys}, which alone changes them. 0: not in that index. */
-  int keyHash;
+  public int keyHash;
 
   @Nullable StoredInstance nextKey;
 
   /** The properties that a nested instance takes from its outer one. */
-  record Nested(Nesting nesting, KeyHistory history) {}
+  public record Nested(Nesting nesting, KeyHistory history) {}
 
-  StoredInstance(InstanceState state, long location, int length) {
+  public StoredInstance(InstanceState state, long location, int length) {
     InstanceHeader header = state.header;
     this.high = state.high;
     this.low = state.low;
@@ -64,7 +64,7 @@ final class StoredInstance implements InstanceSlot, Timed {
   }
 
   /** Creates the slot of an instance that is not decoded. */
-  StoredInstance(
+  public StoredInstance(
       UUID id, long sequence, WorkflowPlan plan, int bytes, long due, long location, int length) {
     this.high = id.getMostSignificantBits();
     this.low = id.getLeastSignificantBits();
@@ -91,12 +91,12 @@ final class StoredInstance implements InstanceSlot, Timed {
     return ready;
   }
 
-  int readyTasks() {
+  public int readyTasks() {
     return ready.length / 2;
   }
 
   /** Returns whether a task is ready, and has a position in the queue. */
-  boolean isReady(int ordinal, long place) {
+  public boolean isReady(int ordinal, long place) {
     for (int i = 0; i < ready.length; i += 2) {
       if (ready[i] == ordinal && ready[i + 1] == place) {
         return true;

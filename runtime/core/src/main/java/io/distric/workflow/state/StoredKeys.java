@@ -8,9 +8,9 @@ import org.jspecify.annotations.Nullable;
  * form the chains of the table, so that an entry takes a few bytes. Confined to the apply thread.
  *
  * <p>The table has at most one instance for each hash, so that a search reads at most one record.
- * Chains are short even if clients choose keys that collide. {@link BusinessKeys} keeps the others.
+ * Chains are short even if clients choose keys that collide. {@code BusinessKeys} keeps the others.
  */
-final class StoredKeys {
+public final class StoredKeys {
 
   private static final int CAPACITY_MIN = 64;
   private static final int CHAIN_MAX = 16;
@@ -19,7 +19,7 @@ final class StoredKeys {
   private int size;
 
   /** Never returns 0. */
-  static int hash(String workflow, String key) {
+  public static int hash(String workflow, String key) {
     long hash = workflow.hashCode();
     for (int i = 0; i < key.length(); i++) {
       hash = hash * 0x100_0000_01b3L + key.charAt(i);
@@ -29,7 +29,7 @@ final class StoredKeys {
   }
 
   /** Returns the only instance that may have a key, or null. */
-  @Nullable StoredInstance candidate(String workflow, String key) {
+  public @Nullable StoredInstance candidate(String workflow, String key) {
     if (size == 0) {
       return null;
     }
@@ -42,11 +42,11 @@ final class StoredKeys {
   }
 
   /** Adds an instance, and returns whether there was room for it. */
-  boolean add(StoredInstance stored, String key) {
+  public boolean add(StoredInstance stored, String key) {
     return add(stored, hash(stored.plan.workflow, key));
   }
 
-  boolean add(StoredInstance stored, int hash) {
+  public boolean add(StoredInstance stored, int hash) {
     int length = 0;
     for (StoredInstance at = chains[hash & (chains.length - 1)]; at != null; at = at.nextKey) {
       if (at.keyHash == hash || ++length == CHAIN_MAX) {
@@ -63,7 +63,7 @@ final class StoredKeys {
 
   /** Removes an instance that the table contains. */
   @SuppressWarnings("ReferenceEquality") // the chain has this very object
-  void remove(StoredInstance stored) {
+  public void remove(StoredInstance stored) {
     int chain = stored.keyHash & (chains.length - 1);
     if (chains[chain] == stored) {
       chains[chain] = stored.nextKey;

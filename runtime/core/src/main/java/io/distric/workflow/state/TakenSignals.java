@@ -68,7 +68,7 @@ public record TakenSignals(List<Taken> all) {
         : STEP_BYTES * all.stream().mapToLong(it -> Math.max(1, it.path.size())).sum();
   }
 
-  void writeTo(WireWriter out) {
+  public void writeTo(WireWriter out) {
     out.varint(all.size());
     for (Taken signal : all) {
       out.i64(signal.id);
@@ -80,7 +80,7 @@ public record TakenSignals(List<Taken> all) {
     }
   }
 
-  static TakenSignals readFrom(WireReader in) {
+  public static TakenSignals readFrom(WireReader in) {
     return new TakenSignals(in.list(9, () -> new Taken(in.i64(), readPath(in))));
   }
 

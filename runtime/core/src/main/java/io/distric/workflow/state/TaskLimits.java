@@ -56,7 +56,7 @@ public final class TaskLimits implements StatePart<TaskLimits.LimitSet> {
    */
   private record StartCount(long at, int count) {}
 
-  TaskLimits(SnapshotSection section) {
+  public TaskLimits(SnapshotSection section) {
     this.section = section;
   }
 
@@ -88,7 +88,7 @@ public final class TaskLimits implements StatePart<TaskLimits.LimitSet> {
   }
 
   /** Returns how many more tasks of a type can start. */
-  int room(String type, int running, long now) {
+  public int room(String type, int running, long now) {
     Limited limited = types.get(type);
     if (limited == null) {
       return Integer.MAX_VALUE;
@@ -103,7 +103,7 @@ public final class TaskLimits implements StatePart<TaskLimits.LimitSet> {
    * Returns the engine time at which the next task of a type can start if none can start at {@code
    * now}; {@link Long#MAX_VALUE}: when a running task ends.
    */
-  long opensAt(String type, int running, long now) {
+  public long opensAt(String type, int running, long now) {
     Limited limited = types.get(type);
     if (limited == null || (limited.share.running() > 0 && running >= limited.share.running())) {
       return Long.MAX_VALUE;

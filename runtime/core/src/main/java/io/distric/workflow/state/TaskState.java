@@ -99,7 +99,7 @@ public record TaskState(
   }
 
   /** Returns the estimated memory in bytes. */
-  long bytes() {
+  public long bytes() {
     return OVERHEAD
         + (stage == Stage.RUNNING ? ATTEMPT : 0)
         + (result == null ? 0 : result.length)
@@ -149,7 +149,7 @@ public record TaskState(
   }
 
   /** Returns which of its connections a task without a result has chosen, from 0. */
-  int connection() {
+  public int connection() {
     return branch / 2;
   }
 

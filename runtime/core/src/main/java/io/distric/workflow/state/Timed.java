@@ -1,4 +1,4 @@
 package io.distric.workflow.state;
 
-/** An instance with its position and key in the {@link TimerHeap}. On disk, the key is exact. */
-sealed interface Timed permits InstanceHeader, StoredInstance {}
+/** An instance with its position and key in the {@code TimerHeap}. On disk, the key is exact. */
+public sealed interface Timed permits InstanceHeader, StoredInstance {}

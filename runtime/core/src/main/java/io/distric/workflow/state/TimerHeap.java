@@ -19,12 +19,12 @@ public final class TimerHeap {
   private @Nullable Timed[] heap = new Timed[CAPACITY_MIN];
   private int size;
 
-  TimerHeap(InstanceTable instances) {
+  public TimerHeap(InstanceTable instances) {
     this.instances = instances;
   }
 
   /** Sets the time of an instance's first timer. */
-  void set(InstanceHeader instance, long due) {
+  public void set(InstanceHeader instance, long due) {
     if (instance.timerSlot < 0) {
       if (due != Long.MAX_VALUE) {
         instance.timerKey = due;
@@ -39,14 +39,14 @@ public final class TimerHeap {
   }
 
   /** Adds an instance on disk if it has a timer. */
-  void add(StoredInstance instance) {
+  public void add(StoredInstance instance) {
     if (instance.timerKey != Long.MAX_VALUE) {
       insert(instance);
     }
   }
 
   @SuppressWarnings("ReferenceEquality") // the heap has this very object
-  void remove(Timed instance) {
+  public void remove(Timed instance) {
     int slot = slot(instance);
     if (slot < 0) {
       return;
@@ -83,7 +83,7 @@ public final class TimerHeap {
   }
 
   /** Returns the id of the instance with the first timer if that is due at a time, else null. */
-  @Nullable UUID due(long now) {
+  public @Nullable UUID due(long now) {
     return next() > now || size == 0 ? null : new UUID(high(at(0)), low(at(0)));
   }
 

@@ -13,10 +13,10 @@ import java.util.function.Predicate;
  * @param failing whether an attempt of an open task, or an undo, has failed
  * @param ready the workers that its ready tasks need. The engine does not know whether they exist
  */
-record Trouble(boolean failing, List<TaskDemand> ready) implements Comparable<Trouble> {
+public record Trouble(boolean failing, List<TaskDemand> ready) implements Comparable<Trouble> {
   private static final Trouble NONE = new Trouble(false, List.of());
 
-  static Trouble of(InstanceState instance) {
+  public static Trouble of(InstanceState instance) {
     boolean failing = instance.effects != null && instance.effects.hasFailedUndo();
     List<TaskDemand> ready = new ArrayList<>(0);
     for (PlanNode node : instance.header.plan.nodes) {
@@ -33,21 +33,21 @@ record Trouble(boolean failing, List<TaskDemand> ready) implements Comparable<Tr
   }
 
   /** One lost worker does not count, because each restart of a worker causes this. */
-  static boolean hasFailedAttempts(TaskState task) {
+  public static boolean hasFailedAttempts(TaskState task) {
     return !task.stage().ended()
         && !task.isParked()
         && task.error() != null
         && (task.failures() > 0 || task.redeliveries() > 1);
   }
 
-  static boolean hasFailedUndo(PlanNode node, TaskState task) {
+  public static boolean hasFailedUndo(PlanNode node, TaskState task) {
     NestedRuns runs = task.runs();
     return (node.part() == PlanNode.Part.UNDO && task.stage() == TaskState.Stage.FAILED)
         || (runs != null && (runs.undoFailure() != null || runs.stopped().failedUndos() > 0));
   }
 
   /** Returns whether something has failed, or a ready task has no worker. */
-  boolean exists(Predicate<TaskDemand> unserved) {
+  public boolean exists(Predicate<TaskDemand> unserved) {
     return failing || ready.stream().anyMatch(unserved);
   }
 

@@ -12,7 +12,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Describes the event for which a step or an instance waits, except for a free worker. */
-final class WaitingFor {
+public final class WaitingFor {
 
   private WaitingFor() {}
 
@@ -113,7 +113,7 @@ final class WaitingFor {
   }
 
   /** Rounds up to seconds, so that the time has not come before it is shown. */
-  static String time(long millis) {
+  public static String time(long millis) {
     return Instant.ofEpochMilli(millis)
         .plus(Duration.ofMillis(999))
         .truncatedTo(ChronoUnit.SECONDS)

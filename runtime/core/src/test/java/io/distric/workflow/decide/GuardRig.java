@@ -30,46 +30,46 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** Sends the commands of named clients to the workflow {@code main} of a {@link TestWorld}. */
-final class GuardRig {
+public final class GuardRig {
 
-  static final Requester MARIA = new Requester("maria", List.of("client", "finance"));
-  static final Requester TOM = new Requester("tom", List.of("client", "finance"));
-  static final Requester OTTO = new Requester("otto", List.of("client", "operator"));
-  static final Requester ROOT = new Requester("root", List.of("admin"));
+  public static final Requester MARIA = new Requester("maria", List.of("client", "finance"));
+  public static final Requester TOM = new Requester("tom", List.of("client", "finance"));
+  public static final Requester OTTO = new Requester("otto", List.of("client", "operator"));
+  public static final Requester ROOT = new Requester("root", List.of("admin"));
 
   /** The name with which {@link TestWorld} starts instances, and all roles. */
-  static final Requester STARTER = new Requester("client", List.of("admin"));
+  public static final Requester STARTER = new Requester("client", List.of("admin"));
 
-  static final String DONE = "done";
+  public static final String DONE = "done";
 
-  final TestWorld world;
+  public final TestWorld world;
 
-  GuardRig(String workflows) {
+  public GuardRig(String workflows) {
     this(workflows, EngineFeature.LEVEL_MAX);
   }
 
-  GuardRig(String workflows, int level) {
+  public GuardRig(String workflows, int level) {
     world = new TestWorld(workflows, level);
   }
 
   /** Starts an instance by a rule. */
-  GuardRig started() {
+  public GuardRig started() {
     world.start("{'amount':6000}");
     return this;
   }
 
   /** Starts an instance without a rule. */
-  Outcome run(Requester sender) {
+  public Outcome run(Requester sender) {
     return accept(sender.name(), sender, "", TaggedFields.NONE);
   }
 
   /** Starts an instance in the way of the retry of a cancelled one. */
-  Outcome runAgain(InstanceRecord ended, Requester sender) {
+  public Outcome runAgain(InstanceRecord ended, Requester sender) {
     return accept("retry", sender, "", Starter.ofRetry(ended.fields(), sender.name()));
   }
 
   /** Starts an instance of the latest versions. */
-  Outcome accept(String client, Requester sender, String rule, TaggedFields more) {
+  public Outcome accept(String client, Requester sender, String rule, TaggedFields more) {
     Map<String, Long> versions = new TreeMap<>();
     for (String id : world.rig.workflows.keySet()) {
       versions.put(id, world.rig.engine.hasDefinition(id, 2) ? 2L : 1L);
@@ -96,15 +96,15 @@ final class GuardRig {
     return world.run(message).outcomes().getFirst();
   }
 
-  static UUID instance(Outcome accepted) {
+  public static UUID instance(Outcome accepted) {
     return ((Outcome.Accepted) accepted).instances().getFirst();
   }
 
-  String approve(Requester sender) {
+  public String approve(Requester sender) {
     return signal(world.instance(), sender, "{'ok':true}");
   }
 
-  String signal(UUID instance, Requester sender, String payload) {
+  public String signal(UUID instance, Requester sender, String payload) {
     return apply(
         new Command.SendSignal(
             instance,
@@ -116,33 +116,33 @@ final class GuardRig {
             sender.roles()));
   }
 
-  String move(String workflows, Requester sender) {
+  public String move(String workflows, Requester sender) {
     return text(world.move(workflows, sender));
   }
 
   /** Moves the instance, and keeps the old versions, so that it can go on after a refusal. */
-  String moveToNext(String workflows, Requester sender) {
+  public String moveToNext(String workflows, Requester sender) {
     List<Entry.Definition> next = world.nextVersion(workflows);
     long version = next.getFirst().version();
     return apply(
         new Command.MoveInstance(world.instance(), version, next, sender, MoveOptions.NONE));
   }
 
-  String retry(@Nullable String from, Requester sender) {
+  public String retry(@Nullable String from, Requester sender) {
     return apply(new Command.RetryInstance(world.instance(), sender, Retry.from(from)));
   }
 
-  String cancel(UUID instance, Requester sender) {
+  public String cancel(UUID instance, Requester sender) {
     return apply(new Command.CancelInstance(instance, "test", false, sender));
   }
 
   /** Cancels the instance, and returns its last record. */
-  InstanceRecord cancelled() {
+  public InstanceRecord cancelled() {
     return world.run(new Command.CancelInstance(world.instance(), "test")).finished().getLast();
   }
 
   /** Returns an instance, element or child in which a step waits for the signal. */
-  InstanceRecord waiting() {
+  public InstanceRecord waiting() {
     InstanceFilter filter =
         new InstanceFilter(
             Set.of(),
@@ -168,13 +168,13 @@ final class GuardRig {
   }
 
   /** Returns {@link #DONE}, or the reason and the message of a rejection. */
-  static String text(Outcome outcome) {
+  public static String text(Outcome outcome) {
     return outcome instanceof Outcome.Rejection(var reason, String message)
         ? reason + ": " + message
         : DONE;
   }
 
-  static void assertRefused(Outcome.Reason reason, String part, String outcome) {
+  public static void assertRefused(Outcome.Reason reason, String part, String outcome) {
     assertTrue(outcome.startsWith(reason + ": ") && outcome.contains(part), outcome);
   }
 }

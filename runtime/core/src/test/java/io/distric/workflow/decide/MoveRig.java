@@ -20,21 +20,21 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Moves and repairs the instance of a {@link TestWorld}. Each move follows its dry run. */
-final class MoveRig {
+public final class MoveRig {
 
-  static final long HOUR = 3_600_000;
-  static final long DAY = 24 * HOUR;
+  public static final long HOUR = 3_600_000;
+  public static final long DAY = 24 * HOUR;
 
-  final TestWorld world;
+  public final TestWorld world;
 
-  Requester sender = GuardRig.OTTO;
+  public Requester sender = GuardRig.OTTO;
 
   /** Starts an instance of the workflow {@code main}. */
-  MoveRig(String workflows, String input) {
+  public MoveRig(String workflows, String input) {
     this(workflows, input, EngineFeature.LEVEL_MAX);
   }
 
-  MoveRig(String workflows, String input, int level) {
+  public MoveRig(String workflows, String input, int level) {
     this(new TestWorld(workflows, level), input);
   }
 
@@ -44,18 +44,18 @@ final class MoveRig {
   }
 
   /** Starts an instance in which some requests fail. */
-  static MoveRig failing(String workflows, String input, String... requests) {
+  public static MoveRig failing(String workflows, String input, String... requests) {
     TestWorld world = new TestWorld(workflows);
     Stream.of(requests).forEach(request -> world.failing.put(request, "no_luck"));
     return new MoveRig(world, input);
   }
 
   /** Returns the predicted effects, or the reason and the message of the rejection. */
-  String move(String workflows, String... run) {
+  public String move(String workflows, String... run) {
     return move(workflows, new MoveOptions(List.of(run), false));
   }
 
-  String moveAndRetry(String workflows) {
+  public String moveAndRetry(String workflows) {
     return move(workflows, new MoveOptions(List.of(), true));
   }
 
@@ -76,7 +76,7 @@ final class MoveRig {
   }
 
   /** Describes effects, with times in whole hours since the start. */
-  static String text(List<MoveEffect> effects) {
+  public static String text(List<MoveEffect> effects) {
     return effects.stream().map(MoveRig::text).collect(Collectors.joining("; "));
   }
 
@@ -93,12 +93,12 @@ final class MoveRig {
     return time == 0 ? "never" : (time - EngineRig.START) / HOUR + "h";
   }
 
-  String skip(String step) {
+  public String skip(String step) {
     return repair(new Repair(step, null));
   }
 
   /** The result has single instead of double quotes. */
-  String complete(String step, String result) {
+  public String complete(String step, String result) {
     return repair(new Repair(step, result.replace('\'', '"')));
   }
 
@@ -106,19 +106,19 @@ final class MoveRig {
     return apply(new Command.RetryInstance(world.instance(), sender, repair));
   }
 
-  String signal(String name) {
+  public String signal(String name) {
     byte[] payload = TestWorld.json("{'ok':true}");
     return apply(
         new Command.SendSignal(
             world.instance(), name, payload, sender.name(), null, null, sender.roles()));
   }
 
-  String apply(Command command) {
+  public String apply(Command command) {
     return GuardRig.text(world.run(command).outcomes().getFirst());
   }
 
   /** Returns the open instance or the dead letter. */
-  InstanceRecord open() {
+  public InstanceRecord open() {
     return world.rig.engine.find(world.instance()).orElseThrow();
   }
 }

@@ -23,41 +23,41 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 
 /** Sends messages through the rules of a text to the engine of a {@link TestWorld}. */
-final class StartRig {
+public final class StartRig {
 
-  static final long MINUTE = 60_000;
+  public static final long MINUTE = 60_000;
 
-  final TestWorld world;
-  String client = "client";
-  long version = 1;
+  public final TestWorld world;
+  public String client = "client";
+  public long version = 1;
   private final Matcher matcher;
   private int messages;
 
-  StartRig(String text) {
+  public StartRig(String text) {
     this(text, EngineFeature.LEVEL_MAX);
   }
 
-  StartRig(String text, int level) {
+  public StartRig(String text, int level) {
     world = new TestWorld(text, level);
     var model = new SourceReader().read(new SourceText("test.distric", text)).model();
     matcher = new MatcherCompiler(DecoderLimits.STANDARD).compile(model, 1);
   }
 
   /** Sends a message, which has single instead of double quotes. */
-  Outcome.Accepted send(String message) {
+  public Outcome.Accepted send(String message) {
     return send(message(message));
   }
 
-  Outcome.Accepted send(Command message) {
+  public Outcome.Accepted send(Command message) {
     return (Outcome.Accepted) world.run(message).outcomes().getFirst();
   }
 
-  Command message(String message) {
+  public Command message(String message) {
     List<Command.Run> runs = assertDoesNotThrow(() -> runs(TestWorld.json(message)));
     return EngineRig.message(client, "m" + messages++, runs, List.of());
   }
 
-  List<Command.Run> runs(byte[] message) throws Exception {
+  public List<Command.Run> runs(byte[] message) throws Exception {
     MessageView view = matcher.newView();
     view.readJson(message, 0, message.length, world.rig.now, null);
     Matches matches = matcher.newMatches();
@@ -69,21 +69,21 @@ final class StartRig {
     return runs;
   }
 
-  InstanceRecord open(UUID id) {
+  public InstanceRecord open(UUID id) {
     return world.rig.engine.find(id).orElseThrow();
   }
 
   /** Checks the requests of all tasks so far. */
-  void assertRequests(String... expected) {
+  public void assertRequests(String... expected) {
     assertEquals(List.of(expected), world.requests);
   }
 
-  static UUID instance(Outcome.Accepted receipt) {
+  public static UUID instance(Outcome.Accepted receipt) {
     return receipt.instances().getFirst();
   }
 
   /** Returns the effects in a receipt, separated by blanks. */
-  static String effects(Outcome.Accepted receipt) {
+  public static String effects(Outcome.Accepted receipt) {
     return receipt.starts().stream().map(it -> it.effect().word()).collect(Collectors.joining(" "));
   }
 }
