@@ -6,7 +6,7 @@ import io.distric.replica.LogMachine;
 import io.distric.replica.RestoredLogs;
 import io.distric.storage.DurableFile;
 import io.distric.storage.JournalCopy;
-import io.distric.workflow.state.InstanceFiles;
+import io.distric.workflow.state.tables.InstanceFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

@@ -14,7 +14,7 @@ import io.distric.command.Entry;
 import io.distric.command.TaggedFields;
 import io.distric.dsl.ast.Options;
 import io.distric.protocol.Assignment;
-import io.distric.workflow.decide.Applied;
+import io.distric.workflow.outcome.Applied;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -10,7 +10,7 @@ import io.distric.command.Retry;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Workflow;
 import io.distric.protocol.Assignment;
-import io.distric.workflow.decide.Applied;
+import io.distric.workflow.outcome.Applied;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;

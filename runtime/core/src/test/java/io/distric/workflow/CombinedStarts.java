@@ -12,7 +12,7 @@ import io.distric.command.KeyLimit;
 import io.distric.command.TaggedFields;
 import io.distric.command.TaggedFields.Field;
 import io.distric.dsl.ast.Options;
-import io.distric.workflow.decide.Applied;
+import io.distric.workflow.outcome.Applied;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.distric.api.ConditionFault;
 import io.distric.command.EngineFeature;
-import io.distric.workflow.state.Outcome;
+import io.distric.workflow.outcome.Outcome;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;

@@ -6,7 +6,7 @@ import io.distric.command.Command;
 import io.distric.command.Entry;
 import io.distric.dsl.ast.Options;
 import io.distric.protocol.Assignment;
-import io.distric.workflow.decide.Applied;
+import io.distric.workflow.outcome.Applied;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -9,7 +9,7 @@ import io.distric.command.EntryCodec;
 import io.distric.command.EntryEncoder;
 import io.distric.dsl.ast.Options;
 import io.distric.protocol.Assignment;
-import io.distric.workflow.decide.Applied;
+import io.distric.workflow.outcome.Applied;
 import io.distric.workflow.state.StateView;
 import java.io.IOException;
 import java.io.OutputStream;

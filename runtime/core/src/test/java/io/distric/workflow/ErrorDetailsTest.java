@@ -15,7 +15,7 @@ import io.distric.dsl.read.SourceReader;
 import io.distric.dsl.source.SourceText;
 import io.distric.protocol.Assignment;
 import io.distric.storage.InstanceCodec;
-import io.distric.workflow.decide.Applied;
+import io.distric.workflow.outcome.Applied;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;

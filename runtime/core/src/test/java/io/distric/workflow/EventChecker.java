@@ -10,7 +10,7 @@ import io.distric.api.InstanceRecord;
 import io.distric.api.Status;
 import io.distric.command.Entry;
 import io.distric.protocol.Assignment;
-import io.distric.workflow.decide.Applied;
+import io.distric.workflow.outcome.Applied;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.UUID;

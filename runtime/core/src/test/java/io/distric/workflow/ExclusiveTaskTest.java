@@ -11,7 +11,7 @@ import io.distric.api.Status;
 import io.distric.command.Command;
 import io.distric.command.Retry;
 import io.distric.protocol.Assignment;
-import io.distric.workflow.decide.Applied;
+import io.distric.workflow.outcome.Applied;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -22,9 +22,9 @@ import io.distric.command.Entry;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.value.Value;
 import io.distric.protocol.Assignment;
-import io.distric.workflow.decide.Applied;
+import io.distric.workflow.outcome.Applied;
+import io.distric.workflow.outcome.Outcome;
 import io.distric.workflow.plan.WorkflowLanguage;
-import io.distric.workflow.state.Outcome;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -12,7 +12,7 @@ import io.distric.dsl.flow.Flow;
 import io.distric.protocol.Assignment;
 import io.distric.qa.random.Cases;
 import io.distric.qa.random.Seed;
-import io.distric.workflow.decide.Applied;
+import io.distric.workflow.outcome.Applied;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

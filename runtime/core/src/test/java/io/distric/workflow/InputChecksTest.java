@@ -14,7 +14,7 @@ import io.distric.command.TaggedFields.Field;
 import io.distric.command.ViolationText;
 import io.distric.dsl.ast.Options;
 import io.distric.dsl.match.Violation;
-import io.distric.workflow.decide.Applied;
+import io.distric.workflow.outcome.Applied;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -9,7 +9,7 @@ import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.read.SourceReader;
 import io.distric.dsl.source.SourceText;
 import io.distric.protocol.Assignment;
-import io.distric.workflow.decide.Applied;
+import io.distric.workflow.outcome.Applied;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -9,7 +9,7 @@ import io.distric.protocol.Assignment;
 import io.distric.qa.random.Cases;
 import io.distric.qa.random.Seed;
 import io.distric.workflow.FlowModel.End;
-import io.distric.workflow.decide.Applied;
+import io.distric.workflow.outcome.Applied;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

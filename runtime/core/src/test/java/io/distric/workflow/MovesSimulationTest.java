@@ -18,7 +18,7 @@ import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.Workflow;
 import io.distric.qa.random.Cases;
 import io.distric.qa.random.Seed;
-import io.distric.workflow.state.Outcome;
+import io.distric.workflow.outcome.Outcome;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;

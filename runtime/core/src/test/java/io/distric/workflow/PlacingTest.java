@@ -14,7 +14,7 @@ import io.distric.command.Command;
 import io.distric.command.Entry;
 import io.distric.dsl.ast.Locality;
 import io.distric.protocol.Assignment;
-import io.distric.workflow.decide.Applied;
+import io.distric.workflow.outcome.Applied;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -13,7 +13,7 @@ import io.distric.command.TaggedFields.Field;
 import io.distric.dsl.ast.Options;
 import io.distric.qa.random.Cases;
 import io.distric.qa.random.Seed;
-import io.distric.workflow.state.Outcome;
+import io.distric.workflow.outcome.Outcome;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.command.Command;
-import io.distric.workflow.decide.Applied;
-import io.distric.workflow.state.Outcome;
+import io.distric.workflow.outcome.Applied;
+import io.distric.workflow.outcome.Outcome;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

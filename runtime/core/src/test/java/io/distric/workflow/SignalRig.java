@@ -8,8 +8,8 @@ import io.distric.command.Reach;
 import io.distric.command.TaggedFields;
 import io.distric.command.TaggedFields.Field;
 import io.distric.dsl.ast.Options;
-import io.distric.workflow.decide.Applied;
-import io.distric.workflow.state.Outcome;
+import io.distric.workflow.outcome.Applied;
+import io.distric.workflow.outcome.Outcome;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

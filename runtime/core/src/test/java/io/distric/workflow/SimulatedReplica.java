@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.distric.api.InstanceRecord;
 import io.distric.command.Entry;
 import io.distric.command.EntryCodec;
-import io.distric.workflow.decide.Applied;
+import io.distric.workflow.outcome.Applied;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.UUID;

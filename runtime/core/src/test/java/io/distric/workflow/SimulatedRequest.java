@@ -1,7 +1,7 @@
 package io.distric.workflow;
 
 import io.distric.command.Command;
-import io.distric.workflow.state.Outcome;
+import io.distric.workflow.outcome.Outcome;
 import java.util.function.Consumer;
 
 /** Sends a command to the leader again and again, until an answer arrives. */

@@ -11,7 +11,7 @@ import io.distric.dsl.ast.Options;
 import io.distric.protocol.Assignment;
 import io.distric.qa.random.Cases;
 import io.distric.qa.random.Seed;
-import io.distric.workflow.decide.Applied;
+import io.distric.workflow.outcome.Applied;
 import io.distric.workflow.state.EngineGauges;
 import java.util.ArrayList;
 import java.util.List;

@@ -25,9 +25,9 @@ import io.distric.command.TaggedFields;
 import io.distric.dsl.ast.Options;
 import io.distric.dsl.match.Violation;
 import io.distric.protocol.Assignment;
-import io.distric.workflow.decide.Applied;
-import io.distric.workflow.state.InstanceIds;
-import io.distric.workflow.state.Outcome;
+import io.distric.workflow.outcome.Applied;
+import io.distric.workflow.outcome.Outcome;
+import io.distric.workflow.state.instance.InstanceIds;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

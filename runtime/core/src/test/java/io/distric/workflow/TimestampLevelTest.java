@@ -11,7 +11,7 @@ import io.distric.command.Entry;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.source.Span;
 import io.distric.dsl.value.Value;
-import io.distric.workflow.decide.Applied;
+import io.distric.workflow.outcome.Applied;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.IntStream;

@@ -14,7 +14,7 @@ import io.distric.command.TaggedFields.Field;
 import io.distric.command.TraceParent;
 import io.distric.dsl.ast.Options;
 import io.distric.protocol.Assignment;
-import io.distric.workflow.decide.Applied;
+import io.distric.workflow.outcome.Applied;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;

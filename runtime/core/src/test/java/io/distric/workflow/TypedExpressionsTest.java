@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.distric.command.Command;
 import io.distric.command.EngineFeature;
-import io.distric.workflow.state.Outcome;
+import io.distric.workflow.outcome.Outcome;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -3,8 +3,8 @@ package io.distric.workflow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.distric.command.Command;
-import io.distric.workflow.decide.Applied;
-import io.distric.workflow.state.Outcome;
+import io.distric.workflow.outcome.Applied;
+import io.distric.workflow.outcome.Outcome;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;

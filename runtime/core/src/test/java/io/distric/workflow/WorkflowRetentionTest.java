@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.distric.api.InstanceRecord;
 import io.distric.command.EntryCodec;
 import io.distric.command.WorkflowRetention;
-import io.distric.workflow.state.Outcome;
+import io.distric.workflow.outcome.Outcome;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Set;

@@ -20,7 +20,7 @@ final class NodeCacheIT {
           "org.apache.ratis.thirdparty.io.netty.handler.ssl.SslHandler",
           "io.distric.verticle.link.PeerServer",
           "io.distric.verticle.link.WorkerServer",
-          "io.distric.workflow.state.SnapshotReader");
+          "io.distric.workflow.state.snapshot.SnapshotReader");
 
   @TempDir private Path dir;
 

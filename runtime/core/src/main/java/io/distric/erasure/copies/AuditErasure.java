@@ -3,7 +3,7 @@ package io.distric.erasure.copies;
 import io.distric.access.AccessState;
 import io.distric.access.AuditDetails;
 import io.distric.access.AuditRecord;
-import io.distric.workflow.decide.UnrecordedAnswer;
+import io.distric.workflow.decide.guards.UnrecordedAnswer;
 import java.util.List;
 import java.util.stream.Collectors;
 

@@ -1,8 +1,9 @@
 package io.distric.workflow.decide;
 
 import io.distric.api.Event;
+import io.distric.workflow.outcome.Applied;
+import io.distric.workflow.outcome.Outcome;
 import io.distric.workflow.plan.Mix;
-import io.distric.workflow.state.Outcome;
 import java.util.UUID;
 
 /** Hashes the results of entries, so that replicas can detect that their states differ. */

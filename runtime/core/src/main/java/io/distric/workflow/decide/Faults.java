@@ -3,8 +3,10 @@ package io.distric.workflow.decide;
 import io.distric.api.Event;
 import io.distric.dsl.value.ValueTooLargeException;
 import io.distric.tracing.LogIds;
-import io.distric.workflow.state.InstanceState;
-import io.distric.workflow.state.Outcome;
+import io.distric.workflow.decide.draft.EntryContext;
+import io.distric.workflow.decide.draft.Failures;
+import io.distric.workflow.outcome.Outcome;
+import io.distric.workflow.state.instance.InstanceState;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

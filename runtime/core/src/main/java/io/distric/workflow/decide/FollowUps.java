@@ -1,10 +1,29 @@
 package io.distric.workflow.decide;
 
+import io.distric.workflow.decide.draft.Decision;
+import io.distric.workflow.decide.draft.Failures;
+import io.distric.workflow.decide.draft.FollowUp;
+import io.distric.workflow.decide.draft.InstanceDraft;
+import io.distric.workflow.decide.draft.Turn;
+import io.distric.workflow.decide.effects.HandOvers;
+import io.distric.workflow.decide.flow.Blocks;
+import io.distric.workflow.decide.flow.DetachedStarts;
+import io.distric.workflow.decide.flow.Endings;
+import io.distric.workflow.decide.flow.Finishes;
+import io.distric.workflow.decide.flow.Flow;
+import io.distric.workflow.decide.flow.NestedEnds;
+import io.distric.workflow.decide.flow.NestedStarts;
+import io.distric.workflow.decide.flow.SignalWork;
+import io.distric.workflow.decide.flow.Starts;
+import io.distric.workflow.decide.flow.Undos;
+import io.distric.workflow.decide.pauses.PauseMarks;
+import io.distric.workflow.decide.signals.RuleSignals;
+import io.distric.workflow.decide.signals.SignalDelivery;
 import io.distric.workflow.state.EngineState;
-import io.distric.workflow.state.InstanceHeader;
-import io.distric.workflow.state.InstanceState;
 import io.distric.workflow.state.Pauses;
-import io.distric.workflow.state.Phase;
+import io.distric.workflow.state.instance.InstanceHeader;
+import io.distric.workflow.state.instance.InstanceState;
+import io.distric.workflow.state.instance.Phase;
 import org.jspecify.annotations.Nullable;
 
 /** Passes each {@link FollowUp} to the class that decides it. */

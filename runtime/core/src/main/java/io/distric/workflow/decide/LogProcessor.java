@@ -2,13 +2,14 @@ package io.distric.workflow.decide;
 
 import io.distric.api.AttemptLogs;
 import io.distric.command.Command;
+import io.distric.workflow.decide.draft.Decision;
 import io.distric.workflow.state.DeadLetters;
 import io.distric.workflow.state.EngineState;
-import io.distric.workflow.state.InstanceIds;
-import io.distric.workflow.state.InstanceState;
 import io.distric.workflow.state.LateLogs;
-import io.distric.workflow.state.Phase;
-import io.distric.workflow.state.TaskState;
+import io.distric.workflow.state.instance.InstanceIds;
+import io.distric.workflow.state.instance.InstanceState;
+import io.distric.workflow.state.instance.Phase;
+import io.distric.workflow.state.steps.TaskState;
 import java.util.Optional;
 import java.util.UUID;
 

@@ -1,10 +1,13 @@
 package io.distric.workflow.decide;
 
+import io.distric.workflow.decide.draft.Decider;
+import io.distric.workflow.decide.draft.InstanceDraft;
+import io.distric.workflow.decide.flow.Attempts;
+import io.distric.workflow.outcome.Outcome;
 import io.distric.workflow.state.EngineState;
-import io.distric.workflow.state.InstanceState;
-import io.distric.workflow.state.Outcome;
-import io.distric.workflow.state.TaskState;
-import io.distric.workflow.state.WorkerRef;
+import io.distric.workflow.state.instance.InstanceState;
+import io.distric.workflow.state.steps.TaskState;
+import io.distric.workflow.state.steps.WorkerRef;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

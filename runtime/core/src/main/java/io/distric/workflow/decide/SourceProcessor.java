@@ -3,9 +3,10 @@ package io.distric.workflow.decide;
 import io.distric.command.Command;
 import io.distric.command.RefusedRecord;
 import io.distric.command.SourceOffset;
+import io.distric.workflow.decide.draft.Decision;
 import io.distric.workflow.state.EngineState;
-import io.distric.workflow.state.RefusedRecords;
-import io.distric.workflow.state.SourcePositions;
+import io.distric.workflow.state.messages.RefusedRecords;
+import io.distric.workflow.state.messages.SourcePositions;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -2,11 +2,12 @@ package io.distric.workflow.decide;
 
 import io.distric.api.TaskDemand;
 import io.distric.command.Entry;
+import io.distric.workflow.decide.draft.EntryBudget;
 import io.distric.workflow.state.EngineState;
-import io.distric.workflow.state.InstanceState;
-import io.distric.workflow.state.ReadyQueue;
-import io.distric.workflow.state.TaskState;
-import io.distric.workflow.state.WorkerRef;
+import io.distric.workflow.state.instance.InstanceState;
+import io.distric.workflow.state.queue.ReadyQueue;
+import io.distric.workflow.state.steps.TaskState;
+import io.distric.workflow.state.steps.WorkerRef;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;

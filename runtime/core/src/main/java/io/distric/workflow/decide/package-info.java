@@ -1,22 +1,36 @@
 /**
- * Decides what commands change.
+ * Decides what the commands of a log entry change. This package has the processors of the commands.
+ * They call the packages below, each of which decides about one subject.
  *
- * <p>{@code EntryProcessor} runs the commands of a log entry. For each command, a {@code Decision}
- * is computed from the state without changing it. Then {@code DecisionApplier} changes the state.
- * If an exception occurs while deciding, the decision is dropped. Timers and lost workers cause one
- * decision for each instance.
+ * <p>{@code EntryProcessor} passes each command to its processor, which collects the changes in a
+ * {@code Decision}. {@code DecisionRunner} applies the decision, and then its follow-ups. If an
+ * exception occurs, the decision is dropped, and the state stays as it was.
  *
- * <p>{@code Flow} starts the steps of an instance in order, {@code Attempts} repeats failed tasks,
- * and {@code Compensation} undoes their effects after a failure.
+ * <p>These rules hold here and in all packages below:
  *
- * <p>{@code Requests} writes each attempt into the {@code EffectRecord} of its instance, with a key
- * from {@code IdempotencyKeys}. {@code Undos}, {@code Resets} and {@code MovedRecords} read the
- * record. The classes whose names begin with {@code Legacy} serve instances without one, behind
- * {@code EffectRules}.
+ * <ul>
+ *   <li>A decision depends only on the log entry and the state, so all replicas decide alike.
+ *   <li>A released engine level never decides in another way. A change asks for an {@code
+ *       EngineFeature} of the next level.
+ *   <li>A package uses only those of lower layers. From the highest to the lowest, the layers are:
+ *       {@code starts} and {@code repair}; {@code signals}, {@code pauses} and {@code legacy};
+ *       {@code flow}; {@code effects} and {@code guards}; {@code values}; {@code draft}.
+ * </ul>
  *
- * <p>{@code NestedSteps} runs each element or round of a loop, and each child workflow, as an
- * instance of its own. Instances change each other only through {@code FollowUp}s, which are
- * processed in the same log entry.
+ * <p>The code uses these words:
+ *
+ * <ul>
+ *   <li>An <i>instance</i> is one run of a workflow. Each element of a {@code foreach}, round of a
+ *       {@code repeat}, child workflow, and <i>block</i> (the steps after {@code wait … while})
+ *       runs as a <i>nested</i> instance of an <i>outer</i> one.
+ *   <li>A <i>plan</i> is a compiled workflow. It has a <i>node</i> for each step, whose position is
+ *       its <i>ordinal</i>. The <i>header</i> has the constant properties of an instance.
+ *   <li>A <i>task</i> is a step that a worker runs, in one or more <i>attempts</i>. Its
+ *       <i>effect</i> is what it does to another system. The <i>record</i> of an instance lists
+ *       these effects.
+ *   <li>A <i>dead letter</i> is an instance that has failed. A <i>move</i> gives an instance
+ *       another version of its workflow.
+ * </ul>
  */
 @NullMarked
 package io.distric.workflow.decide;

@@ -1,7 +1,22 @@
 package io.distric.workflow.state;
 
 import io.distric.command.EngineFeature;
-import io.distric.workflow.state.DeadLetterIndex.Entry;
+import io.distric.workflow.state.instance.InstanceActivity;
+import io.distric.workflow.state.instance.InstanceSlot;
+import io.distric.workflow.state.instance.InstanceState;
+import io.distric.workflow.state.instance.StoredInstance;
+import io.distric.workflow.state.snapshot.SnapshotReader;
+import io.distric.workflow.state.snapshot.SnapshotSection;
+import io.distric.workflow.state.snapshot.StatePart;
+import io.distric.workflow.state.tables.DeadLetterIndex;
+import io.distric.workflow.state.tables.DeadLetterIndex.Entry;
+import io.distric.workflow.state.tables.InstanceStore;
+import io.distric.workflow.state.tables.InstanceTable;
+import io.distric.workflow.state.views.DeadLetter;
+import io.distric.workflow.state.views.DeadLetterFilter;
+import io.distric.workflow.state.views.DeadLetterGroup;
+import io.distric.workflow.state.views.FailureKind;
+import io.distric.workflow.state.views.InstanceCounts;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Iterator;

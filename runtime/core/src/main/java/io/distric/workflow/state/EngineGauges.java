@@ -3,6 +3,7 @@ package io.distric.workflow.state;
 import io.distric.api.TaskDemand;
 import io.distric.command.EngineLimits;
 import io.distric.command.TaskLimit;
+import io.distric.workflow.state.tables.InstanceMemory;
 import java.util.SequencedMap;
 import java.util.SortedMap;
 import java.util.SortedSet;

@@ -2,6 +2,7 @@ package io.distric.workflow.state;
 
 import io.distric.command.AgeLimits;
 import io.distric.command.EngineFeature;
+import io.distric.workflow.state.messages.RefusedRecords;
 import java.util.List;
 import java.util.UUID;
 

@@ -1,6 +1,8 @@
 package io.distric.workflow.state;
 
 import io.distric.api.TaskDemand;
+import io.distric.workflow.state.queue.ReadyQueue;
+import io.distric.workflow.state.queue.TaskLimits;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;

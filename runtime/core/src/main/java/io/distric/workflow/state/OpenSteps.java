@@ -1,6 +1,13 @@
 package io.distric.workflow.state;
 
 import io.distric.workflow.plan.PlanNode;
+import io.distric.workflow.state.effects.EndedRun;
+import io.distric.workflow.state.instance.InstanceHeader;
+import io.distric.workflow.state.instance.InstanceState;
+import io.distric.workflow.state.steps.NestedRuns;
+import io.distric.workflow.state.steps.TaskState;
+import io.distric.workflow.state.views.OpenStep;
+import io.distric.workflow.state.views.Trouble;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

@@ -2,6 +2,14 @@ package io.distric.workflow.state;
 
 import io.distric.codec.WireReader;
 import io.distric.message.DedupLog;
+import io.distric.workflow.state.instance.InstanceState;
+import io.distric.workflow.state.messages.Broadcast;
+import io.distric.workflow.state.messages.Cooldowns;
+import io.distric.workflow.state.messages.DedupRecord;
+import io.distric.workflow.state.messages.DedupWindow;
+import io.distric.workflow.state.messages.KeptSignals;
+import io.distric.workflow.state.tables.InstanceFiles;
+import io.distric.workflow.state.tables.InstanceTable;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

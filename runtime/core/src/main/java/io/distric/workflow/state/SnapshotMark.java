@@ -1,6 +1,8 @@
 package io.distric.workflow.state;
 
 import io.distric.codec.WireWriter;
+import io.distric.workflow.state.snapshot.ListCopy;
+import io.distric.workflow.state.snapshot.SnapshotSection;
 import java.util.SortedMap;
 
 /**

@@ -4,6 +4,10 @@ import io.distric.codec.WireReader;
 import io.distric.codec.WireWriter;
 import io.distric.command.EngineFeature;
 import io.distric.command.EngineLimits;
+import io.distric.workflow.state.instance.InstanceState;
+import io.distric.workflow.state.snapshot.SnapshotReader;
+import io.distric.workflow.state.snapshot.SnapshotSection;
+import io.distric.workflow.state.snapshot.StatePart;
 import java.io.IOException;
 import java.util.List;
 

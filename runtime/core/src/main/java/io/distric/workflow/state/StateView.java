@@ -2,6 +2,15 @@ package io.distric.workflow.state;
 
 import io.distric.api.InstanceRecord;
 import io.distric.command.EngineFeature;
+import io.distric.workflow.state.instance.InstanceState;
+import io.distric.workflow.state.snapshot.ListCopy;
+import io.distric.workflow.state.snapshot.SnapshotSection;
+import io.distric.workflow.state.snapshot.SnapshotWriter;
+import io.distric.workflow.state.snapshot.StatePart;
+import io.distric.workflow.state.tables.InstanceFiles;
+import io.distric.workflow.state.tables.InstanceTable;
+import io.distric.workflow.state.views.InstanceRecords;
+import io.distric.workflow.state.views.LimitReasons;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;

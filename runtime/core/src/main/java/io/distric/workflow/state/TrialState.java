@@ -3,6 +3,8 @@ package io.distric.workflow.state;
 import io.distric.command.Command;
 import io.distric.command.TaggedFields;
 import io.distric.workflow.plan.WorkflowLanguage;
+import io.distric.workflow.state.instance.InstanceHeader;
+import io.distric.workflow.state.instance.InstanceState;
 import java.util.List;
 
 /**

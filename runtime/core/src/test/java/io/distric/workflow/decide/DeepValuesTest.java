@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.distric.dsl.value.Json;
 import io.distric.dsl.value.Value;
 import io.distric.workflow.EngineRig;
+import io.distric.workflow.decide.draft.EntryContext;
 import io.distric.workflow.plan.ParseCache;
 import io.distric.workflow.plan.WorkflowLanguage;
 import io.distric.workflow.state.EngineState;

@@ -20,7 +20,7 @@ import io.distric.command.TaggedFields.Field;
 import io.distric.dsl.ast.Options;
 import io.distric.workflow.EngineRig;
 import io.distric.workflow.TestWorld;
-import io.distric.workflow.state.Outcome;
+import io.distric.workflow.outcome.Outcome;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

@@ -16,7 +16,7 @@ import io.distric.dsl.read.SourceReader;
 import io.distric.dsl.source.SourceText;
 import io.distric.workflow.EngineRig;
 import io.distric.workflow.TestWorld;
-import io.distric.workflow.state.Outcome;
+import io.distric.workflow.outcome.Outcome;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;

@@ -4,7 +4,7 @@ import io.distric.command.Command;
 import io.distric.command.Entry;
 import io.distric.workflow.EngineRig;
 import io.distric.workflow.PartitionEngine;
-import io.distric.workflow.decide.Applied;
+import io.distric.workflow.outcome.Applied;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;

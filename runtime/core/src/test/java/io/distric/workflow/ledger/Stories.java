@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.fail;
 
 import io.distric.workflow.EngineRig;
 import io.distric.workflow.Fingerprint;
-import io.distric.workflow.decide.Applied;
+import io.distric.workflow.outcome.Applied;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.EnumSet;

@@ -13,7 +13,7 @@ import io.distric.dsl.ast.Options;
 import io.distric.workflow.EngineRig;
 import io.distric.workflow.SignalRig;
 import io.distric.workflow.TestWorld;
-import io.distric.workflow.decide.Applied;
+import io.distric.workflow.outcome.Applied;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;

@@ -15,7 +15,7 @@ import io.distric.dsl.ast.Expr;
 import io.distric.dsl.source.Span;
 import io.distric.workflow.EngineRig;
 import io.distric.workflow.PartitionEngine;
-import io.distric.workflow.decide.Applied;
+import io.distric.workflow.outcome.Applied;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;

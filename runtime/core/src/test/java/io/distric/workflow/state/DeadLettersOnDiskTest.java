@@ -8,6 +8,7 @@ import io.distric.command.Command;
 import io.distric.workflow.EngineRig;
 import io.distric.workflow.PartitionEngine;
 import io.distric.workflow.TestWorld;
+import io.distric.workflow.state.views.DeadLetter;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;

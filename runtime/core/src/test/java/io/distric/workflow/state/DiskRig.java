@@ -5,6 +5,8 @@ import io.distric.command.TaggedFields;
 import io.distric.dsl.ast.Options;
 import io.distric.workflow.EngineRig;
 import io.distric.workflow.TestWorld;
+import io.distric.workflow.state.tables.InstanceDisk;
+import io.distric.workflow.state.tables.InstanceFiles;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;

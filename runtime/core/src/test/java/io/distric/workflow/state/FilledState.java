@@ -28,7 +28,7 @@ import io.distric.dsl.value.Value;
 import io.distric.task.api.TaskLog;
 import io.distric.workflow.EngineRig;
 import io.distric.workflow.PartitionEngine;
-import io.distric.workflow.decide.Applied;
+import io.distric.workflow.outcome.Applied;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;

@@ -16,6 +16,7 @@ import io.distric.workflow.EngineRig;
 import io.distric.workflow.ListRig;
 import io.distric.workflow.PartitionEngine;
 import io.distric.workflow.TestWorld;
+import io.distric.workflow.state.tables.InstanceFiles;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -17,6 +17,7 @@ import io.distric.command.TaggedFields.Field;
 import io.distric.dsl.ast.Options;
 import io.distric.workflow.EngineRig;
 import io.distric.workflow.PartitionEngine;
+import io.distric.workflow.state.instance.InstanceHeader;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.List;

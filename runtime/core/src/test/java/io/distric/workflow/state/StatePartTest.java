@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.workflow.EngineRig;
 import io.distric.workflow.PartitionEngine;
+import io.distric.workflow.state.snapshot.SnapshotSection;
+import io.distric.workflow.state.snapshot.StatePart;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.lang.reflect.Field;

@@ -10,7 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.distric.api.InstanceRecord;
 import io.distric.api.Status;
 import io.distric.workflow.EngineRig;
-import io.distric.workflow.decide.Applied;
+import io.distric.workflow.outcome.Applied;
 import org.junit.jupiter.api.Test;
 
 final class StateViewTest {

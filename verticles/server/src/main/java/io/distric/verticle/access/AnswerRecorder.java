@@ -8,7 +8,7 @@ import io.distric.catalog.log.Author;
 import io.distric.job.NextRound;
 import io.distric.verticle.data.Partitions;
 import io.distric.verticle.running.RunningNamespace;
-import io.distric.workflow.decide.UnrecordedAnswer;
+import io.distric.workflow.decide.guards.UnrecordedAnswer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

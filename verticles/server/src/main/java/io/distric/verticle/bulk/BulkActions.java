@@ -10,7 +10,7 @@ import io.distric.verticle.gateway.Changed;
 import io.distric.verticle.gateway.ClusterTable;
 import io.distric.verticle.gateway.PartitionGateway;
 import io.distric.verticle.refusal.RefusedException;
-import io.distric.workflow.state.InstanceIds;
+import io.distric.workflow.state.instance.InstanceIds;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;

@@ -1,6 +1,6 @@
 package io.distric.verticle.bulk;
 
-import io.distric.workflow.state.DeadLetter;
+import io.distric.workflow.state.views.DeadLetter;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 

@@ -3,7 +3,7 @@ package io.distric.verticle.bulk;
 import io.distric.codec.WireReader;
 import io.distric.codec.WireWriter;
 import io.distric.erasure.copies.Mentions;
-import io.distric.workflow.state.DeadLetter;
+import io.distric.workflow.state.views.DeadLetter;
 import java.util.List;
 import java.util.Locale;
 import java.util.UUID;

@@ -6,7 +6,7 @@ import io.distric.verticle.instances.DeadLetterSelection;
 import io.distric.verticle.instances.Reasons;
 import io.distric.verticle.instances.RetryOrder;
 import io.distric.workflow.InstanceQueries;
-import io.distric.workflow.state.DeadLetter;
+import io.distric.workflow.state.views.DeadLetter;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -4,7 +4,7 @@ import io.distric.api.Problem;
 import io.distric.codec.WireReader;
 import io.distric.codec.WireWriter;
 import io.distric.erasure.copies.Mentions;
-import io.distric.workflow.state.MoveEffect;
+import io.distric.workflow.outcome.MoveEffect;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

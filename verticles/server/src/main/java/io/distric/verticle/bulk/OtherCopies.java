@@ -19,7 +19,7 @@ import io.distric.verticle.facts.FactsSubject;
 import io.distric.verticle.gateway.ClusterTable;
 import io.distric.verticle.refusal.RefusedException;
 import io.distric.verticle.running.RunningNamespace;
-import io.distric.workflow.decide.UnrecordedAnswer;
+import io.distric.workflow.decide.guards.UnrecordedAnswer;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;

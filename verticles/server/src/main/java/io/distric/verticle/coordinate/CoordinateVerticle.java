@@ -26,7 +26,7 @@ import io.distric.tracing.Tracing;
 import io.distric.verticle.refusal.StorageLimits;
 import io.distric.verticle.vertx.Delivery;
 import io.distric.verticle.vertx.Drain;
-import io.distric.workflow.decide.Applied;
+import io.distric.workflow.outcome.Applied;
 import io.distric.workflow.state.EngineGauges;
 import io.distric.workflow.state.Pauses;
 import io.micrometer.core.instrument.MeterRegistry;

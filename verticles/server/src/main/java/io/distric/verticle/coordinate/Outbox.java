@@ -9,7 +9,7 @@ import io.distric.protocol.AssignmentBatch;
 import io.distric.protocol.EventBatch;
 import io.distric.protocol.TaskReferences;
 import io.distric.verticle.vertx.Delivery;
-import io.distric.workflow.decide.Applied;
+import io.distric.workflow.outcome.Applied;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.EventBus;

@@ -10,7 +10,7 @@ import io.distric.protocol.ReportBatch;
 import io.distric.protocol.WorkerHello;
 import io.distric.replica.ReplicaGroup;
 import io.distric.verticle.refusal.StorageLimits;
-import io.distric.workflow.decide.Applied;
+import io.distric.workflow.outcome.Applied;
 import io.distric.workflow.state.EngineGauges;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;

@@ -39,7 +39,7 @@ import io.distric.verticle.link.ReplicaReport;
 import io.distric.verticle.refusal.StorageLimits;
 import io.distric.workflow.PartitionEngine;
 import io.distric.workflow.state.EngineGauges;
-import io.distric.workflow.state.InstanceDisk;
+import io.distric.workflow.state.tables.InstanceDisk;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;

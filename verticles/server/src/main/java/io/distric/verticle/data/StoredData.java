@@ -3,7 +3,7 @@ package io.distric.verticle.data;
 import io.distric.config.NodeConfig;
 import io.distric.replica.StoredLogs;
 import io.distric.storage.DurableFile;
-import io.distric.workflow.state.UnknownLevelException;
+import io.distric.workflow.state.snapshot.UnknownLevelException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,8 +1,8 @@
 package io.distric.verticle.instances;
 
 import io.distric.api.InstanceSearch;
-import io.distric.workflow.state.DeadLetter;
-import io.distric.workflow.state.DeadLetterFilter;
+import io.distric.workflow.state.views.DeadLetter;
+import io.distric.workflow.state.views.DeadLetterFilter;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 

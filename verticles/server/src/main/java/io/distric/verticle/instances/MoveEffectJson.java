@@ -2,7 +2,7 @@ package io.distric.verticle.instances;
 
 import io.distric.codec.JsonText;
 import io.distric.verticle.route.PositionJson;
-import io.distric.workflow.state.MoveEffect;
+import io.distric.workflow.outcome.MoveEffect;
 import java.util.List;
 
 /** Writes the effects of a move as JSON. */

@@ -15,7 +15,7 @@ import io.distric.verticle.route.JsonBody;
 import io.distric.verticle.route.Parameters;
 import io.distric.verticle.route.PathIds;
 import io.distric.verticle.route.Routes;
-import io.distric.workflow.state.MoveEffect;
+import io.distric.workflow.outcome.MoveEffect;
 import io.vertx.core.http.HttpServerRequest;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

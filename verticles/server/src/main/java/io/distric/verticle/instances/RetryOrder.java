@@ -2,7 +2,7 @@ package io.distric.verticle.instances;
 
 import io.distric.command.KeyLimit;
 import io.distric.workflow.InstanceQueries;
-import io.distric.workflow.state.DeadLetter;
+import io.distric.workflow.state.views.DeadLetter;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

@@ -10,7 +10,7 @@ import io.distric.verticle.gateway.PartitionGateway;
 import io.distric.verticle.http.Warnings;
 import io.distric.verticle.refusal.RefusedException;
 import io.distric.workflow.InstanceQueries;
-import io.distric.workflow.state.SentSignal;
+import io.distric.workflow.state.messages.SentSignal;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;

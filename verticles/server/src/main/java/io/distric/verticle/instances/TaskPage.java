@@ -8,7 +8,7 @@ import io.distric.codec.JsonText;
 import io.distric.verticle.refusal.RefusedException;
 import io.distric.verticle.route.Parameters;
 import io.distric.workflow.InstanceQueries;
-import io.distric.workflow.state.InstanceIds;
+import io.distric.workflow.state.instance.InstanceIds;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;

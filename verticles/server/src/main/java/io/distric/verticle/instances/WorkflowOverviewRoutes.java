@@ -14,7 +14,7 @@ import io.distric.verticle.route.Routes;
 import io.distric.workflow.InstanceQueries;
 import io.distric.workflow.WorkflowOutline;
 import io.distric.workflow.plan.BadDefinitionException;
-import io.distric.workflow.state.InstanceCounts;
+import io.distric.workflow.state.views.InstanceCounts;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.SortedMap;

@@ -9,7 +9,7 @@ import io.distric.verticle.route.BlockingReads;
 import io.distric.verticle.route.Call;
 import io.distric.verticle.route.Handlers;
 import io.distric.verticle.route.Routes;
-import io.distric.workflow.state.PlannedTimes;
+import io.distric.workflow.state.messages.PlannedTimes;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;

@@ -12,7 +12,7 @@ import io.distric.verticle.coordinate.ScheduledRuns;
 import io.distric.verticle.gateway.PartitionGateway;
 import io.distric.verticle.refusal.RefusedException;
 import io.distric.workflow.InstanceQueries;
-import io.distric.workflow.state.PlannedTimes;
+import io.distric.workflow.state.messages.PlannedTimes;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.function.Supplier;

@@ -9,7 +9,7 @@ import io.distric.command.TaggedFields;
 import io.distric.dsl.ast.Options;
 import io.distric.message.FirstCopy;
 import io.distric.message.PartialHash;
-import io.distric.workflow.state.Outcome;
+import io.distric.workflow.outcome.Outcome;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

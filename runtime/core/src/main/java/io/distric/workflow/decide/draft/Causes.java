@@ -1,0 +1,112 @@
+package io.distric.workflow.decide.draft;
+
+import io.distric.api.Event;
+import io.distric.command.EngineFeature;
+import io.distric.workflow.plan.PlanNode;
+import io.distric.workflow.state.effects.EffectRecord;
+import io.distric.workflow.state.effects.Undoing;
+import io.distric.workflow.state.instance.Finishing;
+import io.distric.workflow.state.instance.InstanceState;
+import io.distric.workflow.state.instance.Nesting;
+import io.distric.workflow.state.steps.TaskState;
+import io.distric.workflow.state.steps.WorkerRef;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tells why an instance ends. Cancellations and stops are stored as its error, like failures, so
+ * the code of the error tells them apart.
+ */
+public final class Causes {
+
+  public static final String CANCELLED = "cancelled";
+  public static final String TIMEOUT = "timeout";
+  public static final String WORKER_LOST = "worker_lost";
+  public static final String REPEAT_MAX = "repeat_max";
+  public static final String COMPENSATION_FAILED = "compensation_failed";
+
+  /** An undo needs a value that its task has not returned. */
+  public static final String RESULT_MISSING = "result_missing";
+
+  /** The end of a wait or a {@code finish} has stopped the instance. */
+  public static final String INTERRUPTED = "interrupted";
+
+  /** The steps of a block could not be undone after the end of its wait. */
+  public static final String NOT_UNDONE = "not_undone";
+
+  public static final Event.Failure DEADLINE =
+      new Event.Failure("deadline", "the instance did not end by its deadline");
+
+  private Causes() {}
+
+  /** Returns whether a request to cancel it ends an instance, and no failure. */
+  public static boolean isCancelled(InstanceDraft instance) {
+    return instance.has(EngineFeature.UNDO_AFTER_CANCELLATION) && endsBy(instance, CANCELLED);
+  }
+
+  /** Returns whether the end of a wait or a {@code finish} ends an instance. */
+  public static boolean isStopping(InstanceDraft instance) {
+    return endsBy(instance, INTERRUPTED);
+  }
+
+  /** Returns the same for an instance that has ended. */
+  public static boolean wasStopped(EffectRecord.Cause cause) {
+    return cause.step().isEmpty() && cause.failure().code().equals(INTERRUPTED);
+  }
+
+  /** Returns whether a {@code finish} ends an instance, see {@link Finishing}. */
+  public static boolean isFinishing(InstanceDraft instance) {
+    return isStopping(instance) && !Objects.requireNonNull(instance.error()).details().isEmpty();
+  }
+
+  private static boolean endsBy(InstanceDraft instance, String code) {
+    Event.Failure error = instance.error();
+    return instance.failedTask() < 0 && error != null && error.code().equals(code);
+  }
+
+  /** Returns whether an instance has opened again only for the undos of those inside it. */
+  public static boolean onlyPassesOn(InstanceDraft instance) {
+    EffectRecord record = instance.effects();
+    return record != null
+        && record.isReopened()
+        && record.undoing() == Undoing.NONE
+        && isCancelled(instance);
+  }
+
+  /**
+   * Returns whether an instance undoes its tasks if it ends now: because of {@code compensate}, or
+   * because a wait around it has got one of the signals in its {@code undo_on}.
+   */
+  public static boolean compensates(InstanceDraft instance) {
+    boolean undoes = instance.header().compensates();
+    Nesting nesting = instance.header().nesting;
+    while (!undoes && nesting != null && nesting.inBlock()) {
+      InstanceState outer = instance.decision().instances.get(nesting.outer());
+      if (outer == null) {
+        return false;
+      }
+      undoes =
+          outer.header.plan.node(nesting.ordinal()).work() instanceof PlanNode.Block block
+              && hasUndoSignal(block, outer.tasks[block.owner()]);
+      nesting = outer.header.nesting;
+    }
+    return undoes;
+  }
+
+  /** Returns whether the wait of a block has got one of the signals in its {@code undo_on}. */
+  public static boolean hasUndoSignal(PlanNode.Block block, @Nullable TaskState wait) {
+    WorkerRef signal =
+        wait == null || wait.stage() != TaskState.Stage.COMPLETED ? null : wait.worker();
+    return signal != null && block.undoOn().contains(signal.session());
+  }
+
+  /** Returns a failure of an instance in the form that the record of its effects has. */
+  public static EffectRecord.Cause of(InstanceDraft instance, Event.Failure failure, int ordinal) {
+    return new EffectRecord.Cause(failure, ordinal < 0 ? "" : instance.node(ordinal).id());
+  }
+
+  /** Writes into the record of its effects why an instance ends. */
+  public static void record(InstanceDraft instance, Event.Failure failure) {
+    instance.keep(instance.record().withCause(of(instance, failure, instance.failedTask())));
+  }
+}

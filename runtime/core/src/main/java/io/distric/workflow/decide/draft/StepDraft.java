@@ -1,0 +1,267 @@
+package io.distric.workflow.decide.draft;
+
+import io.distric.api.Event;
+import io.distric.api.Status;
+import io.distric.command.EngineFeature;
+import io.distric.workflow.plan.PlanNode;
+import io.distric.workflow.state.instance.InstanceHeader;
+import io.distric.workflow.state.steps.NestedRuns;
+import io.distric.workflow.state.steps.TaskState;
+import io.distric.workflow.state.steps.TaskState.Stage;
+import io.distric.workflow.state.steps.WorkerRef;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The changes of one step in an {@link InstanceDraft}. {@link TaskState.Stage} lists its stages.
+ */
+public final class StepDraft {
+
+  private static final long NEVER = Long.MAX_VALUE;
+
+  private final InstanceDraft instance;
+  private final int ordinal;
+
+  StepDraft(InstanceDraft instance, int ordinal) {
+    this.instance = instance;
+    this.ordinal = ordinal;
+  }
+
+  // ---- tasks
+
+  /** Puts a task into the ready queue, or lets it wait for the earliest start of its retry. */
+  public void ready() {
+    TaskState before = instance.find(ordinal);
+    TaskState ready = TaskState.ready(before, instance.decision().takePosition());
+    long earliest = before != null && before.stage() == Stage.RESET ? before.mark() : 0;
+    set(earliest > instance.now() ? ready.delayed(earliest) : ready);
+  }
+
+  /** Stores which of its connections a task uses. */
+  public void chooseConnection(int choice) {
+    set(state().withConnection(choice));
+  }
+
+  /** Keeps a task out of the ready queue until a time. */
+  public void delay(long until) {
+    set(state().delayed(until));
+  }
+
+  /** Keeps a task out of the ready queue until it is made {@link #ready} again. */
+  public void park() {
+    set(state().parked());
+  }
+
+  public void startAttempt(WorkerRef worker, long timesOut) {
+    set(state().running(worker, instance.now(), timesOut));
+    publish(Status.RUNNING, null);
+  }
+
+  /** Tells the worker to stop the current attempt. */
+  public void interrupt() {
+    instance.decision().cancellations.add(instance.header().taskId(ordinal));
+  }
+
+  /** Stores whether the attempt that just ended without a result may have had an effect. */
+  public void mayHaveTakenEffect(boolean may) {
+    if (instance.has(EngineFeature.UNDO_OF_UNKNOWN_EFFECTS)) {
+      set(state().mayHaveTakenEffect(may));
+    }
+  }
+
+  /** Plans the next attempt after one that has failed. */
+  public void retryAt(long time, Event.Failure cause) {
+    keepAttempt(cause);
+    set(state().retrying(time, cause));
+    publish(Status.PENDING, cause);
+  }
+
+  /** Puts a task back into the ready queue, because its worker was lost. */
+  public void redeliver(Event.Failure cause) {
+    keepAttempt(cause);
+    set(state().redelivered(instance.decision().takePosition(), cause));
+    publish(Status.PENDING, cause);
+  }
+
+  private void keepAttempt(Event.Failure cause) {
+    if (instance.has(EngineFeature.PAST_ATTEMPTS)) {
+      instance.keep(instance.attempts().withPast(node().id(), state(), instance.now(), cause));
+    }
+  }
+
+  // ---- waits
+
+  /** Begins a wait that ends by itself at a time. */
+  public void beginWait(long until) {
+    set(TaskState.paused(instance.now(), until));
+    publish(Status.PENDING, null);
+  }
+
+  /** Starts a step that the engine ends itself, in a follow-up. */
+  public void await(FollowUp end) {
+    beginWait(NEVER);
+    instance.follow(end);
+  }
+
+  /** Gives a wait a later end, because a pause has lasted for some time. */
+  public void extendWait(long until, long pausedMillis) {
+    set(state().extendedTo(until, pausedMillis));
+  }
+
+  /** Stores who has sent the signal that is about to complete a wait. */
+  public void takeSignal(String sender, String name) {
+    set(state().signalled(sender, name));
+  }
+
+  /** Sets the timer of a step that is no task. */
+  public void setTimer(long time) {
+    set(state().dueAt(time));
+  }
+
+  // ---- steps with nested instances
+
+  public void beginNested(NestedRuns runs) {
+    set(TaskState.NEW.nested(runs, instance.now(), NEVER));
+    publish(Status.RUNNING, null);
+  }
+
+  /** Stores the progress of the nested instances. */
+  public void progress(NestedRuns runs) {
+    set(state().with(runs));
+  }
+
+  /** Stores the progress, and the time at which the next elements or the next round start. */
+  public void progress(NestedRuns runs, long nextStart) {
+    set(state().nested(runs, instance.now(), nextStart));
+  }
+
+  // ---- ends
+
+  public void complete(byte[] result) {
+    set(state().completed(instance.nextOrder(), instance.now(), result));
+    var _ = publish(state(), Status.COMPLETED, result, null);
+  }
+
+  /** Completes a switch. */
+  public void choose(int branch, byte @Nullable [] result) {
+    set(TaskState.chosen(instance.nextOrder(), branch, instance.now(), result));
+  }
+
+  /** Gives a completed switch the number that its branch has in another version. */
+  public void renumberBranch(int branch) {
+    set(TaskState.chosen(state().order(), branch, state().completedAt(), state().result()));
+  }
+
+  /** Skips a step. The cause is the failure of a step before it, or null. */
+  public void skip(Event.@Nullable Failure cause) {
+    TaskState earlier = instance.find(ordinal);
+    TaskState skipped = TaskState.skipped(instance.nextOrder(), instance.now(), cause);
+    boolean counts = instance.has(EngineFeature.ATTEMPTS_AFTER_SKIP);
+    set(earlier != null && counts ? skipped.withAttempts(earlier.attempt()) : skipped);
+  }
+
+  public void cancel() {
+    set(TaskState.cancelled(instance.find(ordinal), instance.nextOrder(), instance.now()));
+  }
+
+  public void fail(Event.Failure cause) {
+    fail(cause, state());
+  }
+
+  /** Fails a step that cannot start. Its earlier attempts have ended, so the event names none. */
+  public void failBeforeAttempt(Event.Failure cause) {
+    boolean hadAttempts = state().attempt() > 0 && instance.has(EngineFeature.EFFECT_RECORD);
+    fail(cause, hadAttempts ? TaskState.NEW : state());
+  }
+
+  /** Does the same for a task that has not become ready. */
+  public void failBeforeReady(Event.Failure cause) {
+    set(TaskState.ready(instance.find(ordinal), 0));
+    failBeforeAttempt(cause);
+  }
+
+  private void fail(Event.Failure cause, TaskState shown) {
+    set(state().failed(instance.nextOrder(), instance.now(), cause));
+    Event.TaskChanged failed = publish(shown, Status.FAILED, null, cause);
+    if (node().work() instanceof PlanNode.Wait
+        && node().optional()
+        && cause.code().equals(Causes.TIMEOUT)
+        && instance.has(EngineFeature.TIMED_OUT_EVENTS)) {
+      instance.decision().events.add(new Event.WaitTimedOut(failed));
+    }
+  }
+
+  /** Fails a step that has started, after the other steps of this moment have started too. */
+  public void failLater(Event.Failure cause) {
+    instance.follow(new FollowUp.Fail(instance.id(), ordinal, cause));
+  }
+
+  /** Does the same for a step that is about to start. */
+  public void failAtStart(Event.Failure cause) {
+    TaskState before = instance.find(ordinal);
+    TaskState paused = TaskState.paused(instance.now(), NEVER);
+    // Workers ignore an attempt with a number that they have run before.
+    boolean isTask = node().work() instanceof PlanNode.RunTask;
+    set(before != null && isTask ? paused.withAttempts(before.attempt()) : paused);
+    failLater(cause);
+  }
+
+  /** Lets a step that has ended run again. Its last error stays among the past attempts. */
+  public void reset(long earliestStart) {
+    instance.keep(instance.attempts().withLastError(node().id(), state()));
+    instance.put(ordinal, state().retried(null, earliestStart));
+    instance.forgetEnd();
+  }
+
+  /** Drops the state of a step that has not begun. */
+  public void forget() {
+    instance.put(ordinal, null);
+  }
+
+  // ---- all steps
+
+  /** Fixes the value of {@code clock()} for the step, unless an earlier run has done so. */
+  public void fixClock(long time) {
+    if (node().readsClock() && instance.effects() != null) {
+      instance.keep(instance.record().withClock(node().id(), time));
+    }
+  }
+
+  /** Adds an event such as {@code task.started}. */
+  public void publish(Status status, Event.@Nullable Failure cause) {
+    var _ = publish(state(), status, null, cause);
+  }
+
+  private Event.TaskChanged publish(
+      TaskState shown, Status status, byte @Nullable [] result, Event.@Nullable Failure cause) {
+    InstanceHeader header = instance.header();
+    WorkerRef worker = shown.worker();
+    Event.TaskChanged event =
+        new Event.TaskChanged(
+            instance.now(),
+            header.workflowInstance(),
+            header.plan.workflow,
+            header.messageId,
+            header.taskId(ordinal),
+            header.stepPrefix() + node().id(),
+            status,
+            shown.attempt(),
+            worker == null ? null : worker.worker(),
+            result,
+            cause,
+            header.fieldsWithRetention());
+    instance.decision().events.add(event);
+    return event;
+  }
+
+  private PlanNode node() {
+    return instance.node(ordinal);
+  }
+
+  private TaskState state() {
+    return instance.task(ordinal);
+  }
+
+  private void set(TaskState next) {
+    instance.put(ordinal, next);
+  }
+}

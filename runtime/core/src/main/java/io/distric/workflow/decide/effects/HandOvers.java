@@ -1,0 +1,252 @@
+package io.distric.workflow.decide.effects;
+
+import io.distric.api.Event;
+import io.distric.workflow.decide.draft.Causes;
+import io.distric.workflow.decide.draft.InstanceDraft;
+import io.distric.workflow.decide.values.SentValues;
+import io.distric.workflow.plan.PlanNode;
+import io.distric.workflow.state.effects.CountedEffects;
+import io.distric.workflow.state.effects.Effect;
+import io.distric.workflow.state.effects.EffectCounts;
+import io.distric.workflow.state.effects.EffectRecord;
+import io.distric.workflow.state.effects.EndedRun;
+import io.distric.workflow.state.effects.KeptValues;
+import io.distric.workflow.state.effects.RunPlace;
+import io.distric.workflow.state.effects.StartedWorkflows;
+import io.distric.workflow.state.effects.Undoing;
+import io.distric.workflow.state.steps.AttemptHistory;
+import io.distric.workflow.state.steps.StoppedRun;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Passes records between nested instances and outer ones. Beyond a limit, a record that nothing is
+ * going to undo is reduced to counts, so that such a loop does not grow.
+ */
+public final class HandOvers {
+
+  /** Number of nested instances, at all depths, up to which a record has all details. */
+  static final int RUNS_MAX = 1000;
+
+  /** Number of the first elements or rounds of each loop of which a record has all details. */
+  private static final int FIRST_RUNS = 20;
+
+  /** Size up to which the input of a child workflow without undo tasks is kept, in bytes. */
+  private static final int INPUT_BYTES_MAX = 1 << 10;
+
+  private static final Event.Failure NO_CAUSE = new Event.Failure(Causes.CANCELLED, "");
+
+  private HandOvers() {}
+
+  /**
+   * Returns what a nested instance leaves at its end. The outer one gives it a position.
+   *
+   * @param stopped the state that its step keeps, or null
+   */
+  public static EndedRun of(InstanceDraft ended, @Nullable StoppedRun stopped) {
+    EffectRecord record = ended.record();
+    EffectCounts counts = record.counts();
+    boolean mayReopen =
+        counts.hasUndos()
+            || counts.unfinished() > 0
+            || (record.cause() != null && counts.standing() > 0 && ended.plan().body == null);
+    StoppedRun steps =
+        stopped == null && mayReopen ? HandOvers.stopped(ended, NO_CAUSE, null, 0) : stopped;
+    byte[] input = ended.header().input;
+    // A retry compares the elements of a new list with those of the record.
+    boolean keepsInput =
+        steps != null || ended.plan().body != null || input.length <= INPUT_BYTES_MAX;
+    EffectRecord kept = record.mapOwn(it -> it.isUndone() ? it.with(KeptValues.NONE) : it);
+    return new EndedRun(kept, 0, 0, steps, keepsInput ? input : null);
+  }
+
+  /**
+   * Returns the state of the steps of an instance, in the form in which an outer instance keeps it.
+   */
+  public static StoppedRun stopped(
+      InstanceDraft instance, Event.Failure cause, Event.@Nullable Failure undoFailure, int flags) {
+    List<StoppedRun.Step> steps = new ArrayList<>();
+    for (PlanNode node : instance.plan().nodes) {
+      steps.add(
+          new StoppedRun.Step(
+              StoppedRun.name(instance.plan(), node), instance.find(node.ordinal())));
+    }
+    AttemptHistory history = instance.attempts().with(SentValues.ofStopped(instance));
+    return new StoppedRun(
+        instance.id(), List.copyOf(steps), instance.signals(), history, cause, undoFailure, flags);
+  }
+
+  /** Adds what the nested instance with an id has left to the record of the outer one. */
+  public static void add(InstanceDraft outer, EndedRun ended, UUID id) {
+    EffectRecord record = outer.record();
+    EffectRecord inner = ended.record();
+    EffectCounts counts = inner.counts();
+    EndedRun old = record.ended().get(ended.place());
+    if (old == null && inner.isEmpty() && !mayContinue(ended)) {
+      return;
+    }
+    if (old == null ? isOnlyCounted(outer, ended) : isDoneForGood(outer, ended)) {
+      outer.keep(counted(old == null ? record : record.without(old), ended));
+      return;
+    }
+    int stood = old == null ? 0 : old.since();
+    if (old != null
+        && counts.undone() > old.record().counts().undone()
+        && (stood > 0 || hasRunAddedUndo(old.record(), inner))) {
+      record = record.withUndone(ended.place().step(), stood > 0 ? stood : old.order());
+    }
+    boolean reopened = old != null && inner.isReopened();
+    int order = old != null && reopened ? old.order() : record.position() + 1;
+    // Later steps do not go on from an effect whose undo has failed before they start.
+    int since = stood > 0 || counts.pending() == 0 ? stood : order;
+    EndedRun source = old != null && reopened && !isOwn(old, id) ? old : ended;
+    if (old != null && source.equals(old) && inner.undoing() == Undoing.NONE) {
+      inner = inner.withCause(old.record().cause()).handled(old.record().isHandled());
+    }
+    outer.keep(
+        record.with(
+            new EndedRun(
+                inner.reopened(false),
+                order,
+                counts.hasUndos() ? since : 0,
+                source.steps(),
+                source.input())));
+  }
+
+  /** Returns whether an effect that had no undo at the last end was undone, after a move. */
+  private static boolean hasRunAddedUndo(EffectRecord before, EffectRecord after) {
+    for (Effect effect : before.own()) {
+      if (effect.undo() == null
+          && effect.stands()
+          && after.own().stream().anyMatch(it -> it.since() == effect.since() && it.isUndone())) {
+        return true;
+      }
+    }
+    for (EndedRun run : before.ended().list()) {
+      EndedRun later = after.ended().get(run.place());
+      if (later != null && hasRunAddedUndo(run.record(), later.record())) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** An instance with another id has only stood in for the one that made the effects. */
+  private static boolean isOwn(EndedRun run, UUID id) {
+    return run.steps() != null && run.steps().id().equals(id);
+  }
+
+  private static boolean mayContinue(EndedRun run) {
+    return run.record().cause() != null && run.steps() != null;
+  }
+
+  private static boolean isOnlyCounted(InstanceDraft outer, EndedRun run) {
+    if (run.place().number() < FIRST_RUNS || mayContinue(run)) {
+      return false;
+    }
+    EffectCounts counts = run.counts();
+    boolean full =
+        outer.record().ended().runs() + counts.runs() > RUNS_MAX
+            || outer.record().bytes() > outer.decision().growth.recordBytesMax(outer) / 2;
+    if (counts.needed() == 0) {
+      return full || run.place().kind() == RunPlace.Kind.ROUND;
+    }
+    return full
+        && !outer.header().compensates()
+        && !outer.header().isInBlock()
+        && counts.needed() == counts.pending()
+        && counts.undone() + counts.failed() == 0;
+  }
+
+  /** An outermost instance that compensates never runs a step again. */
+  private static boolean isDoneForGood(InstanceDraft outer, EndedRun run) {
+    return outer.header().nesting == null
+        && outer.record().undoing().isUnfinished()
+        && outer.record().ended().runs() > RUNS_MAX
+        && run.record().undoing() == Undoing.FINISHED
+        && !run.counts().hasUndos()
+        && !StartedWorkflows.areIn(run.record());
+  }
+
+  private static EffectRecord counted(EffectRecord outer, EndedRun run) {
+    SortedMap<String, CountedEffects> all = new TreeMap<>(outer.counted());
+    Map<String, String> undos = new TreeMap<>();
+    count(all, undos, run, "", outer.position() + 1, false);
+    EffectRecord record = outer.withCounted(all);
+    for (Map.Entry<String, String> undo : undos.entrySet()) {
+      if (record.last(undo.getKey()) == null) {
+        record = record.with(Effect.ofMany(undo.getKey(), undo.getValue(), record.position() + 1));
+      }
+    }
+    return record;
+  }
+
+  /**
+   * Adds the effects of a run to the counts.
+   *
+   * @param undos gets the undo tasks of the effects that stand, by the paths of their tasks
+   */
+  private static void count(
+      Map<String, CountedEffects> all,
+      Map<String, String> undos,
+      EndedRun run,
+      String outside,
+      int order,
+      boolean failure) {
+    String prefix = outside + run.place().step() + CountedEffects.INSIDE;
+    boolean onFailure = failure || run.place().onFailure();
+    EffectRecord record = run.record();
+    for (Effect effect : record.own()) {
+      boolean hasUndo = effect.awaitsUndo() && !onFailure;
+      if (hasUndo) {
+        undos.put(prefix + effect.step(), effect.requireUndo().step());
+      }
+      CountedEffects one =
+          CountedEffects.NONE.with(
+              effect.stands() && !hasUndo ? 1 : 0,
+              order,
+              onFailure || effect.is(Effect.ON_FAILURE));
+      all.merge(prefix + effect.step(), one, CountedEffects::plus);
+    }
+    record
+        .counted()
+        .forEach(
+            (path, some) ->
+                all.merge(
+                    prefix + path,
+                    some.with(some.count(), order, onFailure || some.onFailure()),
+                    CountedEffects::plus));
+    record.ended().list().forEach(inner -> count(all, undos, inner, prefix, order, onFailure));
+  }
+
+  /**
+   * Returns the record with which a nested instance continues. The outer record keeps its copy
+   * until the instance ends.
+   */
+  public static EffectRecord forRetry(EffectRecord outer, RunPlace place) {
+    EndedRun earlier = outer.ended().get(place);
+    return earlier == null
+        ? outer.newInside(place)
+        : earlier.record().at(place).withCause(null).handled(false);
+  }
+
+  /** Returns the record with which a nested instance starts from its beginning. */
+  public static EffectRecord forNewRun(EffectRecord outer, RunPlace place) {
+    return outer.ended().get(place) == null
+        ? outer.newInside(place)
+        : ofEarlierRun(forRetry(outer, place));
+  }
+
+  /** Returns a record whose steps run again from their beginning. */
+  static EffectRecord ofEarlierRun(EffectRecord record) {
+    return record.mapAll(
+        each ->
+            each.mapOwn(Effect::ofEarlierRun)
+                .with(each.undoing() == Undoing.FINISHED ? Undoing.NONE : each.undoing()));
+  }
+}

@@ -1,0 +1,176 @@
+package io.distric.workflow.decide.effects;
+
+import io.distric.dsl.ast.TaskError;
+import io.distric.workflow.decide.draft.InstanceDraft;
+import io.distric.workflow.plan.PlanNode;
+import io.distric.workflow.plan.PlanNode.Part;
+import io.distric.workflow.plan.WorkflowPlan;
+import io.distric.workflow.state.effects.Effect;
+import io.distric.workflow.state.effects.EffectRecord;
+import io.distric.workflow.state.effects.KeptValues;
+import io.distric.workflow.state.effects.Request;
+import io.distric.workflow.state.effects.Undo;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Writes the attempts of tasks into the record of their instance, if it has one. */
+public final class Requests {
+
+  /** The built-in task types that only read or compute. */
+  private static final List<String> HARMLESS =
+      List.of(
+          "core.echo",
+          "core.fail",
+          "core.noop",
+          "core.sleep",
+          "decision.evaluate",
+          "http.get",
+          "http.head",
+          "http.options");
+
+  /** Final errors with which the receiver has not judged the request, or still works on its key. */
+  private static final List<String> NO_VERDICT =
+      List.of("bad_input", "forbidden", "unknown_type", "http_401", "http_403", "http_409");
+
+  private static final String NO_RESULT = "{\"status\":\"failed\"}";
+
+  private Requests() {}
+
+  /** Records the start of an attempt, and chooses its key. */
+  public static void started(InstanceDraft instance, PlanNode node, byte[] input) {
+    EffectRecord record = instance.effects();
+    if (record == null) {
+      return;
+    }
+    long body = IdempotencyKeys.body(instance, node, input);
+    if (node.part() == Part.UNDO) {
+      Effect effect = Objects.requireNonNull(record.lastUndone(node.id()));
+      Request request = IdempotencyKeys.ofUndo(instance, node, effect, body).started(body);
+      instance.keep(record.with(effect.withUndo(effect.requireUndo().with(request))));
+      return;
+    }
+    String own = IdempotencyKeys.own(instance, node);
+    Effect same = IdempotencyKeys.same(record, node, own, body);
+    Effect effect =
+        same == null
+            ? newEffect(instance, node, IdempotencyKeys.of(instance, node, own, body).started(body))
+            : sentAgain(instance, node, same, body);
+    Effect last = record.last(node.id());
+    if (last != null && last.since() != effect.since() && !last.request().isCertain()) {
+      // The step is going to have the result of another request.
+      record = record.with(last.with(last.values().with(outcome(node, NO_RESULT))));
+    }
+    instance.keep(record.with(effect));
+  }
+
+  /** Returns the variable of a step, which has its status and result. */
+  private static KeptValues.Part outcome(PlanNode node, String json) {
+    byte[] bytes = json.getBytes(StandardCharsets.UTF_8);
+    return new KeptValues.Part(List.of(node.id()), KeptValues.Form.JSON, bytes);
+  }
+
+  public static Effect newEffect(InstanceDraft instance, PlanNode node, Request request) {
+    return newEffect(instance.plan(), instance.record(), node, request);
+  }
+
+  private static Effect newEffect(
+      WorkflowPlan plan, EffectRecord record, PlanNode node, Request request) {
+    int position = record.position() + 1;
+    int flags =
+        (isHarmless(node.task()) ? Effect.HARMLESS : 0)
+            + (node.part() == Part.ON_FAILURE ? Effect.ON_FAILURE : 0);
+    return new Effect(
+        node.id(), request, position, position, flags, KeptValues.NONE, undo(plan, node));
+  }
+
+  public static boolean isHarmless(PlanNode.RunTask task) {
+    return HARMLESS.contains(task.type());
+  }
+
+  private static @Nullable Undo undo(WorkflowPlan plan, PlanNode node) {
+    int undo = node.undo();
+    return undo < 0 ? null : new Undo(plan.node(undo).id());
+  }
+
+  /** An effect keeps the values of the first attempt that may have made it. */
+  private static Effect sentAgain(InstanceDraft instance, PlanNode node, Effect effect, long body) {
+    Request before = effect.request();
+    KeptValues values = KeptValues.NONE;
+    if (before.isCertain()) {
+      values = effect.values();
+    } else if (before.mayHaveEffect() && before.body() == body) {
+      values = withoutOutcome(effect);
+    }
+    Effect again =
+        effect
+            .with(before.started(body), instance.record().position() + 1)
+            .with(values)
+            .withUndo(undo(instance.plan(), node));
+    return before.isCertain() && before.body() != body ? again : again.ofCurrentRun();
+  }
+
+  private static KeptValues withoutOutcome(Effect effect) {
+    return effect.values().without(part -> part.path().indexOf(effect.step()) == 0);
+  }
+
+  /** Records an attempt that has ended with an error. */
+  public static void failed(
+      InstanceDraft instance, PlanNode node, String exactCode, boolean retryable) {
+    boolean refused = !retryable && !NO_VERDICT.contains(exactCode);
+    Request.End answer = refused ? Request.End.REFUSED : Request.End.NO_EFFECT;
+    ended(instance, node, TaskError.leavesEffectUnknown(exactCode) ? Request.End.UNKNOWN : answer);
+  }
+
+  /** Records the end of the last attempt of a step. Does nothing for steps that are no tasks. */
+  public static void ended(InstanceDraft instance, PlanNode node, Request.End end) {
+    EffectRecord record = instance.effects();
+    if (record == null || !(node.work() instanceof PlanNode.RunTask)) {
+      return;
+    }
+    if (node.part() != Part.UNDO) {
+      Effect effect = Objects.requireNonNull(record.last(node.id()));
+      instance.keep(record.with(effect.with(effect.request().ended(end), record.position() + 1)));
+      return;
+    }
+    Effect effect = Objects.requireNonNull(record.lastUndone(node.id()));
+    effect = effect.withUndo(effect.requireUndo().with(last(instance, node).ended(end)));
+    instance.keep(end == Request.End.RESULT ? undone(record, effect) : record.with(effect));
+  }
+
+  /** Returns a record in which an effect is undone. */
+  static EffectRecord undone(EffectRecord record, Effect effect) {
+    return record.with(effect.undone()).withUndone(effect.step(), effect.since());
+  }
+
+  /** Returns the request of the last attempt of a task that has started. */
+  public static Request last(InstanceDraft instance, PlanNode node) {
+    EffectRecord record = instance.record();
+    return node.part() == Part.UNDO
+        ? Objects.requireNonNull(
+            Objects.requireNonNull(record.lastUndone(node.id())).requireUndo().request())
+        : Objects.requireNonNull(record.last(node.id())).request();
+  }
+
+  /**
+   * Returns a record in which a task has had its effect, because an operator has supplied its
+   * result.
+   */
+  public static EffectRecord supplied(
+      WorkflowPlan plan, EffectRecord record, PlanNode node, String result) {
+    KeptValues.Part step = outcome(node, "{\"status\":\"completed\",\"result\":" + result + "}");
+    Effect last = record.last(node.id());
+    Effect effect =
+        last == null || last.is(Effect.SUPERSEDED | Effect.EARLIER_RUN)
+            ? newEffect(plan, record, node, new Request("", ":supplied" + record.position(), 0))
+            : last;
+    return effect.request().isCertain()
+        ? record
+        : record.with(
+            effect
+                .with(effect.request().ended(Request.End.RESULT), record.position() + 1)
+                .with(withoutOutcome(effect).with(step))
+                .withUndo(undo(plan, node)));
+  }
+}

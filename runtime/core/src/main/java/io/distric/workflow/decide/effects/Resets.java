@@ -1,0 +1,181 @@
+package io.distric.workflow.decide.effects;
+
+import io.distric.api.Event;
+import io.distric.workflow.decide.draft.Causes;
+import io.distric.workflow.decide.draft.InstanceDraft;
+import io.distric.workflow.decide.values.TimeOptions;
+import io.distric.workflow.plan.PlanNode;
+import io.distric.workflow.plan.PlanNode.Part;
+import io.distric.workflow.plan.WorkflowPlan;
+import io.distric.workflow.state.effects.EffectRecord;
+import io.distric.workflow.state.effects.Undoing;
+import io.distric.workflow.state.instance.InstanceHeader;
+import io.distric.workflow.state.instance.InstanceState;
+import io.distric.workflow.state.steps.AttemptHistory;
+import io.distric.workflow.state.steps.NestedRuns;
+import io.distric.workflow.state.steps.TaskState;
+import io.distric.workflow.state.steps.TaskState.Stage;
+import java.util.BitSet;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/** Computes the state from which a retry continues an instance, and resets single steps. */
+public final class Resets {
+
+  /** Time in which an interrupted attempt must have ended. */
+  public static final long INTERRUPT_MILLIS = 2000;
+
+  private Resets() {}
+
+  /** Returns the state in which the steps run again that have not finished. */
+  public static InstanceState steps(InstanceState failed) {
+    return steps(failed, new BitSet());
+  }
+
+  /**
+   * Returns the state in which the steps run again that have not finished.
+   *
+   * @param anew steps that run from their beginning, also if they have finished
+   */
+  public static InstanceState steps(InstanceState failed, BitSet anew) {
+    InstanceHeader header = failed.header;
+    @Nullable TaskState[] tasks = failed.tasks.clone();
+    AttemptHistory past = failed.attempts;
+    for (PlanNode node : header.plan.nodes) {
+      TaskState task = tasks[node.ordinal()];
+      boolean restarts = anew.get(node.ordinal()) || node.part() != Part.MAIN;
+      if (task != null && (restarts || !task.isFinished(node))) {
+        past = past.withLastError(node.id(), task);
+        tasks[node.ordinal()] =
+            task.retried(
+                restarts ? null : progress(node, task),
+                earliestRetry(header, node.ordinal(), task));
+      }
+    }
+    EffectRecord record = Objects.requireNonNull(failed.effects).withCause(null).handled(false);
+    record = anew.isEmpty() ? record : ofEarlierRun(record, header.plan, anew);
+    return failed.withSteps(tasks).with(past).with(record).retryingSteps();
+  }
+
+  private static EffectRecord ofEarlierRun(EffectRecord record, WorkflowPlan plan, BitSet anew) {
+    Set<String> steps = new TreeSet<>();
+    anew.stream().forEach(ordinal -> steps.add(plan.node(ordinal).id()));
+    return record
+        .mapOwn(effect -> steps.contains(effect.step()) ? effect.ofEarlierRun() : effect)
+        .mapEnded(
+            run ->
+                steps.contains(run.place().step())
+                    ? run.with(HandOvers.ofEarlierRun(run.record()))
+                    : run);
+  }
+
+  /** Returns the state in which a dead letter repeats its failed undos. */
+  public static InstanceState undos(InstanceState failed) {
+    EffectRecord record = FailedUndos.repeated(Objects.requireNonNull(failed.effects));
+    // A move can have added 'compensate'. A workflow that a finish has stopped never compensates.
+    EffectRecord.Cause cause = Objects.requireNonNull(record.cause());
+    boolean compensates = failed.header.compensates() && !Causes.wasStopped(cause);
+    return forUndos(failed.with(compensates ? record.with(Undoing.UNFINISHED) : record));
+  }
+
+  /** Returns the state in which an ended instance compensates, with the cause in its record. */
+  public static InstanceState forUndos(InstanceState ended) {
+    EffectRecord record = Objects.requireNonNull(ended.effects);
+    EffectRecord.Cause cause = Objects.requireNonNull(record.cause());
+    WorkflowPlan plan = ended.header.plan;
+    @Nullable TaskState[] tasks = ended.tasks.clone();
+    for (PlanNode node : plan.nodes) {
+      TaskState task = tasks[node.ordinal()];
+      Event.Failure own = task == null || task.runs() == null ? null : task.runs().failure();
+      // Remove the failed undos from the error of the step.
+      if (task != null && own != null && task.stage() == Stage.FAILED && !node.optional()) {
+        tasks[node.ordinal()] = task.failed(task.order(), task.completedAt(), own);
+      }
+    }
+    PlanNode failed = plan.named(cause.step());
+    return ended
+        .withSteps(tasks)
+        .with(record.undoing().isUnfinished() ? record.with(Undoing.UNFINISHED) : record)
+        .retryingUndos(cause.failure(), failed == null ? -1 : failed.ordinal());
+  }
+
+  /** Ends the steps that an instance has left open, or that a move has added since its end. */
+  public static void cancelOpenSteps(InstanceDraft instance) {
+    for (PlanNode node : instance.plan().nodes) {
+      int ordinal = node.ordinal();
+      if (!instance.ended(ordinal) && (node.part() == Part.MAIN || instance.begun(ordinal))) {
+        instance.step(ordinal).cancel();
+      }
+    }
+  }
+
+  /** Lets the steps of {@code on_failure} run again. */
+  public static void onFailure(InstanceDraft instance) {
+    for (PlanNode node : instance.plan().nodes) {
+      if (node.part() == Part.ON_FAILURE) {
+        again(instance, node);
+      }
+    }
+  }
+
+  /** Lets a step run again, if it has ended. */
+  public static void again(InstanceDraft instance, PlanNode node) {
+    if (instance.ended(node.ordinal())) {
+      instance
+          .step(node)
+          .reset(earliestRetry(instance.header(), node.ordinal(), instance.task(node.ordinal())));
+    }
+  }
+
+  /** Returns the progress with which a step continues; null: it starts from its beginning. */
+  private static @Nullable NestedRuns progress(PlanNode node, TaskState task) {
+    NestedRuns runs = task.runs();
+    if (runs == null || node.work() instanceof PlanNode.Block) {
+      return runs == null ? null : runs.again(0);
+    }
+    if (node.work() instanceof PlanNode.Foreach) {
+      // Without elements, the foreach has not read its list yet.
+      return runs.items().size() == 0 ? null : runs.again(0);
+    }
+    if (runs.next() > 0 && runs.stopped().get(runs.next() - 1) != null) {
+      return runs.again(runs.next() - 1);
+    }
+    boolean betweenRounds =
+        node.work() instanceof PlanNode.Repeat loop
+            && (task.stage() == Stage.CANCELLED || keepsRounds(loop, task))
+            && runs.failure() == null
+            && runs.open().isEmpty();
+    // An earlier retry may have failed before it could continue the stopped instance.
+    return betweenRounds || runs.stopped().get(runs.next()) != null
+        ? runs.again(runs.next())
+        : null;
+  }
+
+  /**
+   * Returns the earliest time at which a task can start again after a retry by an operator: when
+   * the last attempt of an exclusive task must have ended. Returns 0 for other tasks.
+   */
+  public static long earliestRetry(InstanceHeader instance, int ordinal, TaskState task) {
+    if (!instance.policy(ordinal).exclusive()) {
+      return 0;
+    }
+    Event.Failure error = task.error();
+    // task.mark() is the planned start of the next attempt. After an error of the task itself, it
+    // is only the end of a retry delay, which an operator can skip.
+    boolean mayStillRun = error == null || error.code().equals(Causes.WORKER_LOST);
+    return Math.max(task.completedAt() + INTERRUPT_MILLIS, mayStillRun ? task.mark() : 0);
+  }
+
+  /**
+   * Returns whether a retry continues a loop that has failed after a round. From its beginning, it
+   * would lose the signals that it has taken, and give new ones the idempotency keys of these.
+   */
+  public static boolean keepsRounds(PlanNode.Repeat loop, TaskState task) {
+    Event.Failure error = task.error();
+    return loop.body().waits()
+        && error != null
+        && (error.code().equals(Causes.REPEAT_MAX) || error.code().equals(TimeOptions.INVALID));
+  }
+}

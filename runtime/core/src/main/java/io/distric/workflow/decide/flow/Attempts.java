@@ -1,0 +1,185 @@
+package io.distric.workflow.decide.flow;
+
+import io.distric.api.Event;
+import io.distric.api.Status;
+import io.distric.command.EngineFeature;
+import io.distric.dsl.ast.Options;
+import io.distric.dsl.ast.TaskError;
+import io.distric.workflow.decide.draft.Causes;
+import io.distric.workflow.decide.draft.InstanceDraft;
+import io.distric.workflow.decide.effects.Requests;
+import io.distric.workflow.decide.effects.Resets;
+import io.distric.workflow.decide.values.TimeOptions;
+import io.distric.workflow.plan.Mix;
+import io.distric.workflow.plan.PlanNode;
+import io.distric.workflow.plan.TaskPolicy;
+import io.distric.workflow.state.effects.Request;
+import io.distric.workflow.state.instance.Phase;
+import io.distric.workflow.state.steps.TaskState;
+import io.distric.workflow.state.steps.WorkerRef;
+
+/** Handles task attempts that fail, time out or lose their worker. */
+public final class Attempts {
+
+  /** Longest delay that a server can request with {@code Retry-After}: 1 hour. */
+  private static final long RETRY_AFTER_MILLIS_MAX = 3_600_000;
+
+  /**
+   * How an attempt has failed.
+   *
+   * @param exactCode detailed error code, such as {@code http_503}, for {@code retry.on}
+   * @param retryable false if another attempt would fail too
+   * @param retryAfterMillis shortest delay before the next attempt
+   */
+  public record Fault(
+      Event.Failure cause, String exactCode, boolean retryable, long retryAfterMillis) {
+
+    /** Returns a fault that another attempt would have too. */
+    public static Fault lasting(TaskError error, String message) {
+      return new Fault(new Event.Failure(error.code(), message), error.code(), false, 0);
+    }
+  }
+
+  private Attempts() {}
+
+  /** Handles a failed attempt: schedules a retry or fails the task. */
+  public static void failed(InstanceDraft instance, int ordinal, Fault fault) {
+    Event.Failure cause = fault.cause();
+    String exactCode = fault.exactCode();
+    boolean retryable = fault.retryable();
+    instance.decision().processes(cause);
+    boolean known =
+        instance.has(EngineFeature.EFFECT_UNKNOWN_CODE)
+            || !exactCode.equals(TaskError.EFFECT_UNKNOWN.code());
+    boolean earlier =
+        retryable
+            && instance.has(EngineFeature.UNDO_OF_EARLIER_ATTEMPTS)
+            && instance.task(ordinal).mayHaveTakenEffect();
+    instance
+        .step(ordinal)
+        .mayHaveTakenEffect(earlier || known && TaskError.leavesEffectUnknown(exactCode));
+    Requests.failed(instance, instance.node(ordinal), exactCode, retryable);
+    TaskPolicy policy = instance.header().policy(ordinal);
+    boolean mayRetry =
+        instance.has(EngineFeature.RETRY_BY_ERROR_CODE)
+            ? policy.retries(cause.code(), exactCode, retryable)
+            : retryable && policy.retries(cause.code());
+    if (mayRetry) {
+      retryOrFail(
+          instance, ordinal, cause, Math.min(fault.retryAfterMillis(), RETRY_AFTER_MILLIS_MAX));
+    } else {
+      Flow.failed(instance, ordinal, cause);
+    }
+  }
+
+  /** Interrupts an attempt that has not ended in time. */
+  static void timeOut(InstanceDraft instance, int ordinal) {
+    instance.step(ordinal).interrupt();
+    String message = "attempt " + instance.task(ordinal).attempt() + " did not end in time";
+    Event.Failure cause = new Event.Failure(Causes.TIMEOUT, message);
+    long wait = isExclusive(instance, ordinal) ? Resets.INTERRUPT_MILLIS : 0;
+    failed(instance, ordinal, new Fault(cause, Causes.TIMEOUT, true, wait));
+  }
+
+  /** Schedules the next attempt, or fails the task if it cannot have one. */
+  private static void retryOrFail(
+      InstanceDraft instance, int ordinal, Event.Failure cause, long waitMillisMin) {
+    TaskPolicy policy = instance.header().policy(ordinal);
+    int failures = instance.task(ordinal).failures() + 1;
+    int attemptsMax =
+        Math.min(policy.retry().attempts(), instance.context().limits().attemptsMax());
+    // An instance in the phase SETTLING is ending, and only waits for its running tasks.
+    if (failures >= attemptsMax
+        || instance.phase() == Phase.SETTLING
+        || startsOnce(instance, ordinal)) {
+      Flow.failed(instance, ordinal, cause);
+      return;
+    }
+    long entropy =
+        Mix.mix(instance.context().seed() ^ instance.header().low, (long) ordinal << 32 | failures);
+    long wait = TimeOptions.policy(instance, ordinal).waitMillis(failures, entropy);
+    if (instance.has(EngineFeature.RETRY_AFTER)) {
+      wait = Math.max(wait, waitMillisMin);
+    }
+    instance.step(ordinal).retryAt(instance.now() + wait, cause);
+    if (wait == 0) {
+      Steps.ready(instance, ordinal);
+    }
+  }
+
+  /**
+   * Handles an attempt whose worker was lost: another worker gets the task immediately, or when the
+   * lease has ended if the task is exclusive.
+   */
+  public static void lost(InstanceDraft instance, int ordinal, long leaseMillis) {
+    instance.decision().processes(ordinal);
+    TaskState task = instance.task(ordinal);
+    WorkerRef worker = task.worker();
+    String at = worker == null ? "" : worker.worker();
+    Event.Failure cause =
+        new Event.Failure(
+            Causes.WORKER_LOST, "worker '" + at + "' was lost during attempt " + task.attempt());
+    instance.decision().processes(cause);
+    instance.step(ordinal).mayHaveTakenEffect(true);
+    Requests.ended(instance, instance.node(ordinal), Request.End.UNKNOWN);
+    // A task that fails below keeps this delay for a retry by an operator, see Resets.
+    delayIfExclusive(instance, ordinal, leaseMillis + Resets.INTERRUPT_MILLIS);
+    if (startsOnce(instance, ordinal)) {
+      String why = "; it does not start again, because it has the option at_most_once";
+      Flow.failed(instance, ordinal, new Event.Failure(cause.code(), cause.message() + why));
+      return;
+    }
+    if (task.redeliveries() >= instance.context().limits().redeliveriesMax()
+        || instance.phase() == Phase.SETTLING) {
+      lostTooOften(instance, ordinal, cause, leaseMillis);
+      return;
+    }
+    instance.step(ordinal).redeliver(cause);
+    // The task has a position in the ready queue instead of its delay.
+    delayIfExclusive(instance, ordinal, leaseMillis + Resets.INTERRUPT_MILLIS);
+  }
+
+  /** Fails a task that has lost too many workers, unless {@code retry.on} names this error. */
+  private static void lostTooOften(
+      InstanceDraft instance, int ordinal, Event.Failure cause, long leaseMillis) {
+    if (instance.has(EngineFeature.RETRY_AFTER_LOST_WORKERS)
+        && instance.header().policy(ordinal).retry().on().contains(Causes.WORKER_LOST)) {
+      long waitMillisMin =
+          isExclusive(instance, ordinal) ? leaseMillis + Resets.INTERRUPT_MILLIS : 0;
+      retryOrFail(instance, ordinal, cause, waitMillisMin);
+    } else {
+      Flow.failed(instance, ordinal, cause);
+    }
+  }
+
+  /** Returns whether only an operator can start a task again, because of {@code at_most_once}. */
+  public static boolean startsOnce(InstanceDraft instance, int ordinal) {
+    return instance.has(EngineFeature.AT_MOST_ONCE)
+        && instance.node(ordinal).work() instanceof PlanNode.RunTask task
+        && task.options().isSet(Options.AT_MOST_ONCE);
+  }
+
+  /** Handles an attempt that the worker did not start. This does not count as a failure. */
+  public static void released(InstanceDraft instance, int ordinal) {
+    Requests.ended(instance, instance.node(ordinal), Request.End.NO_EFFECT);
+    if (instance.phase() == Phase.SETTLING) {
+      Compensation.settled(instance, ordinal);
+      return;
+    }
+    Steps.ready(instance, ordinal);
+    delayIfExclusive(instance, ordinal, Resets.INTERRUPT_MILLIS);
+    instance.step(ordinal).publish(Status.PENDING, null);
+  }
+
+  /** Delays a ready task whose last attempt may still run. */
+  private static void delayIfExclusive(InstanceDraft instance, int ordinal, long millis) {
+    if (isExclusive(instance, ordinal)) {
+      instance.step(ordinal).delay(instance.now() + millis);
+    }
+  }
+
+  private static boolean isExclusive(InstanceDraft instance, int ordinal) {
+    return instance.has(EngineFeature.EXCLUSIVE_TASKS)
+        && instance.header().policy(ordinal).exclusive();
+  }
+}

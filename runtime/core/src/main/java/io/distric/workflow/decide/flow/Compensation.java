@@ -1,0 +1,208 @@
+package io.distric.workflow.decide.flow;
+
+import io.distric.api.Event;
+import io.distric.api.Status;
+import io.distric.command.EngineFeature;
+import io.distric.workflow.decide.draft.Causes;
+import io.distric.workflow.decide.draft.InstanceDraft;
+import io.distric.workflow.decide.effects.FailedUndos;
+import io.distric.workflow.decide.flow.Undos.Extent;
+import io.distric.workflow.plan.PlanNode;
+import io.distric.workflow.plan.PlanNode.Part;
+import io.distric.workflow.state.effects.Effect;
+import io.distric.workflow.state.effects.EffectCounts;
+import io.distric.workflow.state.effects.EffectRecord;
+import io.distric.workflow.state.effects.EndedRun;
+import io.distric.workflow.state.effects.Undoing;
+import io.distric.workflow.state.instance.Phase.Transition;
+import io.distric.workflow.state.steps.NestedRuns;
+import io.distric.workflow.state.steps.TaskState;
+import io.distric.workflow.state.steps.TaskState.Stage;
+import java.util.Comparator;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Undoes the effects in the record of an instance that has failed or was cancelled, one after the
+ * other, the last one first. If an effect cannot be undone, compensation continues with the next
+ * one. It first waits for running tasks that can be undone.
+ */
+public final class Compensation {
+
+  private Compensation() {}
+
+  /**
+   * Returns whether compensation waits for a running task or for nested instances instead of
+   * cancelling the step.
+   */
+  public static boolean mayFinish(InstanceDraft instance, PlanNode node) {
+    if (instance.isIn(node.ordinal(), Stage.NESTED)) {
+      return !instance.runs(node.ordinal()).open().isEmpty();
+    }
+    return instance.has(EngineFeature.UNDO_OF_UNKNOWN_EFFECTS)
+        && (instance.header().compensates()
+            || instance.header().isInBlock()
+            || Causes.isFinishing(instance))
+        && instance.isIn(node.ordinal(), Stage.RUNNING)
+        && node.undo() >= 0;
+  }
+
+  /** Starts compensation, or waits until the last running task has ended. */
+  static void begin(InstanceDraft instance) {
+    for (PlanNode node : instance.plan().nodes) {
+      if (mayFinish(instance, node)) {
+        enter(instance, Transition.SETTLE);
+        return;
+      }
+    }
+    instance.rules().compensate(instance);
+  }
+
+  /** Starts compensation if the instance has it, and if there is something to undo. */
+  static void compensate(InstanceDraft instance) {
+    EffectCounts counts = instance.record().counts();
+    if (!Causes.compensates(instance)
+        || Causes.isStopping(instance)
+        || !(counts.hasUndos() || counts.compensated() > 0)) {
+      end(instance);
+      return;
+    }
+    instance.keep(instance.record().with(Undoing.UNFINISHED));
+    if (counts.pending() > 0) {
+      enter(instance, Transition.COMPENSATE);
+    }
+    undoNext(instance);
+  }
+
+  /** Changes the phase of an ending instance, and its status if it is going to undo its tasks. */
+  public static void enter(InstanceDraft instance, Transition transition) {
+    instance.take(transition);
+    if (!instance.isCompensating()
+        && Causes.compensates(instance)
+        && !Causes.isStopping(instance)) {
+      instance.beginCompensating(instance.error());
+    }
+  }
+
+  /** Cancels a step for which an ending instance has waited, and goes on with its end. */
+  static void settled(InstanceDraft instance, int ordinal) {
+    Steps.cancel(instance, ordinal);
+    begin(instance);
+  }
+
+  /**
+   * Starts the next undo. If there is none, ends compensation. An instance that does not compensate
+   * itself only continues the unfinished compensations inside it.
+   */
+  static void undoNext(InstanceDraft instance) {
+    boolean all = instance.record().undoing().isUnfinished();
+    boolean started = false;
+    while (!started) {
+      Effect effect = all ? lastPending(instance.record()) : null;
+      EndedRun run = instance.record().ended().lastToUndo(all);
+      if (effect != null && (run == null || effect.order() > run.order())) {
+        started = Undos.start(instance, effect);
+      } else if (run != null) {
+        started =
+            Undos.reopen(
+                instance, run, all && !run.place().onFailure() ? Extent.ALL : Extent.UNFINISHED);
+      } else {
+        end(instance);
+        return;
+      }
+    }
+  }
+
+  private static @Nullable Effect lastPending(EffectRecord record) {
+    return record.own().stream()
+        .filter(Effect::awaitsUndo)
+        .max(Comparator.comparingInt(Effect::order))
+        .orElse(null);
+  }
+
+  private static void end(InstanceDraft instance) {
+    if (Finishes.complete(instance)) {
+      return;
+    }
+    boolean stopping = Causes.isStopping(instance);
+    Event.Failure cause = cause(instance);
+    Causes.record(instance, cause);
+    boolean failed = instance.record().hasFailedUndo();
+    if (failed) {
+      FailedUndos.report(instance, cause);
+    } else if (!stopping) {
+      setStatus(instance, cause);
+    }
+    if (stopping) {
+      Endings.endAs(instance, failed ? Status.FAILED : Status.CANCELLED);
+    } else if (Causes.isCancelled(instance)) {
+      Endings.endAs(instance, Status.CANCELLED);
+    } else {
+      Flow.beginOnFailure(instance);
+    }
+  }
+
+  /** The error of a step also tells of the undos that have failed inside it. */
+  private static Event.Failure cause(InstanceDraft instance) {
+    Event.Failure error =
+        Objects.requireNonNull(instance.error(), "an ending instance has an error");
+    TaskState task = instance.failedTask() < 0 ? null : instance.find(instance.failedTask());
+    NestedRuns runs = NestedRuns.of(task);
+    return runs != null && error.code().equals(Causes.COMPENSATION_FAILED)
+        ? Objects.requireNonNullElse(runs.failure(), error)
+        : error;
+  }
+
+  /**
+   * Decides whether an instance ends as {@code compensated}. Its retry then starts from the
+   * beginning. So an instance without {@code compensate} gets this status only if a child has
+   * compensated, and nothing else has had an effect.
+   */
+  private static void setStatus(InstanceDraft instance, Event.Failure cause) {
+
+    EffectRecord record = instance.record();
+    boolean own = record.undoing().isUnfinished();
+    boolean nested = record.counts().compensated() > 0;
+    instance.keep(own ? record.with(Undoing.FINISHED) : record);
+    if (own || (nested && !leavesEffects(instance))) {
+      instance.beginCompensating(cause);
+      return;
+    }
+    instance.stopCompensating();
+    if (nested && instance.header().nesting == null) {
+      String step =
+          record.ended().list().stream()
+              .filter(run -> run.counts().compensated() > 0)
+              .findFirst()
+              .orElseThrow()
+              .place()
+              .step();
+      String note = "; tasks of '" + step + "' were undone, and other tasks were not";
+      instance.restateFailure(
+          new Event.Failure(cause.code(), cause.message() + note, cause.details()));
+    }
+  }
+
+  /** Returns whether a new start would repeat an effect or finished work, or miss a signal. */
+  static boolean leavesEffects(InstanceDraft instance) {
+    for (PlanNode node : instance.plan().nodes) {
+      TaskState task = instance.find(node.ordinal());
+      if (task != null && node.part() == Part.MAIN && hasProgress(node, task)) {
+        return true;
+      }
+    }
+    return instance.record().counts().uncompensated() > 0;
+  }
+
+  private static boolean hasProgress(PlanNode node, TaskState task) {
+    boolean completed = task.stage() == Stage.COMPLETED;
+    NestedRuns runs = task.runs();
+    return switch (node.work()) {
+      case PlanNode.RunTask _, PlanNode.Detach _ -> completed;
+      case PlanNode.Wait wait -> completed && !wait.signals().isEmpty();
+      case PlanNode.RunNested _ ->
+          runs != null && (runs.results().size() > 0 || runs.stopped().haveEffects());
+      case PlanNode.Choose _, PlanNode.Fail _, PlanNode.Finish _ -> false;
+    };
+  }
+}

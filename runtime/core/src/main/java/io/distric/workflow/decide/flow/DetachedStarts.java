@@ -1,0 +1,264 @@
+package io.distric.workflow.decide.flow;
+
+import io.distric.api.Event;
+import io.distric.command.ChildWorkflows;
+import io.distric.command.Starter;
+import io.distric.command.TaggedFields;
+import io.distric.command.TaggedFields.Field;
+import io.distric.dsl.ast.Options;
+import io.distric.dsl.check.WorkflowCalls;
+import io.distric.workflow.decide.draft.EntryContext;
+import io.distric.workflow.decide.draft.FollowUp;
+import io.distric.workflow.decide.draft.InstanceDraft;
+import io.distric.workflow.decide.draft.Turn;
+import io.distric.workflow.decide.values.InputChecks;
+import io.distric.workflow.decide.values.NestedHeaders;
+import io.distric.workflow.plan.DeclaredKey;
+import io.distric.workflow.plan.DeclaredLabels;
+import io.distric.workflow.plan.Mix;
+import io.distric.workflow.plan.PlanNode;
+import io.distric.workflow.plan.WorkflowPlan;
+import io.distric.workflow.state.EngineState;
+import io.distric.workflow.state.effects.Effect;
+import io.distric.workflow.state.effects.RunPlace;
+import io.distric.workflow.state.instance.InstanceHeader;
+import io.distric.workflow.state.instance.InstanceState;
+import io.distric.workflow.state.instance.KeyHistory;
+import io.distric.workflow.state.instance.Lineage;
+import io.distric.workflow.state.instance.Nesting;
+import io.distric.workflow.state.instance.Phase;
+import io.distric.workflow.state.steps.ApprovalHistory;
+import java.nio.charset.StandardCharsets;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Starts the workflow of a step with {@code detached}. The new instance and the result of the step
+ * belong to one decision. The record keeps the start, so a step that runs again starts nothing.
+ */
+public final class DetachedStarts {
+  /** The fields that say on whose behalf an instance runs, and where it belongs. */
+  private static final List<Field> INHERITED =
+      List.of(
+          Field.SENDER,
+          Field.CLIENT,
+          Field.STARTER_UNIDENTIFIED,
+          Field.BATCH_SENDERS,
+          Field.AFFINITY,
+          Field.MESSAGE_KEY,
+          Field.SUBJECT,
+          Field.CHAIN_DEPTH,
+          Field.TRACE,
+          Field.CLIENT_TRACE);
+
+  private final EngineState state;
+
+  public DetachedStarts(EngineState state) {
+    this.state = state;
+  }
+
+  /**
+   * Completes a step, or postpones it.
+   *
+   * @param turn {@link Turn#NEXT_ENTRY} if the entry has done enough
+   */
+  public void start(InstanceDraft outer, int ordinal, Turn turn) {
+    outer.decision().processes(ordinal);
+    Lineage lineage = outer.lineage();
+    if (outer.ended(ordinal) || isAboutToStop(outer) || postpones(outer, ordinal, turn)) {
+      return;
+    }
+    PlanNode node = outer.node(ordinal);
+    PlanNode.Detach work = (PlanNode.Detach) node.work();
+    Effect start = isInLoop(lineage) ? null : recorded(outer, node).findFirst().orElse(null);
+    if (start == null) {
+      WorkflowPlan plan = outer.scope().child(work.workflow());
+      if (plan == null) {
+        Event.Failure cause = NestedStarts.withoutPlan(outer, work.workflow());
+        Flow.failed(outer, ordinal, cause);
+        return;
+      }
+      start = startOnce(outer, node, header(outer, node, plan), lineage);
+    }
+    outer.keep(outer.record().with(start.ofCurrentRun()));
+    String id = start.request().key();
+    Flow.completed(outer, ordinal, ('"' + id + '"').getBytes(StandardCharsets.UTF_8));
+  }
+
+  /** Gives a step a timer if it cannot start now. The timers of an entry have their own limit. */
+  private static boolean postpones(InstanceDraft outer, int ordinal, Turn turn) {
+    Turn byRoom = outer.decision().growth.turnToDetach();
+    if (byRoom == Turn.NOW
+        && (turn == Turn.NOW || outer.task(ordinal).startedAt() != outer.now())) {
+      return false;
+    }
+    outer.step(ordinal).setTimer(NestedSteps.nextTry(outer, ordinal, byRoom));
+    return true;
+  }
+
+  /** Tries a postponed start again. */
+  static void timerFires(InstanceDraft outer, int ordinal) {
+    outer.step(ordinal).setTimer(Long.MAX_VALUE);
+    outer.follow(new FollowUp.Detach(outer.id(), ordinal));
+  }
+
+  /**
+   * The request to stop can still be on its way from an outer instance, which has ended its step.
+   */
+  private boolean isAboutToStop(InstanceDraft instance) {
+    if (instance.phase() != Phase.MAIN) {
+      return false;
+    }
+    for (Nesting place = instance.header().nesting; place != null; ) {
+      InstanceState outer = state.instances.get(place.outer());
+      if (outer == null || outer.phase == Phase.SETTLING) {
+        return true;
+      }
+      place = outer.phase == Phase.MAIN ? outer.header.nesting : null;
+    }
+    return false;
+  }
+
+  private static boolean isInLoop(Lineage lineage) {
+    return lineage.instances().stream()
+        .map(it -> it.effects == null ? null : it.effects.place())
+        .anyMatch(
+            it ->
+                it != null
+                    && (it.kind() == RunPlace.Kind.ELEMENT || it.kind() == RunPlace.Kind.ROUND));
+  }
+
+  private static Stream<Effect> recorded(InstanceDraft outer, PlanNode node) {
+    return outer.record().own().stream()
+        .filter(effect -> effect.is(Effect.START) && effect.step().equals(node.id()));
+  }
+
+  /** Starts an instance, unless an earlier run has done so. Returns the entry for the record. */
+  private Effect startOnce(
+      InstanceDraft outer, PlanNode node, InstanceHeader header, Lineage lineage) {
+    long identity = identity(lineage, node, header);
+    EarlierStarts earlier = new EarlierStarts(state.instances, lineage);
+    // Without a business key, the place counts first: a retry recognizes a changed element.
+    Optional<Effect> own =
+        recorded(outer, node)
+            .filter(it -> header.start.key() == null || it.request().body() == identity)
+            .filter(
+                it ->
+                    !it.is(Effect.EARLIER_RUN)
+                        || earlier.isUnused(it.request().body(), it.request().key()))
+            .min(Comparator.comparing(it -> it.is(Effect.EARLIER_RUN)));
+    if (own.isPresent()) {
+      return own.get();
+    }
+    String id = earlier.find(identity);
+    if (id == null) {
+      id = header.id().toString();
+      outer.decision().growth.requireRoom(outer, 0);
+      outer.decision().growth.keep(outer, header.input.length);
+      InstanceDraft started = outer.decision().draft(header);
+      ApprovalHistory before = lineage.outermost().attempts.approvals();
+      started.keep(new ApprovalHistory(before.answers(), List.of(), before.unidentified()));
+      Starts.begin(started);
+    }
+    boolean onFailure = node.part() == PlanNode.Part.ON_FAILURE;
+    return Effect.ofStart(node.id(), id, identity, outer.record().position() + 1, onFailure);
+  }
+
+  /**
+   * Identifies a start in another run, whose input and lists can differ. So the business key
+   * counts, or else the round and the content of an element, but not its position.
+   */
+  private static long identity(Lineage lineage, PlanNode node, InstanceHeader started) {
+    String key = started.start.key();
+    long hash = Mix.mix(Mix.mix(0, node.id()), key == null ? "" : "key " + key);
+    List<InstanceState> instances = lineage.instances();
+    for (int i = 0; i + 1 < instances.size(); i++) {
+      InstanceHeader inner = instances.get(i).header;
+      Nesting nesting = Objects.requireNonNull(inner.nesting);
+      PlanNode step = instances.get(i + 1).header.plan.node(nesting.ordinal());
+      if (step.work() instanceof PlanNode.Repeat && key == null) {
+        hash = Mix.mix(hash, nesting.number());
+      } else if (step.work() instanceof PlanNode.Foreach && key == null) {
+        hash = Mix.mix(hash, new String(inner.input, StandardCharsets.UTF_8));
+      }
+      // A move can put steps into a block, or take them out, before a restart.
+      hash = step.work() instanceof PlanNode.Block ? hash : Mix.mix(hash, step.id());
+    }
+    return hash;
+  }
+
+  private InstanceHeader header(InstanceDraft outer, PlanNode node, WorkflowPlan plan) {
+    EntryContext context = outer.context();
+    InstanceHeader from = outer.header();
+    byte[] given = ((PlanNode.Detach) node.work()).input().bind(outer.scope());
+    byte[] input = plan.inputDefaults.complete(given, context.language());
+    byte[] message = NestedHeaders.message(outer.decision(), from);
+    DeclaredKey.Start start = new DeclaredKey.Start(input, message, from.receivedAt);
+    TaggedFields fields = InputChecks.withViolations(inherited(outer, plan), context, plan, input);
+    long limit = plan.deadlineMillis(Options.NONE, start);
+    String key = DeclaredKey.of(plan, context.level(), context.language(), start);
+    UUID id = NestedSteps.newId(outer, node.ordinal(), 0);
+    return new InstanceHeader(
+        id,
+        state.nextSequence,
+        plan,
+        from.messageId,
+        from.ruleId,
+        input,
+        message,
+        withoutDeadline(from.options.options()),
+        outer.header().nestedKey(node.ordinal(), label(outer, node, key)),
+        from.receivedAt,
+        context.now(),
+        limit == Long.MAX_VALUE ? limit : context.now() + limit,
+        DeclaredLabels.replace(fields, plan, context.level(), context.language(), start)
+            .with(Field.BUSINESS_KEY, key == null ? null : state.keyOfStart(plan, key)),
+        null,
+        KeyHistory.NONE);
+  }
+
+  /** One place can start several instances, whose tasks must not share idempotency keys. */
+  private static String label(InstanceDraft outer, PlanNode node, @Nullable String key) {
+    long earlier = recorded(outer, node).count();
+    return "detached"
+        + (key == null ? "" : "-" + Long.toHexString(Mix.mix(0, key)))
+        + (earlier == 0 ? "" : "." + earlier);
+  }
+
+  private static TaggedFields inherited(InstanceDraft outer, WorkflowPlan plan) {
+    TaggedFields from = outer.header().fields;
+    TaggedFields fields =
+        TaggedFields.NONE.with(Field.STARTED_BY, Objects.requireNonNullElse(Starter.of(from), ""));
+    for (Field field : INHERITED) {
+      byte[] value = from.bytes(field);
+      fields = value == null ? fields : fields.withBytes(field, value);
+    }
+    Map<String, Long> versions = new TreeMap<>(ChildWorkflows.of(from).versions());
+    versions
+        .keySet()
+        .retainAll(
+            WorkflowCalls.started(
+                plan.source,
+                id -> Optional.ofNullable(outer.scope().child(id)).map(it -> it.source)));
+    return fields.with(Field.CHILD_WORKFLOWS, ChildWorkflows.of(versions).toText());
+  }
+
+  /** The deadline that a rule sets is only for the instance that the rule starts. */
+  private static Options withoutDeadline(Options run) {
+    return new Options(
+        run.timeout(),
+        run.retry(),
+        run.priority(),
+        Optional.empty(),
+        run.affinity(),
+        run.idempotencyKey(),
+        run.more());
+  }
+}

@@ -1,0 +1,150 @@
+package io.distric.workflow.decide.flow;
+
+import io.distric.api.Event;
+import io.distric.api.InstanceRecord;
+import io.distric.api.Status;
+import io.distric.command.EngineFeature;
+import io.distric.workflow.decide.draft.Causes;
+import io.distric.workflow.decide.draft.EffectRules.Ending;
+import io.distric.workflow.decide.draft.Failures;
+import io.distric.workflow.decide.draft.InstanceDraft;
+import io.distric.workflow.decide.values.SentValues;
+import io.distric.workflow.decide.values.StateScope;
+import io.distric.workflow.plan.PlanNode;
+import io.distric.workflow.plan.PlanNode.Part;
+import io.distric.workflow.state.instance.Lineage;
+import io.distric.workflow.state.instance.Phase;
+import io.distric.workflow.state.steps.TaskState;
+import io.distric.workflow.state.views.InstanceRecords;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Ends instances. One that fails or is cancelled first cancels its open steps, and then goes
+ * through {@link Compensation}. One that is aborted ends at once.
+ */
+public final class Endings {
+
+  private Endings() {}
+
+  /** Fails an instance for a reason that is none of its steps. */
+  static void fail(InstanceDraft instance, Event.Failure cause) {
+    fail(instance, -1, cause);
+  }
+
+  /** Fails an instance because of a step: cancels the open steps, and starts compensation. */
+  static void fail(InstanceDraft instance, int ordinal, Event.Failure cause) {
+    instance.fail(cause, ordinal);
+    for (PlanNode node : instance.plan().nodes) {
+      if (!Compensation.mayFinish(instance, node)) {
+        cancelIfOpen(instance, node);
+      } else if (instance.isIn(node.ordinal(), TaskState.Stage.NESTED)) {
+        NestedSteps.cancelOpen(instance, node.ordinal());
+      }
+    }
+    Compensation.begin(instance);
+  }
+
+  /**
+   * Continues after an internal error. The current task fails; if it has completed, the instance
+   * fails instead.
+   *
+   * @param ordinal the current task; -1 for the deadline of the instance
+   * @param result result of the task if it has completed, else null
+   */
+  public static void failAfterInternalError(
+      InstanceDraft instance, int ordinal, byte @Nullable [] result, Event.Failure cause) {
+    if (ordinal < 0) {
+      fail(instance, ordinal, cause);
+      return;
+    }
+    TaskState task = instance.find(ordinal);
+    if (task != null && task.runs() != null) {
+      NestedSteps.failAfterInternalError(instance, ordinal, cause);
+      return;
+    }
+    if (result == null && task != null && task.stage().status == Status.PENDING) {
+      Flow.failedBeforeAttempt(instance, ordinal, cause);
+      return;
+    }
+    if (result == null) {
+      Flow.failed(instance, ordinal, cause);
+      return;
+    }
+    Steps.complete(instance, ordinal, result);
+    if (instance.phase() == Phase.MAIN) {
+      fail(instance, ordinal, cause);
+    } else {
+      abort(instance, Status.FAILED, cause);
+    }
+  }
+
+  /** Cancels an instance on request. It undoes its tasks if it has {@code compensate}. */
+  public static void cancel(InstanceDraft instance, String reason) {
+    Event.Failure earlier = instance.error();
+    boolean repeated = Causes.isCancelled(instance);
+    if (!instance.has(EngineFeature.UNDO_AFTER_CANCELLATION)
+        || instance.phase() == Phase.ON_FAILURE
+        || (instance.phase().isPending() && !Starts.isQueuedRetry(instance))
+        || (repeated && !instance.has(EngineFeature.REPEATED_CANCELLATION))) {
+      cancelAtOnce(instance, reason);
+    } else if (earlier == null) {
+      fail(instance, new Event.Failure(Causes.CANCELLED, reason));
+    } else if (!repeated) {
+      // The instance has failed, and its tasks are being undone. Only the reason changes.
+      instance.fail(new Event.Failure(Causes.CANCELLED, Failures.withEarlier(reason, earlier)), -1);
+    }
+  }
+
+  /** Cancels an instance without undoing its tasks. */
+  public static void cancelAtOnce(InstanceDraft instance, String reason) {
+    abort(instance, Status.CANCELLED, new Event.Failure(Causes.CANCELLED, reason));
+  }
+
+  /** Ends an instance at once, without compensation. Its error names the effects that remain. */
+  public static void abort(InstanceDraft instance, Status status, Event.Failure cause) {
+    Event.Failure earlier =
+        instance.has(EngineFeature.EARLIER_FAILURE_IN_ERROR) ? instance.error() : null;
+    String message =
+        earlier == null || Causes.isCancelled(instance)
+            ? cause.message()
+            : Failures.withEarlier(cause.message(), earlier);
+    instance.abort();
+    List<String> notUndone = instance.rules().abort(instance, cause);
+    String effects =
+        notUndone.isEmpty() ? "" : "; these tasks were not undone: " + String.join(", ", notUndone);
+    instance.restateFailure(new Event.Failure(cause.code(), message + effects, cause.details()));
+    for (PlanNode node : instance.plan().nodes) {
+      cancelIfOpen(instance, node);
+    }
+    end(instance, new Ending(status, null, notUndone));
+  }
+
+  private static void cancelIfOpen(InstanceDraft instance, PlanNode node) {
+    boolean started = instance.begun(node.ordinal());
+    if ((started || node.part() == Part.MAIN) && !instance.ended(node.ordinal())) {
+      Steps.cancel(instance, node.ordinal());
+    }
+  }
+
+  /** Ends an instance whose steps have all ended. */
+  static void complete(InstanceDraft instance, byte @Nullable [] output) {
+    end(instance, new Ending(Status.COMPLETED, output, List.of()));
+  }
+
+  /** Ends an instance that has not completed, after its undos and its {@code on_failure}. */
+  public static void endAs(InstanceDraft instance, Status status) {
+    end(instance, new Ending(status, null, List.of()));
+  }
+
+  private static void end(InstanceDraft instance, Ending ending) {
+    Status status = ending.status();
+    Starts.startNext(instance);
+    Lineage alone = new Lineage(List.of(instance.toState()));
+    InstanceRecord record =
+        InstanceRecords.of(alone, status, ending.output(), instance.now(), null);
+    instance.end(StateScope.addTo(SentValues.atEnd(instance).addTo(record), instance));
+    instance.publish(status, ending.output(), status == Status.COMPLETED ? null : instance.error());
+    instance.rules().end(instance, ending);
+  }
+}

@@ -1,0 +1,101 @@
+package io.distric.workflow.decide.flow;
+
+import io.distric.api.Event;
+import io.distric.workflow.decide.draft.Causes;
+import io.distric.workflow.decide.draft.Decision;
+import io.distric.workflow.decide.draft.FollowUp;
+import io.distric.workflow.decide.draft.InstanceDraft;
+import io.distric.workflow.decide.effects.FailedUndos;
+import io.distric.workflow.plan.PlanNode;
+import io.distric.workflow.state.instance.Finishing;
+import io.distric.workflow.state.instance.InstanceState;
+import io.distric.workflow.state.instance.Nesting;
+import io.distric.workflow.state.steps.TaskState;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+
+/**
+ * Handles the step {@code finish}. It stops the instances of its workflow as {@link Blocks#stop}
+ * does. The details of their error mark this reason, see {@link Finishing}.
+ */
+public final class Finishes {
+
+  private Finishes() {}
+
+  /** Starts the step. It ends the workflow when the other steps of this moment have started. */
+  static void start(InstanceDraft instance, PlanNode node, PlanNode.Finish work) {
+    byte[] output = instance.counted(work.output().bind(instance.scope()));
+    instance.step(node).await(new FollowUp.Finish(instance.id(), node.ordinal(), output));
+  }
+
+  /** Stops the instance of the step and those around it together, so that none of them goes on. */
+  public static void stopWorkflow(InstanceDraft instance, FollowUp.Finish finish) {
+    Decision decision = instance.decision();
+    decision.processes(finish.ordinal());
+    List<InstanceDraft> lineage = new ArrayList<>(List.of(instance));
+    while (lineage.getLast().plan().body != null) {
+      UUID outer = Objects.requireNonNull(lineage.getLast().header().nesting).outer();
+      InstanceState state = decision.instances.get(outer);
+      if (state == null) {
+        return;
+      }
+      lineage.add(decision.view(state));
+    }
+    // An earlier failure or finish has cancelled the step, or is about to.
+    if (instance.ended(finish.ordinal()) || lineage.stream().anyMatch(it -> it.error() != null)) {
+      return;
+    }
+    decision.drafts.addAll(lineage.subList(1, lineage.size()));
+    Steps.complete(instance, finish.ordinal(), finish.output());
+    String step = instance.header().stepPrefix() + instance.node(finish.ordinal()).id();
+    String reason = "step '" + step + "' has finished the workflow";
+    int ordinal = finish.ordinal();
+    for (InstanceDraft each : lineage) {
+      SignalWork.stops(each, ordinal, false);
+      Nesting nesting = each.header().nesting;
+      ordinal = nesting == null ? -1 : nesting.ordinal();
+    }
+    for (InstanceDraft each : lineage) {
+      String details =
+          each.plan().body == null ? Finishing.withOutput(finish.output()) : Finishing.AROUND;
+      Endings.fail(each, new Event.Failure(Causes.INTERRUPTED, reason, details));
+    }
+  }
+
+  /** Stops a nested instance of a finished workflow. One that is ending goes on with that. */
+  public static void stop(InstanceDraft instance, String reason) {
+    SignalWork.stops(instance, -1, false);
+    if (instance.error() == null) {
+      Endings.fail(instance, new Event.Failure(Causes.INTERRUPTED, reason, Finishing.NESTED));
+    }
+  }
+
+  /**
+   * Completes a workflow that a {@code finish} has stopped. Returns false for other instances, and
+   * if a stopped step was undoing its tasks and could not: that needs an operator.
+   */
+  static boolean complete(InstanceDraft instance) {
+    byte[] output = Causes.isFinishing(instance) ? Finishing.output(instance.error()) : null;
+    if (output == null || hasFailedUndo(instance)) {
+      return false;
+    }
+    instance.forgetFailure();
+    instance.keep(instance.record().withCause(null));
+    Endings.complete(instance, output);
+    return true;
+  }
+
+  private static boolean hasFailedUndo(InstanceDraft instance) {
+    for (PlanNode node : instance.plan().nodes) {
+      TaskState task = instance.find(node.ordinal());
+      if (task != null
+          && !task.isFinished(node)
+          && FailedUndos.inStep(instance.record(), node.id()) != null) {
+        return true;
+      }
+    }
+    return false;
+  }
+}

@@ -1,0 +1,346 @@
+package io.distric.workflow.decide.flow;
+
+import io.distric.api.Event;
+import io.distric.api.Status;
+import io.distric.command.EngineFeature;
+import io.distric.dsl.value.Value;
+import io.distric.dsl.value.ValueTooLargeException;
+import io.distric.workflow.decide.draft.Failures;
+import io.distric.workflow.decide.draft.FollowUp;
+import io.distric.workflow.decide.draft.InstanceDraft;
+import io.distric.workflow.decide.draft.NoRoomException;
+import io.distric.workflow.decide.effects.Successors;
+import io.distric.workflow.decide.values.ConditionChecks;
+import io.distric.workflow.decide.values.InputChecks;
+import io.distric.workflow.decide.values.TimeOptions;
+import io.distric.workflow.plan.Binding;
+import io.distric.workflow.plan.PlanNode;
+import io.distric.workflow.plan.PlanNode.Part;
+import io.distric.workflow.plan.Probe;
+import io.distric.workflow.plan.StepBudget;
+import io.distric.workflow.state.instance.Phase;
+import io.distric.workflow.state.instance.Phase.Transition;
+import io.distric.workflow.state.steps.TaskState;
+import java.util.ArrayDeque;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Starts the next steps of an instance when a task has ended.
+ *
+ * <p>A step runs when all its predecessors have ended, also if they were skipped. It is skipped if
+ * its condition is not true or its branch was not chosen.
+ *
+ * <p>If a task fails after its last attempt, the instance fails. Running tasks are cancelled,
+ * {@link Compensation} undoes completed tasks, and then the steps of {@code on_failure} run. If one
+ * of these fails, only the steps that depend on it are skipped.
+ */
+public final class Flow {
+
+  private static final String STEP_FAILED = "step_failed";
+
+  private Flow() {}
+
+  /** Starts the first steps of a new instance. */
+  public static void start(InstanceDraft instance) {
+    instance.publish(Status.RUNNING);
+    if (!failsByInput(instance)) {
+      begin(instance, Part.MAIN);
+      finishIfAllEnded(instance, Part.MAIN);
+    }
+  }
+
+  private static boolean failsByInput(InstanceDraft instance) {
+    Event.Failure cause = InputChecks.refusal(instance.context(), instance.header());
+    cause = cause == null ? TimeOptions.refusal(instance) : cause;
+    if (cause != null) {
+      Endings.fail(instance, cause);
+    }
+    return cause != null;
+  }
+
+  /** Continues an instance that an operator retries, see {@code Retries}. */
+  public static void retry(InstanceDraft instance) {
+    if (instance.phase() == Phase.COMPENSATION) {
+      instance.publish(Status.COMPENSATING, null, instance.error());
+      instance.rules().undoNext(instance);
+      return;
+    }
+    instance.publish(Status.RUNNING);
+    if (!failsByInput(instance)) {
+      startRunnable(instance);
+    }
+  }
+
+  /** Starts all steps whose predecessors have ended. */
+  public static void startRunnable(InstanceDraft instance) {
+    if (instance.phase() == Phase.MAIN) {
+      startRunnable(instance, Part.MAIN);
+    }
+  }
+
+  /** Does the same for the part that is running. */
+  public static void startRunnable(InstanceDraft instance, Part part) {
+    ArrayDeque<Integer> ended = new ArrayDeque<>(1);
+    for (PlanNode node : instance.plan().nodes) {
+      if (node.part() == part
+          && !instance.begun(node.ordinal())
+          && allEnded(instance, node.before())) {
+        startOrSkip(instance, node, ended);
+      }
+    }
+    startFollowers(instance, ended);
+    finishIfAllEnded(instance, part);
+  }
+
+  /** Continues after a task that has completed. */
+  public static void completed(InstanceDraft instance, int ordinal, byte[] result) {
+    Steps.complete(instance, ordinal, result);
+    continueAfter(instance, ordinal);
+  }
+
+  /** Continues after a task that has failed and is not retried. */
+  static void failed(InstanceDraft instance, int ordinal, Event.Failure cause) {
+    NestedSteps.abortOpen(instance, ordinal);
+    instance.step(ordinal).fail(cause);
+    continueAfterFailure(instance, ordinal, cause);
+  }
+
+  /** Continues after a step that cannot start, or that fails without a worker. */
+  public static void failedBeforeAttempt(InstanceDraft instance, int ordinal, Event.Failure cause) {
+    NestedSteps.abortOpen(instance, ordinal);
+    instance.step(ordinal).failBeforeAttempt(cause);
+    continueAfterFailure(instance, ordinal, cause);
+  }
+
+  private static void continueAfterFailure(
+      InstanceDraft instance, int ordinal, Event.Failure cause) {
+    if (instance.phase() == Phase.MAIN && !isOptional(instance, ordinal)) {
+      Endings.fail(instance, ordinal, cause);
+    } else if (instance.phase() == Phase.COMPENSATION) {
+      instance.rules().undoFailed(instance, ordinal, cause);
+    } else {
+      continueAfter(instance, ordinal);
+    }
+  }
+
+  private static void continueAfter(InstanceDraft instance, int ordinal) {
+    if (instance.node(ordinal).work() instanceof PlanNode.Wait wait && wait.block() >= 0) {
+      Blocks.waitEnded(instance, wait.block());
+    }
+    switch (instance.phase()) {
+      case MAIN -> startFollowers(instance, ordinal, Part.MAIN);
+      case SETTLING -> Compensation.begin(instance);
+      case COMPENSATION -> instance.rules().undoNext(instance);
+      case ON_FAILURE -> startFollowers(instance, ordinal, Part.ON_FAILURE);
+      case HELD, DELAYED, QUEUED, STARTING ->
+          throw new IllegalStateException(
+              "internal error: an instance in phase " + instance.phase() + " has no task");
+    }
+  }
+
+  private static boolean isOptional(InstanceDraft instance, int ordinal) {
+    return instance.has(EngineFeature.OPTIONAL_STEPS)
+        && instance.node(ordinal).tolerates(instance.task(ordinal).error());
+  }
+
+  /** Starts the steps of {@code on_failure}, after compensation. */
+  public static void beginOnFailure(InstanceDraft instance) {
+    instance.take(Transition.HANDLE_FAILURE);
+    if (!instance.rules().prepareOnFailure(instance)) {
+      finishAfterFailure(instance);
+      return;
+    }
+    begin(instance, Part.ON_FAILURE);
+    finishIfAllEnded(instance, Part.ON_FAILURE);
+  }
+
+  /** Starts the steps of a part that have no predecessors. */
+  private static void begin(InstanceDraft instance, Part part) {
+    ArrayDeque<Integer> ended = new ArrayDeque<>(1);
+    for (PlanNode node : instance.plan().nodes) {
+      if (node.part() == part && node.before().length == 0) {
+        startOrSkip(instance, node, ended);
+      }
+    }
+    startFollowers(instance, ended);
+  }
+
+  private static void startFollowers(InstanceDraft instance, int ordinal, Part part) {
+    ArrayDeque<Integer> ended = new ArrayDeque<>(1);
+    ended.add(ordinal);
+    startFollowers(instance, ended);
+    finishIfAllEnded(instance, part);
+  }
+
+  private static void startFollowers(InstanceDraft instance, ArrayDeque<Integer> ended) {
+    while (!ended.isEmpty()) {
+      for (int next : instance.node(ended.remove()).after()) {
+        PlanNode node = instance.node(next);
+        if (!instance.begun(next) && allEnded(instance, node.before())) {
+          startOrSkip(instance, node, ended);
+        }
+      }
+    }
+  }
+
+  /**
+   * Handles a node whose predecessors have ended: starts its task, chooses a branch or skips it.
+   */
+  private static void startOrSkip(
+      InstanceDraft instance, PlanNode node, ArrayDeque<Integer> ended) {
+    if (node.part() == Part.MAIN && instance.isPaused()) {
+      // The resume calls startRunnable.
+      return;
+    }
+    Successors.supersede(instance);
+    try {
+      startIfWanted(instance, node, ended);
+    } catch (ValueTooLargeException | NoRoomException exceeded) {
+      Steps.failAtStart(
+          instance, node, Failures.ofFault("step '" + node.id() + "'", false, exceeded, null));
+    }
+  }
+
+  private static void startIfWanted(
+      InstanceDraft instance, PlanNode node, ArrayDeque<Integer> ended) {
+    Event.Failure cause = failureBefore(instance, node);
+    PlanNode.Guard guard = node.guard();
+    boolean reached = cause == null && (guard == null || isChosen(instance, guard));
+    if (reached) {
+      instance.step(node).fixClock(instance.now());
+      if (failsByValue(instance, node, node.probe())) {
+        return;
+      }
+    }
+    if (!reached || (node.condition() != null && !instance.scope().isTrue(node.condition()))) {
+      instance.step(node).skip(instance.has(EngineFeature.SKIP_AFTER_FAILED_STEP) ? cause : null);
+      ended.add(node.ordinal());
+      return;
+    }
+    switch (node.work()) {
+      case PlanNode.RunTask _ -> Steps.ready(instance, node.ordinal());
+      case PlanNode.Block _ -> Blocks.start(instance, node, ended);
+      case PlanNode.RunNested work -> NestedSteps.start(instance, node, work, ended);
+      case PlanNode.Wait work -> Waits.start(instance, node, work);
+      case PlanNode.Fail work -> Steps.startFail(instance, node, work);
+      case PlanNode.Finish work -> Finishes.start(instance, node, work);
+      case PlanNode.Detach _ ->
+          instance.step(node).await(new FollowUp.Detach(instance.id(), node.ordinal()));
+      case PlanNode.Choose choice -> {
+        if (!failsByValue(instance, node, choice.probe())) {
+          choose(instance, node, choice);
+          ended.add(node.ordinal());
+        }
+      }
+    }
+  }
+
+  private static boolean failsByValue(
+      InstanceDraft instance, PlanNode node, @Nullable Probe probe) {
+    Event.Failure cause = ConditionChecks.refusal(instance, probe);
+    if (cause != null) {
+      instance.step(node).failAtStart(cause);
+    }
+    return cause != null;
+  }
+
+  /**
+   * Returns the failure of a predecessor that prevents a step from running, or null. The
+   * predecessor may itself have been skipped for this reason. Steps in a branch that was not chosen
+   * are skipped without a failure.
+   */
+  private static Event.@Nullable Failure failureBefore(InstanceDraft instance, PlanNode node) {
+    PlanNode.Guard guard = node.guard();
+    if (guard != null
+        && instance.task(guard.choice()).stage() == TaskState.Stage.COMPLETED
+        && !isChosen(instance, guard)) {
+      return null;
+    }
+    for (int before : node.before()) {
+      TaskState task = instance.task(before);
+      if (task.stage() == TaskState.Stage.FAILED && !isOptional(instance, before)) {
+        return new Event.Failure(
+            STEP_FAILED, "step '" + instance.node(before).id() + "' has failed");
+      }
+      if (task.stage() == TaskState.Stage.SKIPPED && task.error() != null) {
+        return task.error();
+      }
+    }
+    return null;
+  }
+
+  private static boolean isChosen(InstanceDraft instance, PlanNode.Guard guard) {
+    TaskState choice = instance.task(guard.choice());
+    return choice.stage() == TaskState.Stage.COMPLETED && choice.branch() == guard.branch();
+  }
+
+  /** Chooses the first matching branch, or {@code else}, whose number follows the last branch. */
+  private static void choose(InstanceDraft instance, PlanNode node, PlanNode.Choose choice) {
+    int branch = 0;
+    while (branch < choice.branches().size()
+        && choice.branches().get(branch).stream().noneMatch(instance.scope()::isTrue)) {
+      branch++;
+    }
+    Value value = choice.on().evaluate(instance.scope());
+    byte[] result =
+        value == Value.Missing.MISSING
+            ? null
+            : instance.counted(StepBudget.json(() -> instance.language().print(value)));
+    instance.step(node).choose(branch, result);
+  }
+
+  private static boolean allEnded(InstanceDraft instance, int[] ordinals) {
+    for (int ordinal : ordinals) {
+      if (!instance.ended(ordinal)) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private static void finishIfAllEnded(InstanceDraft instance, Part part) {
+    if (part == Part.MAIN) {
+      if (instance.endedSteps() == instance.plan().mainNodes) {
+        if (instance.plan().body != null) {
+          finishBody(instance, instance.plan().body.probe());
+        } else {
+          finishWithOutput(instance);
+        }
+      }
+      return;
+    }
+    for (PlanNode node : instance.plan().nodes) {
+      if (node.part() == part && !instance.ended(node.ordinal())) {
+        return;
+      }
+    }
+    finishAfterFailure(instance);
+  }
+
+  private static void finishBody(InstanceDraft instance, @Nullable Probe until) {
+    Event.Failure cause = ConditionChecks.refusal(instance, until);
+    if (cause == null) {
+      Endings.complete(instance, LoopResults.ofBody(instance));
+    } else {
+      Endings.fail(instance, cause);
+    }
+  }
+
+  private static void finishWithOutput(InstanceDraft instance) {
+    Binding binding = instance.plan().output;
+    byte[] output;
+    try {
+      output = binding == null ? null : instance.counted(binding.bind(instance.scope()));
+    } catch (ValueTooLargeException | NoRoomException exceeded) {
+      Endings.fail(instance, Failures.ofFault("the output", false, exceeded, null));
+      return;
+    }
+    Endings.complete(instance, output);
+  }
+
+  private static void finishAfterFailure(InstanceDraft instance) {
+    if (!instance.rules().undoAfterOnFailure(instance)) {
+      Endings.endAs(instance, instance.isCompensating() ? Status.COMPENSATED : Status.FAILED);
+    }
+  }
+}

@@ -1,0 +1,162 @@
+package io.distric.workflow.decide.flow;
+
+import io.distric.command.EngineFeature;
+import io.distric.workflow.decide.draft.Causes;
+import io.distric.workflow.decide.draft.Decision;
+import io.distric.workflow.decide.draft.FollowUp;
+import io.distric.workflow.decide.draft.InstanceDraft;
+import io.distric.workflow.plan.PlanNode;
+import io.distric.workflow.plan.WorkflowPlan;
+import io.distric.workflow.state.instance.InstanceState;
+import io.distric.workflow.state.instance.Lineage;
+import io.distric.workflow.state.instance.Nesting;
+import io.distric.workflow.state.steps.Signal;
+import io.distric.workflow.state.steps.TakenSignals;
+import io.distric.workflow.state.steps.TakenSignals.Step;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Predicate;
+
+/**
+ * Keeps the {@link TakenSignals} of the instances that declare a state. A signal is listed from the
+ * end of its wait until a wait begins that follows this one. A wait in a parallel branch does not
+ * count, because the state may still lack the effect of the signal.
+ */
+public final class SignalWork {
+
+  private SignalWork() {}
+
+  /** Notes that a wait has taken a signal. */
+  public static void taken(InstanceDraft instance, int ordinal, Signal signal) {
+    if (signal.id() == Signal.NO_ID || !isInsideState(instance)) {
+      return;
+    }
+    List<InstanceState> chain = fromOutermost(instance.decision(), instance.toState());
+    for (int depth = 0; depth < chain.size(); depth++) {
+      if (chain.get(depth).header.plan.state != null) {
+        List<Step> path = path(chain.subList(depth, chain.size()), ordinal);
+        InstanceDraft holder = instance.decision().draftOnce(chain.get(depth));
+        TakenSignals.Taken taken = new TakenSignals.Taken(signal.id(), path);
+        holder.keep(holder.attempts().with(holder.attempts().taken().with(taken)));
+      }
+    }
+  }
+
+  /** Plans {@link #waitBegan}, which comes before the wait takes a held signal. */
+  static void waitBegins(InstanceDraft instance, int ordinal) {
+    if (instance.has(EngineFeature.SHOWN_STATE) && isInsideState(instance)) {
+      instance.follow(new FollowUp.WaitBegan(instance.id(), ordinal));
+    }
+  }
+
+  /** Removes the signals whose waits come before a wait that has begun. */
+  public static void waitBegan(Decision decision, InstanceState instance, int ordinal) {
+    List<InstanceState> chain = fromOutermost(decision, instance);
+    for (int depth = 0; depth < chain.size(); depth++) {
+      List<InstanceState> inside = chain.subList(depth, chain.size());
+      InstanceState holder = inside.getFirst();
+      TakenSignals before = holder.attempts.taken();
+      TakenSignals rest = before.without(it -> follows(inside, path(inside, ordinal), it.path()));
+      if (rest.all().size() < before.all().size()) {
+        decision.draft(holder).keep(holder.attempts.with(rest));
+      }
+    }
+  }
+
+  /**
+   * Marks the signals whose work is lost because an instance is about to be stopped. Its workflow
+   * can still complete or begin a later wait, and that must not make them count as used.
+   *
+   * @param finish the step that is or contains the {@code finish} that stops it; else -1
+   * @param undoes whether the stop undoes its tasks
+   */
+  static void stops(InstanceDraft instance, int finish, boolean undoes) {
+    if (Causes.isStopping(instance) || !isInsideState(instance)) {
+      return;
+    }
+    boolean losesAll = undoes || instance.error() != null;
+    List<InstanceState> chain = fromOutermost(instance.decision(), instance.toState());
+    for (int depth = 0; depth < chain.size(); depth++) {
+      List<Step> way = way(chain.subList(depth, chain.size()));
+      Predicate<TakenSignals.Taken> lost =
+          it ->
+              it.path().size() > way.size()
+                  && it.path().subList(0, way.size()).equals(way)
+                  && (losesAll || losesWork(instance, it.path().get(way.size()).id(), finish));
+      if (chain.get(depth).attempts.taken().all().stream().anyMatch(lost)) {
+        InstanceDraft holder = instance.decision().draftOnce(chain.get(depth));
+        holder.keep(holder.attempts().with(holder.attempts().taken().interrupted(lost)));
+      }
+    }
+  }
+
+  /**
+   * Returns whether a stop cuts off the work after a step. If the step is still open, its nested
+   * instances decide. A {@code finish} after the step is an outcome of the signal, and no loss.
+   */
+  private static boolean losesWork(InstanceDraft instance, String id, int finish) {
+    PlanNode step = instance.plan().named(id);
+    if (step == null || !instance.ended(step.ordinal())) {
+      return false;
+    }
+    BitSet followers = instance.plan().followers(step.ordinal());
+    return (finish < 0 || !followers.get(finish))
+        && followers.stream()
+            .anyMatch(it -> instance.node(it).part() == PlanNode.Part.MAIN && !instance.ended(it));
+  }
+
+  private static boolean isInsideState(InstanceDraft instance) {
+    boolean found = instance.plan().state != null;
+    Nesting nesting = instance.header().nesting;
+    while (!found && nesting != null) {
+      InstanceState outer = instance.decision().instances.get(nesting.outer());
+      found = outer != null && outer.header.plan.state != null;
+      nesting = outer == null ? null : outer.header.nesting;
+    }
+    return found;
+  }
+
+  private static List<InstanceState> fromOutermost(Decision decision, InstanceState instance) {
+    return Lineage.of(instance, decision.instances::get).instances().reversed();
+  }
+
+  /** Returns the steps from the first instance of a chain to a wait in its last one. */
+  private static List<Step> path(List<InstanceState> chain, int wait) {
+    List<Step> path = way(chain);
+    path.add(new Step(chain.getLast().header.plan.node(wait).id(), 0));
+    return List.copyOf(path);
+  }
+
+  /** Returns the steps from the first instance of a chain to its last one. */
+  private static List<Step> way(List<InstanceState> chain) {
+    List<Step> path = new ArrayList<>();
+    for (int i = 1; i < chain.size(); i++) {
+      Nesting nesting = Objects.requireNonNull(chain.get(i).header.nesting);
+      PlanNode node = chain.get(i - 1).header.plan.node(nesting.ordinal());
+      path.add(new Step(node.id(), nesting.number()));
+    }
+    return path;
+  }
+
+  /** Compares two paths at the first step in which they differ. */
+  private static boolean follows(List<InstanceState> chain, List<Step> later, List<Step> earlier) {
+    for (int i = 0; i < Math.min(later.size(), earlier.size()); i++) {
+      if (later.get(i).equals(earlier.get(i))) {
+        continue;
+      }
+      WorkflowPlan plan = chain.get(i).header.plan;
+      PlanNode first = plan.named(earlier.get(i).id());
+      PlanNode second = Objects.requireNonNull(plan.named(later.get(i).id()));
+      if (first == null) {
+        // A move has removed the step.
+        return true;
+      }
+      return first.ordinal() == second.ordinal()
+          ? !(first.work() instanceof PlanNode.Foreach loop && loop.parallel() > 1)
+          : plan.followers(first.ordinal()).get(second.ordinal());
+    }
+    return true;
+  }
+}

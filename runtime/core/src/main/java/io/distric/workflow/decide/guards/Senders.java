@@ -1,0 +1,104 @@
+package io.distric.workflow.decide.guards;
+
+import io.distric.access.People;
+import io.distric.command.Requester;
+import io.distric.command.Starter;
+import io.distric.workflow.plan.AnswerRule;
+import io.distric.workflow.plan.WorkflowPlan;
+import io.distric.workflow.state.instance.InstanceHeader;
+import io.distric.workflow.state.instance.InstanceState;
+import io.distric.workflow.state.instance.Lineage;
+import io.distric.workflow.state.steps.ApprovalHistory;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks the roles of a sender, and the option {@code separate}: nobody may approve what they have
+ * started or already approved.
+ */
+public final class Senders {
+
+  /** An administrator could create a key with any role. */
+  private static final String ADMIN = "admin";
+
+  static final String CONFIGURE_CLAIM =
+      "configure the claim that identifies a person in access tokens, see docs/operate/sso.md";
+
+  private Senders() {}
+
+  /** Returns why a sender may not signal a workflow, or null. */
+  public static @Nullable String signal(WorkflowPlan plan, Requester sender) {
+    return plan.source.allow().signal().map(roles -> lacks(roles, sender)).orElse(null);
+  }
+
+  /** Returns why a sender may not signal an instance or one that contains it, or null. */
+  public static @Nullable String signal(Lineage lineage, Requester sender) {
+    return firstLack(lineage.signalRoles().stream(), sender);
+  }
+
+  /**
+   * Returns why a wait refuses a sender, or null. The sender must also be allowed to signal.
+   *
+   * @param place the wait, see {@link Lineage#place}; empty for a wait that has not begun
+   */
+  public static @Nullable String answer(
+      InstanceState outermost, AnswerRule rule, String place, Requester sender) {
+    String lack = rule.roles().isEmpty() ? null : lacks(rule.roles(), sender);
+    return lack != null || !rule.separate()
+        ? lack
+        : notSeparate(outermost.header, outermost.attempts.approvals(), place, sender);
+  }
+
+  /** Returns whether a sender has one of some roles. Nobody passes an empty list. */
+  public static boolean hasRole(List<String> roles, Requester sender) {
+    return !roles.isEmpty()
+        && (sender.roles().contains(ADMIN) || !Collections.disjoint(roles, sender.roles()));
+  }
+
+  /** Returns why a sender does not pass a list of roles, or null. */
+  public static @Nullable String lacks(List<String> roles, Requester sender) {
+    if (hasRole(roles, sender)) {
+      return null;
+    }
+    return roles.isEmpty()
+        ? "is allowed to nobody, because the list of roles in 'allow' is empty"
+        : String.format(
+            Locale.ROOT,
+            "needs one of the roles %s, which client '%s' does not have; send it with another key",
+            String.join(", ", roles),
+            sender.name());
+  }
+
+  static @Nullable String firstLack(Stream<List<String>> needs, Requester sender) {
+    return needs.flatMap(roles -> Stream.ofNullable(lacks(roles, sender))).findFirst().orElse(null);
+  }
+
+  static @Nullable String notSeparate(
+      InstanceHeader outermost, ApprovalHistory approvals, String place, Requester sender) {
+    String name = sender.name();
+    String why;
+    if (sender.isUnidentified()) {
+      why = "can have a second name; " + CONFIGURE_CLAIM;
+    } else if (Starter.all(outermost.fields).stream().anyMatch(name::equalsIgnoreCase)) {
+      why = "has started the instance; ask somebody else";
+    } else if (Starter.isUnidentified(outermost.fields) && People.isPerson(name)) {
+      why =
+          "may be the person who started the instance with an access token; answer with a key, and "
+              + CONFIGURE_CLAIM;
+    } else if (approvals.suppliers().anyMatch(name::equalsIgnoreCase)) {
+      why = "has supplied the result of a step of the instance; ask somebody else";
+    } else if (approvals.answeredOutside(place).anyMatch(name::equalsIgnoreCase)) {
+      why = "has already answered such a wait of the instance; ask somebody else";
+    } else if (approvals.hasUnidentifiedOutside(place) && People.isPerson(name)) {
+      why =
+          "may be the person who answered such a wait with an access token; answer with a key, and "
+              + CONFIGURE_CLAIM;
+    } else {
+      return null;
+    }
+    return String.format(Locale.ROOT, "needs a separate sender, but client '%s' %s", name, why);
+  }
+}

@@ -1,0 +1,153 @@
+package io.distric.workflow.decide.guards;
+
+import io.distric.access.AuditText;
+import io.distric.codec.WireReader;
+import io.distric.codec.WireWriter;
+import io.distric.command.Command;
+import io.distric.workflow.decide.draft.Decision;
+import io.distric.workflow.decide.draft.Failures;
+import io.distric.workflow.decide.draft.InstanceDraft;
+import io.distric.workflow.state.ClusterValues;
+import io.distric.workflow.state.EngineState;
+import io.distric.workflow.state.instance.InstanceHeader;
+import io.distric.workflow.state.steps.Signal;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.SortedMap;
+import java.util.stream.Collectors;
+
+/**
+ * An answer to an approval that the audit log does not have yet. The audit log is in another
+ * replicated log. So the partition stores the answer among its values when the step completes, and
+ * its leader removes the value after it has written the record.
+ *
+ * @param key key of the value
+ * @param who name of the client that has answered
+ * @param what text of the record
+ */
+public record UnrecordedAnswer(String key, String who, String what) {
+  /** The beginning of the record of an answer. */
+  public static final String ANSWER = "done: answer step ";
+
+  private static final String PREFIX = "answer/";
+
+  /** While a partition has this many, it refuses further answers. */
+  public static final int ANSWERS_MAX = 10_000;
+
+  private static final int PAYLOAD_CHARS_MAX = 500;
+  private static final int WEAKENING_CHARS_MAX = 700;
+
+  /** Returns the oldest answers among the values of a partition. */
+  public static List<UnrecordedAnswer> oldest(SortedMap<String, byte[]> values, int limit) {
+    return all(values).entrySet().stream()
+        .limit(limit)
+        .map(
+            value -> {
+              WireReader in = new WireReader(value.getValue());
+              return new UnrecordedAnswer(value.getKey(), in.text(), in.text());
+            })
+        .toList();
+  }
+
+  /** Returns the text of the record, with the payload of an answer as its details. */
+  public AuditText text() {
+    int signal = what.startsWith(ANSWER) ? what.indexOf(" with the signal '") : -1;
+    int end = signal < 0 ? -1 : what.indexOf("': ", signal);
+    return end < 0
+        ? AuditText.of(what)
+        : new AuditText(what.substring(0, end + 1), what.substring(end + 3));
+  }
+
+  /** Returns the command that removes the answer from its partition. */
+  public Command.SetValue removal() {
+    return new Command.SetValue(key, null, null);
+  }
+
+  public static boolean isFull(EngineState state) {
+    return hasAtLeast(state.values.all(), ANSWERS_MAX);
+  }
+
+  /** Returns whether work on many instances has to wait, so that room is left for approvals. */
+  public static boolean isCrowded(SortedMap<String, byte[]> values) {
+    return hasAtLeast(values, ANSWERS_MAX / 2);
+  }
+
+  private static boolean hasAtLeast(SortedMap<String, byte[]> values, int answers) {
+    // The size of a part of the map takes linear time.
+    return values.size() >= answers && all(values).size() >= answers;
+  }
+
+  private static SortedMap<String, byte[]> all(SortedMap<String, byte[]> values) {
+    return values.subMap(PREFIX, PREFIX + Character.MAX_VALUE);
+  }
+
+  /** Stores which guards an allowed operation has weakened, and which approved tasks it changes. */
+  public static void add(
+      ClusterValues values, Decision decision, InstanceHeader header, Verdict verdict) {
+    Verdict.Weakening weakening = verdict.weakening();
+    if (weakening != null) {
+      add(values, decision, header, weakening.who(), "weakens or can skip", weakening.what());
+    }
+    Verdict.Changes changes = verdict.changes();
+    if (changes != null) {
+      decision.consequences.addAll(changes.tasks());
+      String tasks =
+          changes.tasks().stream()
+              .map(it -> "'" + it.step() + "' (" + it.detail() + ")")
+              .collect(Collectors.joining(", "));
+      add(values, decision, header, changes.who(), "changes the parameters of", tasks);
+    }
+  }
+
+  private static void add(
+      ClusterValues values,
+      Decision decision,
+      InstanceHeader header,
+      String who,
+      String verb,
+      String what) {
+    WireWriter out = new WireWriter(256);
+    out.text(who);
+    out.text(
+        String.format(
+            Locale.ROOT,
+            "done: an operation on instance %s at %s %s %s",
+            header.id(),
+            Instant.ofEpochMilli(decision.now()),
+            verb,
+            Failures.shortened(what, WEAKENING_CHARS_MAX)));
+    String key =
+        String.format(
+            Locale.ROOT,
+            "%s%019d/%s/%x",
+            PREFIX,
+            decision.context().index(),
+            header.id(),
+            what.hashCode());
+    decision.change(values, new Command.SetValue(key, out.toByteArray(), null));
+  }
+
+  /** Stores the answer to a step. */
+  public static void add(ClusterValues values, InstanceDraft instance, int ordinal, Signal signal) {
+    InstanceHeader header = instance.header();
+    String payload = new String(signal.payload(), StandardCharsets.UTF_8);
+    WireWriter out = new WireWriter(256);
+    out.text(signal.sender());
+    out.text(
+        String.format(
+            Locale.ROOT,
+            "done: answer step '%s' of instance %s of workflow '%s' at %s with the signal '%s': %s",
+            header.stepPrefix() + instance.node(ordinal).id(),
+            header.workflowInstance(),
+            instance.plan().workflow,
+            Instant.ofEpochMilli(instance.now()),
+            signal.name(),
+            Failures.shortened(payload, PAYLOAD_CHARS_MAX)));
+    String key =
+        String.format(
+            Locale.ROOT, "%s%019d/%s", PREFIX, instance.context().index(), header.taskId(ordinal));
+    instance.decision().change(values, new Command.SetValue(key, out.toByteArray(), null));
+  }
+}

@@ -1,0 +1,13 @@
+/**
+ * Decides who may start, signal, answer, retry, move or cancel an instance. A <i>guard</i> is a
+ * wait with {@code roles} or {@code separate} (an <i>approval</i>), or a list of roles in {@code
+ * allow}.
+ *
+ * <p>An operation that weakens or skips an approval, or changes what it has approved, counts as an
+ * answer to it. Its sender needs the roles for that answer, and the audit log gets a record. The
+ * checks only return a {@code Verdict}; their callers carry out the operation.
+ */
+@NullMarked
+package io.distric.workflow.decide.guards;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,67 @@
+package io.distric.workflow.decide.repair;
+
+import io.distric.api.Event;
+import io.distric.command.EngineFeature;
+import io.distric.workflow.decide.draft.Causes;
+import io.distric.workflow.decide.draft.Decision;
+import io.distric.workflow.decide.draft.Failures;
+import io.distric.workflow.decide.effects.Resets;
+import io.distric.workflow.decide.flow.Flow;
+import io.distric.workflow.outcome.Outcome;
+import io.distric.workflow.state.effects.EffectRecord;
+import io.distric.workflow.state.effects.Undoing;
+import io.distric.workflow.state.instance.InstanceState;
+import io.distric.workflow.state.instance.KeyHistory;
+import java.util.BitSet;
+import java.util.Objects;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Undoes the effects of a dead letter before a restart, also if its workflow does not compensate.
+ * The instance ends as cancelled, or as a dead letter if an undo fails.
+ */
+final class DeadLetterUndos {
+
+  private DeadLetterUndos() {}
+
+  static void decide(Decision decision, UUID id, @Nullable InstanceState failed) {
+    if (!decision.has(EngineFeature.RESTARTS_AFTER_UNDO)) {
+      refuse(decision, id, "this needs a finished upgrade; run 'distric cluster finish-upgrade'");
+    } else if (failed == null) {
+      refuse(decision, id, "it is not in the list of dead letters");
+    } else if (failed.effects == null) {
+      refuse(
+          decision,
+          id,
+          "it began before an upgrade, and its effects are not certain; undo them by hand, and"
+              + " restart it without 'undo'");
+    } else {
+      undo(decision, failed, failed.effects);
+    }
+  }
+
+  private static void undo(Decision decision, InstanceState failed, EffectRecord record) {
+    KeyHistory history =
+        decision.rules(failed).historyForRetry(decision.view(failed), new BitSet());
+    InstanceState cancelled =
+        failed
+            .with(failed.header.retriedAt(decision.now(), history))
+            .with(record.withCause(cancellation(record)).with(Undoing.UNFINISHED));
+    Flow.retry(decision.draft(Resets.undos(cancelled)));
+  }
+
+  private static EffectRecord.Cause cancellation(EffectRecord record) {
+    EffectRecord.Cause earlier =
+        Objects.requireNonNull(record.cause(), "a dead letter has a cause");
+    if (earlier.step().isEmpty() && earlier.failure().code().equals(Causes.CANCELLED)) {
+      return earlier;
+    }
+    String why = Failures.withEarlier("an operator undid it for a restart", earlier.failure());
+    return new EffectRecord.Cause(new Event.Failure(Causes.CANCELLED, why), "");
+  }
+
+  private static void refuse(Decision decision, UUID id, String why) {
+    decision.reject(Outcome.Reason.NOT_POSSIBLE, "instance " + id + " cannot be undone: " + why);
+  }
+}

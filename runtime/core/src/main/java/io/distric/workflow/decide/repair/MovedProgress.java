@@ -1,0 +1,81 @@
+package io.distric.workflow.decide.repair;
+
+import io.distric.dsl.value.Value;
+import io.distric.workflow.decide.draft.InstanceDraft;
+import io.distric.workflow.decide.effects.ElementLabels;
+import io.distric.workflow.decide.flow.LoopLists;
+import io.distric.workflow.plan.PlanNode;
+import io.distric.workflow.plan.WorkflowPlan;
+import io.distric.workflow.state.collections.ChunkedList;
+import io.distric.workflow.state.steps.NestedRuns;
+import io.distric.workflow.state.steps.TaskState;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Adapts the progress of switches and loops to another version of their workflow. */
+final class MovedProgress {
+
+  private MovedProgress() {}
+
+  /** Adapts a step that has a state. Returns why it cannot continue, or null. */
+  static @Nullable String update(
+      InstanceDraft old, PlanNode oldNode, InstanceDraft moved, PlanNode node) {
+    TaskState task = moved.task(node.ordinal());
+    if (node.work() instanceof PlanNode.Choose && task.stage() == TaskState.Stage.COMPLETED) {
+      int branch = branch(old.plan(), oldNode, task.branch(), moved.plan(), node);
+      moved.step(node).renumberBranch(branch);
+    }
+    if (task.stage() == TaskState.Stage.NESTED
+        && oldNode.work() instanceof PlanNode.Foreach before
+        && node.work() instanceof PlanNode.Foreach after) {
+      Value list = after.in().evaluate(moved.scope());
+      return list.equals(before.in().evaluate(old.scope())) ? null : list(moved, node, list);
+    }
+    return null;
+  }
+
+  /** Branches have only numbers. So the steps of the chosen branch identify it. */
+  private static int branch(
+      WorkflowPlan old, PlanNode oldChoice, int chosen, WorkflowPlan plan, PlanNode choice) {
+    for (PlanNode step : old.nodes) {
+      boolean inBranch = new PlanNode.Guard(oldChoice.ordinal(), chosen).equals(step.guard());
+      PlanNode same = inBranch ? plan.counterpart(step) : null;
+      PlanNode.Guard guard = same == null ? null : same.guard();
+      if (guard != null && guard.choice() == choice.ordinal()) {
+        return guard.branch();
+      }
+    }
+    return chosen;
+  }
+
+  /** Gives a running loop another list, which must begin with the elements that have started. */
+  private static @Nullable String list(InstanceDraft moved, PlanNode node, Value list) {
+    NestedRuns runs = moved.runs(node.ordinal());
+    String step = "step '" + node.id() + "' ";
+    if (!(list instanceof Value.Items(var elements)) || elements.size() > LoopLists.ITEMS_MAX) {
+      return step + "is running, and has no valid list in that version";
+    }
+    List<byte @Nullable []> items = new ArrayList<>();
+    elements.forEach(element -> items.add(moved.language().print(element)));
+    ChunkedList<String> labels = ElementLabels.of(moved, node, elements);
+    if (labels == null) {
+      return step + "has started elements that differ in that version; try again when it has ended";
+    }
+    NestedRuns changed = runs.withItems(ChunkedList.of(items), labels);
+    int started =
+        Math.max(runs.next(), Math.max(runs.results().size(), runs.stopped().byNumber().size()));
+    for (int i = 0; i < started; i++) {
+      if (!Arrays.equals(runs.items().get(i), changed.items().get(i))
+          || !runs.label(i).equals(changed.label(i))) {
+        return step
+            + "has started element "
+            + i
+            + ", which differs in that version; try again when the step has ended";
+      }
+    }
+    moved.step(node).progress(changed);
+    return null;
+  }
+}

@@ -1,0 +1,179 @@
+package io.distric.workflow.decide.repair;
+
+import io.distric.command.Command;
+import io.distric.command.EngineFeature;
+import io.distric.command.Retry;
+import io.distric.command.TaggedFields;
+import io.distric.workflow.decide.draft.Decider;
+import io.distric.workflow.decide.draft.Decision;
+import io.distric.workflow.decide.draft.EffectRules;
+import io.distric.workflow.decide.draft.EntryContext;
+import io.distric.workflow.decide.draft.InstanceDraft;
+import io.distric.workflow.decide.flow.Starts;
+import io.distric.workflow.decide.guards.ApprovedValues;
+import io.distric.workflow.decide.guards.Guards;
+import io.distric.workflow.decide.guards.HeldAnswers;
+import io.distric.workflow.decide.guards.UnrecordedAnswer;
+import io.distric.workflow.decide.guards.Verdict;
+import io.distric.workflow.outcome.Outcome;
+import io.distric.workflow.plan.PlanNode;
+import io.distric.workflow.plan.PlanNode.Part;
+import io.distric.workflow.plan.WorkflowPlan;
+import io.distric.workflow.state.EngineState;
+import io.distric.workflow.state.instance.InstanceHeader;
+import io.distric.workflow.state.instance.InstanceState;
+import io.distric.workflow.state.instance.KeyHistory;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Continues a dead letter when an operator retries it. The retry first has to pass the rules for
+ * effects and the guards. Then its steps are reset, and {@link Starts} runs them again.
+ */
+public final class Retries {
+
+  private final EngineState state;
+
+  public Retries(EngineState state) {
+    this.state = state;
+  }
+
+  public Outcome process(Command.RetryInstance retry, Decider decider) {
+    prepare(state, retry.instance(), decider);
+    return decider.decide(decision -> decide(decision, retry));
+  }
+
+  /**
+   * Lets an instance from an older engine level store what a retry or a move would make it lose.
+   */
+  static void prepare(EngineState state, UUID id, Decider decider) {
+    if (state.has(EngineFeature.EFFECT_RECORD)) {
+      var _ =
+          decider.decide(
+              d -> outermost(state, id).ifPresent(it -> d.rules(it).deriveRecord(d, state, it)));
+      var _ =
+          decider.decide(
+              d -> outermost(state, id).ifPresent(it -> d.rules(it).storeUndoKeys(d, state, it)));
+    }
+  }
+
+  private static Optional<InstanceState> outermost(EngineState state, UUID id) {
+    return Optional.ofNullable(state.openOrFailed(id)).filter(it -> it.header.nesting == null);
+  }
+
+  private void decide(Decision decision, Command.RetryInstance retry) {
+    UUID id = retry.instance();
+    InstanceState failed = state.deadLetters.get(id);
+    if (retry.way() instanceof Retry.UndoOnly) {
+      DeadLetterUndos.decide(decision, id, failed);
+    } else if (failed != null) {
+      decide(decision, failed, retry);
+    } else {
+      decision.answer(
+          state.instances.get(id) == null ? notFound(id) : refusal(id, ": it has not failed"));
+    }
+  }
+
+  /** Continues a dead letter from a state, which a move in the same decision can have changed. */
+  void decide(Decision decision, InstanceState failed, Command.RetryInstance retry) {
+    String step = retry.way() instanceof Retry.From(String id) ? id : null;
+    PlanNode from = step == null ? null : failed.header.plan.named(step);
+    BitSet anew = from == null ? new BitSet() : failed.header.plan.followers(from.ordinal());
+    Outcome refusal = obstacle(decision.view(failed), step, anew);
+    if (refusal != null) {
+      decision.answer(refusal);
+      return;
+    }
+    Verdict verdict = new Guards(decision.context()).retry(failed, anew, retry.requester());
+    verdict = ApprovedValues.ofRetry(decision, failed, anew, retry.requester(), verdict);
+    if (verdict.refusal() != null) {
+      String why = "instance " + retry.instance() + " cannot be retried: " + verdict.refusal();
+      decision.reject(Outcome.Reason.APPROVAL_AVOIDED, why);
+      return;
+    }
+    EffectRules rules = decision.rules(failed);
+    KeyHistory history = rules.historyForRetry(decision.view(failed), anew);
+    InstanceHeader header = failed.header.retriedAt(decision.now(), history);
+    InstanceState next = failed.with(header).with(failed.attempts.with(verdict.approvals()));
+    next = HeldAnswers.dropped(decision, next, anew);
+    if (retry.way() instanceof Retry.Repair repair && state.has(EngineFeature.REPAIRS)) {
+      next = new Repairs(decision, rules, repair, retry.requester()).apply(next, state.values);
+    }
+    if (next != null) {
+      HeldAnswers.report(decision, failed, next);
+      UnrecordedAnswer.add(state.values, decision, failed.header, verdict);
+      InstanceState reset =
+          rules.retriesOnlyUndos(failed)
+              ? rules.resetUndos(decision.context(), next)
+              : rules.resetSteps(decision.context(), next, anew);
+      Starts.retry(decision.draft(reset), state.keys);
+    }
+  }
+
+  /**
+   * Returns why nobody can retry a dead letter in this way, or null.
+   *
+   * @param step the step from which it is retried, or null
+   * @param anew this step and those after it
+   */
+  private @Nullable Outcome obstacle(InstanceDraft failed, @Nullable String step, BitSet anew) {
+    String place = step == null ? ": " : " from step '" + step + "': ";
+    if (step != null && failed.rules().retriesOnlyUndos(failed.toState())) {
+      String why = "its tasks were undone; retry it without a step to repeat the failed undo tasks";
+      return refusal(failed.id(), place + why);
+    }
+    PlanNode from = step == null ? null : failed.plan().named(step);
+    if (step != null && (from == null || from.part() != Part.MAIN)) {
+      return refusal(failed.id(), place + whyNoStart(failed.plan(), step));
+    }
+    Outcome inUse = keyInUse(failed.context(), failed.toState());
+    String why = inUse == null ? failed.rules().retryObstacle(failed, anew) : null;
+    return why == null ? inUse : refusal(failed.id(), place + why);
+  }
+
+  /** Returns the rejection of a retry if other instances have the business key, or null. */
+  public @Nullable Outcome keyInUse(EntryContext context, InstanceState failed) {
+    if (state.has(EngineFeature.QUEUED_RETRIES)
+        || context.rules().of(failed.effects).retriesOnlyUndos(failed)
+        || state.keys.mayStart(failed.header)) {
+      return null;
+    }
+    String key = "'" + failed.header.fields.text(TaggedFields.Field.BUSINESS_KEY) + "'";
+    String why = ": other instances with the business key " + key + " are open; ";
+    return refusal(failed.header.id(), why + "wait until they have ended, or cancel them");
+  }
+
+  private static String whyNoStart(WorkflowPlan plan, String step) {
+    for (PlanNode node : plan.nodes) {
+      if (node.part() == Part.MAIN && isInLoop(step, node)) {
+        String loop = "'" + node.id() + "'";
+        return "this step is inside the loop "
+            + loop
+            + "; retry from "
+            + loop
+            + ", or without a step";
+      }
+    }
+    return "its workflow '" + plan.workflow + "' has no such step";
+  }
+
+  private static boolean isInLoop(String step, PlanNode node) {
+    WorkflowPlan body = node.innerPlan(_ -> null);
+    return body != null
+        && Arrays.stream(body.nodes)
+            .anyMatch(each -> each.id().equals(step) || isInLoop(step, each));
+  }
+
+  public static Outcome notFound(UUID id) {
+    return new Outcome.Rejection(
+        Outcome.Reason.NOT_FOUND, "there is no failed workflow instance with the id " + id);
+  }
+
+  private static Outcome refusal(UUID id, String why) {
+    return new Outcome.Rejection(
+        Outcome.Reason.NOT_POSSIBLE, "instance " + id + " cannot be retried" + why);
+  }
+}

@@ -1,0 +1,35 @@
+package io.distric.workflow.decide.repair;
+
+import io.distric.workflow.plan.PlanNode;
+import io.distric.workflow.state.steps.TaskState;
+import org.jspecify.annotations.Nullable;
+
+/** A task that no worker has ever got has had no effect, so a move can replace it. */
+final class UntriedTasks {
+  private UntriedTasks() {}
+
+  /**
+   * Returns whether a step is such a task, and can become another step.
+   *
+   * @param node null: the new version does not have the step
+   */
+  static boolean mayBecome(PlanNode old, TaskState task, @Nullable PlanNode node) {
+    boolean staysTask = node != null && node.work() instanceof PlanNode.RunTask;
+    return staysTask ? isUntried(old, task) : isDropped(old, task, node);
+  }
+
+  /** Returns whether a move forgets a waiting task, because its step is gone or is no task. */
+  static boolean isDropped(PlanNode old, @Nullable TaskState task, @Nullable PlanNode node) {
+    // A compensation waits for the end of its undo task, and would not go on without it.
+    return task != null
+        && isUntried(old, task)
+        && (task.stage() == TaskState.Stage.READY || task.stage() == TaskState.Stage.WAITING)
+        && old.part() != PlanNode.Part.UNDO
+        && (node == null || !(node.work() instanceof PlanNode.RunTask));
+  }
+
+  /** The number of attempts can be that of another task with the same id; the worker cannot. */
+  private static boolean isUntried(PlanNode old, TaskState task) {
+    return old.work() instanceof PlanNode.RunTask && task.worker() == null;
+  }
+}

@@ -1,0 +1,311 @@
+package io.distric.workflow.decide.signals;
+
+import io.distric.api.SignalReceipt;
+import io.distric.api.SignalStatus;
+import io.distric.command.Command.AcceptMessage;
+import io.distric.command.EngineFeature;
+import io.distric.command.MessageSignals;
+import io.distric.command.MessageSignals.RuleSignal;
+import io.distric.command.Reach;
+import io.distric.workflow.decide.draft.Causes;
+import io.distric.workflow.decide.draft.Decider;
+import io.distric.workflow.decide.draft.Decision;
+import io.distric.workflow.decide.draft.Failures;
+import io.distric.workflow.decide.draft.FollowUp;
+import io.distric.workflow.decide.draft.InstanceDraft;
+import io.distric.workflow.outcome.Outcome;
+import io.distric.workflow.plan.DeclaredKey;
+import io.distric.workflow.state.EngineState;
+import io.distric.workflow.state.instance.InstanceHeader;
+import io.distric.workflow.state.instance.InstanceState;
+import io.distric.workflow.state.instance.Phase;
+import io.distric.workflow.state.messages.Broadcast;
+import io.distric.workflow.state.messages.KeptSignals;
+import io.distric.workflow.state.messages.RoutedSignal;
+import io.distric.workflow.state.steps.Signal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends the signals and cancellations of one message, after its workflows have started. Each signal
+ * is a decision of its own, because it can change or end the receiver of the next one.
+ */
+public final class RuleSignals {
+
+  /** Maximum number of instances with the same business key among which a receiver is chosen. */
+  private static final int CANDIDATES_MAX = 100;
+
+  private final EngineState state;
+  private final List<Action> actions;
+
+  /**
+   * Instances with this number in the order of creation, or a higher one, are new to the message.
+   */
+  private final long firstStarted;
+
+  private final long keptBytesMax;
+
+  /** The result of the signal that was decided last. */
+  private @Nullable SignalReceipt last;
+
+  private record Action(RoutedSignal routed, Reach reach) {}
+
+  private RuleSignals(EngineState state, AcceptMessage message, MessageSignals sent) {
+    this.state = state;
+    this.actions =
+        sent.signals().stream()
+            .map(it -> new Action(routed(message, it, sent.roles(), state.now), it.reach()))
+            .toList();
+    this.firstStarted = state.nextSequence;
+    this.keptBytesMax = sent.keptBytesMax();
+  }
+
+  /** Returns the signals of a message, or null if it has none. */
+  public static @Nullable RuleSignals of(EngineState state, AcceptMessage message) {
+    MessageSignals sent = MessageSignals.of(message.fields());
+    return sent.isEmpty() || !state.has(EngineFeature.RULE_SIGNALS)
+        ? null
+        : new RuleSignals(state, message, sent);
+  }
+
+  private static RoutedSignal routed(
+      AcceptMessage message, RuleSignal sent, List<String> roles, long now) {
+    return new RoutedSignal(
+        new Signal(sent.name(), sent.payload(), message.client(), roles),
+        message.messageId(),
+        sent.ruleId(),
+        sent.workflow(),
+        sent.key(),
+        now + sent.keepMillis());
+  }
+
+  /**
+   * Returns why a signal could not be stored, or null if all can. The whole message is refused
+   * then, so that its client sends it again and no signal is lost.
+   *
+   * @param started the instances that the message starts
+   */
+  public @Nullable String noRoom(Decision decision, List<InstanceHeader> started) {
+    if (actions.stream().anyMatch(it -> it.reach.isBroadcast())
+        && Broadcaster.noRoom(state) != null) {
+      return Broadcaster.noRoom(state);
+    }
+    long kept = 0;
+    for (Action action : actions) {
+      RoutedSignal routed = action.routed;
+      if (action.reach.isBroadcast()
+          || started.stream().anyMatch(instance -> isFor(routed, instance))) {
+        continue;
+      }
+      InstanceState receiver = receiver(decision, routed);
+      String backlog =
+          receiver == null ? null : SignalAdmission.auditBacklog(state, receiver, routed.signal());
+      if (backlog != null) {
+        return backlog;
+      }
+      if (receiver == null && waits(routed)) {
+        if (KeptSignals.isTooLarge(routed, kept, keptBytesMax)) {
+          // A repetition would not help, and would stop the reader of a source for ever.
+          continue;
+        }
+        String reason = state.keptSignals.noRoom(routed, kept, keptBytesMax);
+        if (reason != null) {
+          return reason;
+        }
+        kept += routed.bytes();
+      } else if (receiver != null
+          && !SignalDelivery.hasRoom(state, receiver, routed.signal())
+          && !SignalDelivery.isAwaited(decision, receiver, routed.signal())) {
+        return SignalDelivery.noRoom(receiver);
+      }
+    }
+    return null;
+  }
+
+  private boolean isFor(RoutedSignal routed, InstanceHeader instance) {
+    String key = routed.key();
+    return key != null
+        && (key.equals(instance.start.key())
+            || (state.findsAnySpelling()
+                && DeclaredKey.standard(instance.plan, key).equals(instance.start.key())))
+        && routed.workflow().equals(instance.plan.workflow);
+  }
+
+  private boolean waits(RoutedSignal routed) {
+    return routed.key() != null && routed.expiresAt() > state.now;
+  }
+
+  /** Sends the signals, and returns the receipt of the message with their results. */
+  public Outcome.Accepted send(Outcome.Accepted accepted, Broadcaster broadcasts, Decider decider) {
+    List<SignalReceipt> receipts = new ArrayList<>(actions.size());
+    List<UUID> instances = new ArrayList<>(accepted.instances());
+    for (Action action : actions) {
+      RoutedSignal routed = action.routed;
+      if (action.reach.isBroadcast()) {
+        receipts.add(broadcasts.begin(broadcast(action)));
+        continue;
+      }
+      if (decider.decide(decision -> last = route(decision, routed))
+          instanceof Outcome.Rejection(var _, String reason)) {
+        // An internal error has discarded the decision.
+        var _ =
+            decider.decide(
+                decision -> last = report(decision, routed, SignalStatus.REFUSED, null, reason));
+      }
+      SignalReceipt receipt = Objects.requireNonNull(last);
+      receipts.add(receipt);
+      if (receipt.status() == SignalStatus.DELIVERED && !instances.contains(receipt.instance())) {
+        instances.add(Objects.requireNonNull(receipt.instance()));
+      }
+    }
+    return new Outcome.Accepted(
+        accepted.catalogVersion(),
+        accepted.matched(),
+        List.copyOf(instances),
+        accepted.index(),
+        accepted.ordinal(),
+        false,
+        List.copyOf(receipts),
+        accepted.reply(),
+        accepted.violations(),
+        accepted.starts());
+  }
+
+  /** Returns the cancellations that the message is going to send. */
+  public List<Broadcast> cancellations() {
+    return actions.stream().filter(it -> it.reach.cancels()).map(this::broadcast).toList();
+  }
+
+  private Broadcast broadcast(Action action) {
+    // A message can cancel old instances and start their successor.
+    long end = action.reach.cancels() ? firstStarted : state.nextSequence;
+    String key = action.routed.key();
+    RoutedSignal routed =
+        key == null
+            ? action.routed
+            : action.routed.to(state.keyInUse(action.routed.workflow(), key));
+    return Broadcast.of(routed, action.reach, end, state.now);
+  }
+
+  private SignalReceipt route(Decision decision, RoutedSignal routed) {
+    InstanceState receiver = receiver(decision, routed);
+    if (receiver != null) {
+      return deliver(state, decision, receiver, routed);
+    }
+    if (!waits(routed)) {
+      return report(decision, routed, SignalStatus.UNMATCHED, null, null);
+    }
+    // The message has passed this check, but its expected receiver may have ended since.
+    String noRoom = state.keptSignals.noRoom(routed, 0, keptBytesMax);
+    if (noRoom != null) {
+      return report(decision, routed, SignalStatus.REFUSED, null, noRoom);
+    }
+    decision.change(state.keptSignals, state.keptSignals.keeping(routed));
+    return report(decision, routed, SignalStatus.KEPT, null, null);
+  }
+
+  /**
+   * Chooses among the open instances with the key: the oldest one that waits for the signal, else
+   * the oldest one that is not ending, else the oldest one.
+   */
+  private @Nullable InstanceState receiver(Decision decision, RoutedSignal routed) {
+    String key = routed.key();
+    if (key == null) {
+      return null;
+    }
+    List<InstanceState> open =
+        state
+            .keys
+            .first(routed.workflow(), state.keyInUse(routed.workflow(), key), CANDIDATES_MAX)
+            .stream()
+            .map(header -> Objects.requireNonNull(state.instances.get(header.high, header.low)))
+            .toList();
+    if (open.size() <= 1) {
+      return open.isEmpty() ? null : open.getFirst();
+    }
+    return open.stream()
+        .filter(instance -> SignalDelivery.isAwaited(decision, instance, routed.signal()))
+        .findFirst()
+        .or(
+            () ->
+                open.stream()
+                    .filter(it -> it.phase == Phase.MAIN || it.phase.isPending())
+                    .findFirst())
+        .orElse(open.getFirst());
+  }
+
+  /** Plans {@link #handOver} for instances that open: new ones, and failed ones after a retry. */
+  public static void planHandOvers(Decision decision, EngineState state) {
+    for (InstanceDraft draft : decision.drafts) {
+      // A dead letter that opens only for its undos leaves the signals to its restart.
+      if (state.instances.get(draft.header().high, draft.header().low) == null
+          && state.keptSignals.first(draft.header(), state.findsAnySpelling()) != null
+          && !(draft.has(EngineFeature.RESTARTS_AFTER_UNDO) && Causes.isCancelled(draft))) {
+        draft.follow(new FollowUp.TakeKept(draft.id()));
+      }
+    }
+  }
+
+  /** Gives an instance the first signal that was kept for it, and plans the next one. */
+  public static void handOver(Decision decision, InstanceState receiver, EngineState state) {
+    KeptSignals kept = state.keptSignals;
+    KeptSignals.Kept first = kept.first(receiver.header, state.findsAnySpelling());
+    if (first == null) {
+      return;
+    }
+    if (first.routed().expiresAt() <= decision.now()) {
+      expire(decision, state, first);
+    } else {
+      decision.change(kept, new KeptSignals.Removed(first));
+      var _ = deliver(state, decision, receiver, first.routed());
+    }
+    decision.followUps.add(new FollowUp.TakeKept(receiver.header.id()));
+  }
+
+  /** Removes kept signals whose time has passed. */
+  public static void expireDue(Decision decision, EngineState state) {
+    state
+        .keptSignals
+        .expired(decision.now(), state.limits.timersPerAdvance())
+        .forEach(kept -> expire(decision, state, kept));
+  }
+
+  private static void expire(Decision decision, EngineState state, KeptSignals.Kept kept) {
+    decision.change(state.keptSignals, new KeptSignals.Removed(kept));
+    decision.events.add(kept.routed().event(decision.now(), SignalStatus.EXPIRED, null, null));
+  }
+
+  private static SignalReceipt deliver(
+      EngineState state, Decision decision, InstanceState receiver, RoutedSignal routed) {
+    Signal signal = routed.signal();
+    if (decision.has(EngineFeature.SHOWN_STATE)) {
+      signal = signal.withId(Signal.idOfMessage(signal.sender(), routed.messageId()));
+    }
+    SignalDelivery.deliver(state, decision, receiver, signal);
+    UUID id = receiver.header.id();
+    if (decision.outcome() instanceof Outcome.Rejection(var _, String reason)) {
+      decision.answer(Outcome.Done.DONE);
+      return report(decision, routed, SignalStatus.REFUSED, id, reason);
+    }
+    return report(decision, routed, SignalStatus.DELIVERED, id, null);
+  }
+
+  /** Publishes the event of a signal, before the events of its effects. */
+  private static SignalReceipt report(
+      Decision decision,
+      RoutedSignal routed,
+      SignalStatus status,
+      @Nullable UUID instance,
+      @Nullable String reason) {
+    decision.events.addFirst(routed.event(decision.now(), status, instance, reason));
+    String stored =
+        reason != null && decision.has(EngineFeature.GUARDS)
+            ? Failures.shortened(reason, Broadcaster.REASON_CHARS_MAX)
+            : null;
+    return new SignalReceipt(
+        routed.workflow(), routed.signal().name(), status, instance, stored, null);
+  }
+}

@@ -1,0 +1,156 @@
+package io.distric.workflow.decide.starts;
+
+import io.distric.command.Command.AcceptMessage;
+import io.distric.command.Command.Run;
+import io.distric.command.EngineFeature;
+import io.distric.command.KeyText;
+import io.distric.command.PlannedTime;
+import io.distric.command.TaggedFields;
+import io.distric.dsl.ast.Expr;
+import io.distric.dsl.ast.Options;
+import io.distric.dsl.value.Value;
+import io.distric.workflow.decide.draft.EntryContext;
+import io.distric.workflow.decide.guards.Guards;
+import io.distric.workflow.decide.guards.Restarts;
+import io.distric.workflow.decide.values.InputChecks;
+import io.distric.workflow.plan.DeclaredKey;
+import io.distric.workflow.plan.DeclaredLabels;
+import io.distric.workflow.plan.WorkflowPlan;
+import io.distric.workflow.state.EngineState;
+import io.distric.workflow.state.instance.InstanceHeader;
+import io.distric.workflow.state.instance.KeyHistory;
+import io.distric.workflow.state.instance.StartRule;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/** Computes what the instances of a message start with: their input, deadline, keys and labels. */
+record StartHeaders(EngineState state, EntryContext context, AcceptMessage message) {
+
+  /** Returns the header for the run at a position in the message. */
+  InstanceHeader of(int ordinal, UUID id, WorkflowPlan plan) {
+    Run run = message.runs().get(ordinal);
+    byte[] input = plan.inputDefaults.complete(run.input(), context.language());
+    DeclaredKey.Start start = new DeclaredKey.Start(input, message.payload(), message.receivedAt());
+    long deadline = plan.deadlineMillis(run.options(), start);
+    TaggedFields given = Restarts.instanceFields(fields(run), context, message, run, plan);
+    TaggedFields fields = withKeys(given, plan, start);
+    if (context.has(EngineFeature.INPUT_VIOLATIONS)) {
+      fields = InputChecks.withViolations(fields, context, plan, input);
+    }
+    if (!plan.labels.isEmpty()) {
+      fields = DeclaredLabels.replace(fields, plan, context.level(), context.language(), start);
+    }
+    long notBefore =
+        context.has(EngineFeature.DELAYED_STARTS) ? StartRule.of(fields).notBefore() : 0;
+    String key = idempotencyKey(run.options());
+    return new InstanceHeader(
+        id,
+        state.nextSequence + ordinal,
+        plan,
+        message.messageId(),
+        run.ruleId(),
+        input,
+        message.payload(),
+        run.options().withIdempotencyKey(Optional.empty()), // the next argument replaces it
+        key == null ? defaultKey(ordinal) : key,
+        message.receivedAt(),
+        context.now(),
+        deadline == Long.MAX_VALUE ? deadline : Math.max(context.now(), notBefore) + deadline,
+        fields,
+        null,
+        KeyHistory.NONE);
+  }
+
+  private TaggedFields fields(Run run) {
+    TaggedFields fields =
+        message
+            .fields()
+            .without(TaggedFields.Field.VIOLATIONS)
+            .without(TaggedFields.Field.SOURCE_OFFSET)
+            .without(TaggedFields.Field.SIGNALS)
+            .without(TaggedFields.Field.REPLY)
+            .with(ownFields(run));
+    if (context.has(EngineFeature.GUARDS)) {
+      fields = Guards.instanceFields(fields);
+    }
+    if (context.has(EngineFeature.SENDER_ROLES)) {
+      fields = fields.without(TaggedFields.Field.ROLES).without(TaggedFields.Field.ID_DAYS);
+    }
+    return context.has(EngineFeature.CLIENT_SHARES)
+        ? fields.with(TaggedFields.Field.CLIENT, message.client())
+        : fields;
+  }
+
+  /** Only a batch keeps the field with its start key, see {@link Batches#hasOwnKey}. */
+  private TaggedFields ownFields(Run run) {
+    return context.has(EngineFeature.KEYS_OF_MESSAGES)
+            && run.fields().text(TaggedFields.Field.BATCH) == null
+        ? run.fields().without(TaggedFields.Field.START_KEY)
+        : run.fields();
+  }
+
+  /**
+   * Adds the business key of the workflow, unless the start gives one. An instance with a business
+   * key also stores the key of its partition, because a retry must start it where its signals go.
+   */
+  private TaggedFields withKeys(TaggedFields fields, WorkflowPlan plan, DeclaredKey.Start start) {
+    String key = fields.text(TaggedFields.Field.BUSINESS_KEY);
+    if (key == null && plan.key != null) {
+      key = DeclaredKey.of(plan, context.level(), context.language(), start);
+    }
+    // A workflow that the instance starts can have a business key of its own.
+    boolean passesOn =
+        context.has(EngineFeature.DETACHED_STARTS)
+            && fields.text(TaggedFields.Field.CHILD_WORKFLOWS) != null;
+    return (key == null && !passesOn) || !context.has(EngineFeature.WORKFLOW_KEYS)
+        ? fields
+        : fields
+            .with(TaggedFields.Field.BUSINESS_KEY, key == null ? null : state.keyOfStart(plan, key))
+            .with(TaggedFields.Field.MESSAGE_KEY, message.key());
+  }
+
+  /**
+   * Returns the key that follows from the message or the schedule, or null. A restored copy of the
+   * cluster gets the same key, so that receivers recognize its requests as repetitions.
+   */
+  private @Nullable String defaultKey(int ordinal) {
+    String start = message.runs().get(ordinal).fields().text(TaggedFields.Field.START_KEY);
+    if (start != null && context.has(EngineFeature.KEYS_OF_MESSAGES)) {
+      return start;
+    }
+    PlannedTime planned = PlannedTime.of(message.fields());
+    if (planned == null || !context.has(EngineFeature.KEYS_OF_SCHEDULES)) {
+      return null;
+    }
+    String key = planned.schedule() + "@" + Instant.ofEpochMilli(planned.at());
+    return ordinal == 0 ? key : key + "#" + ordinal;
+  }
+
+  /**
+   * Returns the idempotency key that the rule has set, or null. Usually the key is a value. Log
+   * entries of the first release contain an expression, which is evaluated on the message.
+   */
+  private @Nullable String idempotencyKey(Options options) {
+    Expr key = options.idempotencyKey().orElse(null);
+    if (key == null) {
+      return null;
+    }
+    if (key instanceof Expr.Literal(Value value, var _)) {
+      return KeyText.of(value);
+    }
+    Value payload = context.language().parse(message.payload());
+    if (!(payload instanceof Value.Fields(var fields))) {
+      return null;
+    }
+    Value value =
+        context
+            .language()
+            .compile(List.of(key))
+            .getFirst()
+            .evaluate(name -> fields.getOrDefault(name, Value.Missing.MISSING));
+    return KeyText.of(value);
+  }
+}

@@ -1,0 +1,61 @@
+package io.distric.workflow.decide.values;
+
+import io.distric.api.ConditionFault;
+import io.distric.api.Event;
+import io.distric.command.EngineFeature;
+import io.distric.dsl.expand.Inspection;
+import io.distric.dsl.value.ValueTooLargeException;
+import io.distric.workflow.decide.draft.Failures;
+import io.distric.workflow.decide.draft.InstanceDraft;
+import io.distric.workflow.outcome.Applied;
+import io.distric.workflow.plan.Probe;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Records the missing values and wrong types that the conditions of an instance read. */
+public final class ConditionChecks {
+
+  /** Maximum number of characters of the expression in a message. */
+  private static final int CHARACTERS_MAX = 200;
+
+  private ConditionChecks() {}
+
+  /** Records the faults of an expression. Returns why its step must fail, or null. */
+  public static Event.@Nullable Failure refusal(InstanceDraft instance, @Nullable Probe probe) {
+    if (probe == null || !instance.has(EngineFeature.CONDITION_FAULTS)) {
+      return null;
+    }
+    List<Inspection.Fault> found = faults(instance, probe);
+    if (found.isEmpty()) {
+      return null;
+    }
+    List<ConditionFault> faults =
+        found.stream().map(it -> new ConditionFault(probe.step, it.isMissing(), text(it))).toList();
+    instance.keep(faults);
+    for (ConditionFault fault : faults) {
+      instance.decision().conditionFaults.add(new Applied.Fault(instance.plan().workflow, fault));
+    }
+    ConditionFault first = faults.getFirst();
+    String advice =
+        first.isMissing()
+            ? "; correct the name, or give a fallback with ??"
+            : "; convert the value, for example with number() or text()";
+    return probe.isStrict ? probe.failure(first.message() + advice) : null;
+  }
+
+  /** Without {@code strict_values}, only the evaluation of the step itself may fail it. */
+  private static List<Inspection.Fault> faults(InstanceDraft instance, Probe probe) {
+    try {
+      return probe.faults(instance.scope());
+    } catch (ValueTooLargeException tooLarge) {
+      if (probe.isStrict) {
+        throw tooLarge;
+      }
+      return List.of();
+    }
+  }
+
+  private static String text(Inspection.Fault fault) {
+    return Failures.shortened(fault.expression(), CHARACTERS_MAX) + " " + fault.predicate();
+  }
+}

@@ -1,0 +1,106 @@
+package io.distric.workflow.decide.values;
+
+import io.distric.api.Event;
+import io.distric.command.EngineFeature;
+import io.distric.dsl.ast.TaskError;
+import io.distric.dsl.compile.CompiledExpression;
+import io.distric.dsl.value.Value;
+import io.distric.protocol.SecretText;
+import io.distric.protocol.TaskReferences;
+import io.distric.workflow.decide.draft.EntryContext;
+import io.distric.workflow.decide.draft.InstanceDraft;
+import io.distric.workflow.plan.Binding;
+import io.distric.workflow.plan.PlanNode;
+import io.distric.workflow.plan.ReferencePlan;
+import io.distric.workflow.plan.UrlTemplate;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Computes the input of a task and its references, by the rules of the engine level. */
+public final class TaskInputs {
+
+  private TaskInputs() {}
+
+  /** Returns the input of a task, with encoded values in its URL. */
+  public static byte[] of(InstanceDraft instance, PlanNode node) {
+    return bind(instance, node, node.task().input(), node.task().url());
+  }
+
+  private static byte[] bind(
+      InstanceDraft instance, PlanNode node, Binding input, @Nullable UrlTemplate url) {
+    String type = node.task().type();
+    EntryContext context = instance.context();
+    if (url == null || !context.has(UrlTemplate.encoding(type)) || !context.isBuiltIn(type)) {
+      return input.bind(UndoValues.scope(instance, node));
+    }
+    return url.encodeIn(input, protection(context)).bind(UndoValues.scope(instance, node));
+  }
+
+  private static UrlTemplate.Protection protection(EntryContext context) {
+    if (context.has(EngineFeature.DECODED_PATH_PROTECTION)) {
+      return UrlTemplate.Protection.DECODED;
+    }
+    return context.has(EngineFeature.URL_PATH_PROTECTION)
+        ? UrlTemplate.Protection.AS_SENT
+        : UrlTemplate.Protection.NONE;
+  }
+
+  /** Returns the references to secrets and to a connection for the result of {@link #of}. */
+  public static TaskReferences references(InstanceDraft instance, PlanNode node, byte[] input) {
+    ReferencePlan plan = node.task().references();
+    Binding marked = plan.marked();
+    CompiledExpression connection = plan.connection();
+    if (marked == null && connection == null) {
+      return TaskReferences.NONE;
+    }
+    List<SecretText> texts =
+        marked == null
+            ? List.of()
+            : SecretText.between(
+                input, bind(instance, node, marked, plan.markedUrl()), plan.secrets());
+    return new TaskReferences(
+        texts,
+        connection != null
+                && instance.has(EngineFeature.CONNECTIONS)
+                && connection.evaluate(UndoValues.scope(instance, node))
+                    instanceof Value.Text(String name)
+            ? new TaskReferences.Connection(name)
+            : null);
+  }
+
+  /** Returns the position of the chosen connection among those of a task, which has some. */
+  public static int connection(InstanceDraft instance, PlanNode node) {
+    PlanNode.RunTask task = node.task();
+    CompiledExpression name = Objects.requireNonNull(task.references().connection());
+    return name.evaluate(UndoValues.scope(instance, node)) instanceof Value.Text(String chosen)
+        ? Math.max(0, task.references().connections().indexOf(chosen))
+        : 0;
+  }
+
+  /**
+   * Fails a task that has become ready if a value adds a dot segment or an empty one to its URL.
+   */
+  public static void checkUrl(InstanceDraft instance, int ordinal) {
+    PlanNode node = instance.node(ordinal);
+    PlanNode.RunTask task = node.task();
+    UrlTemplate template = task.url();
+    if (template == null
+        || !instance.context().isBuiltIn(task.type())
+        || !instance.has(EngineFeature.URL_PATH_PROTECTION)) {
+      return;
+    }
+    String fault = template.fault(UndoValues.scope(instance, node), protection(instance.context()));
+    if (fault != null) {
+      String message =
+          "a value in '"
+              + template.parameter()
+              + "' "
+              + fault
+              + ", which would lead to another"
+              + " address; the request was not sent. Correct the value";
+      Event.Failure cause = new Event.Failure(TaskError.BAD_INPUT.code(), message);
+      instance.step(ordinal).failLater(cause);
+    }
+  }
+}

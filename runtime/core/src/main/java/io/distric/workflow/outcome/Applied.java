@@ -1,0 +1,36 @@
+package io.distric.workflow.outcome;
+
+import io.distric.api.ConditionFault;
+import io.distric.api.Event;
+import io.distric.api.InstanceRecord;
+import io.distric.protocol.Assignment;
+import java.util.List;
+import java.util.UUID;
+
+/**
+ * The results of a log entry, and the actions that the leader has to take.
+ *
+ * @param index log index of the entry
+ * @param outcomes one for each command, in order
+ * @param events in order
+ * @param assignments task attempts to send to workers
+ * @param cancellations tasks whose running attempt the workers must interrupt. Send them before the
+ *     assignments, which can contain the next attempt of the same task.
+ * @param finished instances that have ended
+ * @param conditionFaults the missing values and wrong types that conditions have read
+ * @param slotsUsed number of slots that tasks have taken, for each reservation of worker slots in
+ *     the entry
+ */
+public record Applied(
+    long index,
+    List<Outcome> outcomes,
+    List<Event> events,
+    List<Assignment> assignments,
+    List<UUID> cancellations,
+    List<InstanceRecord> finished,
+    List<Fault> conditionFaults,
+    int[] slotsUsed) {
+
+  /** The fault of a condition in a workflow. */
+  public record Fault(String workflow, ConditionFault fault) {}
+}

@@ -1,0 +1,58 @@
+package io.distric.workflow.outcome;
+
+import java.util.Locale;
+
+/**
+ * Something that happens to an instance at a move.
+ *
+ * @param step the step, such as {@code reminders[1].pause}; empty for the instance itself
+ * @param detail depends on the kind; can be empty
+ * @param from a timer's time before the move, in milliseconds since the epoch; 0: none
+ * @param to a timer's time after the move; 0: none
+ */
+public record MoveEffect(Kind kind, String step, String detail, long from, long to) {
+
+  /** Kinds of effects. */
+  public enum Kind {
+    /** An input gets its default, or in a child workflow another value. The detail is its name. */
+    INPUT,
+    /** A task behind an answered approval gets other parameters. The detail names both. */
+    PARAMETERS,
+    /** The input violates its declaration. The detail says how. */
+    VIOLATION,
+    /** The new version would compute another business key, but the instance keeps its own. */
+    KEY,
+    /** A timer gets another time. The detail names the timer. */
+    TIMER,
+    /** A timer gets a time that has passed, so that it fires at once. */
+    FIRE,
+    /** A step is skipped. The detail warns if expressions read it. */
+    SKIP,
+    /** A step starts. */
+    START,
+    /** A step completes. */
+    COMPLETE,
+    /** A step fails. The detail is the error. */
+    FAIL,
+    /** A step that has started is cancelled. */
+    CANCEL,
+    /** The undo of an effect is new or gets other parameters. The detail says which. */
+    UNDO,
+    /** An effect can no longer be undone, or cannot get its new undo. The detail says why. */
+    REMAIN,
+    /** The instance ends. The detail is its status. */
+    END,
+    /** The list is incomplete. The detail says why. */
+    MORE;
+
+    /** Returns the name in the API. */
+    public String word() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  /** Creates an effect without times. */
+  public MoveEffect(Kind kind, String step, String detail) {
+    this(kind, step, detail, 0, 0);
+  }
+}

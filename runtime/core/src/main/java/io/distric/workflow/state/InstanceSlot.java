@@ -1,4 +1,0 @@
-package io.distric.workflow.state;
-
-/** An instance in the heap or on disk, as an {@code InstanceTable} holds it. */
-public sealed interface InstanceSlot permits InstanceState, StoredInstance {}

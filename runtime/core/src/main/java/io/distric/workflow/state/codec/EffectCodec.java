@@ -1,0 +1,226 @@
+package io.distric.workflow.state.codec;
+
+import io.distric.api.Event;
+import io.distric.codec.WireReader;
+import io.distric.codec.WireWriter;
+import io.distric.workflow.state.effects.CountedEffects;
+import io.distric.workflow.state.effects.Effect;
+import io.distric.workflow.state.effects.EffectRecord;
+import io.distric.workflow.state.effects.EndedRun;
+import io.distric.workflow.state.effects.KeptValues;
+import io.distric.workflow.state.effects.Request;
+import io.distric.workflow.state.effects.RunPlace;
+import io.distric.workflow.state.effects.Undo;
+import io.distric.workflow.state.effects.Undoing;
+import io.distric.workflow.state.steps.TaskState;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Reads and writes an {@link EffectRecord} as a part of its instance. */
+@SuppressWarnings("EnumOrdinal") // constants are only appended, because the format has ordinals
+final class EffectCodec {
+
+  private EffectCodec() {}
+
+  /**
+   * Writes a record.
+   *
+   * @param words writes a text that many instances have
+   * @param tasks writes the tasks of nested instances that have ended
+   */
+  static void write(
+      WireWriter out,
+      EffectRecord record,
+      Consumer<String> words,
+      Consumer<@Nullable TaskState> tasks) {
+    write(out, record.place(), words);
+    out.varint(record.own().size());
+    record.own().forEach(effect -> write(out, effect, words));
+    out.varint(record.position());
+    out.u8(record.undoing().ordinal());
+    out.flag(record.isHandled());
+    out.flag(record.isReopened());
+    EffectRecord.Cause cause = record.cause();
+    FailureCodec.write(out, cause == null ? null : cause.failure(), words);
+    if (cause != null) {
+      words.accept(cause.step());
+    }
+    out.varint(record.undoneSince().size());
+    record
+        .undoneSince()
+        .forEach(
+            (step, since) -> {
+              words.accept(step);
+              out.varint(since);
+            });
+    out.varint(record.clocks().size());
+    record
+        .clocks()
+        .forEach(
+            (step, time) -> {
+              words.accept(step);
+              out.i64(time);
+            });
+    out.varint(record.counted().size());
+    record.counted().forEach((path, counted) -> write(out, path, counted));
+    List<EndedRun> runs = record.ended().list();
+    out.varint(runs.size());
+    for (EndedRun run : runs) {
+      write(out, run.record(), words, tasks);
+      out.varint(run.order());
+      out.varint(run.since());
+      NestedCodec.writeRun(out, run.steps(), tasks);
+      out.bytesOrNull(run.input());
+    }
+  }
+
+  private static void write(WireWriter out, @Nullable RunPlace place, Consumer<String> words) {
+    out.flag(place != null);
+    if (place != null) {
+      words.accept(place.step());
+      out.text(place.label());
+      out.varint(place.number());
+      out.u8(place.kind().ordinal());
+      words.accept(place.workflow());
+      out.flag(place.onFailure());
+    }
+  }
+
+  private static void write(WireWriter out, Effect effect, Consumer<String> words) {
+    words.accept(effect.step());
+    write(out, effect.request());
+    out.varint(effect.since());
+    out.varint(effect.order());
+    out.varint(effect.flags());
+    out.varint(effect.values().parts().size());
+    for (KeptValues.Part part : effect.values().parts()) {
+      out.varint(part.path().size());
+      part.path().forEach(words);
+      out.u8(part.form().ordinal());
+      out.bytes(part.bytes());
+    }
+    Undo undo = effect.undo();
+    out.flag(undo != null);
+    if (undo != null) {
+      words.accept(undo.step());
+      out.u8(undo.stage().ordinal());
+      out.varint(undo.begun());
+      Request request = undo.request();
+      out.flag(request != null);
+      if (request != null) {
+        write(out, request);
+      }
+      out.text(undo.failure());
+    }
+  }
+
+  private static void write(WireWriter out, Request request) {
+    out.text(request.key());
+    out.text(request.suffix());
+    out.i64(request.body());
+    out.u8(request.state().ordinal());
+    out.flag(request.open());
+  }
+
+  private static void write(WireWriter out, String path, CountedEffects counted) {
+    out.text(path);
+    out.varint(counted.count());
+    out.varint(counted.order());
+    out.varint(counted.superseded());
+    out.flag(counted.changed());
+    out.flag(counted.onFailure());
+  }
+
+  static EffectRecord read(
+      WireReader in, Supplier<String> words, Supplier<@Nullable TaskState> tasks) {
+    EffectRecord record =
+        EffectRecord.EMPTY
+            .at(in.flag() ? readPlace(in, words) : null)
+            .withOwn(in.list(10, () -> readEffect(in, words)), number(in))
+            .with(constant(in, Undoing.values()))
+            .handled(in.flag())
+            .reopened(in.flag());
+    Event.Failure cause = FailureCodec.read(in, words);
+    record = cause == null ? record : record.withCause(new EffectRecord.Cause(cause, words.get()));
+    for (int left = in.count(2); left > 0; left--) {
+      record = record.withUndone(words.get(), number(in));
+    }
+    for (int left = in.count(9); left > 0; left--) {
+      record = record.withClock(words.get(), in.i64());
+    }
+    SortedMap<String, CountedEffects> counted = new TreeMap<>();
+    for (int left = in.count(6); left > 0; left--) {
+      counted.put(
+          in.text(), new CountedEffects(in.varint(), number(in), number(in), in.flag(), in.flag()));
+    }
+    record = record.withCounted(counted);
+    for (int left = in.count(10); left > 0; left--) {
+      EffectRecord inner = read(in, words, tasks);
+      if (inner.place() == null) {
+        throw in.damaged("the effects of a nested instance have no place");
+      }
+      record =
+          record.with(
+              new EndedRun(
+                  inner, number(in), number(in), NestedCodec.readRun(in, tasks), in.bytesOrNull()));
+    }
+    return record;
+  }
+
+  private static RunPlace readPlace(WireReader in, Supplier<String> words) {
+    return new RunPlace(
+        words.get(),
+        in.text(),
+        number(in),
+        constant(in, RunPlace.Kind.values()),
+        words.get(),
+        in.flag());
+  }
+
+  private static Effect readEffect(WireReader in, Supplier<String> words) {
+    return new Effect(
+        words.get(),
+        readRequest(in),
+        number(in),
+        number(in),
+        in.varintIn(0, Effect.FLAGS_MAX),
+        readValues(in, words),
+        in.flag() ? readUndo(in, words) : null);
+  }
+
+  private static KeptValues readValues(WireReader in, Supplier<String> words) {
+    List<KeptValues.Part> parts =
+        in.list(
+            3,
+            () ->
+                new KeptValues.Part(
+                    in.list(1, words), constant(in, KeptValues.Form.values()), in.bytes()));
+    return parts.isEmpty() ? KeptValues.NONE : new KeptValues(parts);
+  }
+
+  private static Undo readUndo(WireReader in, Supplier<String> words) {
+    return new Undo(
+        words.get(),
+        constant(in, Undo.Stage.values()),
+        number(in),
+        in.flag() ? readRequest(in) : null,
+        in.text());
+  }
+
+  private static Request readRequest(WireReader in) {
+    return new Request(
+        in.text(), in.text(), in.i64(), constant(in, Request.State.values()), in.flag());
+  }
+
+  private static <T> T constant(WireReader in, T[] all) {
+    return all[in.varintIn(0, all.length - 1)];
+  }
+
+  private static int number(WireReader in) {
+    return in.varintIn(0, Integer.MAX_VALUE);
+  }
+}

@@ -1,0 +1,297 @@
+package io.distric.workflow.state.effects;
+
+import io.distric.api.Event;
+import java.util.Collections;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The effects of an instance's tasks on other systems. Undos, retries, moves and idempotency keys
+ * read this record, and not the steps of the current version. A nested instance hands its record to
+ * the outer one when it ends, and gets it back if its place runs again.
+ *
+ * <p>Immutable: fields are only set while {@link #change} creates a copy.
+ */
+public final class EffectRecord {
+
+  /** The record of a new outermost instance. */
+  public static final EffectRecord EMPTY = new EffectRecord();
+
+  /** Estimated memory of an entry in a map, without its key. */
+  private static final long ENTRY_BYTES = 100;
+
+  private @Nullable RunPlace place;
+  private List<Effect> own = List.of();
+  private EndedRuns ended = EndedRuns.NONE;
+  private SortedMap<String, CountedEffects> counted = Collections.emptySortedMap();
+  private SortedMap<String, Integer> undoneSince = Collections.emptySortedMap();
+  private SortedMap<String, Long> clocks = Collections.emptySortedMap();
+  private int position;
+  private Undoing undoing = Undoing.NONE;
+  private @Nullable Cause cause;
+  private boolean handled;
+  private boolean reopened;
+  private long bytes;
+
+  /**
+   * The failure or cancellation that has ended an instance, without the failures of undos.
+   *
+   * @param step id of the step that failed; empty if none did
+   */
+  public record Cause(Event.Failure failure, String step) {}
+
+  private EffectRecord() {}
+
+  /** The place in the outer instance; null for an outermost one. */
+  public @Nullable RunPlace place() {
+    return place;
+  }
+
+  /** The effects of its own tasks, also from earlier runs. */
+  public List<Effect> own() {
+    return own;
+  }
+
+  public EndedRuns ended() {
+    return ended;
+  }
+
+  /** Effects without details, by the path of their task, such as {@code rounds[*].book}. */
+  public SortedMap<String, CountedEffects> counted() {
+    return counted;
+  }
+
+  /**
+   * The steps with undone effects whose successors are not superseded yet, each with the position
+   * from which these effects had stood.
+   */
+  public SortedMap<String, Integer> undoneSince() {
+    return undoneSince;
+  }
+
+  /** The values of {@code clock()} by the ids of their steps, in milliseconds since the epoch. */
+  public SortedMap<String, Long> clocks() {
+    return clocks;
+  }
+
+  /** The last position that was given out. Positions order everything in this record. */
+  public int position() {
+    return position;
+  }
+
+  public Undoing undoing() {
+    return undoing;
+  }
+
+  /** Null until the instance ends, and if it has completed. */
+  public @Nullable Cause cause() {
+    return cause;
+  }
+
+  /** Whether the steps of {@code on_failure} have begun for the current failure. */
+  public boolean isHandled() {
+    return handled;
+  }
+
+  /** Whether the nested instance has ended, and is open again only for undos. */
+  public boolean isReopened() {
+    return reopened;
+  }
+
+  /** Returns the estimated memory in bytes. */
+  public long bytes() {
+    return bytes;
+  }
+
+  public EffectCounts counts() {
+    EffectCounts sum = ended.counts();
+    for (Effect effect : own) {
+      sum = sum.plus(1, EffectCounts.of(effect));
+    }
+    for (CountedEffects effects : counted.values()) {
+      sum = sum.plus(1, EffectCounts.of(effects));
+    }
+    return sum.with(undoing);
+  }
+
+  /** Returns whether the undo of an effect has failed, at any depth. */
+  public boolean hasFailedUndo() {
+    return ended.counts().failed() > 0
+        || (undoing != Undoing.NONE && own.stream().anyMatch(Effect::hasFailedUndo));
+  }
+
+  public boolean isEmpty() {
+    return own.isEmpty() && counted.isEmpty() && ended.counts().runs() == 0;
+  }
+
+  /** Returns the effect of the last attempt of a task, or null. */
+  public @Nullable Effect last(String step) {
+    Effect last = null;
+    for (Effect effect : own) {
+      if (effect.step().equals(step) && (last == null || effect.order() > last.order())) {
+        last = effect;
+      }
+    }
+    return last;
+  }
+
+  /** Returns the effect for which an undo task has begun last, or null. */
+  public @Nullable Effect lastUndone(String undoStep) {
+    Effect last = null;
+    int begun = 0;
+    for (Effect effect : own) {
+      Undo undo = effect.undo();
+      if (undo != null && undo.begun() > begun && undo.step().equals(undoStep)) {
+        last = effect;
+        begun = undo.begun();
+      }
+    }
+    return last;
+  }
+
+  /** Returns the first record of a nested instance. It has the counts that affect its keys. */
+  public EffectRecord newInside(RunPlace nested) {
+    String prefix = nested.step() + CountedEffects.INSIDE;
+    SortedMap<String, CountedEffects> known = new TreeMap<>();
+    counted.forEach(
+        (path, effects) -> {
+          if (effects.affectsKeys() && path.startsWith(prefix)) {
+            known.put(path.substring(prefix.length()), effects.with(0, 0, false));
+          }
+        });
+    return EMPTY.at(nested).withCounted(known);
+  }
+
+  public EffectRecord at(@Nullable RunPlace other) {
+    return change(copy -> copy.place = other);
+  }
+
+  /** Adds an effect, or replaces the one with its {@link Effect#since}. */
+  public EffectRecord with(Effect effect) {
+    int index = 0;
+    while (index < own.size() && own.get(index).since() != effect.since()) {
+      index++;
+    }
+    Effect[] all = own.toArray(new Effect[Math.max(own.size(), index + 1)]);
+    all[index] = effect;
+    Undo undo = effect.undo();
+    return withOwn(List.of(all), Math.max(effect.order(), undo == null ? 0 : undo.begun()));
+  }
+
+  public EffectRecord with(EndedRun run) {
+    return change(
+        copy -> {
+          copy.ended = ended.with(run);
+          copy.position = Math.max(position, run.order());
+        });
+  }
+
+  public EffectRecord without(EndedRun run) {
+    return change(copy -> copy.ended = ended.without(run));
+  }
+
+  public EffectRecord with(Undoing state) {
+    return change(copy -> copy.undoing = state);
+  }
+
+  public EffectRecord withCause(@Nullable Cause other) {
+    return change(copy -> copy.cause = other);
+  }
+
+  public EffectRecord withCounted(SortedMap<String, CountedEffects> all) {
+    return all.isEmpty() && counted.isEmpty()
+        ? this
+        : change(
+            copy -> {
+              copy.counted = all;
+              all.values().forEach(each -> copy.position = Math.max(copy.position, each.order()));
+            });
+  }
+
+  /** Notes that effects of a step were undone which had stood from a position on. */
+  public EffectRecord withUndone(String step, int since) {
+    SortedMap<String, Integer> all = new TreeMap<>(undoneSince);
+    all.merge(step, since, Math::min);
+    return change(copy -> copy.undoneSince = all);
+  }
+
+  /** Gives a step its time, unless it has one: another time would make another request. */
+  public EffectRecord withClock(String step, long time) {
+    if (clocks.containsKey(step)) {
+      return this;
+    }
+    SortedMap<String, Long> all = new TreeMap<>(clocks);
+    all.put(step, time);
+    return change(copy -> copy.clocks = all);
+  }
+
+  /** Drops the times of some steps. */
+  public EffectRecord withoutClocks(Predicate<String> steps) {
+    SortedMap<String, Long> rest = new TreeMap<>(clocks);
+    return rest.keySet().removeIf(steps) ? change(copy -> copy.clocks = rest) : this;
+  }
+
+  public EffectRecord withoutUndoneSince() {
+    return change(copy -> copy.undoneSince = Collections.emptySortedMap());
+  }
+
+  public EffectRecord handled(boolean is) {
+    return change(copy -> copy.handled = is);
+  }
+
+  public EffectRecord reopened(boolean is) {
+    return change(copy -> copy.reopened = is);
+  }
+
+  /** Changes its own effects. */
+  public EffectRecord mapOwn(UnaryOperator<Effect> change) {
+    List<Effect> changed = own.stream().map(change).toList();
+    return changed.equals(own) ? this : withOwn(changed, 0);
+  }
+
+  /** Changes the runs of its nested instances. */
+  public EffectRecord mapEnded(UnaryOperator<EndedRun> change) {
+    EndedRuns changed = ended.map(change);
+    return changed.equals(ended) ? this : change(copy -> copy.ended = changed);
+  }
+
+  /** Changes the records at any depth, each after those inside it, and this one last. */
+  public EffectRecord mapAll(UnaryOperator<EffectRecord> change) {
+    return change.apply(mapEnded(run -> run.with(run.record().mapAll(change))));
+  }
+
+  /** Returns a copy with these effects, and at least this position. */
+  public EffectRecord withOwn(List<Effect> all, int positionMin) {
+    return change(
+        copy -> {
+          copy.own = List.copyOf(all);
+          copy.position = Math.max(position, positionMin);
+        });
+  }
+
+  private EffectRecord change(Consumer<EffectRecord> change) {
+    EffectRecord copy = new EffectRecord();
+    copy.place = place;
+    copy.own = own;
+    copy.ended = ended;
+    copy.counted = counted;
+    copy.undoneSince = undoneSince;
+    copy.clocks = clocks;
+    copy.position = position;
+    copy.undoing = undoing;
+    copy.cause = cause;
+    copy.handled = handled;
+    copy.reopened = reopened;
+    change.accept(copy);
+    copy.bytes = copy.ended.bytes() + ENTRY_BYTES * (copy.counted.size() + copy.clocks.size());
+    for (Effect effect : copy.own) {
+      copy.bytes += effect.bytes();
+    }
+    return copy;
+  }
+}

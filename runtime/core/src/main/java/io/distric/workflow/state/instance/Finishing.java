@@ -1,0 +1,41 @@
+package io.distric.workflow.state.instance;
+
+import io.distric.api.Event;
+import java.nio.charset.StandardCharsets;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The details of the error with which a {@code finish} stops instances. They hold the output while
+ * the workflow waits for its running tasks.
+ */
+public final class Finishing {
+  /** The details for the elements, rounds and blocks that contain the step. */
+  public static final String AROUND = "{\"finish\":true,\"own\":true}";
+
+  /** The details for the other elements, rounds, blocks and children of the workflow. */
+  public static final String NESTED = "{\"finish\":true}";
+
+  private static final String BEFORE_OUTPUT = "{\"finish\":true,\"output\":";
+
+  private Finishing() {}
+
+  /** Returns the details for the instance of the workflow itself. */
+  public static String withOutput(byte[] output) {
+    return BEFORE_OUTPUT + new String(output, StandardCharsets.UTF_8) + "}";
+  }
+
+  /** Returns the output in the error of an instance in which no step has failed, or null. */
+  public static byte @Nullable [] output(Event.@Nullable Failure error) {
+    String details = error == null ? "" : error.details();
+    return details.startsWith(BEFORE_OUTPUT)
+        ? details
+            .substring(BEFORE_OUTPUT.length(), details.length() - 1)
+            .getBytes(StandardCharsets.UTF_8)
+        : null;
+  }
+
+  /** Returns the error that users see. A workflow that is about to complete has none. */
+  public static Event.@Nullable Failure shown(InstanceState instance) {
+    return instance.failedTask < 0 && output(instance.error) != null ? null : instance.error;
+  }
+}

@@ -1,0 +1,87 @@
+package io.distric.workflow.state.messages;
+
+import io.distric.api.Event;
+import io.distric.api.SignalStatus;
+import io.distric.codec.WireReader;
+import io.distric.codec.WireWriter;
+import io.distric.command.Reach;
+import io.distric.workflow.state.codec.NestedCodec;
+import io.distric.workflow.state.steps.Signal;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A rule's signal on its way to an instance.
+ *
+ * @param messageId id of the message that the rule matched
+ * @param key business key of the receiver; null if the message has no value for it
+ * @param expiresAt engine time until which the signal waits for its instance
+ */
+public record RoutedSignal(
+    Signal signal,
+    String messageId,
+    String ruleId,
+    String workflow,
+    @Nullable String key,
+    long expiresAt) {
+
+  /** Estimated memory of the objects and index entries of a kept signal, in bytes. */
+  private static final long OVERHEAD = 600;
+
+  /** Returns the estimated memory in bytes. */
+  public long bytes() {
+    long texts = (long) messageId.length() + (key == null ? 0 : key.length());
+    return OVERHEAD + signal.bytes() + 2 * texts;
+  }
+
+  /** Returns an event. If the signal is lost, the event has its payload. */
+  public Event.SignalChanged event(
+      long now, SignalStatus status, @Nullable UUID instance, @Nullable String reason) {
+    return event(now, status, instance, reason, Reach.ONE);
+  }
+
+  Event.SignalChanged event(
+      long now,
+      SignalStatus status,
+      @Nullable UUID instance,
+      @Nullable String reason,
+      Reach reach) {
+    boolean lost =
+        status != SignalStatus.DELIVERED
+            && status != SignalStatus.KEPT
+            && status != SignalStatus.DELIVERING;
+    return new Event.SignalChanged(
+        now,
+        messageId,
+        signal.sender(),
+        ruleId,
+        workflow,
+        signal.name(),
+        key,
+        status,
+        instance,
+        lost ? signal.payload() : null,
+        reason,
+        reach.cancels(),
+        reach.labels());
+  }
+
+  void writeTo(WireWriter out) {
+    NestedCodec.write(out, signal);
+    out.text(messageId);
+    out.text(ruleId);
+    out.text(workflow);
+    out.textOrNull(key);
+    out.signed(expiresAt);
+  }
+
+  static RoutedSignal readFrom(WireReader in) {
+    return new RoutedSignal(
+        NestedCodec.readSignal(in), in.text(), in.text(), in.text(), in.textOrNull(), in.signed());
+  }
+
+  /** Returns the signal for another business key. */
+  public RoutedSignal to(String other) {
+    return new RoutedSignal(signal, messageId, ruleId, workflow, other, expiresAt);
+  }
+}

@@ -1,0 +1,56 @@
+package io.distric.workflow.state.messages;
+
+import io.distric.message.JsonHash;
+import io.distric.workflow.plan.Mix;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A signal with an idempotency key that an instance has received.
+ *
+ * @param hash hash of its name and payload
+ */
+public record SentSignal(UUID instance, long hash) {
+
+  /**
+   * Identifies a signal. A key counts for one client and one receiver.
+   *
+   * @param sender name of the client
+   * @param id the receiver and the idempotency key
+   */
+  public record Key(String sender, String id) {
+
+    /** Returns the key of a signal to an instance. */
+    public static Key of(String sender, UUID instance, String key) {
+      return new Key(sender, instance + "\n" + key);
+    }
+
+    /** Returns the key of a signal to the instance of a workflow with a business key. */
+    public static Key of(String sender, String workflow, String businessKey, String key) {
+      return new Key(sender, workflow + "\n" + businessKey + "\n" + key);
+    }
+  }
+
+  /** Returns whether this signal had a name and a payload. */
+  public boolean had(String name, byte[] payload) {
+    return hash == DedupRecord.ERASED_BODY || hash == hash(name, payload);
+  }
+
+  /** Returns the error message for a key that was used for another signal. */
+  public static String reuseOf(@Nullable String key) {
+    return "the idempotency key '"
+        + key
+        + "' was already used for a signal with another name or payload; send this signal with a"
+        + " new key";
+  }
+
+  /** Returns the client of signals in the dedup window. No real client has a line break. */
+  public static String client(String sender) {
+    return "signal\n" + sender;
+  }
+
+  /** Returns a hash that tells two signals with the same key apart, by their JSON values. */
+  public static long hash(String name, byte[] payload) {
+    return Mix.mix(new JsonHash().of(payload, 0, payload.length), name);
+  }
+}

@@ -1,0 +1,10 @@
+/**
+ * The tasks that wait for a worker or run on one, with the limits of task types and connections.
+ *
+ * <p>The queue hands out a task only within these limits. It shares the slots of a type among the
+ * clients whose tasks wait.
+ */
+@NullMarked
+package io.distric.workflow.state.queue;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,164 @@
+package io.distric.workflow.state.tables;
+
+import io.distric.api.Status;
+import io.distric.workflow.state.collections.SortedList;
+import io.distric.workflow.state.collections.SortedMerge;
+import io.distric.workflow.state.instance.InstanceState;
+import io.distric.workflow.state.views.DeadLetter;
+import io.distric.workflow.state.views.DeadLetterFilter;
+import io.distric.workflow.state.views.FailureKind;
+import io.distric.workflow.state.views.InstanceCounts;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sorts the dead letters for lists and for their removal, so that only the results have to be read
+ * from the disk. Confined to the apply thread.
+ */
+public final class DeadLetterIndex {
+
+  private static final Comparator<Entry> BY_ID =
+      Comparator.comparingLong(Entry::high).thenComparingLong(Entry::low);
+
+  private static final Comparator<Entry> BY_AGE =
+      Comparator.comparingLong(Entry::failedAt).thenComparingLong(Entry::sequence);
+
+  private final SortedList<Entry> byId = new SortedList<>(BY_ID);
+  private final SortedList<Entry> byCreation =
+      new SortedList<>(Comparator.comparing(Entry::creation));
+  private final SortedList<Entry> byRemoval =
+      new SortedList<>(Comparator.comparing(Entry::kind).thenComparing(BY_AGE));
+
+  /** No list is empty. */
+  private final SortedMap<DeadLetter.Cause, SortedList<Entry>> byCause =
+      new TreeMap<>(DeadLetter.Cause.ORDER);
+
+  /**
+   * A dead letter. Its natural order is that of {@link DeadLetter.Position}.
+   *
+   * @param bytes the value of {@link InstanceState#bytes}
+   */
+  public record Entry(
+      long high, long low, long sequence, long failedAt, FailureKind kind, long bytes)
+      implements Comparable<Entry> {
+
+    /** Returns an entry that only marks a place in a list. */
+    private static Entry at(UUID id, long sequence, long failedAt) {
+      long high = id.getMostSignificantBits();
+      return new Entry(
+          high, id.getLeastSignificantBits(), sequence, failedAt, FailureKind.ERROR, 0);
+    }
+
+    public UUID id() {
+      return new UUID(high, low);
+    }
+
+    private DeadLetter.Creation creation() {
+      return new DeadLetter.Creation(id(), sequence);
+    }
+
+    @Override
+    public int compareTo(Entry other) {
+      int order = Long.compare(failedAt, other.failedAt);
+      return order == 0 ? BY_ID.compare(this, other) : order;
+    }
+  }
+
+  /** The number of dead letters with one cause, and the first and the last of them. */
+  public record Group(int size, Entry first, Entry last) {}
+
+  public Entry add(InstanceState failed, DeadLetter letter) {
+    FailureKind kind = FailureKind.of(failed);
+    Entry entry =
+        new Entry(
+            failed.high, failed.low, letter.sequence(), letter.failedAt(), kind, failed.bytes);
+    byId.add(entry);
+    byCreation.add(entry);
+    byRemoval.add(entry);
+    byCause.computeIfAbsent(letter.cause(), _ -> new SortedList<>(Entry::compareTo)).add(entry);
+    return entry;
+  }
+
+  public @Nullable Entry find(UUID id) {
+    return byId.find(Entry.at(id, 0, 0));
+  }
+
+  public Entry remove(DeadLetter letter) {
+    Entry entry = Objects.requireNonNull(find(letter.instance()));
+    byId.remove(entry);
+    byCreation.remove(entry);
+    byRemoval.remove(entry);
+    SortedList<Entry> others = Objects.requireNonNull(byCause.get(letter.cause()));
+    others.remove(entry);
+    if (others.size() == 0) {
+      byCause.remove(letter.cause());
+    }
+    return entry;
+  }
+
+  /** Returns all entries by their kind, and within a kind the first failure first. */
+  public Stream<Entry> inOrderOfRemoval() {
+    return StreamSupport.stream(byRemoval.spliterator(), false);
+  }
+
+  /** Returns the entries of a kind, the first failure first. */
+  public Stream<Entry> ofKind(FailureKind kind) {
+    Iterable<Entry> rest = () -> byRemoval.after(new Entry(0, 0, 0, Long.MIN_VALUE, kind, 0));
+    return StreamSupport.stream(rest.spliterator(), false).takeWhile(it -> it.kind == kind);
+  }
+
+  /** Returns all entries, the first failure first. */
+  public Stream<Entry> byAge() {
+    return inOrderOfRemoval().sorted(BY_AGE);
+  }
+
+  public List<Entry> newest(DeadLetterFilter filter, DeadLetter.Position after, int limit) {
+    Entry place = Entry.at(after.instance(), 0, after.failedAt());
+    return SortedMerge.highest(matching(filter).map(all -> all.before(place)).toList(), limit);
+  }
+
+  public List<Entry> before(UUID id, int limit) {
+    return first(byId.before(Entry.at(id, 0, 0)), limit);
+  }
+
+  public List<Entry> oldest(DeadLetter.Creation after, int limit) {
+    return first(byCreation.after(Entry.at(after.instance(), after.sequence(), 0)), limit);
+  }
+
+  private static List<Entry> first(Iterator<Entry> all, int limit) {
+    List<Entry> found = new ArrayList<>();
+    while (found.size() < limit && all.hasNext()) {
+      found.add(all.next());
+    }
+    return found;
+  }
+
+  public Stream<Group> groups(DeadLetterFilter filter) {
+    return matching(filter).map(all -> new Group(all.size(), all.first(), all.last()));
+  }
+
+  public void count(SortedMap<String, InstanceCounts> counts) {
+    byCause.forEach(
+        (cause, all) ->
+            counts.merge(
+                cause.workflow(),
+                InstanceCounts.of(Status.FAILED, all.size()),
+                InstanceCounts::plus));
+  }
+
+  private Stream<SortedList<Entry>> matching(DeadLetterFilter filter) {
+    return byCause.entrySet().stream()
+        .filter(entry -> filter.matches(entry.getKey()))
+        .map(Map.Entry::getValue);
+  }
+}

@@ -1,0 +1,76 @@
+package io.distric.workflow.state.views;
+
+import io.distric.api.InstanceRecord;
+import io.distric.api.StandingEffects;
+import io.distric.workflow.state.effects.Effect;
+import io.distric.workflow.state.effects.EffectCounts;
+import io.distric.workflow.state.effects.EffectRecord;
+import io.distric.workflow.state.effects.EndedRun;
+import io.distric.workflow.state.effects.Undo;
+import io.distric.workflow.state.instance.InstanceState;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Lists the effects of an instance for users. Used once. */
+public final class EffectLists {
+
+  private final List<StandingEffects.Listed> listed = new ArrayList<>();
+
+  private EffectLists() {}
+
+  /** Adds the effects that stand to the record of an instance, if it has a record of effects. */
+  static InstanceRecord addTo(
+      InstanceRecord record, InstanceState instance, Function<UUID, @Nullable InstanceState> open) {
+    return instance.effects == null ? record : of(withOpen(instance, open)).addTo(record);
+  }
+
+  public static StandingEffects of(EffectRecord record) {
+    EffectLists list = new EffectLists();
+    if (record.hasFailedUndo()) {
+      var _ = list.add(record, "", true);
+    }
+    var _ = list.add(record, "", false);
+    EffectCounts counts = record.counts();
+    return new StandingEffects(
+        list.listed, counts.standing() - list.listed.size(), counts.hasUndos());
+  }
+
+  /** Returns the record of an instance as if its open nested instances ended now. */
+  private static EffectRecord withOpen(
+      InstanceState instance, Function<UUID, @Nullable InstanceState> open) {
+    EffectRecord record = Objects.requireNonNull(instance.effects);
+    for (InstanceState nested : instance.openNested(open)) {
+      record =
+          record.with(new EndedRun(withOpen(nested, open), record.position() + 1, 0, null, null));
+    }
+    return record;
+  }
+
+  /** Adds the effects with or without a failed undo. Returns whether there is room for more. */
+  private boolean add(EffectRecord record, String prefix, boolean failed) {
+    for (Effect effect : record.own()) {
+      if (effect.stands() && effect.hasFailedUndo() == failed && hasRoom()) {
+        Undo undo = effect.undo();
+        listed.add(
+            new StandingEffects.Listed(
+                prefix + effect.step(),
+                effect.request().key(),
+                effect.request().isCertain(),
+                undo == null ? "" : undo.step(),
+                undo == null ? "" : undo.failure()));
+      }
+    }
+    return hasRoom()
+        && record
+            .ended()
+            .allMatch(run -> add(run.record(), prefix + run.place().name() + ".", failed));
+  }
+
+  private boolean hasRoom() {
+    return listed.size() < StandingEffects.LISTED_MAX;
+  }
+}
