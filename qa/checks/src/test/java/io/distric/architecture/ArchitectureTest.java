@@ -126,6 +126,10 @@ final class ArchitectureTest {
             ClassCycles.atMost(STATE_CYCLE_MAX, ROOT + ".workflow.state"),
             ClassCycles.atMost(2, PLANTED + ".workflow.state"),
             List.of("3 classes", "CycleFirst", "CycleSecond", "CycleThird")),
+        dependency("layers of decisions", DependencyRules::decisionsAreInLayers, "DraftUsesLegacy"),
+        dependency("layers of the state", DependencyRules::stateIsInLayers, "StepUsesState"),
+        dependency(
+            "old rules are closed", DependencyRules::legacyRulesAreClosed, "DraftUsesLegacy"),
         dependency("layers of tasks", DependencyRules::tasksAreInLayers, "ClientUsesRunner"),
         dependency("layers of ingest", DependencyRules::ingestIsInLayers, "ProtocolUsesVerticle"));
   }

@@ -197,6 +197,26 @@ record DependencyRules(String root) {
     return Layers.ofEngine(root).containAllPackages();
   }
 
+  ArchRule decisionsAreInLayers() {
+    return Layers.ofDecisions(root).orderAllPackages();
+  }
+
+  ArchRule stateIsInLayers() {
+    return Layers.ofState(root).orderAllPackages();
+  }
+
+  ArchRule legacyRulesAreClosed() {
+    return noClasses()
+        .that()
+        .resideOutsideOfPackage(root + ".workflow.decide.legacy")
+        .and()
+        .doNotHaveFullyQualifiedName(root + ".workflow.decide.EntryProcessor")
+        .should()
+        .dependOnClassesThat()
+        .resideInAPackage(root + ".workflow.decide.legacy")
+        .because("the engine reaches the old rules only through EffectRules");
+  }
+
   ArchRule stateStaysInEngine() {
     return noClasses()
         .that()

@@ -65,7 +65,38 @@ record Layers(String parent, List<Set<String>> layers) {
   /** The empty name is the package {@code workflow} itself, with the facade and the queries. */
   static Layers ofEngine(String root) {
     return new Layers(
-        root + ".workflow", List.of(Set.of(""), Set.of("decide"), Set.of("state"), Set.of("plan")));
+        root + ".workflow",
+        List.of(Set.of(""), Set.of("decide"), Set.of("state"), Set.of("plan", "outcome")));
+  }
+
+  /** The empty name is the package {@code decide} itself, with the processors of commands. */
+  static Layers ofDecisions(String root) {
+    return new Layers(
+        root + ".workflow.decide",
+        List.of(
+            Set.of(""),
+            Set.of("repair", "starts"),
+            Set.of("legacy", "pauses", "signals"),
+            Set.of("flow"),
+            Set.of("effects", "guards"),
+            Set.of("values"),
+            Set.of("draft")));
+  }
+
+  /** The empty name is the package {@code state} itself, with the whole state of a partition. */
+  static Layers ofState(String root) {
+    return new Layers(
+        root + ".workflow.state",
+        List.of(
+            Set.of(""),
+            Set.of("messages", "queue"),
+            Set.of("snapshot"),
+            Set.of("tables"),
+            Set.of("codec", "views"),
+            Set.of("instance"),
+            Set.of("effects"),
+            Set.of("steps"),
+            Set.of("collections")));
   }
 
   /** The empty name is the package {@code catalog} itself, with the service and its queries. */
