@@ -24,7 +24,7 @@ final class Level8Test {
   })
   void shouldDecideAsTheReleaseOfLevel8(int firstLevel, long seed, long hash) {
     // given
-    ShopStory story = new ShopStory(seed);
+    ShopStory story = new ShopStory(seed, firstLevel);
 
     // when
     story.tell(firstLevel, 1000);
@@ -37,7 +37,7 @@ final class Level8Test {
   @Test
   void shouldUseEachCommandOfLevel8() {
     // given
-    ShopStory story = new ShopStory(1);
+    ShopStory story = new ShopStory(1, LEVEL);
     String commands =
         """
         AcceptMessage Advance AdvanceSource CancelInstance CompleteTask Configure

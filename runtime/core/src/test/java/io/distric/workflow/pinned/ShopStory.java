@@ -22,8 +22,6 @@ import java.util.TreeSet;
 
 /** Applies random commands of all kinds to an engine, and hashes everything that it returns. */
 final class ShopStory {
-
-  private static final ShopWorkflows WORKFLOWS = new ShopWorkflows();
   private static final List<String> ERRORS = List.of("timeout", "http_503", "declined");
   private static final int ENTRIES_PER_SNAPSHOT = 50;
 
@@ -32,7 +30,7 @@ final class ShopStory {
   /** The names of the commands that the engine has not rejected. */
   final Set<String> accepted = new TreeSet<>();
 
-  private final PartitionEngine engine = new PartitionEngine(0, WORKFLOWS);
+  private final PartitionEngine engine;
   private final Random random;
   private final ShopMessages messages;
   private final ShopOperator operator;
@@ -42,10 +40,12 @@ final class ShopStory {
   private long now = EngineRig.START;
   private long index;
 
-  ShopStory(long seed) {
+  ShopStory(long seed, int firstLevel) {
+    ShopWorkflows workflows = new ShopWorkflows(firstLevel);
+    this.engine = new PartitionEngine(0, workflows);
     this.random = new Random(seed);
     this.messages = new ShopMessages(random);
-    this.operator = new ShopOperator(random, messages, WORKFLOWS);
+    this.operator = new ShopOperator(random, messages, workflows);
   }
 
   /** Raises the engine level, and then applies some entries. */

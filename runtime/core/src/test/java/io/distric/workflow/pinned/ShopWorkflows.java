@@ -82,15 +82,26 @@ final class ShopWorkflows implements WorkflowLanguage {
       }
       """;
 
-  private final List<List<Workflow>> versions =
-      List.of(
-          version("1", "", "\"finance\"", ""),
-          version("1", "task check: risk.score {} after charge", "\"finance\"", UNDOES),
-          version("2", "wait pause: 2s after charge", "\"finance\", \"client\"", UNDOES));
+  /** The lines that need engine level 8. No other line depends on them. */
+  private static final String OF_LEVEL_8 =
+      "(?m)^.*(detached: |finish |state [{]).*$|at: clock[(][)]";
 
-  private static List<Workflow> version(String fee, String step, String roles, String compensate) {
+  private final List<List<Workflow>> versions;
+
+  /** Creates the workflows that a catalog accepts at an engine level. */
+  ShopWorkflows(int level) {
+    String text = level < 8 ? TEXT.replaceAll(OF_LEVEL_8, "") : TEXT;
+    this.versions =
+        List.of(
+            version(text, "1", "", "\"finance\"", ""),
+            version(text, "1", "task check: risk.score {} after charge", "\"finance\"", UNDOES),
+            version(text, "2", "wait pause: 2s after charge", "\"finance\", \"client\"", UNDOES));
+  }
+
+  private static List<Workflow> version(
+      String text, String fee, String step, String roles, String compensate) {
     return TestWorld.read(
-        TEXT.replace("$FEE", fee)
+        text.replace("$FEE", fee)
             .replace("$STEP", step)
             .replace("$ROLE", roles)
             .replace("$COMPENSATE", compensate));
