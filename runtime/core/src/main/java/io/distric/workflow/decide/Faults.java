@@ -13,7 +13,9 @@ import org.slf4j.LoggerFactory;
 /** Describes an exception that has prevented a decision: an exceeded limit, or a bug. */
 final class Faults {
 
-  private static final Logger LOG = LoggerFactory.getLogger(EntryProcessor.class);
+  /** Operators filter by this name. */
+  private static final Logger LOG =
+      LoggerFactory.getLogger("io.distric.workflow.decide.EntryProcessor");
 
   private Faults() {}
 
