@@ -1,7 +1,6 @@
 package io.distric.dsl.ast;
 
 import io.distric.dsl.source.Span;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -9,8 +8,8 @@ import java.util.Optional;
  * Declares the fields of a type of message.
  *
  * @param name unique in a catalog
- * @param fields the declared fields. The stored list also holds the {@link #subject}, under a name
- *     that no file can use
+ * @param fields the declared fields. A schema that is created from the components of another one
+ *     lacks its {@link #subject}; use {@link #withSubject} to add it
  * @param match condition that selects the schema for messages that declare no type
  * @param key path of the field with the partition key. It has no effect in this release: nodes use
  *     the key that the sender gives
@@ -27,8 +26,6 @@ public record Schema(
   /** The word that names the {@link #subject}, in all forms of the language. */
   public static final String SUBJECT = "subject";
 
-  private static final String SUBJECT_FIELD = "\0subject";
-
   public Schema {
     fields = List.copyOf(fields);
   }
@@ -41,23 +38,23 @@ public record Schema(
 
   @Override
   public List<Field> fields() {
-    return hasSubject() ? fields.subList(0, fields.size() - 1) : fields;
+    return LaterClauses.SCHEMA.withoutClauses(fields);
   }
 
   /** The path of the field that identifies the person whom a message is about. */
   public Optional<Expr.Path> subject() {
-    return hasSubject() ? fields.getLast().fallback().map(Expr.Path.class::cast) : Optional.empty();
-  }
-
-  private boolean hasSubject() {
-    return !fields.isEmpty() && fields.getLast().name().equals(SUBJECT_FIELD);
+    return LaterClauses.SCHEMA.find(fields, LaterClauses.SUBJECT);
   }
 
   /** Returns a copy with another {@link #subject}. */
   public Schema withSubject(Optional<Expr.Path> path) {
-    List<Field> all = new ArrayList<>(fields());
-    path.ifPresent(it -> all.add(new Field(SUBJECT_FIELD, Type.Scalar.ANY, true, Optional.of(it))));
+    List<Field> all = LaterClauses.SCHEMA.with(fields, LaterClauses.SUBJECT, path);
     return new Schema(name, all, match, key, comments, span);
+  }
+
+  /** Returns a copy with another {@link #match}. */
+  public Schema withMatch(Optional<Expr> condition) {
+    return new Schema(name, fields, condition, key, comments, span);
   }
 
   @Override

@@ -326,8 +326,8 @@ public record Test(
      *
      * @param ending expected status
      * @param error expected error code; empty: any
-     * @param output the {@link #expectedOutput}. It also holds the {@link #expectedState}, under a
-     *     name that no file can use
+     * @param output the {@link #expectedOutput}, with a hidden entry for {@link #expectedState}.
+     *     Pass it on unchanged to copy an expectation, and read {@link #expectedOutput} instead
      * @param ran steps that must have run
      * @param notRun steps that must not have run
      * @param times the exact number of such instances; empty: at least one
@@ -345,8 +345,12 @@ public record Test(
         Span span)
         implements Expectation {
 
-      /** The key of the entry of {@code output} that holds the expected state. */
-      public static final String STATE = "\0state";
+      /**
+       * The key of the entry of {@code output} that holds the expected state.
+       *
+       * @deprecated use {@link #expectedState} and {@link #withExpectedState}
+       */
+      @Deprecated public static final String STATE = LaterClauses.STATE_KEY;
 
       public Ended {
         output = List.copyOf(output);
@@ -369,15 +373,27 @@ public record Test(
 
       /** Returns the expected fields of the output; the instance may have others too. */
       public List<Expr.Entry> expectedOutput() {
-        return output.stream().filter(it -> !it.key().equals(STATE)).toList();
+        return LaterClauses.ENDED.withoutClauses(output);
       }
 
       /** Returns the expected fields of the state, at the end or at the time {@code at}. */
       public List<Expr.Entry> expectedState() {
-        return output.stream()
-            .filter(it -> it.key().equals(STATE) && it.value() instanceof Expr.MapOf)
-            .flatMap(it -> ((Expr.MapOf) it.value()).entries().stream())
-            .toList();
+        return LaterClauses.ENDED
+            .find(output, LaterClauses.STATE)
+            .map(Expr.MapOf::entries)
+            .orElse(List.of());
+      }
+
+      /**
+       * Returns a copy with another {@link #expectedState}.
+       *
+       * @param position position of the state in the source
+       */
+      public Ended withExpectedState(List<Expr.Entry> state, Span position) {
+        Optional<Expr.MapOf> map =
+            state.isEmpty() ? Optional.empty() : Optional.of(new Expr.MapOf(state, position));
+        List<Expr.Entry> all = LaterClauses.ENDED.with(output, LaterClauses.STATE, map);
+        return new Ended(workflow, ending, error, all, ran, notRun, times, at, span);
       }
     }
 

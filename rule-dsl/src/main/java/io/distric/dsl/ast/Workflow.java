@@ -1,7 +1,6 @@
 package io.distric.dsl.ast;
 
 import io.distric.dsl.source.Span;
-import io.distric.dsl.value.Value;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -13,8 +12,8 @@ import java.util.Optional;
  * @param title for people, may be empty
  * @param inputs declared parameters; empty: any
  * @param configuration constant values, which expressions read as {@code configuration.KEY}
- * @param defaults the {@link #taskDefaults}. Its other options also hold {@link #state} and {@link
- *     #readers}, under names that no file can use
+ * @param defaults the {@link #taskDefaults}, with hidden options for {@link #state} and {@link
+ *     #readers}. Pass it on unchanged to copy a workflow, and read {@link #taskDefaults} instead
  * @param steps the steps in the order of the source; {@link Step#after} contains the edges
  * @param onFailure what happens when a task has failed for good
  * @param output output of the workflow; it can use the input, the message and the results of steps
@@ -40,9 +39,6 @@ public record Workflow(
     Comments comments,
     Span span)
     implements Commented<Workflow> {
-
-  private static final String STATE = "\0state";
-  private static final String READERS = "\0readers";
 
   public Workflow {
     inputs = List.copyOf(inputs);
@@ -171,39 +167,36 @@ public record Workflow(
 
   /** Returns the defaults for tasks without their own options. */
   public Options taskDefaults() {
-    return defaults.withMore(
-        defaults.more().stream()
-            .filter(it -> !it.key().equals(STATE) && !it.key().equals(READERS))
-            .toList());
+    return defaults.withMore(LaterClauses.WORKFLOW.withoutClauses(defaults.more()));
   }
 
   /** Returns the values that an instance shows of itself; empty without a clause {@code state}. */
   public List<Expr.Entry> state() {
-    return defaults.find(STATE).orElse(null) instanceof Expr.MapOf map ? map.entries() : List.of();
+    return LaterClauses.WORKFLOW
+        .find(defaults.more(), LaterClauses.STATE)
+        .map(Expr.MapOf::entries)
+        .orElse(List.of());
   }
 
   /** Returns the roles of {@code allow.read}, which may read the state of each instance. */
   public Optional<List<String>> readers() {
-    return defaults.find(READERS).orElse(null) instanceof Expr.Literal(Value.Items(var roles), _)
-        ? Optional.of(roles.stream().map(role -> ((Value.Text) role).value()).toList())
-        : Optional.empty();
+    return LaterClauses.WORKFLOW.find(defaults.more(), LaterClauses.READERS);
   }
 
   /** Returns the workflow with another {@link #state} and other {@link #readers}. */
   public Workflow withState(List<Expr.Entry> state, Optional<List<String>> readers) {
-    List<Expr.Entry> more = new ArrayList<>(taskDefaults().more());
-    if (!state.isEmpty()) {
-      more.add(new Expr.Entry(STATE, new Expr.MapOf(state, Span.NONE)));
-    }
-    readers
-        .map(roles -> new Value.Items(roles.stream().<Value>map(Value.Text::new).toList()))
-        .ifPresent(roles -> more.add(new Expr.Entry(READERS, new Expr.Literal(roles, Span.NONE))));
+    Optional<Expr.MapOf> map =
+        state.isEmpty() ? Optional.empty() : Optional.of(new Expr.MapOf(state, Span.NONE));
+    return with(LaterClauses.STATE, map).with(LaterClauses.READERS, readers);
+  }
+
+  private <T> Workflow with(LaterClauses.Slot<T> slot, Optional<T> clause) {
     return new Workflow(
         id,
         title,
         inputs,
         configuration,
-        defaults.withMore(more),
+        defaults.withMore(LaterClauses.WORKFLOW.with(defaults.more(), slot, clause)),
         steps,
         onFailure,
         output,

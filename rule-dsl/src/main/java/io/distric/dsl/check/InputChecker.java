@@ -163,10 +163,10 @@ record InputChecker(
 
   /** Warns of the option {@code strict_input} in a workflow that accepts each input. */
   static void checkStrict(Workflow workflow, ItemDiagnostics diagnostics) {
-    if (workflow.inputs().isEmpty() && workflow.defaults().isSet(Options.STRICT_INPUT)) {
+    if (workflow.inputs().isEmpty() && workflow.taskDefaults().isSet(Options.STRICT_INPUT)) {
       diagnostics.warning(
           DiagnosticCode.WITHOUT_EFFECT,
-          workflow.defaults().find(Options.STRICT_INPUT).orElseThrow().span(),
+          workflow.taskDefaults().find(Options.STRICT_INPUT).orElseThrow().span(),
           "the option 'strict_input' has no effect, because the workflow declares no inputs",
           "declare them, as in input { amount: decimal }");
     }

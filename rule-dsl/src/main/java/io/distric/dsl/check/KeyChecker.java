@@ -41,7 +41,7 @@ record KeyChecker(Model model, DeclaredNames declared, Rule rule, ItemDiagnostic
       ConstantKeys keys = new ConstantKeys(own);
       workflow.key().ifPresent(keys::key);
       workflow.labels().forEach(label -> keys.label(label, inputs(workflow)));
-      workflow.defaults().idempotencyKey().ifPresent(key -> warnOfDefault(key, own));
+      workflow.taskDefaults().idempotencyKey().ifPresent(key -> warnOfDefault(key, own));
       new SharedKeys(own).check(workflow);
     }
     for (Schedule schedule : model.schedules()) {

@@ -101,7 +101,8 @@ record TestChecker(
         }
         case Test.Expectation.Ended ended -> {
           stories(expressions).check(ended);
-          expressions.entries(ended.output());
+          expressions.entries(ended.expectedOutput());
+          expressions.entries(ended.expectedState());
           checkSteps(ended);
         }
         case Test.Expectation.Task task -> stories(expressions).check(task);

@@ -50,7 +50,7 @@ final class WorkflowChecker {
     new LabelChecker(expressions, diagnostics).checkDeclared(workflow, scope);
     new AllowChecker(diagnostics).check(workflow);
     options.check(workflow.taskDefaults(), "", workflow.span());
-    ComputedTimes.of(workflow.defaults()).forEach(this::defaultTime);
+    ComputedTimes.of(workflow.taskDefaults()).forEach(this::defaultTime);
     InputChecker.checkStrict(workflow, diagnostics);
     scope.withClock(true);
     workflow.steps().forEach(this::step);

@@ -51,7 +51,7 @@ final class WorkflowShapes implements ShapeNames {
       results.put(step.id(), declaredResult(step));
     }
     workflow.key().ifPresent(shapes::of);
-    shapes.entries(ComputedTimes.of(workflow.defaults()));
+    shapes.entries(ComputedTimes.of(workflow.taskDefaults()));
     shapes.entries(workflow.labels());
     workflow.steps().forEach(this::step);
     workflow.onFailure().ifPresent(failure -> failure.steps().forEach(this::step));

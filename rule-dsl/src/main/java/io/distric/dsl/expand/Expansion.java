@@ -90,14 +90,7 @@ public final class Expansion {
   }
 
   private Schema schema(Schema schema) {
-    return new Schema(
-            schema.name(),
-            schema.fields(),
-            schema.match().map(match -> expand(match, Set.of())),
-            schema.key(),
-            schema.comments(),
-            schema.span())
-        .withSubject(schema.subject());
+    return schema.withMatch(schema.match().map(match -> expand(match, Set.of())));
   }
 
   private Rule rule(Rule rule) {

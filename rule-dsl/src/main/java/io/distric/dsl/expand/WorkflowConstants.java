@@ -127,7 +127,7 @@ public final class WorkflowConstants {
     Stream<Expr> atStart =
         Stream.concat(workflow.key().stream(), workflow.labels().stream().map(Expr.Entry::value));
     return Stream.of(
-            values(workflow.output(), workflow.defaults()), atStart, values(workflow.state()))
+            values(workflow.output(), workflow.taskDefaults()), atStart, values(workflow.state()))
         .flatMap(values -> values);
   }
 

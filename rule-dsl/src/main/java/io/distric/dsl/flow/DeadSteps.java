@@ -120,7 +120,7 @@ final class DeadSteps {
       }
       end = end.plus(starts[owner.index]);
     }
-    if (exceeds(end, flow.workflow.defaults().deadline().orElse(null))) {
+    if (exceeds(end, flow.workflow.taskDefaults().deadline().orElse(null))) {
       tooLate(pause, "the deadline of the workflow passes", "give the workflow a later deadline");
     }
   }

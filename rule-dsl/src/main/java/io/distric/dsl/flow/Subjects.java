@@ -45,7 +45,7 @@ final class Subjects {
 
   Subjects(Workflow workflow, FlowOrder order) {
     this.order = order;
-    this.strict = workflow.defaults().isSet(Options.STRICT_VALUES);
+    this.strict = workflow.taskDefaults().isSet(Options.STRICT_VALUES);
     for (Expr.Entry entry : workflow.constants()) {
       Value value =
           Constants.of(

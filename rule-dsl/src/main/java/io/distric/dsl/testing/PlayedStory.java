@@ -45,6 +45,10 @@ record PlayedStory(TestScript script, TestExpressions expressions, WorkflowTrial
     return expressions.expected(expectation, script.seen().get(run.message()));
   }
 
+  Value expectedState(Test.Expectation.Ended ended, Run run) throws MalformedMessage {
+    return expressions.expectedState(ended, script.seen().get(run.message()));
+  }
+
   /** Returns a failure for each request that was refused but should not be, and the reverse. */
   List<Failure> refusals() {
     Map<Integer, Refusal> byMessage = new LinkedHashMap<>();

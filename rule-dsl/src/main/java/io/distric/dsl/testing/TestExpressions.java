@@ -35,6 +35,7 @@ final class TestExpressions {
 
   private final List<Rule> rules = new ArrayList<>();
   private final IdentityHashMap<Object, String> ids = new IdentityHashMap<>();
+  private final IdentityHashMap<Test.Expectation.Ended, Expr> states = new IdentityHashMap<>();
   private final Map<Map<String, Value>, Matcher> matchersByScores = new HashMap<>();
   private final Map<List<Rule>, Matcher> matchersByRules = new HashMap<>();
   private final MatcherCompiler compiler;
@@ -128,6 +129,14 @@ final class TestExpressions {
     return data(expectation, result(one));
   }
 
+  /** Evaluates the expected state of an instance; missing if the test expects none. */
+  Value expectedState(Test.Expectation.Ended ended, Observation one) throws MalformedMessage {
+    Expr state = states.get(ended);
+    return state == null
+        ? Value.Missing.MISSING
+        : data(state, result(one)).fields().getOrDefault(ANSWER, Value.Missing.MISSING);
+  }
+
   /** Evaluates the result of a mocked task. It can use the message that started the workflow. */
   Value answer(Test.Mock mock, Observation one) throws MalformedMessage {
     return data(mock, result(one)).fields().getOrDefault(ANSWER, Value.Missing.MISSING);
@@ -187,7 +196,8 @@ final class TestExpressions {
       case Test.Expectation.Cancel cancel -> addSelection(cancel.key(), cancel.labels());
       case Test.Expectation.Request request -> add(request, request.values());
       case Test.Expectation.Ended ended -> {
-        add(ended, ended.output());
+        add(ended, ended.expectedOutput());
+        addState(ended);
         ended.at().ifPresent(this::addValue);
       }
       case Test.Expectation.Task task -> {
@@ -197,6 +207,14 @@ final class TestExpressions {
       case Test.Expectation.Never never -> add(never.action(), type);
       case Test.Expectation.Holds holds ->
           add(holds, type, Optional.of(holds.condition()), List.of());
+    }
+  }
+
+  private void addState(Test.Expectation.Ended ended) {
+    if (!ended.expectedState().isEmpty()) {
+      Expr state = new Expr.MapOf(ended.expectedState(), ended.span());
+      states.put(ended, state);
+      addValue(state);
     }
   }
 

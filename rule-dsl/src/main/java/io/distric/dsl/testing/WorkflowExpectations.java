@@ -133,9 +133,7 @@ record WorkflowExpectations(PlayedStory story) {
   }
 
   private List<String> state(Expectation.Ended expected, Run run, long at) throws MalformedMessage {
-    if (expected.expectedState().isEmpty()
-        || !(story.expected(expected, run).fields().get(Expectation.Ended.STATE)
-            instanceof Value.Fields wanted)) {
+    if (!(story.expectedState(expected, run) instanceof Value.Fields wanted)) {
       return List.of();
     }
     Map.Entry<Long, Value> last = run.states().floorEntry(at);

@@ -80,6 +80,7 @@ final class StateClauseTest {
           workflow w { allow { read: ["support"] }  task t: core.noop }                    | has no state
           workflow w { allow { read: ["a b"] }  task t: core.noop  state { a: 1 } }        | allow.read
           workflow w { task t: core.noop  state { a: 1 } } test "t" { given {} expect workflow w open with { state: { b: 1 } } } | has no state 'b'
+          workflow w { task t: core.noop  state { a: 1 } } test "t" { given {} expect workflow w open with { state: { a: nope(1) } } } | 'nope'
           """)
   void shouldReportMistakes(String source, String expected) {
     // when

@@ -5,7 +5,6 @@ import io.distric.dsl.ast.Test;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.Span;
 import io.distric.dsl.source.Suggestion;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -31,16 +30,23 @@ public record EndingReader(ReadContext context, ParameterReader parameters) {
    */
   public Test.Expectation ended(
       String workflow, Test.Ending ending, boolean none, CheckedMap keys, Span span) {
-    return new Test.Expectation.Ended(
-        workflow,
-        ending,
-        keys.get("error").map(n -> context.name(n, "error")),
-        values(keys),
-        keys.names("ran"),
-        keys.names("not_run"),
-        times(keys, none),
-        parameters.find(keys, "at"),
-        span);
+    Optional<String> error = keys.get("error").map(n -> context.name(n, "error"));
+    List<Expr.Entry> output = entries(keys, "output");
+    List<Expr.Entry> state = entries(keys, "state");
+    Test.Expectation.Ended ended =
+        new Test.Expectation.Ended(
+            workflow,
+            ending,
+            error,
+            output,
+            keys.names("ran"),
+            keys.names("not_run"),
+            times(keys, none),
+            parameters.find(keys, "at"),
+            span);
+    return state.isEmpty()
+        ? ended
+        : ended.withExpectedState(state, keys.get("state").orElseThrow().span());
   }
 
   /** Reads the options {@code at}, {@code after} and {@code before}. */
@@ -64,16 +70,6 @@ public record EndingReader(ReadContext context, ParameterReader parameters) {
                 "'expect no' cannot have 'times'",
                 "remove 'no', or 'times'"));
     return Optional.of(0);
-  }
-
-  private List<Expr.Entry> values(CheckedMap keys) {
-    List<Expr.Entry> values = new ArrayList<>(entries(keys, "output"));
-    List<Expr.Entry> state = entries(keys, "state");
-    if (!state.isEmpty()) {
-      Expr map = new Expr.MapOf(state, keys.get("state").orElseThrow().span());
-      values.add(new Expr.Entry(Test.Expectation.Ended.STATE, map));
-    }
-    return values;
   }
 
   private List<Expr.Entry> entries(CheckedMap keys, String key) {

@@ -30,7 +30,7 @@ public record IsolationSupport(TaskTypes types, String file) {
       eachTask(
           step,
           (type, own) -> {
-            if (isMissing(type, List.of(own, workflow.defaults()))) {
+            if (isMissing(type, List.of(own, workflow.taskDefaults()))) {
               warnings.add(warning(type, step.span()));
             }
           });

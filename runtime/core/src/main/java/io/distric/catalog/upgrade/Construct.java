@@ -189,17 +189,17 @@ public record Construct(
               EngineFeature.STRICT_INPUT,
               "the option 'strict_input'",
               Workflow.class,
-              workflow -> workflow.defaults().find(Options.STRICT_INPUT).isPresent()),
+              workflow -> workflow.taskDefaults().find(Options.STRICT_INPUT).isPresent()),
           item(
               EngineFeature.CONDITION_FAULTS,
               "the option 'strict_values'",
               Workflow.class,
-              workflow -> workflow.defaults().find(Options.STRICT_VALUES).isPresent()),
+              workflow -> workflow.taskDefaults().find(Options.STRICT_VALUES).isPresent()),
           item(
               EngineFeature.WORKFLOW_RETENTION,
               "the option 'retention'",
               Workflow.class,
-              workflow -> workflow.defaults().retention().isPresent()),
+              workflow -> workflow.taskDefaults().retention().isPresent()),
           item(EngineFeature.LABELS, "labels", Workflow.class, it -> !it.labels().isEmpty()),
           item(EngineFeature.SHOWN_STATE, "state", Workflow.class, it -> !it.state().isEmpty()),
           item(
@@ -276,7 +276,7 @@ public record Construct(
   }
 
   private static boolean computesTime(Workflow workflow) {
-    return computesTime(workflow.defaults())
+    return computesTime(workflow.taskDefaults())
         || workflow.allSteps().stream().anyMatch(Construct::computesTime);
   }
 

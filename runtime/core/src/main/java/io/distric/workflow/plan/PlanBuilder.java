@@ -119,7 +119,7 @@ public final class PlanBuilder {
     Supplier<Binding> state = expressions.addParams(workflow.state());
     Supplier<InputDefaults> inputDefaults = InputDefaults.add(workflow.inputs(), expressions);
     Optional<Supplier<CompiledExpression>> key = expressions.add(workflow.key());
-    Optional<Expr> limit = workflow.defaults().find(ComputedTimes.DEADLINE);
+    Optional<Expr> limit = workflow.taskDefaults().find(ComputedTimes.DEADLINE);
     limit.ifPresent(ownNames::add);
     Optional<Supplier<CompiledExpression>> deadline = expressions.add(limit);
     // A move or a retry computes the labels again, and may need the message for it.
@@ -357,7 +357,7 @@ public final class PlanBuilder {
     List<Supplier<PlanNode.Time>> times = new ArrayList<>(0);
     for (String name : ComputedTimes.NAMES) {
       boolean isDefault = !ComputedTimes.isSet(options, name);
-      Optional<Expr> source = (isDefault ? workflow.defaults() : options).find(name);
+      Optional<Expr> source = (isDefault ? workflow.taskDefaults() : options).find(name);
       if (source.isPresent() && !name.equals(ComputedTimes.DEADLINE)) {
         Supplier<CompiledExpression> value = compile(draft, source.get());
         times.add(() -> new PlanNode.Time(name, value.get(), isDefault));
@@ -375,7 +375,7 @@ public final class PlanBuilder {
     if (!EngineFeature.TASK_AFFINITY.isIn(level)) {
       return null;
     }
-    Optional<Expr> affinity = options.affinity().or(() -> workflow.defaults().affinity());
+    Optional<Expr> affinity = options.affinity().or(() -> workflow.taskDefaults().affinity());
     affinity.ifPresent(ownNames::add);
     return expressions.add(affinity).orElse(null);
   }
@@ -427,7 +427,7 @@ public final class PlanBuilder {
   }
 
   private Probe probe(Step step, Expr source, boolean isCondition) {
-    boolean isStrict = workflow.defaults().isSet(Options.STRICT_VALUES);
+    boolean isStrict = workflow.taskDefaults().isSet(Options.STRICT_VALUES);
     return new Probe(
         step.id(), isStrict, expressions.withClock(source), isCondition, types, around);
   }

@@ -105,7 +105,7 @@ public final class StepTerms {
   /** Returns a hash of the expressions that decide whether a step runs. */
   public long condition(String id) {
     List<Expr> own = conditions(id);
-    boolean isStrict = !own.isEmpty() && workflow.defaults().isSet(Options.STRICT_VALUES);
+    boolean isStrict = !own.isEmpty() && workflow.taskDefaults().isSet(Options.STRICT_VALUES);
     return hash(isStrict ? Options.STRICT_VALUES : "", own);
   }
 
@@ -223,13 +223,13 @@ public final class StepTerms {
             .toList();
     String text = task.type() + entries.stream().map(Expr.Entry::key).toList();
     return hash(
-        task.optional() ? text + limits(options) + limits(workflow.defaults()) : text,
+        task.optional() ? text + limits(options) + limits(workflow.taskDefaults()) : text,
         Stream.concat(entries.stream().map(Expr.Entry::value), options.idempotencyKey().stream())
             .toList());
   }
 
   private List<Expr.Entry> times(Options options) {
-    return Stream.of(options, workflow.defaults())
+    return Stream.of(options, workflow.taskDefaults())
         .flatMap(it -> ComputedTimes.of(it).stream())
         .toList();
   }

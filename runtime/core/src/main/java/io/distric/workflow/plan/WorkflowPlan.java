@@ -124,7 +124,7 @@ public final class WorkflowPlan {
     this.labels = labels;
     this.deadline = deadline;
     this.retention =
-        source.defaults().retention().map(TaskPolicy::millis).orElse(WorkflowRetention.NONE);
+        source.taskDefaults().retention().map(TaskPolicy::millis).orElse(WorkflowRetention.NONE);
     this.fixed = fixed;
     this.types = types;
     this.body = body;

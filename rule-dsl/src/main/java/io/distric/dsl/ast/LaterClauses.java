@@ -1,0 +1,134 @@
+package io.distric.dsl.ast;
+
+import io.distric.dsl.source.Span;
+import io.distric.dsl.value.Value;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+
+/**
+ * Stores the clauses for which a record has no component. Programs use the records of this package
+ * in record patterns, so the records cannot get further components.
+ *
+ * <p>Such a clause is a hidden element of a list that the record already has. A {@link Slot} gives
+ * the key and the type of the clause, and a {@link Carrier} describes the list. Only the records
+ * use this class. All other code calls their typed methods, such as {@link Workflow#state}.
+ */
+final class LaterClauses {
+
+  /** The value of the public constant in {@link Test.Expectation.Ended}. */
+  static final String STATE_KEY = "\0state";
+
+  /** The state of a workflow, or the state that a test expects. */
+  static final Slot<Expr.MapOf> STATE = Slot.of(STATE_KEY, Expr.MapOf.class);
+
+  /** The roles of {@code allow.read}. */
+  static final Slot<List<String>> READERS =
+      new Slot<>("\0readers", LaterClauses::literal, LaterClauses::texts);
+
+  /** The subject of a schema. */
+  static final Slot<Expr.Path> SUBJECT = Slot.of("\0subject", Expr.Path.class);
+
+  /** The other options in the defaults of a {@link Workflow}. */
+  static final Carrier<Expr.Entry> WORKFLOW = entries(List.of(STATE, READERS));
+
+  /** The output of a {@link Test.Expectation.Ended}. */
+  static final Carrier<Expr.Entry> ENDED = entries(List.of(STATE));
+
+  /** The fields of a {@link Schema}. */
+  static final Carrier<Schema.Field> SCHEMA =
+      new Carrier<>(
+          List.of(SUBJECT),
+          Schema.Field::name,
+          Schema.Field::fallback,
+          (key, value) -> new Schema.Field(key, Schema.Type.Scalar.ANY, true, Optional.of(value)));
+
+  private LaterClauses() {}
+
+  private static Carrier<Expr.Entry> entries(List<Slot<?>> slots) {
+    return new Carrier<>(slots, Expr.Entry::key, it -> Optional.of(it.value()), Expr.Entry::new);
+  }
+
+  private static Expr literal(List<String> texts) {
+    return new Expr.Literal(
+        new Value.Items(texts.stream().<Value>map(Value.Text::new).toList()), Span.NONE);
+  }
+
+  private static Optional<List<String>> texts(Expr stored) {
+    return stored instanceof Expr.Literal(Value.Items(var items), _)
+        ? Optional.of(items.stream().map(item -> ((Value.Text) item).value()).toList())
+        : Optional.empty();
+  }
+
+  /**
+   * A clause with a value of the type {@code T}. Several carriers can have the same slot.
+   *
+   * @param key begins with the character NUL, so that it differs from the names of authors
+   */
+  record Slot<T>(String key, Function<T, Expr> write, Function<Expr, Optional<T>> read) {
+
+    /** Creates the slot of a clause whose value is an expression. */
+    static <T extends Expr> Slot<T> of(String key, Class<T> type) {
+      return new Slot<>(
+          key,
+          value -> value,
+          stored -> Optional.of(stored).filter(type::isInstance).map(type::cast));
+    }
+  }
+
+  /**
+   * A list with elements of the type {@code E}, whose last elements are the clauses of a record.
+   *
+   * @param slots the clauses. They are always stored in this order, so that two records with the
+   *     same clauses are equal
+   * @param key returns the key of an element
+   * @param value returns the value of an element
+   * @param element creates an element from a key and a value
+   */
+  record Carrier<E>(
+      List<Slot<?>> slots,
+      Function<E, String> key,
+      Function<E, Optional<Expr>> value,
+      BiFunction<String, Expr, E> element) {
+
+    /** Returns the value of a clause. */
+    <T> Optional<T> find(List<E> stored, Slot<T> slot) {
+      return elementOf(stored, slot).flatMap(value).flatMap(slot.read());
+    }
+
+    /** Returns the list with another value of one clause. An empty value removes the clause. */
+    <T> List<E> with(List<E> stored, Slot<T> slot, Optional<T> clause) {
+      if (!slots.contains(slot)) {
+        throw new IllegalArgumentException(
+            "the carrier has no slot '" + slot.key().substring(1) + "'; add it to its slots");
+      }
+      Optional<E> changed = clause.map(slot.write()).map(it -> element.apply(slot.key(), it));
+      List<E> all = new ArrayList<>(withoutClauses(stored));
+      for (Slot<?> each : slots) {
+        (each.equals(slot) ? changed : elementOf(stored, each)).ifPresent(all::add);
+      }
+      return all;
+    }
+
+    /** Returns the ordinary elements. A list without clauses is not copied. */
+    List<E> withoutClauses(List<E> stored) {
+      for (E each : stored) {
+        if (isClause(each)) {
+          return stored.stream().filter(it -> !isClause(it)).toList();
+        }
+      }
+      return stored;
+    }
+
+    private Optional<E> elementOf(List<E> stored, Slot<?> slot) {
+      return stored.stream().filter(it -> key.apply(it).equals(slot.key())).findFirst();
+    }
+
+    private boolean isClause(E candidate) {
+      String name = key.apply(candidate);
+      return name.startsWith("\0") && slots.stream().anyMatch(slot -> slot.key().equals(name));
+    }
+  }
+}
