@@ -1,6 +1,7 @@
 package io.distric.verticle.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -86,6 +87,22 @@ final class LoansExampleTest {
 
     // then
     assertTrue(printed.contains("2 tests, 0 failed"), printed);
+  }
+
+  @Test
+  void shouldFailATestThatExpectsAnotherState() throws IOException {
+    // given
+    String wrong = SHORT_LOAN.replace("state: { balance: 40,", "state: { balance: 40 + 1,");
+    Path source = Files.writeString(folder.resolve("wrong.distric"), wrong);
+    Console console = new Console();
+
+    // when
+    int exit = console.run("test -f " + source);
+
+    // then
+    String printed = console.out() + console.err();
+    assertNotEquals(0, exit, printed);
+    assertTrue(printed.contains("state.balance: expected 41"), printed);
   }
 
   /** Returns the output of a command that succeeds. */
