@@ -25,7 +25,8 @@ final class PublicSignaturesTest {
         "signatures.txt",
         "f94d094a/signatures.txt",
         "d3f4183e/signatures.txt",
-        "a4f23fec/signatures.txt"
+        "a4f23fec/signatures.txt",
+        "c7aca5c92/signatures.txt"
       })
   void shouldKeepTheSignaturesOfARelease(String file) throws Exception {
     // given

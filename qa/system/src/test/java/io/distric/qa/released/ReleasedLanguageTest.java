@@ -53,7 +53,14 @@ final class ReleasedLanguageTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"d3f4183e/rules", "a4f23fec/rules", "a4f23fec/rules-of-namespaces"})
+  @ValueSource(
+      strings = {
+        "d3f4183e/rules",
+        "a4f23fec/rules",
+        "a4f23fec/rules-of-namespaces",
+        "c7aca5c92/rules",
+        "c7aca5c92/rules-of-namespaces"
+      })
   void shouldAcceptTheCatalogOfARelease(String folder) {
     // when
     int exit = Main.run(new String[] {"check", "-f", RELEASED.resolve(folder).toString()});

@@ -38,6 +38,14 @@ record ReleasedSample(Path folder, JsonObject expected) {
     assertEquals(0, Main.run(restore));
   }
 
+  /** Restores the newest backup of an encrypted target as the data folder of a node. */
+  void restoreTarget(Path target, Path node) {
+    String key = folder.resolve("backup.key").toString();
+    String data = node.resolve("data").toString();
+    String[] restore = {"backup", "restore", target.toString(), "--key-file", key, "--data", data};
+    assertEquals(0, Main.run(restore));
+  }
+
   /** Copies files to the watched folder of a node. */
   void copyRules(Path node, String... files) throws IOException {
     Path catalog = Files.createDirectories(node.resolve("catalog"));

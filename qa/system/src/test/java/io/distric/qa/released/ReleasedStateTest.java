@@ -1,96 +1,101 @@
 package io.distric.qa.released;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
 import io.distric.qa.fixtures.LocalNode;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.Parameter;
-import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Continues with the windows, tables, keys, signals, workflows and namespaces of a release. */
-@ParameterizedClass
-@ValueSource(strings = {"d3f4183e", "a4f23fec"})
 final class ReleasedStateTest {
 
-  private final Set<String> requests = ConcurrentHashMap.newKeySet();
-
-  @Parameter private String release;
   @TempDir private Path dir;
-  private ReleasedSample sample;
-
-  /** The server behind the connection of the sample. */
-  private HttpServer bank;
+  private SampleServer server;
 
   @BeforeEach
-  void prepare() throws IOException {
-    sample = ReleasedSample.read(release, "expected.json");
-    bank = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    bank.createContext("/", this::answer);
-    bank.start();
+  void startServer() throws IOException {
+    server = new SampleServer();
   }
 
   @AfterEach
-  void stopBank() {
-    bank.stop(0);
+  void stopServer() {
+    server.close();
   }
 
-  @Test
-  void shouldContinueWithTheDataFolder() throws Exception {
+  @ParameterizedTest
+  @MethodSource("releases")
+  void shouldContinueWithTheDataFolder(String release) throws Exception {
     // given
+    ReleasedSample sample = ReleasedSample.read(release, "expected.json");
     ReleasedDataIT.unpack(release + "/data.zip", dir);
 
     // when
-    try (LocalNode node = start()) {
+    try (LocalNode node = start(sample)) {
 
       // then
-      assertContinues(node, "data.tgz");
+      assertContinues(sample, node, "data.tgz");
     }
   }
 
-  @Test
+  @ParameterizedTest
+  @MethodSource("releases")
   @Tag("all")
-  void shouldContinueWithTheBackup() throws Exception {
+  void shouldContinueWithTheBackup(String release) throws Exception {
     // given
+    ReleasedSample sample = ReleasedSample.read(release, "expected.json");
     sample.restore(dir);
 
     // when
-    try (LocalNode node = start()) {
+    try (LocalNode node = start(sample)) {
 
       // then
-      assertContinues(node, "backup.bin");
+      assertContinues(sample, node, "backup.bin");
     }
   }
 
-  private LocalNode start() throws Exception {
+  @ParameterizedTest
+  @ValueSource(strings = "c7aca5c92")
+  @Tag("all")
+  void shouldContinueWithTheBackupTargetAndApplyItsLaterErasure(String release) throws Exception {
+    // given
+    ReleasedSample sample = ReleasedSample.read(release, "expected.json");
+    ReleasedDataIT.unpack(release + "/target.zip", dir);
+    sample.restoreTarget(dir.resolve("target"), dir);
+
+    // when
+    try (LocalNode node = start(sample)) {
+
+      // then
+      assertContinues(sample, node, "target.tgz");
+    }
+  }
+
+  static List<String> releases() {
+    return List.of("d3f4183e", "a4f23fec", "c7aca5c92");
+  }
+
+  private LocalNode start(ReleasedSample sample) throws Exception {
     JsonObject settings = sample.expected().getJsonObject("settings");
     Path secrets = Files.createDirectories(dir.resolve("secrets"));
     Files.writeString(
         secrets.resolve("sample_hook"), settings.getString("DISTRIC_SECRET_SAMPLE_HOOK"));
     Files.writeString(
         secrets.resolve("sample_token"), settings.getString("DISTRIC_SECRET_SAMPLE_TOKEN"));
-    Files.writeString(
-        secrets.resolve("sample_url"), "http://127.0.0.1:" + bank.getAddress().getPort());
+    Files.writeString(secrets.resolve("sample_url"), server.url());
     sample.copyRuleFolder(dir);
     String[] keys = {
       "http.insecure", "false",
@@ -104,7 +109,8 @@ final class ReleasedStateTest {
     return LocalNode.start(dir, "rules: []", keys);
   }
 
-  private void assertContinues(LocalNode node, String file) throws Exception {
+  private void assertContinues(ReleasedSample sample, LocalNode node, String file)
+      throws Exception {
     sample.assertStored(node);
     int checked = 0;
     for (Object listed : sample.expected().getJsonArray("checks")) {
@@ -121,21 +127,7 @@ final class ReleasedStateTest {
         sample.expected().getJsonArray("requests").stream()
             .map(Object::toString)
             .collect(Collectors.toSet()),
-        requests);
-  }
-
-  private void answer(HttpExchange exchange) throws IOException {
-    try (exchange) {
-      JsonObject headers = new JsonObject();
-      for (String name : List.of("Authorization", "X-Version")) {
-        if (exchange.getRequestHeaders().containsKey(name)) {
-          headers.put(name, exchange.getRequestHeaders().getFirst(name));
-        }
-      }
-      JsonObject body = new JsonObject(new String(exchange.getRequestBody().readAllBytes(), UTF_8));
-      String path = exchange.getRequestURI().getPath();
-      requests.add(JsonObject.of("path", path, "body", body, "headers", headers).encode());
-      exchange.sendResponseHeaders(200, -1);
-    }
+        server.requests());
+    assertEquals(List.of(), SampleLedger.of(sample.expected()).differences(server.ledger()));
   }
 }
