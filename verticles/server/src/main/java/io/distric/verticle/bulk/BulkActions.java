@@ -50,7 +50,7 @@ final class BulkActions {
     }
 
     boolean runs() {
-      return progress.state() == BulkProgress.State.RUNNING;
+      return progress.state() == BulkState.RUNNING;
     }
   }
 
@@ -106,7 +106,7 @@ final class BulkActions {
   Changed<Action> start(
       BulkRequest request,
       String body,
-      BulkOrder.Sender sender,
+      BulkSender sender,
       @Nullable String key,
       NamePatterns allowed)
       throws IOException {

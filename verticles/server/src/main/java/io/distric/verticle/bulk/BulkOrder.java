@@ -1,6 +1,5 @@
 package io.distric.verticle.bulk;
 
-import io.distric.access.Client;
 import io.distric.access.NamePatterns;
 import io.distric.codec.WireReader;
 import io.distric.codec.WireWriter;
@@ -24,44 +23,8 @@ import java.util.stream.Collectors;
  * @param versions for a move: the versions of the workflow and its children at the start
  */
 record BulkOrder(
-    String id, String body, Sender sender, long createdAt, UUID before, String versions) {
+    String id, String body, BulkSender sender, long createdAt, UUID before, String versions) {
   private static final String PREFIX = "bulk/order/";
-
-  /**
-   * The client whose rights an action has.
-   *
-   * @param keyId id of its access key; empty for a person, a certificate or the key of the node
-   */
-  record Sender(
-      String name,
-      String displayName,
-      List<String> roles,
-      NamePatterns workflows,
-      String keyId,
-      String address) {
-
-    /** Copies the rights of a client. */
-    static Sender of(Client client, String keyId, String address) {
-      return new Sender(
-          client.name(),
-          client.displayName(),
-          client.roleWords(),
-          client.scope().workflows(),
-          keyId,
-          address);
-    }
-
-    /** Returns the client, without the scope. */
-    Client client() {
-      return Client.person(name, displayName, roles, "");
-    }
-
-    /** A key with a scope sees only its own actions, because others name other workflows. */
-    boolean isVisibleTo(Client other) {
-      NamePatterns allowed = other.scope().workflows();
-      return !allowed.isLimited() || (other.name().equals(name) && allowed.equals(workflows));
-    }
-  }
 
   /** Returns all orders, the newest first. */
   static List<BulkOrder> all(SortedMap<String, byte[]> values) {
@@ -105,13 +68,13 @@ record BulkOrder(
 
   byte[] toBytes() {
     WireWriter out = new WireWriter(512);
-    List.of(id, body, sender.name, sender.displayName).forEach(out::text);
-    for (List<String> texts : List.of(sender.roles, sender.workflows.patterns())) {
+    List.of(id, body, sender.name(), sender.displayName()).forEach(out::text);
+    for (List<String> texts : List.of(sender.roles(), sender.workflows().patterns())) {
       out.varint(texts.size());
       texts.forEach(out::text);
     }
-    out.text(sender.keyId);
-    out.text(sender.address);
+    out.text(sender.keyId());
+    out.text(sender.address());
     out.varint(createdAt);
     out.uuid(before);
     out.text(versions);
@@ -123,7 +86,7 @@ record BulkOrder(
     return new BulkOrder(
         in.text(),
         in.text(),
-        new Sender(
+        new BulkSender(
             in.text(),
             in.text(),
             in.list(1, in::text),

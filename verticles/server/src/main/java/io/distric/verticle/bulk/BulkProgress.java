@@ -5,7 +5,6 @@ import io.distric.codec.WireWriter;
 import io.distric.erasure.copies.Mentions;
 import io.distric.workflow.state.views.DeadLetter;
 import java.util.List;
-import java.util.Locale;
 import java.util.UUID;
 import java.util.stream.LongStream;
 
@@ -13,7 +12,7 @@ import java.util.stream.LongStream;
 final class BulkProgress {
   private static final int MESSAGE_LENGTH_MAX = 500;
 
-  private State state = State.RUNNING;
+  private BulkState state = BulkState.RUNNING;
   private String message = "";
   private long endedAt;
   private long total = -1;
@@ -26,22 +25,6 @@ final class BulkProgress {
   /** The instances that were selected, and whose outcome is not stored yet. */
   private List<Target> inflight = List.of();
 
-  /** The states of an action. Their names are stored. */
-  enum State {
-    RUNNING,
-    /** It has handled all instances, or counted their refusals. */
-    COMPLETED,
-    /** A client has stopped it. */
-    STOPPED,
-    /** It cannot go on. */
-    FAILED;
-
-    /** Returns the name in the API. */
-    String word() {
-      return name().toLowerCase(Locale.ROOT);
-    }
-  }
-
   /**
    * A selected instance.
    *
@@ -53,7 +36,7 @@ final class BulkProgress {
     this.reached = new BulkPosition(before, null);
   }
 
-  State state() {
+  BulkState state() {
     return state;
   }
 
@@ -84,7 +67,7 @@ final class BulkProgress {
 
   /** Returns the instances whose outcome was not known when the action ended. */
   List<UUID> unknown() {
-    return state == State.RUNNING ? List.of() : inflight.stream().map(Target::id).toList();
+    return state == BulkState.RUNNING ? List.of() : inflight.stream().map(Target::id).toList();
   }
 
   /** Returns the refusals, and the effects that a dry run has found. */
@@ -120,12 +103,12 @@ final class BulkProgress {
   void acted(int changed, List<Target> open, String why) {
     done += changed;
     inflight = List.copyOf(open);
-    message = BulkTally.shortened(why, MESSAGE_LENGTH_MAX);
+    message = StoredText.shortened(why, MESSAGE_LENGTH_MAX);
   }
 
-  void end(State last, String why, long now) {
+  void end(BulkState last, String why, long now) {
     state = last;
-    message = BulkTally.shortened(why, MESSAGE_LENGTH_MAX);
+    message = StoredText.shortened(why, MESSAGE_LENGTH_MAX);
     endedAt = now;
   }
 
@@ -159,7 +142,7 @@ final class BulkProgress {
   static BulkProgress read(byte[] bytes) {
     WireReader in = new WireReader(bytes);
     BulkProgress progress = new BulkProgress(in.uuid());
-    progress.state = State.valueOf(in.text());
+    progress.state = BulkState.valueOf(in.text());
     progress.message = in.text();
     progress.endedAt = in.signed();
     progress.total = in.signed();

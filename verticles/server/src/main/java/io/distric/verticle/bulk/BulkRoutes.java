@@ -5,9 +5,11 @@ import io.distric.access.KeyScope;
 import io.distric.access.Role;
 import io.distric.codec.JsonText;
 import io.distric.dsl.value.Json;
+import io.distric.verticle.bulk.OtherActions.Listed;
 import io.distric.verticle.gateway.Changed;
 import io.distric.verticle.instances.DeadLetterSelection;
 import io.distric.verticle.instances.Signals;
+import io.distric.verticle.login.NodeAccess;
 import io.distric.verticle.refusal.RefusedException;
 import io.distric.verticle.route.AuditedActions;
 import io.distric.verticle.route.BlockingReads;
@@ -18,27 +20,23 @@ import io.distric.verticle.route.JsonBody;
 import io.distric.verticle.route.Parameters;
 import io.distric.verticle.route.PositionJson;
 import io.distric.verticle.route.Routes;
-import io.vertx.core.http.HttpServerRequest;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
  * Routes for actions on all instances that match a filter. Thread-safe.
  *
- * @param keyIds returns the id of a request's access key; empty if it has none
  * @param signalNames returns the names of the signals for which a workflow waits
  */
 record BulkRoutes(
     BulkActions actions,
-    ErasureActions erasures,
-    Function<HttpServerRequest, String> keyIds,
+    OtherActions others,
+    NodeAccess clients,
     Function<String, Set<String>> signalNames,
     BlockingReads threads)
     implements Routes {
@@ -61,8 +59,7 @@ record BulkRoutes(
           name);
     }
     String key = Parameters.idempotencyKey(call.request());
-    BulkOrder.Sender sender =
-        BulkOrder.Sender.of(call.client(), keyIds.apply(call.request()), call.author().from());
+    BulkSender sender = BulkSender.of(call, clients);
     JsonBody.readAny(
         call,
         BYTES_MAX,
@@ -104,18 +101,15 @@ record BulkRoutes(
 
   /** The role that erases sees only erasures. */
   private JsonText list(Client client) {
-    List<Map.Entry<Long, Consumer<JsonText>>> all = new ArrayList<>();
-    for (ErasureActions.Action it : erasures.list(client)) {
-      all.add(Map.entry(it.order().createdAt(), out -> ErasureJson.write(out, it)));
-    }
+    List<Listed> all = new ArrayList<>(others.list(client));
     if (client.has(Role.READERS)) {
       for (BulkActions.Action it : actions.list(client)) {
-        all.add(Map.entry(it.order().createdAt(), out -> BulkJson.write(out, it)));
+        all.add(new Listed(it.order().createdAt(), out -> BulkJson.write(out, it)));
       }
     }
-    all.sort(Map.Entry.comparingByKey(Comparator.reverseOrder()));
+    all.sort(Comparator.comparingLong(Listed::createdAt).reversed());
     JsonText out = new JsonText(4096).object().name("bulk_actions").list();
-    all.forEach(action -> action.getValue().accept(out));
+    all.forEach(action -> action.writer().accept(out));
     return out.endList().endObject();
   }
 
@@ -125,9 +119,9 @@ record BulkRoutes(
     threads.json(
         call,
         () -> {
-          Optional<ErasureActions.Action> erasure = erasures.find(id, client);
-          if (erasure.isPresent()) {
-            return ErasureJson.write(new JsonText(1024), erasure.get());
+          Optional<JsonText> other = others.show(id, client);
+          if (other.isPresent()) {
+            return other.get();
           }
           RefusedException.ifPresent(client.refusal(Role.READERS));
           return BulkJson.write(new JsonText(1024), actions.find(id, client));
@@ -140,9 +134,9 @@ record BulkRoutes(
     threads.json(
         call,
         () -> {
-          Optional<ErasureActions.Action> erasure = erasures.find(id, client);
-          if (erasure.isPresent()) {
-            return ErasureRoutes.json(erasures.stop(erasure.get(), client));
+          Optional<JsonText> other = others.stop(id, client);
+          if (other.isPresent()) {
+            return other.get();
           }
           RefusedException.ifPresent(client.refusal(Set.of(Role.OPERATOR, Role.ADMIN)));
           return json(actions.stop(id, client));

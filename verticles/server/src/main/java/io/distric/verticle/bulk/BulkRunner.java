@@ -8,7 +8,6 @@ import io.distric.command.Hold;
 import io.distric.job.Jobs;
 import io.distric.job.NextRound;
 import io.distric.job.RunsOn;
-import io.distric.verticle.bulk.BulkProgress.State;
 import io.distric.verticle.gateway.ClusterTable;
 import io.distric.verticle.gateway.PartitionGateway;
 import io.distric.verticle.instances.Reasons;
@@ -129,7 +128,7 @@ final class BulkRunner {
         step(action, stored, start);
       }
     } catch (RefusedException impossible) {
-      end(action, stored, State.FAILED, impossible.problem().detail());
+      end(action, stored, BulkState.FAILED, impossible.problem().detail());
     } catch (IOException | UncheckedIOException unreadable) {
       LOG.warn(
           "Bulk action {} cannot read instances, and tries again: {}",
@@ -140,7 +139,7 @@ final class BulkRunner {
         return false;
       }
       LOG.error("Bulk action {} has failed because of a bug", order.id(), bug);
-      end(action, stored, State.FAILED, "internal error; see the log of the leader");
+      end(action, stored, BulkState.FAILED, "internal error; see the log of the leader");
     }
     return stored.changed;
   }
@@ -151,7 +150,7 @@ final class BulkRunner {
     BulkRequest request = BulkBody.parse(order.body());
     String obstacle = obstacle(order, request);
     if (obstacle != null) {
-      end(action, stored, State.FAILED, obstacle);
+      end(action, stored, BulkState.FAILED, obstacle);
       return;
     }
     boolean audited = !request.dryRun() && request.operation().meetsGuards();
@@ -165,7 +164,7 @@ final class BulkRunner {
     BulkStep.Result result =
         new BulkStep(order, request, action.progress(), commands, stored).run(selection);
     if (result.last()) {
-      end(action, stored, State.COMPLETED, "");
+      end(action, stored, BulkState.COMPLETED, "");
       return;
     }
     long pause = result.sent() * SECOND_NANOS / request.rate();
@@ -189,7 +188,7 @@ final class BulkRunner {
     if (current) {
       settle(action);
     }
-    end(action, stored, State.STOPPED, "stopped by " + action.stoppedBy());
+    end(action, stored, BulkState.STOPPED, "stopped by " + action.stoppedBy());
   }
 
   /** Counts the instances of an interrupted step that were changed. The others stay unknown. */
@@ -209,7 +208,7 @@ final class BulkRunner {
   }
 
   /** Writes the audit record first, so that each ended action has one. */
-  private void end(BulkActions.Action action, Stored stored, State state, String why)
+  private void end(BulkActions.Action action, Stored stored, BulkState state, String why)
       throws InterruptedException {
     BulkOrder order = action.order();
     BulkProgress progress = action.progress();

@@ -1,14 +1,9 @@
 package io.distric.verticle.bulk;
 
-import io.distric.access.Sha256;
-import io.distric.access.Token;
 import io.distric.verticle.instances.InstanceSubject;
-import io.distric.verticle.login.NodeAccess;
 import io.distric.verticle.route.Routes;
 import io.distric.verticle.running.RunningNamespace;
 import io.distric.verticle.running.Subject;
-import io.vertx.core.http.HttpServerRequest;
-import java.time.InstantSource;
 import java.util.List;
 
 /** Starts, lists and runs the bulk actions of a namespace. */
@@ -16,14 +11,11 @@ public final class BulkSubject implements Subject {
 
   private final RunningNamespace namespace;
   private final BulkActions actions;
-  private final ErasureActions erasures;
+  private final OtherActions others;
 
-  public BulkSubject(
-      RunningNamespace namespace,
-      InstanceSubject instances,
-      OtherCopies copies,
-      ErasureBackup backup) {
+  public BulkSubject(RunningNamespace namespace, InstanceSubject instances, OtherActions others) {
     this.namespace = namespace;
+    this.others = others;
     BulkCommands commands =
         new BulkCommands(
             namespace.queries,
@@ -39,11 +31,6 @@ public final class BulkSubject implements Subject {
             commands,
             new BulkFilterCheck(instances.filterNames(), namespace.queries, instances::reasons),
             namespace.partitions::engineTime);
-    ErasureStores stores = new ErasureStores(namespace, copies);
-    erasures = new ErasureActions(namespace, stores, instances.filterNames());
-    new ErasureRunner(namespace, stores, instances.instances(), backup).start();
-    new ErasureConfirmer(namespace, stores).start();
-    new ErasureUpkeep(namespace, stores, InstantSource.system()).start();
   }
 
   @Override
@@ -51,21 +38,9 @@ public final class BulkSubject implements Subject {
     return List.of(
         new BulkRoutes(
             actions,
-            erasures,
-            this::keyId,
+            others,
+            namespace.clients,
             id -> namespace.activeCatalog().signals(id),
-            namespace.reads),
-        new ErasureRoutes(erasures, this::keyId, namespace.reads));
-  }
-
-  /** Returns the id of the access key of a request; empty if it has none. */
-  private String keyId(HttpServerRequest request) {
-    NodeAccess clients = namespace.clients;
-    return clients
-        .gate()
-        .keyOf(request)
-        .map(key -> clients.service().state().tokens().get(Sha256.hex(key)))
-        .map(Token::id)
-        .orElse("");
+            namespace.reads));
   }
 }

@@ -78,7 +78,12 @@ final class BulkTally {
   void refuse(UUID instance, Problem problem) {
     String message = PARTICULARS.matcher(problem.detail()).replaceAll("…");
     Group one =
-        new Group(problem.code(), "", shortened(message, MESSAGE_LENGTH_MAX), 1, List.of(instance));
+        new Group(
+            problem.code(),
+            "",
+            StoredText.shortened(message, MESSAGE_LENGTH_MAX),
+            1,
+            List.of(instance));
     boolean fits = refusals.size() < REFUSALS_MAX || refusals.containsKey(one.key());
     add(
         refusals,
@@ -89,10 +94,12 @@ final class BulkTally {
   void addEffects(UUID instance, List<MoveEffect> found) {
     Set<List<String>> counted = new HashSet<>();
     for (MoveEffect effect : found) {
-      String step = shortened(ELEMENT.matcher(effect.step()).replaceAll(""), NAME_LENGTH_MAX);
+      String step =
+          StoredText.shortened(ELEMENT.matcher(effect.step()).replaceAll(""), NAME_LENGTH_MAX);
       // Each instance has a key of its own.
       String text = effect.kind() == MoveEffect.Kind.KEY ? "" : effect.detail();
-      String detail = shortened(PARTICULARS.matcher(text).replaceAll("…"), NAME_LENGTH_MAX);
+      String detail =
+          StoredText.shortened(PARTICULARS.matcher(text).replaceAll("…"), NAME_LENGTH_MAX);
       Group one = new Group(effect.kind().word(), step, detail, 1, List.of(instance));
       if (effects.size() >= EFFECTS_MAX && !effects.containsKey(one.key())) {
         one = new Group(MoveEffect.Kind.MORE.word(), "", "other effects", 1, one.examples);
@@ -124,12 +131,6 @@ final class BulkTally {
       }
     }
     return found;
-  }
-
-  static String shortened(String text, int lengthMax) {
-    return text.codePointCount(0, text.length()) <= lengthMax
-        ? text
-        : text.substring(0, text.offsetByCodePoints(0, lengthMax)) + "…";
   }
 
   void writeTo(WireWriter out) {

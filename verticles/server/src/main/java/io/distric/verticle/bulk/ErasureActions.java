@@ -73,7 +73,7 @@ final class ErasureActions {
   /** Returns an erasure. One that the client may not see counts as missing. */
   Optional<Action> find(String id, Client client) {
     if (ErasureOrder.find(table.values(), id).isEmpty()
-        && BulkOrder.find(table.values(), id).isEmpty()) {
+        && !new StoredBulkActions(table.values()).contains(id)) {
       // Another coordinator may just have started it.
       var _ = gateway.confirm(ClusterTable.PARTITION).join();
     }
@@ -106,7 +106,7 @@ final class ErasureActions {
    *
    * @param key a repeated request with this key gets the first action; null: none
    */
-  Changed<Action> start(ErasureRequest given, BulkOrder.Sender sender, @Nullable String key)
+  Changed<Action> start(ErasureRequest given, BulkSender sender, @Nullable String key)
       throws IOException, InterruptedException {
     RefusedException.ifPresent(gateway.catchUp().join());
     if (!namespace.queries.supports(EngineFeature.ERASURE)) {

@@ -17,7 +17,7 @@ import java.util.SortedMap;
  * @param cancels whether open instances are cancelled first
  */
 record ErasureOrder(
-    Erasure erasure, boolean cancels, boolean dryRun, BulkOrder.Sender sender, long createdAt) {
+    Erasure erasure, boolean cancels, boolean dryRun, BulkSender sender, long createdAt) {
 
   private static final String PREFIX = "erasure/order/";
 
@@ -86,7 +86,7 @@ record ErasureOrder(
         Erasure.readFrom(in),
         in.flag(),
         in.flag(),
-        new BulkOrder.Sender(
+        new BulkSender(
             in.text(), in.text(), in.list(1, in::text), NamePatterns.ALL, in.text(), in.text()),
         in.varint());
   }

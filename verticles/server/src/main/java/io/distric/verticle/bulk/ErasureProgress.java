@@ -2,7 +2,6 @@ package io.distric.verticle.bulk;
 
 import io.distric.codec.WireReader;
 import io.distric.codec.WireWriter;
-import io.distric.verticle.bulk.BulkProgress.State;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -19,7 +18,7 @@ import java.util.UUID;
  * @param positions the index of each log at which all data was hidden
  */
 record ErasureProgress(
-    State state,
+    BulkState state,
     Stage stage,
     String message,
     long endedAt,
@@ -28,7 +27,7 @@ record ErasureProgress(
     Map<String, Long> positions) {
 
   static final ErasureProgress NEW =
-      new ErasureProgress(State.RUNNING, Stage.SEARCHING, "", 0, Map.of(), List.of(), Map.of());
+      new ErasureProgress(BulkState.RUNNING, Stage.SEARCHING, "", 0, Map.of(), List.of(), Map.of());
 
   private static final int MESSAGE_LENGTH_MAX = 500;
 
@@ -61,16 +60,16 @@ record ErasureProgress(
   record Note(String kind, String message, long count, List<UUID> examples) {
 
     static Note of(String kind, String message) {
-      return new Note(kind, BulkTally.shortened(message, MESSAGE_LENGTH_MAX), 0, List.of());
+      return new Note(kind, StoredText.shortened(message, MESSAGE_LENGTH_MAX), 0, List.of());
     }
   }
 
   boolean runs() {
-    return state == State.RUNNING;
+    return state == BulkState.RUNNING;
   }
 
   ErasureProgress at(Stage next, String why) {
-    String shown = BulkTally.shortened(why, MESSAGE_LENGTH_MAX);
+    String shown = StoredText.shortened(why, MESSAGE_LENGTH_MAX);
     return new ErasureProgress(state, next, shown, endedAt, found, notes, positions);
   }
 
@@ -82,8 +81,8 @@ record ErasureProgress(
     return new ErasureProgress(state, Stage.PURGING, "", endedAt, found, notes, indexes);
   }
 
-  ErasureProgress ended(State last, String why, long now) {
-    String shown = BulkTally.shortened(why, MESSAGE_LENGTH_MAX);
+  ErasureProgress ended(BulkState last, String why, long now) {
+    String shown = StoredText.shortened(why, MESSAGE_LENGTH_MAX);
     return new ErasureProgress(last, stage, shown, now, found, notes, positions);
   }
 
@@ -116,7 +115,7 @@ record ErasureProgress(
   static ErasureProgress read(byte[] bytes) {
     WireReader in = new WireReader(bytes);
     return new ErasureProgress(
-        State.valueOf(in.text()),
+        BulkState.valueOf(in.text()),
         Stage.valueOf(in.text()),
         in.text(),
         in.varint(),

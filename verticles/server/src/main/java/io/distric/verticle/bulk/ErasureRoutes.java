@@ -3,6 +3,7 @@ package io.distric.verticle.bulk;
 import io.distric.codec.JsonText;
 import io.distric.command.Erasure;
 import io.distric.verticle.gateway.Changed;
+import io.distric.verticle.login.NodeAccess;
 import io.distric.verticle.route.AuditedActions;
 import io.distric.verticle.route.BlockingReads;
 import io.distric.verticle.route.Call;
@@ -11,17 +12,10 @@ import io.distric.verticle.route.JsonBody;
 import io.distric.verticle.route.Parameters;
 import io.distric.verticle.route.PositionJson;
 import io.distric.verticle.route.Routes;
-import io.vertx.core.http.HttpServerRequest;
 import java.util.List;
-import java.util.function.Function;
 
-/**
- * The route that starts an erasure. {@link BulkRoutes} shows and stops it. Thread-safe.
- *
- * @param keyIds returns the id of a request's access key; empty if it has none
- */
-record ErasureRoutes(
-    ErasureActions erasures, Function<HttpServerRequest, String> keyIds, BlockingReads threads)
+/** The route that starts an erasure. Thread-safe. */
+record ErasureRoutes(ErasureActions erasures, NodeAccess clients, BlockingReads threads)
     implements Routes {
 
   private static final int BYTES_MAX = 4 << 10;
@@ -33,8 +27,7 @@ record ErasureRoutes(
 
   private void start(Call call) {
     String key = Parameters.idempotencyKey(call.request());
-    BulkOrder.Sender sender =
-        BulkOrder.Sender.of(call.client(), keyIds.apply(call.request()), call.author().from());
+    BulkSender sender = BulkSender.of(call, clients);
     JsonBody.read(
         call,
         BYTES_MAX,

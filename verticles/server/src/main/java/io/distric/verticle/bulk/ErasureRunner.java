@@ -10,7 +10,6 @@ import io.distric.erasure.Findings;
 import io.distric.erasure.TooMuchDataException;
 import io.distric.job.NextRound;
 import io.distric.job.RunsOn;
-import io.distric.verticle.bulk.BulkProgress.State;
 import io.distric.verticle.bulk.ErasureProgress.Note;
 import io.distric.verticle.bulk.ErasureProgress.Stage;
 import io.distric.verticle.gateway.ClusterTable;
@@ -118,7 +117,7 @@ final class ErasureRunner {
           search();
         }
       } catch (TooMuchDataException tooMuch) {
-        end(State.FAILED, String.valueOf(tooMuch.getMessage()));
+        end(BulkState.FAILED, String.valueOf(tooMuch.getMessage()));
       } catch (IOException unreadable) {
         postpone(String.valueOf(unreadable.getMessage()));
       } catch (RefusedException refused) {
@@ -130,7 +129,7 @@ final class ErasureRunner {
       // A log that does not run has no members.
       if (stores.unconfirmed(order).isEmpty() && !order.confirmations(table.values()).isEmpty()) {
         progress = progress.at(Stage.PURGED, "");
-        end(State.COMPLETED, "");
+        end(BulkState.COMPLETED, "");
       }
     }
 
@@ -143,10 +142,10 @@ final class ErasureRunner {
         return false;
       }
       if (stop != null) {
-        end(State.STOPPED, "stopped by " + new String(stop, StandardCharsets.UTF_8));
+        end(BulkState.STOPPED, "stopped by " + new String(stop, StandardCharsets.UTF_8));
       } else {
         end(
-            State.FAILED,
+            BulkState.FAILED,
             "the key of client '%s' was revoked or has expired".formatted(order.sender().name()));
       }
       return true;
@@ -178,7 +177,7 @@ final class ErasureRunner {
         progress = progress.with(report.found(), report.notes());
       }
       if (order.dryRun()) {
-        end(State.COMPLETED, "");
+        end(BulkState.COMPLETED, "");
       } else if (!found.open().isEmpty()) {
         handleOpen(found.open());
       } else if (found.delivering()) {
@@ -198,7 +197,7 @@ final class ErasureRunner {
       boolean early = progress.stage().isEarly();
       if (early && !order.cancels()) {
         end(
-            State.FAILED,
+            BulkState.FAILED,
             ("nothing was erased, because selected instances are open: %d, such as %s; wait for"
                     + " their end, or cancel them with --cancel")
                 .formatted(open.size(), open.getFirst()));
@@ -211,7 +210,7 @@ final class ErasureRunner {
       for (UUID id : order.cancels() ? open : List.<UUID>of()) {
         Problem refusal = cancel(id);
         if (refusal != null && early) {
-          end(State.FAILED, "nothing was erased: " + refusal.detail());
+          end(BulkState.FAILED, "nothing was erased: " + refusal.detail());
           return;
         }
       }
@@ -240,9 +239,9 @@ final class ErasureRunner {
     }
 
     /** Writes the audit record first, so that each ended erasure has one. */
-    private void end(State state, String why) throws InterruptedException {
+    private void end(BulkState state, String why) throws InterruptedException {
       String record = "%s: erasure %s".formatted(state.word(), order.id());
-      if (state == State.COMPLETED) {
+      if (state == BulkState.COMPLETED) {
         record += ": " + progress.found();
       }
       Author author = new Author(order.sender().client().who(), order.sender().address());

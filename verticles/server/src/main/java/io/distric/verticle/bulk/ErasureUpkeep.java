@@ -25,8 +25,8 @@ record ErasureUpkeep(RunningNamespace namespace, ErasureStores stores, InstantSo
   /** Number of ended erasures that are kept. */
   private static final int ENDED_MAX = 100;
 
-  private static final BulkOrder.Sender RESTORE =
-      new BulkOrder.Sender("restore", "restore", List.of(), NamePatterns.ALL, "", "");
+  private static final BulkSender RESTORE =
+      new BulkSender("restore", "restore", List.of(), NamePatterns.ALL, "", "");
 
   void start() {
     namespace.jobs.every("erasure-upkeep", Duration.ofSeconds(2), this::round);

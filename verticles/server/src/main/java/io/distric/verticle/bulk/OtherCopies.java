@@ -21,7 +21,6 @@ import io.distric.verticle.refusal.RefusedException;
 import io.distric.verticle.running.RunningNamespace;
 import io.distric.workflow.decide.guards.UnrecordedAnswer;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 
@@ -30,7 +29,7 @@ import java.util.SortedMap;
  * stored bulk actions, and among the messages without a match. Thread-safe; the methods block, and
  * throw a {@link RefusedException} if a log has no leader.
  */
-public final class OtherCopies {
+final class OtherCopies {
 
   /** A coordinator sends a message to the log {@code facts} shortly after its reply. */
   private static final long KEPT_DELAY_MILLIS = 300;
@@ -39,7 +38,7 @@ public final class OtherCopies {
   private final FactsSubject facts;
   private final UnmatchedMessages unmatched;
 
-  public OtherCopies(RunningNamespace namespace, FactsSubject facts, UnmatchedMessages unmatched) {
+  OtherCopies(RunningNamespace namespace, FactsSubject facts, UnmatchedMessages unmatched) {
     this.namespace = namespace;
     this.facts = facts;
     this.unmatched = unmatched;
@@ -122,35 +121,11 @@ public final class OtherCopies {
   }
 
   private void eraseBulkValues(Mentions mentions, boolean dryRun, CopyReport report) {
-    List<Command> changes = bulkChanges(namespace.table.values(), mentions, report);
+    List<Command> changes =
+        new StoredBulkActions(namespace.table.values()).commandsToErase(mentions, report);
     for (Command change : dryRun ? List.<Command>of() : changes) {
       var _ = namespace.gateway.submit(ClusterTable.PARTITION, change);
     }
-  }
-
-  /** Returns the commands that erase values in stored bulk actions. */
-  static List<Command> bulkChanges(
-      SortedMap<String, byte[]> values, Mentions mentions, CopyReport report) {
-    List<Command> all = new ArrayList<>();
-    for (BulkOrder order : BulkOrder.all(values)) {
-      BulkProgress progress = order.progress(values);
-      Mentions sought = mentions.inTextFrom(order.createdAt());
-      String body = BulkValues.erased(order.body(), sought);
-      boolean inProgress = progress.erase(sought);
-      if (body.equals(order.body()) && !inProgress) {
-        continue;
-      }
-      if (progress.state() == BulkProgress.State.RUNNING) {
-        report.leave(
-            "a value in bulk action %s, which still runs; erase again after its end"
-                .formatted(order.id()));
-        continue;
-      }
-      report.count("bulk_actions", 1);
-      all.add(new Command.SetValue(order.key(), order.withBody(body).toBytes(), null));
-      all.add(new Command.SetValue(order.progressKey(), progress.toBytes(), null));
-    }
-    return all;
   }
 
   private static RefusedException unavailable(String why) {

@@ -178,7 +178,7 @@ public record RestoredErasures(BackupTarget target, Consumer<String> output)
       var _ = state.submit(RestoredState.CATALOG, CatalogEntryCodec.encode(entry));
     }
     var values = state.machines().getFirst().engine().values();
-    for (Command change : OtherCopies.bulkChanges(values, mentions, report)) {
+    for (Command change : new StoredBulkActions(values).commandsToErase(mentions, report)) {
       state.submit(0, change, 0);
     }
     return report;

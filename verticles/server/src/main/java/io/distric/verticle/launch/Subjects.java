@@ -7,7 +7,7 @@ import io.distric.verticle.access.AccessSubject;
 import io.distric.verticle.backup.BackupSubject;
 import io.distric.verticle.backup.NamespaceBackups;
 import io.distric.verticle.bulk.BulkSubject;
-import io.distric.verticle.bulk.OtherCopies;
+import io.distric.verticle.bulk.ErasureSubject;
 import io.distric.verticle.catalog.CatalogSubject;
 import io.distric.verticle.doctor.DoctorSubject;
 import io.distric.verticle.entrance.Entrance;
@@ -93,6 +93,8 @@ final class Subjects {
     sources = new SourceSubject(namespace);
     webhooks = new WebhookSubject(namespace);
     streams = new StreamSubject(namespace);
+    ErasureSubject erasures =
+        new ErasureSubject(namespace, instances, facts, unmatched, backup::awaitCopy);
     List<Subject> all =
         List.of(
             facts,
@@ -108,11 +110,8 @@ final class Subjects {
             webhooks,
             streams,
             new AccessSubject(namespace),
-            new BulkSubject(
-                namespace,
-                instances,
-                new OtherCopies(namespace, facts, unmatched),
-                backup::awaitCopy),
+            new BulkSubject(namespace, instances, erasures.asBulkActions()),
+            erasures,
             new MessageSubject(namespace, facts.reads(), unmatched),
             new DoctorSubject(namespace, monitoring, members, secrets, workers, pauses),
             ofCluster);

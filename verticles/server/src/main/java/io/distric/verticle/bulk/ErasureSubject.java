@@ -1,0 +1,42 @@
+package io.distric.verticle.bulk;
+
+import io.distric.catalog.runs.UnmatchedMessages;
+import io.distric.verticle.facts.FactsSubject;
+import io.distric.verticle.instances.InstanceSubject;
+import io.distric.verticle.route.Routes;
+import io.distric.verticle.running.RunningNamespace;
+import io.distric.verticle.running.Subject;
+import java.time.InstantSource;
+import java.util.List;
+
+/** Starts, runs and confirms the erasures of a namespace. */
+public final class ErasureSubject implements Subject {
+
+  private final RunningNamespace namespace;
+  private final ErasureActions erasures;
+
+  public ErasureSubject(
+      RunningNamespace namespace,
+      InstanceSubject instances,
+      FactsSubject facts,
+      UnmatchedMessages unmatched,
+      ErasureBackup backup) {
+    this.namespace = namespace;
+    ErasureStores stores =
+        new ErasureStores(namespace, new OtherCopies(namespace, facts, unmatched));
+    erasures = new ErasureActions(namespace, stores, instances.filterNames());
+    new ErasureRunner(namespace, stores, instances.instances(), backup).start();
+    new ErasureConfirmer(namespace, stores).start();
+    new ErasureUpkeep(namespace, stores, InstantSource.system()).start();
+  }
+
+  /** Returns the erasures for the routes of bulk actions. */
+  public OtherActions asBulkActions() {
+    return new ListedErasures(erasures);
+  }
+
+  @Override
+  public List<Routes> routes() {
+    return List.of(new ErasureRoutes(erasures, namespace.clients, namespace.reads));
+  }
+}
