@@ -1,8 +1,8 @@
 package io.distric.verticle.launch;
 
 import io.distric.task.http.HttpConnections;
-import io.distric.verticle.bulk.RestoredErasures;
 import io.distric.verticle.cli.Cli;
+import io.distric.verticle.erasure.RestoredErasures;
 import io.distric.verticle.process.HttpSelectors;
 import io.distric.verticle.process.Logging;
 import io.distric.verticle.process.ProcessSettings;

@@ -2,9 +2,9 @@ package io.distric.verticle.cli;
 
 import io.distric.config.LoadedConfig;
 import io.distric.config.NodeConfig;
-import io.distric.verticle.bulk.RestoredErasures;
 import io.distric.verticle.cli.session.Session;
 import io.distric.verticle.cli.session.Terminal;
+import io.distric.verticle.erasure.RestoredErasures;
 import io.distric.verticle.node.MemberPlan;
 import io.distric.verticle.node.NodeLauncher;
 import io.distric.verticle.node.RunningMember;

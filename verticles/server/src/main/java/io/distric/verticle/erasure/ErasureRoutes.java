@@ -1,7 +1,8 @@
-package io.distric.verticle.bulk;
+package io.distric.verticle.erasure;
 
 import io.distric.codec.JsonText;
 import io.distric.command.Erasure;
+import io.distric.verticle.bulk.BulkSender;
 import io.distric.verticle.gateway.Changed;
 import io.distric.verticle.login.NodeAccess;
 import io.distric.verticle.route.AuditedActions;

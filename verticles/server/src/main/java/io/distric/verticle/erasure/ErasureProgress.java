@@ -1,7 +1,9 @@
-package io.distric.verticle.bulk;
+package io.distric.verticle.erasure;
 
 import io.distric.codec.WireReader;
 import io.distric.codec.WireWriter;
+import io.distric.verticle.bulk.BulkState;
+import io.distric.verticle.bulk.StoredText;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;

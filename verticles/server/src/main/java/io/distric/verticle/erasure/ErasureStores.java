@@ -1,4 +1,4 @@
-package io.distric.verticle.bulk;
+package io.distric.verticle.erasure;
 
 import io.distric.command.Erasure;
 import io.distric.command.ErasureTarget;
@@ -10,8 +10,8 @@ import io.distric.erasure.copies.CopyReport;
 import io.distric.erasure.copies.Erased;
 import io.distric.erasure.copies.SubjectSearch;
 import io.distric.facts.Forget;
-import io.distric.verticle.bulk.ErasureProgress.Note;
 import io.distric.verticle.data.Partitions;
+import io.distric.verticle.erasure.ErasureProgress.Note;
 import io.distric.verticle.running.RunningNamespace;
 import io.distric.workflow.state.Erasures;
 import java.io.IOException;

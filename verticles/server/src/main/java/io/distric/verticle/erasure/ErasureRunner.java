@@ -1,4 +1,4 @@
-package io.distric.verticle.bulk;
+package io.distric.verticle.erasure;
 
 import io.distric.access.VisibleText;
 import io.distric.api.InstanceRecord;
@@ -10,8 +10,9 @@ import io.distric.erasure.Findings;
 import io.distric.erasure.TooMuchDataException;
 import io.distric.job.NextRound;
 import io.distric.job.RunsOn;
-import io.distric.verticle.bulk.ErasureProgress.Note;
-import io.distric.verticle.bulk.ErasureProgress.Stage;
+import io.distric.verticle.bulk.BulkState;
+import io.distric.verticle.erasure.ErasureProgress.Note;
+import io.distric.verticle.erasure.ErasureProgress.Stage;
 import io.distric.verticle.gateway.ClusterTable;
 import io.distric.verticle.instances.Instances;
 import io.distric.verticle.refusal.RefusedException;

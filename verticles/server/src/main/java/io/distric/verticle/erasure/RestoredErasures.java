@@ -1,4 +1,4 @@
-package io.distric.verticle.bulk;
+package io.distric.verticle.erasure;
 
 import io.distric.access.TokenChange;
 import io.distric.backup.RestoreStep;
@@ -26,6 +26,7 @@ import io.distric.facts.FactsCodec;
 import io.distric.facts.FactsCommand;
 import io.distric.facts.FactsMachine;
 import io.distric.storage.FileHistory;
+import io.distric.verticle.bulk.StoredBulkActions;
 import io.distric.workflow.PartitionEngine;
 import io.distric.workflow.state.Erasures;
 import java.io.IOException;

@@ -1,11 +1,11 @@
-package io.distric.verticle.bulk;
+package io.distric.verticle.erasure;
 
 import io.distric.command.Command;
 import io.distric.erasure.Eraser;
 import io.distric.erasure.Findings;
 import io.distric.job.NextRound;
 import io.distric.job.RunsOn;
-import io.distric.verticle.bulk.ErasureProgress.Stage;
+import io.distric.verticle.erasure.ErasureProgress.Stage;
 import io.distric.verticle.gateway.ClusterTable;
 import io.distric.verticle.refusal.RefusedException;
 import io.distric.verticle.running.RunningNamespace;

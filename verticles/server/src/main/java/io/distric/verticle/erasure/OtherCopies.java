@@ -1,4 +1,4 @@
-package io.distric.verticle.bulk;
+package io.distric.verticle.erasure;
 
 import io.distric.api.ProblemCode;
 import io.distric.catalog.keys.AccessService;
@@ -15,6 +15,7 @@ import io.distric.erasure.copies.SubjectSearch;
 import io.distric.facts.FactsCommand;
 import io.distric.facts.FactsLog;
 import io.distric.facts.FactsMachine;
+import io.distric.verticle.bulk.StoredBulkActions;
 import io.distric.verticle.facts.FactsSubject;
 import io.distric.verticle.gateway.ClusterTable;
 import io.distric.verticle.refusal.RefusedException;

@@ -1,7 +1,8 @@
-package io.distric.verticle.bulk;
+package io.distric.verticle.erasure;
 
 import io.distric.access.Client;
 import io.distric.codec.JsonText;
+import io.distric.verticle.bulk.OtherActions;
 import java.util.List;
 import java.util.Optional;
 

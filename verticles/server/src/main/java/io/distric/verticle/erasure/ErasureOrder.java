@@ -1,9 +1,10 @@
-package io.distric.verticle.bulk;
+package io.distric.verticle.erasure;
 
 import io.distric.access.NamePatterns;
 import io.distric.codec.WireReader;
 import io.distric.codec.WireWriter;
 import io.distric.command.Erasure;
+import io.distric.verticle.bulk.BulkSender;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

@@ -1,4 +1,4 @@
-package io.distric.qa.operations;
+package io.distric.qa.erasure;
 
 import static io.distric.qa.fixtures.LocalCluster.await;
 import static java.nio.charset.StandardCharsets.UTF_8;

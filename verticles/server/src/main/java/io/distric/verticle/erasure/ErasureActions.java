@@ -1,4 +1,4 @@
-package io.distric.verticle.bulk;
+package io.distric.verticle.erasure;
 
 import io.distric.access.Client;
 import io.distric.access.Role;
@@ -9,6 +9,8 @@ import io.distric.command.Command;
 import io.distric.command.EngineFeature;
 import io.distric.command.Erasure;
 import io.distric.command.Labels;
+import io.distric.verticle.bulk.BulkSender;
+import io.distric.verticle.bulk.StoredBulkActions;
 import io.distric.verticle.gateway.Changed;
 import io.distric.verticle.gateway.ClusterTable;
 import io.distric.verticle.gateway.PartitionGateway;

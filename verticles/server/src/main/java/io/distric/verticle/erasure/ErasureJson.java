@@ -1,4 +1,4 @@
-package io.distric.verticle.bulk;
+package io.distric.verticle.erasure;
 
 import io.distric.codec.JsonText;
 import io.distric.command.Erasure;

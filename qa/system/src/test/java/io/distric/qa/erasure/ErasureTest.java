@@ -1,4 +1,4 @@
-package io.distric.qa.workflows;
+package io.distric.qa.erasure;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;

@@ -1,9 +1,10 @@
-package io.distric.verticle.bulk;
+package io.distric.verticle.erasure;
 
 import io.distric.access.NamePatterns;
 import io.distric.command.Command;
 import io.distric.command.Erasure;
 import io.distric.protocol.CommandResult;
+import io.distric.verticle.bulk.BulkSender;
 import io.distric.verticle.gateway.ClusterTable;
 import io.distric.verticle.running.RunningNamespace;
 import io.distric.workflow.state.Erasures;

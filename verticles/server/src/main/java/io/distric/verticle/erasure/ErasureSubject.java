@@ -1,6 +1,7 @@
-package io.distric.verticle.bulk;
+package io.distric.verticle.erasure;
 
 import io.distric.catalog.runs.UnmatchedMessages;
+import io.distric.verticle.bulk.OtherActions;
 import io.distric.verticle.facts.FactsSubject;
 import io.distric.verticle.instances.InstanceSubject;
 import io.distric.verticle.route.Routes;
