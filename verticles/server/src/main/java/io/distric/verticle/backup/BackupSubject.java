@@ -1,6 +1,5 @@
 package io.distric.verticle.backup;
 
-import io.distric.command.Erasure;
 import io.distric.facts.FactsLog;
 import io.distric.verticle.route.Routes;
 import io.distric.verticle.running.RunningNamespace;
@@ -14,21 +13,11 @@ public final class BackupSubject implements Subject {
   private final RunningNamespace namespace;
   private final NamespaceBackups others;
   private final NodeBackup backup;
-  private final ErasureUpload erasures;
 
   public BackupSubject(RunningNamespace namespace, FactsLog facts, NamespaceBackups others) {
     this.namespace = namespace;
     this.others = others;
     this.backup = new NodeBackup(namespace, facts, others);
-    this.erasures = new ErasureUpload(namespace, others::own);
-    erasures.start();
-  }
-
-  /**
-   * Waits a few seconds for an erasure. Returns false if the cluster has a target that lacks it.
-   */
-  public boolean awaitCopy(Erasure erasure) throws InterruptedException {
-    return erasures.awaitCopy(erasure);
   }
 
   @Override

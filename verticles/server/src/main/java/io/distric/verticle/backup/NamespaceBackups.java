@@ -59,7 +59,7 @@ public final class NamespaceBackups {
   }
 
   /** Returns the backups of the cluster; empty until it uses the target of this node. */
-  Optional<ClusterBackups> own() {
+  public Optional<ClusterBackups> own() {
     return own.get();
   }
 

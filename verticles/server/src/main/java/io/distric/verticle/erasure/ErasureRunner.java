@@ -10,6 +10,7 @@ import io.distric.erasure.Findings;
 import io.distric.erasure.TooMuchDataException;
 import io.distric.job.NextRound;
 import io.distric.job.RunsOn;
+import io.distric.verticle.backup.ErasureUpload;
 import io.distric.verticle.bulk.BulkState;
 import io.distric.verticle.erasure.ErasureProgress.Note;
 import io.distric.verticle.erasure.ErasureProgress.Stage;
@@ -51,7 +52,7 @@ final class ErasureRunner {
   private final ClusterTable table;
   private final ErasureStores stores;
   private final Instances instances;
-  private final ErasureBackup backup;
+  private final ErasureUpload upload;
   private final InstantSource clock = InstantSource.system();
 
   /** The open instances for whose end each erasure waits. */
@@ -61,8 +62,8 @@ final class ErasureRunner {
   private final Map<String, Long> due = new HashMap<>();
 
   ErasureRunner(
-      RunningNamespace namespace, ErasureStores stores, Instances instances, ErasureBackup backup) {
-    this.backup = backup;
+      RunningNamespace namespace, ErasureStores stores, Instances instances, ErasureUpload upload) {
+    this.upload = upload;
     this.namespace = namespace;
     this.table = namespace.table;
     this.stores = stores;
@@ -185,7 +186,7 @@ final class ErasureRunner {
         postpone("waits for a signal that is on its way to many instances");
       } else if (!endsEarly() && store(progress.at(Stage.HIDING, ""))) {
         stores.erase(order.erasure(), found);
-        if (!backup.await(order.erasure())) {
+        if (!upload.awaitCopy(order.erasure())) {
           List<Note> notes =
               Stream.concat(progress.notes().stream(), Stream.of(NOT_COPIED)).toList();
           progress = progress.with(progress.found(), notes);

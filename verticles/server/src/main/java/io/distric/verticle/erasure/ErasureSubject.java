@@ -1,6 +1,8 @@
 package io.distric.verticle.erasure;
 
 import io.distric.catalog.runs.UnmatchedMessages;
+import io.distric.verticle.backup.ErasureUpload;
+import io.distric.verticle.backup.NamespaceBackups;
 import io.distric.verticle.bulk.OtherActions;
 import io.distric.verticle.facts.FactsSubject;
 import io.distric.verticle.instances.InstanceSubject;
@@ -21,12 +23,14 @@ public final class ErasureSubject implements Subject {
       InstanceSubject instances,
       FactsSubject facts,
       UnmatchedMessages unmatched,
-      ErasureBackup backup) {
+      NamespaceBackups backups) {
     this.namespace = namespace;
+    ErasureUpload upload = new ErasureUpload(namespace, backups::own);
+    upload.start();
     ErasureStores stores =
         new ErasureStores(namespace, new OtherCopies(namespace, facts, unmatched));
     erasures = new ErasureActions(namespace, stores, instances.filterNames());
-    new ErasureRunner(namespace, stores, instances.instances(), backup).start();
+    new ErasureRunner(namespace, stores, instances.instances(), upload).start();
     new ErasureConfirmer(namespace, stores).start();
     new ErasureUpkeep(namespace, stores, InstantSource.system()).start();
   }

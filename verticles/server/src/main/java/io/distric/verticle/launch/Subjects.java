@@ -93,8 +93,7 @@ final class Subjects {
     sources = new SourceSubject(namespace);
     webhooks = new WebhookSubject(namespace);
     streams = new StreamSubject(namespace);
-    ErasureSubject erasures =
-        new ErasureSubject(namespace, instances, facts, unmatched, backup::awaitCopy);
+    ErasureSubject erasures = new ErasureSubject(namespace, instances, facts, unmatched, backups);
     List<Subject> all =
         List.of(
             facts,
