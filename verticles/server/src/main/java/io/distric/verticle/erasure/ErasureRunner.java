@@ -10,7 +10,6 @@ import io.distric.erasure.Findings;
 import io.distric.erasure.TooMuchDataException;
 import io.distric.job.NextRound;
 import io.distric.job.RunsOn;
-import io.distric.verticle.backup.ErasureUpload;
 import io.distric.verticle.bulk.BulkState;
 import io.distric.verticle.erasure.ErasureProgress.Note;
 import io.distric.verticle.erasure.ErasureProgress.Stage;

@@ -1,7 +1,6 @@
 package io.distric.verticle.erasure;
 
 import io.distric.catalog.runs.UnmatchedMessages;
-import io.distric.verticle.backup.ErasureUpload;
 import io.distric.verticle.backup.NamespaceBackups;
 import io.distric.verticle.bulk.OtherActions;
 import io.distric.verticle.facts.FactsSubject;

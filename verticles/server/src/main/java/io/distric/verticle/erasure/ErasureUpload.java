@@ -1,4 +1,4 @@
-package io.distric.verticle.backup;
+package io.distric.verticle.erasure;
 
 import io.distric.backup.store.ClusterBackups;
 import io.distric.backup.store.ErasureList;
@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
  * Copies the erasures of a namespace to the backup target, while this node leads its first
  * partition. Confined to its job, except for {@link #awaitCopy} and its gauge.
  */
-public final class ErasureUpload {
+final class ErasureUpload {
 
   private static final Logger LOG = LoggerFactory.getLogger(ErasureUpload.class);
   private static final NextRound IDLE = NextRound.onChange(Duration.ofMillis(100));
@@ -48,13 +48,13 @@ public final class ErasureUpload {
    *
    * @param backups returns the backups of the cluster, when it uses the target of this node
    */
-  public ErasureUpload(RunningNamespace namespace, Supplier<Optional<ClusterBackups>> backups) {
+  ErasureUpload(RunningNamespace namespace, Supplier<Optional<ClusterBackups>> backups) {
     this.namespace = namespace;
     this.backups = backups;
   }
 
   /** Starts the job if the cluster has a target. */
-  public void start() {
+  void start() {
     if (namespace.config.backup().enabled()) {
       namespace.registry.gauge(Metrics.BACKUP_ERASURES_FAILING, this, it -> it.isBehind() ? 1 : 0);
       var _ = namespace.jobs.start("erasure-upload", RunsOn.PLATFORM_THREAD, this::round);
@@ -65,7 +65,7 @@ public final class ErasureUpload {
    * Waits briefly for the copy of an erasure. Returns false if a target should have it, and lacks
    * it.
    */
-  public boolean awaitCopy(Erasure erasure) throws InterruptedException {
+  boolean awaitCopy(Erasure erasure) throws InterruptedException {
     if (!namespace.config.backup().enabled()) {
       return true;
     }
