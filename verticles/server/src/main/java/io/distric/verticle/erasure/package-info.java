@@ -4,9 +4,10 @@
  *
  * <p>{@code ErasureActions} stores the order. On the leader, {@code ErasureRunner} searches,
  * cancels open instances and hides the data, and {@code ErasureUpkeep} removes old erasures. On
- * each coordinator, {@code ErasureConfirmer} confirms that the disk has none of the data. {@link
- * io.distric.verticle.erasure.RestoredErasures} applies later erasures to a restored backup. The
- * routes of {@code bulk} list, show and stop erasures.
+ * each coordinator, {@code ErasureConfirmer} confirms that the disk has none of the data. {@code
+ * ErasureUpload} copies each erasure to the backup target, so that {@link
+ * io.distric.verticle.erasure.RestoredErasures} can apply it to an older backup. The routes of
+ * {@code bulk} list, show and stop erasures.
  *
  * <p>These rules always hold:
  *
