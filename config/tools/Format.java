@@ -50,7 +50,9 @@ final class Format {
             public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes unused) {
               String name = String.valueOf(folder.getFileName());
               boolean hidden = name.startsWith(".") && name.length() > 2;
-              return hidden || FOLDERS_SKIPPED.contains(name)
+              // A Java package can have the name of a skipped folder.
+              boolean isPackage = folder.toString().matches(".*src/(main|test)/java/.*");
+              return hidden || (FOLDERS_SKIPPED.contains(name) && !isPackage)
                   ? FileVisitResult.SKIP_SUBTREE
                   : FileVisitResult.CONTINUE;
             }

@@ -64,7 +64,10 @@ record BannedUse(Pattern use, Pattern where, List<String> except, String instead
           ban(
               "^synchronized$",
               "^verticles/.*src/main/",
-              "confine the state to one context, so that it needs no lock"),
+              "confine the state to one context, so that it needs no lock",
+              // Several threads share these two objects, and no context owns them.
+              "/verticle/data/Opening.java",
+              "/verticle/data/RetentionClock.java"),
           ban(
               "owner\\(\\)\\s*\\.eventBus\\(",
               "/src/main/",

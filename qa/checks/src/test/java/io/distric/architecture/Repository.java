@@ -9,11 +9,15 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /** Reads the files of the repository. */
 record Repository(Path root) {
 
   private static final Set<String> FOLDERS_SKIPPED = Set.of("target", "node_modules", "data");
+
+  /** A Java package can have the name of a skipped folder. */
+  private static final Pattern PACKAGE = Pattern.compile("src/(main|test)/java/");
 
   /** Returns the repository in which the tests run. */
   static Repository here() {
@@ -55,6 +59,8 @@ record Repository(Path root) {
 
   private boolean isSkipped(Path folder) {
     String name = folder.getFileName().toString();
-    return !folder.equals(root) && (name.startsWith(".") || FOLDERS_SKIPPED.contains(name));
+    return !folder.equals(root)
+        && !PACKAGE.matcher(root.relativize(folder).toString()).find()
+        && (name.startsWith(".") || FOLDERS_SKIPPED.contains(name));
   }
 }
