@@ -1,12 +1,15 @@
 package io.distric.architecture;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.EvaluationResult;
+import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
@@ -23,9 +26,6 @@ final class ArchitectureTest {
           .importPackages(ROOT);
   private static final JavaClasses PLANTED_CLASSES =
       new ClassFileImporter().importPackages(PLANTED);
-
-  /** The largest cycle consists of the values of an instance, which contain each other. */
-  private static final int STATE_CYCLE_MAX = 15;
 
   /**
    * A rule for the real classes, the same rule for the planted violations, and the classes or
@@ -51,6 +51,18 @@ final class ArchitectureTest {
 
     // then
     assertTrue(result.getFailureReport().getDetails().stream().noneMatch(d -> d.contains("Wires")));
+  }
+
+  @Test
+  void shouldKeepCyclesOfClassesSmall() throws IOException {
+    // given
+    Map<String, Integer> files = PackageSizes.count(Repository.here().texts(".java").keySet());
+
+    // when
+    List<String> problems = ClassCycles.check(OURS, files);
+
+    // then
+    assertEquals(List.of(), problems);
   }
 
   @Test
@@ -121,11 +133,6 @@ final class ArchitectureTest {
             DependencyRules::catalogIsInLayers,
             "LogUsesFolder",
             "UnlistedSubject"),
-        new Case(
-            "small cycles in the state of the engine",
-            ClassCycles.atMost(STATE_CYCLE_MAX, ROOT + ".workflow.state"),
-            ClassCycles.atMost(2, PLANTED + ".workflow.state"),
-            List.of("3 classes", "CycleFirst", "CycleSecond", "CycleThird")),
         dependency("layers of decisions", DependencyRules::decisionsAreInLayers, "DraftUsesLegacy"),
         dependency("layers of the state", DependencyRules::stateIsInLayers, "StepUsesState"),
         dependency(

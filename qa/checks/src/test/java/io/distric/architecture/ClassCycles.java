@@ -1,54 +1,93 @@
 package io.distric.architecture;
 
-import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
+import static java.util.Map.entry;
 
 import com.tngtech.archunit.core.domain.JavaClass;
-import com.tngtech.archunit.lang.ArchCondition;
-import com.tngtech.archunit.lang.ArchRule;
-import com.tngtech.archunit.lang.ConditionEvents;
-import com.tngtech.archunit.lang.SimpleConditionEvent;
+import com.tngtech.archunit.core.domain.JavaClasses;
+import io.distric.architecture.PackageLimit.Size;
 import java.util.ArrayDeque;
-import java.util.Collection;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
- * Limits the number of classes in a package that all depend on each other, directly or through
- * others. A nested class counts as a part of its top-level class.
+ * Limits the number of classes in each main package that all depend on each other, directly or
+ * through others. A reader can understand such classes only together. A nested class counts as a
+ * part of its top-level class.
  */
-final class ClassCycles extends ArchCondition<JavaClass> {
+final class ClassCycles {
 
-  private final int classesMax;
+  private static final int CLASSES_MAX = 30;
 
-  /** For each top-level class, the classes that it reaches. */
-  private final Map<String, Set<String>> reached = new TreeMap<>();
+  /** The largest cycle there consists of the values of an instance, which contain each other. */
+  private static final int STATE_CLASSES_MAX = 15;
 
-  private ClassCycles(int classesMax) {
-    super("be in cycles of at most " + classesMax + " classes");
-    this.classesMax = classesMax;
+  private static final String STATE = "io.distric.workflow.state";
+
+  /** The largest cycle of each package. Do not add an entry, and do not raise a number. */
+  private static final Map<String, Integer> EXCEPTIONS =
+      Map.ofEntries(entry("io.distric.dsl.check", 32));
+
+  private ClassCycles() {}
+
+  static int limitOf(String name) {
+    return (name + ".").startsWith(STATE + ".") ? STATE_CLASSES_MAX : CLASSES_MAX;
   }
 
-  static ArchRule atMost(int classesMax, String packageName) {
-    return classes()
-        .that()
-        .resideInAPackage(packageName)
-        .should(new ClassCycles(classesMax))
-        .because("a reader can understand the classes of a cycle only together");
+  static List<String> check(JavaClasses classes, Map<String, Integer> files) {
+    return check(classes, files, new PackageLimit(ClassCycles::limitOf, EXCEPTIONS));
   }
 
-  @Override
-  public void init(Collection<JavaClass> all) {
+  /**
+   * Checks the packages that have source files, which leaves generated ones out. The classes of a
+   * package may be missing only if it has too few files for a large cycle.
+   *
+   * @param files the number of source files in each package
+   */
+  static List<String> check(JavaClasses classes, Map<String, Integer> files, PackageLimit limit) {
+    Map<String, List<JavaClass>> packages =
+        classes.stream().collect(Collectors.groupingBy(JavaClass::getPackageName));
+    List<String> problems = new ArrayList<>();
+    Map<String, Size> sizes = new TreeMap<>();
+    files.forEach(
+        (name, count) -> {
+          if (packages.containsKey(name)) {
+            sizes.put(name, largestCycle(packages.get(name)));
+          } else if (count > limit.limits().applyAsInt(name)) {
+            problems.add(
+                "%s has %d files, but its cycles are unknown; let qa/checks depend on its module"
+                    .formatted(name, count));
+          }
+        });
+    problems.addAll(limit.check(sizes));
+    return problems;
+  }
+
+  private static Size largestCycle(List<JavaClass> classes) {
     Map<String, Set<String>> uses = new TreeMap<>();
-    for (JavaClass type : all) {
+    for (JavaClass type : classes) {
       Set<String> targets = uses.computeIfAbsent(topLevel(type), _ -> new TreeSet<>());
       type.getDirectDependenciesFromSelf()
           .forEach(use -> targets.add(topLevel(use.getTargetClass().getBaseComponentType())));
     }
+    Map<String, Set<String>> reached = new TreeMap<>();
     uses.keySet().forEach(name -> reached.put(name, reachedFrom(name, uses)));
+    List<String> cycle =
+        uses.keySet().stream()
+            .map(name -> cycleOf(name, reached))
+            .max(Comparator.comparingInt(List::size))
+            .orElseThrow();
+    return new Size(cycle.size(), "has a cycle of %d classes %s".formatted(cycle.size(), cycle));
+  }
+
+  private static String topLevel(JavaClass type) {
+    return type.getName().replaceFirst("\\$.*", "");
   }
 
   private static Set<String> reachedFrom(String start, Map<String, Set<String>> uses) {
@@ -63,21 +102,11 @@ final class ClassCycles extends ArchCondition<JavaClass> {
     return found;
   }
 
-  /** Reports each cycle once, at its first class. */
-  @Override
-  public void check(JavaClass type, ConditionEvents events) {
-    String name = type.getName();
-    List<String> cycle =
-        reached.getOrDefault(name, Set.of()).stream()
-            .filter(other -> reached.getOrDefault(other, Set.of()).contains(name))
-            .toList();
-    if (cycle.size() > classesMax && cycle.getFirst().equals(name)) {
-      String message = cycle.size() + " classes depend on each other: " + cycle;
-      events.add(SimpleConditionEvent.violated(type, message));
-    }
-  }
-
-  private static String topLevel(JavaClass type) {
-    return type.getName().replaceFirst("\\$.*", "");
+  /** Returns the simple names of the classes that a class reaches, and that reach it. */
+  private static List<String> cycleOf(String name, Map<String, Set<String>> reached) {
+    return reached.get(name).stream()
+        .filter(other -> reached.get(other).contains(name))
+        .map(other -> other.substring(other.lastIndexOf('.') + 1))
+        .toList();
   }
 }

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -61,19 +60,6 @@ final class TidyRulesTest {
       })
   void shouldLeaveTheRestAlone(String path, String code) {
     assertEquals(List.of(), BannedUse.check(parse(path, method("run", code + ";"))));
-  }
-
-  @Test
-  void shouldFindALargePackageOfTheServer() {
-    // given
-    List<String> paths =
-        IntStream.range(0, 36)
-            .mapToObj(i -> "verticles/server/src/main/java/admin/Route" + i + ".java")
-            .toList();
-
-    // then
-    assertEquals(List.of(), PackageSizes.check(paths.subList(0, 35)));
-    assertEquals(1, PackageSizes.check(paths).size());
   }
 
   @Test

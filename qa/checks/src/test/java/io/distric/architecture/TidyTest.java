@@ -24,8 +24,8 @@ final class TidyTest {
   }
 
   @Test
-  void shouldKeepThePackagesOfTheServerSmall() {
-    assertNone(PackageSizes.check(files.stream().map(JavaText::path).toList()));
+  void shouldKeepPackagesSmall() {
+    assertEquals(List.of(), PackageSizes.check(files.stream().map(JavaText::path).toList()));
   }
 
   @Test
