@@ -231,12 +231,20 @@ public final class InstanceDraft {
 
   /** Returns the state of a step that has one. */
   public TaskState task(int ordinal) {
-    return Objects.requireNonNull(tasks[ordinal], "the step has no state yet");
+    return required(tasks[ordinal], ordinal, "state");
   }
 
   /** Returns the progress of a step that has nested instances. */
   public NestedRuns runs(int ordinal) {
-    return Objects.requireNonNull(task(ordinal).runs(), "the step has no nested instances");
+    return required(task(ordinal).runs(), ordinal, "nested instances");
+  }
+
+  /** The failure of an instance names the class of the exception, so that class must stay. */
+  private static <T> T required(@Nullable T value, int ordinal, String part) {
+    if (value == null) {
+      throw new IllegalStateException("internal error: step " + ordinal + " has no " + part);
+    }
+    return value;
   }
 
   public boolean isIn(int ordinal, TaskState.Stage stage) {

@@ -9,6 +9,7 @@ import io.distric.workflow.state.steps.NestedRuns;
 import io.distric.workflow.state.steps.TaskState;
 import io.distric.workflow.state.steps.TaskState.Stage;
 import io.distric.workflow.state.steps.WorkerRef;
+import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,19 +27,20 @@ public final class StepDraft {
     this.ordinal = ordinal;
   }
 
-  // ---- tasks
-
   /** Puts a task into the ready queue, or lets it wait for the earliest start of its retry. */
   public void ready() {
-    TaskState before = instance.find(ordinal);
-    TaskState ready = TaskState.ready(before, instance.decision().takePosition());
-    long earliest = before != null && before.stage() == Stage.RESET ? before.mark() : 0;
-    set(earliest > instance.now() ? ready.delayed(earliest) : ready);
+    enqueue(TaskState.ready(instance.find(ordinal), instance.decision().takePosition()));
   }
 
-  /** Stores which of its connections a task uses. */
-  public void chooseConnection(int choice) {
-    set(state().withConnection(choice));
+  /** Does the same for a task with several connections. The choice sees the step as it was. */
+  public void ready(IntSupplier connection) {
+    TaskState ready = TaskState.ready(instance.find(ordinal), instance.decision().takePosition());
+    enqueue(ready.withConnection(connection.getAsInt()));
+  }
+
+  private void enqueue(TaskState ready) {
+    long earliest = instance.isIn(ordinal, Stage.RESET) ? state().mark() : 0;
+    set(earliest > instance.now() ? ready.delayed(earliest) : ready);
   }
 
   /** Keeps a task out of the ready queue until a time. */

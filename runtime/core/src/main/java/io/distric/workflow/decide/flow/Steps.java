@@ -30,10 +30,11 @@ public final class Steps {
    */
   public static void ready(InstanceDraft instance, int ordinal) {
     PlanNode node = instance.node(ordinal);
-    instance.step(ordinal).ready();
     if (node.task().references().connections().size() > 1
         && instance.has(EngineFeature.CONNECTION_LIMITS)) {
-      instance.step(ordinal).chooseConnection(TaskInputs.connection(instance, node));
+      instance.step(ordinal).ready(() -> TaskInputs.connection(instance, node));
+    } else {
+      instance.step(ordinal).ready();
     }
     TaskInputs.checkUrl(instance, ordinal);
     TimeOptions.check(instance, ordinal);
