@@ -108,7 +108,7 @@ public final class TaggedFields {
     TRIAL_START(185, true),
     /** Present if a dead letter undoes its effects instead of going on. */
     UNDO(186, true),
-    /** Present if {@code on_failure} may have sent its first keys, see {@code LegacyKeys}. */
+    /** Present if {@code on_failure} may have sent its first keys before an upgrade. */
     FAILED_BEFORE(187),
     /** How many instances like a nested one can run at the same time, see {@code NestedLoad}. */
     PARALLEL(188),

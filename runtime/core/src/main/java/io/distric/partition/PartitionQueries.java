@@ -13,7 +13,7 @@ import io.distric.storage.HistoryStore.Page;
 import io.distric.workflow.InstanceLists;
 import io.distric.workflow.InstanceQueries;
 import io.distric.workflow.StepGraph;
-import io.distric.workflow.decide.guards.UnrecordedAnswer;
+import io.distric.workflow.decide.guards.PendingAuditEntry;
 import io.distric.workflow.outcome.MovePreview;
 import io.distric.workflow.state.Pauses;
 import io.distric.workflow.state.SignalProgress;
@@ -307,7 +307,7 @@ public final class PartitionQueries implements InstanceQueries {
 
   @Override
   public boolean isAuditBehind() {
-    return machines.stream().anyMatch(it -> UnrecordedAnswer.isCrowded(it.engine().values()));
+    return machines.stream().anyMatch(it -> PendingAuditEntry.isCrowded(it.engine().values()));
   }
 
   @Override

@@ -28,8 +28,9 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds workflow instances in all partitions of this node, open and finished ones. The methods
- * block, so that event loops must not call them.
+ * What routes and commands can ask the engines of all partitions on this node: instances, both open
+ * and finished, dead letters, limits and pauses. The methods block, so event loops must not call
+ * them.
  */
 public interface InstanceQueries {
 
@@ -50,12 +51,12 @@ public interface InstanceQueries {
     return List.of();
   }
 
-  /** Returns the dead letters with the highest ids below one, the highest first. */
+  /** Returns the dead letters with the highest ids below {@code before}, the highest first. */
   default List<DeadLetter> deadLettersBefore(UUID before, int limit) {
     return List.of();
   }
 
-  /** Returns the dead letters that were created next after one, the oldest first. */
+  /** Returns the dead letters that were created next after a position, the oldest first. */
   default List<DeadLetter> oldestDeadLetters(DeadLetter.Creation after, int limit) {
     return List.of();
   }
@@ -65,15 +66,18 @@ public interface InstanceQueries {
     return Optional.empty();
   }
 
-  /** Returns the open instances with the highest ids below one that match, the highest first. */
+  /**
+   * Returns the open instances with the highest ids below {@code before} that match, the highest
+   * first.
+   */
   default List<InstanceRecord> openBefore(InstanceFilter filter, UUID before, int limit) {
     return List.of();
   }
 
   /**
-   * Returns the highest ids below one of the open instances with a failed attempt, a failed undo or
-   * a task without a worker, the highest first. Trouble in a nested instance also counts for those
-   * that contain it.
+   * Returns the highest ids below {@code before} of the open instances with a failed attempt, a
+   * failed undo or a task without a worker, the highest first. Trouble in a nested instance also
+   * counts for those that contain it.
    *
    * @param unserved says whether no worker can run a task
    */

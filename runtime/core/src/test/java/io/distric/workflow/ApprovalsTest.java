@@ -22,7 +22,7 @@ import io.distric.dsl.expand.WorkflowConstants;
 import io.distric.dsl.read.ReadResult;
 import io.distric.dsl.read.SourceReader;
 import io.distric.dsl.source.SourceText;
-import io.distric.workflow.decide.guards.UnrecordedAnswer;
+import io.distric.workflow.decide.guards.PendingAuditEntry;
 import io.distric.workflow.outcome.Applied;
 import io.distric.workflow.outcome.Outcome;
 import io.distric.workflow.state.steps.Signal;
@@ -117,7 +117,7 @@ final class ApprovalsTest {
     for (Applied refused : List.of(wrongType, missing, nothing, nullField)) {
       assertEquals(Outcome.Reason.BAD_PAYLOAD, refusal(refused));
     }
-    assertEquals(List.of(), UnrecordedAnswer.oldest(rig.engine.values(), 9));
+    assertEquals(List.of(), PendingAuditEntry.oldest(rig.engine.values(), 9));
     assertEquals(List.of("charge"), steps(send(rig, order, "approved", YES, "admin")));
   }
 
@@ -140,12 +140,12 @@ final class ApprovalsTest {
     // then
     assertEquals(List.of(Outcome.Done.DONE), early.outcomes());
     assertEquals(List.of("charge"), steps(rig.complete(only(started), "{}")));
-    UnrecordedAnswer answer = UnrecordedAnswer.oldest(rig.restored().values(), 9).getFirst();
+    PendingAuditEntry answer = PendingAuditEntry.oldest(rig.restored().values(), 9).getFirst();
     assertEquals("ann", answer.who());
     assertTrue(answer.what().contains("'approval' of instance " + order), answer.what());
     assertTrue(answer.what().endsWith(YES), answer.what());
     rig.apply(answer.removal());
-    assertEquals(List.of(), UnrecordedAnswer.oldest(rig.engine.values(), 9));
+    assertEquals(List.of(), PendingAuditEntry.oldest(rig.engine.values(), 9));
   }
 
   @Test

@@ -3,7 +3,7 @@ package io.distric.erasure.copies;
 import io.distric.access.AccessState;
 import io.distric.access.AuditDetails;
 import io.distric.access.AuditRecord;
-import io.distric.workflow.decide.guards.UnrecordedAnswer;
+import io.distric.workflow.decide.guards.PendingAuditEntry;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -49,7 +49,7 @@ public final class AuditErasure {
   }
 
   private static boolean hasChainedValues(String what, Mentions mentions) {
-    boolean answer = what.startsWith(UnrecordedAnswer.ANSWER);
+    boolean answer = what.startsWith(PendingAuditEntry.ANSWER);
     return (answer || what.startsWith(BULK_ACTION))
         && what.equals(AuditDetails.withoutSeal(what))
         && ((answer && mentions.hasInstance(what)) || mentions.isInJson(what));

@@ -1,10 +1,11 @@
 /**
- * Decides what the commands of a log entry change. This package has the processors of the commands.
- * They call the packages below, each of which decides about one subject.
+ * Decides what the commands of a log entry change. This package has the processors of the commands,
+ * which call the packages below. Each of those decides about one subject; {@code repair} also
+ * processes its own two commands.
  *
  * <p>{@code EntryProcessor} passes each command to its processor, which collects the changes in a
  * {@code Decision}. {@code DecisionRunner} applies the decision, and then its follow-ups. If an
- * exception occurs, the decision is dropped, and the state stays as it was.
+ * exception occurs, the decision is dropped. The command is then rejected, or its instance fails.
  *
  * <p>These rules hold here and in all packages below:
  *
@@ -30,6 +31,10 @@
  *       these effects.
  *   <li>A <i>dead letter</i> is an instance that has failed. A <i>move</i> gives an instance
  *       another version of its workflow.
+ *   <li>A <i>held</i> instance is a nested one that has completed, and stays for a later undo. Only
+ *       instances without a record are held.
+ *   <li>A <i>follow-up</i> is a further decision that a decision plans for the same log entry. A
+ *       <i>turn</i> says whether work happens in this entry or a later one.
  * </ul>
  */
 @NullMarked

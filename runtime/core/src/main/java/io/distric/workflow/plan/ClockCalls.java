@@ -7,7 +7,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns {@code clock()} into a variable that names its step, so that one scope serves all steps.
+ * Replaces each call of {@code clock()} in a step by a variable whose name contains the id of the
+ * step. The engine can then give each step the time at which it began, from the same set of
+ * variables.
  */
 public final class ClockCalls {
   private static final String FUNCTION = "clock";

@@ -13,7 +13,7 @@ import io.distric.dsl.expand.SecretCalls;
 import io.distric.dsl.expand.TaskSettings;
 import io.distric.dsl.source.Span;
 import io.distric.dsl.value.Value;
-import io.distric.workflow.plan.PlanNode.Guard;
+import io.distric.workflow.plan.PlanNode.Branch;
 import io.distric.workflow.plan.PlanNode.Part;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -28,9 +28,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts the steps of one workflow to a list of nodes. A switch becomes a node that chooses a
- * branch. The steps in its branches become nodes with a {@link Guard}. The body of a loop becomes a
- * plan of its own.
+ * Compiles one workflow to a {@link WorkflowPlan}, in two passes. The first gives each step a
+ * {@link PlanDraft}, and collects its expressions. Then all expressions are compiled together, and
+ * the second pass builds the nodes. So the first pass returns suppliers, which only the second one
+ * calls.
+ *
+ * <p>A switch becomes a node that chooses a branch, and each step inside it names its {@link
+ * Branch}. The body of a loop becomes a plan of its own.
  */
 public final class PlanBuilder {
 
@@ -172,23 +176,23 @@ public final class PlanBuilder {
         "");
   }
 
-  private void add(Step step, Part part, @Nullable Guard guard) {
+  private void add(Step step, Part part, @Nullable Branch within) {
     switch (step) {
-      case Step.Task task -> addTask(task, part, guard);
-      case Step.Switch choice -> addSwitch(choice, part, guard);
-      case Step.Foreach loop -> addForeach(loop, part, guard);
-      case Step.Repeat loop -> addRepeat(loop, part, guard);
-      case Step.Wait pause -> addWait(pause, part, guard);
-      case Step.Fail failure -> addFail(failure, part, guard);
-      case Step.Child child -> addChild(child, part, guard);
-      case Step.Finish end -> addFinish(end, part, guard);
-      case Step.Detached start -> addDetached(start, part, guard);
+      case Step.Task task -> addTask(task, part, within);
+      case Step.Switch choice -> addSwitch(choice, part, within);
+      case Step.Foreach loop -> addForeach(loop, part, within);
+      case Step.Repeat loop -> addRepeat(loop, part, within);
+      case Step.Wait pause -> addWait(pause, part, within);
+      case Step.Fail failure -> addFail(failure, part, within);
+      case Step.Child child -> addChild(child, part, within);
+      case Step.Finish end -> addFinish(end, part, within);
+      case Step.Detached start -> addDetached(start, part, within);
     }
   }
 
-  private void addForeach(Step.Foreach loop, Part part, @Nullable Guard guard) {
+  private void addForeach(Step.Foreach loop, Part part, @Nullable Branch within) {
     requireAllSteps(loop, "foreach");
-    PlanDraft draft = draft(loop, part, guard);
+    PlanDraft draft = draft(loop, part, within);
     Supplier<CompiledExpression> in = compile(draft, loop.in());
     PlanBuilder inner = new PlanBuilder(this, loop);
     WorkflowPlan body = inner.buildBody(loop.steps(), loop.as(), Optional.empty());
@@ -198,9 +202,9 @@ public final class PlanBuilder {
     draft.work = () -> new PlanNode.Foreach(in.get(), parallel, body, reads);
   }
 
-  private void addRepeat(Step.Repeat loop, Part part, @Nullable Guard guard) {
+  private void addRepeat(Step.Repeat loop, Part part, @Nullable Branch within) {
     requireAllSteps(loop, "repeat");
-    PlanDraft draft = draft(loop, part, guard);
+    PlanDraft draft = draft(loop, part, within);
     PlanBuilder inner = new PlanBuilder(this, loop);
     WorkflowPlan body = inner.buildBody(loop.steps(), "", Optional.of(loop));
     addReads(draft, inner, "");
@@ -238,9 +242,9 @@ public final class PlanBuilder {
     return ids;
   }
 
-  private void addWait(Step.Wait pause, Part part, @Nullable Guard guard) {
+  private void addWait(Step.Wait pause, Part part, @Nullable Branch within) {
     requireAllSteps(pause, "wait");
-    PlanDraft draft = draft(pause, part, guard);
+    PlanDraft draft = draft(pause, part, within);
     @Nullable Supplier<CompiledExpression> length = compile(draft, pause.length());
     @Nullable Supplier<CompiledExpression> where = compile(draft, pause.answer().where());
     @Nullable Supplier<CompiledExpression> computed = compile(draft, pause.limit().timeout());
@@ -264,7 +268,7 @@ public final class PlanBuilder {
 
   /** Adds the steps after {@code while}. The wait does not begin before they can. */
   private int addBlock(Step.Wait pause, PlanDraft wait, Step.Block block) {
-    PlanDraft draft = draft(Step.Block.id(pause.id()), wait.part, List.of(), wait.guard);
+    PlanDraft draft = draft(Step.Block.id(pause.id()), wait.part, List.of(), wait.within);
     PlanBuilder inner = new PlanBuilder(this, pause);
     WorkflowPlan body = inner.buildBody(block.steps(), "", Optional.empty());
     addReads(wait, inner, "");
@@ -275,8 +279,8 @@ public final class PlanBuilder {
     return draft.ordinal;
   }
 
-  private void addFail(Step.Fail failure, Part part, @Nullable Guard guard) {
-    PlanDraft draft = draft(failure, part, guard);
+  private void addFail(Step.Fail failure, Part part, @Nullable Branch within) {
+    PlanDraft draft = draft(failure, part, within);
     Supplier<CompiledExpression> code = compile(draft, failure.code());
     @Nullable Supplier<CompiledExpression> message = compile(draft, failure.message());
     List<Expr> values =
@@ -285,33 +289,33 @@ public final class PlanBuilder {
     draft.work = () -> new PlanNode.Fail(code.get(), message == null ? null : message.get(), probe);
   }
 
-  private void addFinish(Step.Finish end, Part part, @Nullable Guard guard) {
+  private void addFinish(Step.Finish end, Part part, @Nullable Branch within) {
     if (Step.all(workflow.steps()).stream().noneMatch(step -> step.id().equals(end.id()))) {
       throw new BadDefinitionException("'" + end.id() + "' cannot finish after a failure");
     }
-    PlanDraft draft = draft(end, part, guard);
+    PlanDraft draft = draft(end, part, within);
     Supplier<Binding> output = bind(draft, end.output());
     draft.work = () -> new PlanNode.Finish(output.get());
   }
 
-  private void addDetached(Step.Detached start, Part part, @Nullable Guard guard) {
-    PlanDraft draft = draft(start, part, guard);
+  private void addDetached(Step.Detached start, Part part, @Nullable Branch within) {
+    PlanDraft draft = draft(start, part, within);
     Supplier<Binding> input = bind(draft, start.params());
     ownNames.addNames(List.of(WorkflowPlan.MESSAGE));
     draft.work = () -> new PlanNode.Detach(start.workflow(), input.get());
   }
 
-  private void addChild(Step.Child child, Part part, @Nullable Guard guard) {
+  private void addChild(Step.Child child, Part part, @Nullable Branch within) {
     requireAllSteps(child, "workflow");
-    PlanDraft draft = draft(child, part, guard);
+    PlanDraft draft = draft(child, part, within);
     Supplier<Binding> input = bind(draft, child.params());
     // The other workflow can read the message.
     ownNames.addNames(List.of(WorkflowPlan.MESSAGE));
     draft.work = () -> new PlanNode.RunWorkflow(child.workflow(), input.get());
   }
 
-  private void addTask(Step.Task task, Part part, @Nullable Guard guard) {
-    PlanDraft draft = draft(task, part, guard);
+  private void addTask(Step.Task task, Part part, @Nullable Branch within) {
+    PlanDraft draft = draft(task, part, within);
     draft.work = task(draft, task.type(), task.params(), task.options(), List.of());
     if (part == Part.MAIN) {
       task.undo().ifPresent(undo -> undos.put(draft, undo));
@@ -380,8 +384,8 @@ public final class PlanBuilder {
     return expressions.add(affinity).orElse(null);
   }
 
-  private void addSwitch(Step.Switch choice, Part part, @Nullable Guard guard) {
-    PlanDraft draft = draft(choice, part, guard);
+  private void addSwitch(Step.Switch choice, Part part, @Nullable Branch within) {
+    PlanDraft draft = draft(choice, part, within);
     List<List<Supplier<CompiledExpression>>> branches = new ArrayList<>();
     for (Step.Case branch : choice.cases()) {
       branches.add(
@@ -401,10 +405,10 @@ public final class PlanBuilder {
                 branches.stream().map(is -> is.stream().map(Supplier::get).toList()).toList(),
                 probe);
     for (int i = 0; i < choice.cases().size(); i++) {
-      Guard inside = new Guard(draft.ordinal, i);
+      Branch inside = new Branch(draft.ordinal, i);
       choice.cases().get(i).steps().forEach(step -> add(step, part, inside));
     }
-    Guard otherwise = new Guard(draft.ordinal, choice.cases().size());
+    Branch otherwise = new Branch(draft.ordinal, choice.cases().size());
     choice.otherwise().forEach(step -> add(step, part, otherwise));
   }
 
@@ -418,8 +422,8 @@ public final class PlanBuilder {
         });
   }
 
-  private PlanDraft draft(Step step, Part part, @Nullable Guard guard) {
-    PlanDraft draft = draft(step.id(), part, step.after(), guard);
+  private PlanDraft draft(Step step, Part part, @Nullable Branch within) {
+    PlanDraft draft = draft(step.id(), part, step.after(), within);
     draft.optional = step.optional();
     draft.condition = compile(draft, condition(step));
     draft.probe = step.condition().map(it -> probe(step, it, true)).orElse(null);
@@ -450,7 +454,7 @@ public final class PlanBuilder {
         Expr.BinaryOperator.COALESCE, differs, new Expr.Literal(Value.Bool.TRUE, span), span);
   }
 
-  private PlanDraft draft(String id, Part part, List<String> after, @Nullable Guard guard) {
+  private PlanDraft draft(String id, Part part, List<String> after, @Nullable Branch within) {
     if (drafts.size() >= WorkflowPlan.NODES_MAX) {
       throw new BadDefinitionException(
           "a workflow can have at most "
@@ -459,7 +463,7 @@ public final class PlanBuilder {
               + id
               + "' exceeds this");
     }
-    PlanDraft draft = new PlanDraft(drafts.size(), id, part, after, guard);
+    PlanDraft draft = new PlanDraft(drafts.size(), id, part, after, within);
     drafts.add(draft);
     expressions.step = draft;
     return draft;

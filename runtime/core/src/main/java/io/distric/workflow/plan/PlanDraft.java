@@ -1,7 +1,7 @@
 package io.distric.workflow.plan;
 
 import io.distric.dsl.compile.CompiledExpression;
-import io.distric.workflow.plan.PlanNode.Guard;
+import io.distric.workflow.plan.PlanNode.Branch;
 import io.distric.workflow.plan.PlanNode.Part;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -22,7 +22,7 @@ final class PlanDraft {
   /** Ids of the steps in its option {@code after}, which must end first. */
   final List<String> after;
 
-  final @Nullable Guard guard;
+  final @Nullable Branch within;
 
   /** Ordinals of the nodes that must end first. */
   final SortedSet<Integer> before = new TreeSet<>();
@@ -60,12 +60,12 @@ final class PlanDraft {
   /** Ordinal of the node that undoes the task, or -1. */
   int undo = -1;
 
-  PlanDraft(int ordinal, String id, Part part, List<String> after, @Nullable Guard guard) {
+  PlanDraft(int ordinal, String id, Part part, List<String> after, @Nullable Branch within) {
     this.ordinal = ordinal;
     this.id = id;
     this.part = part;
     this.after = after;
-    this.guard = guard;
+    this.within = within;
   }
 
   /** Creates the node. All edges must be known and all expressions compiled. */
@@ -77,7 +77,7 @@ final class PlanDraft {
         part,
         before.stream().mapToInt(Integer::intValue).toArray(),
         followers.stream().mapToInt(Integer::intValue).toArray(),
-        guard,
+        within,
         compiled == null ? null : compiled.get(),
         probe,
         optional,

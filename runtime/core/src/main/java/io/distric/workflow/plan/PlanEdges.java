@@ -1,6 +1,6 @@
 package io.distric.workflow.plan;
 
-import io.distric.workflow.plan.PlanNode.Guard;
+import io.distric.workflow.plan.PlanNode.Branch;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.TreeMap;
@@ -51,8 +51,8 @@ final class PlanEdges {
       draft.before.addAll(draft.owner.before);
       return;
     }
-    if (draft.guard != null) {
-      draft.before.add(draft.guard.choice());
+    if (draft.within != null) {
+      draft.before.add(draft.within.choice());
     }
     for (String id : draft.after) {
       addWithBranches(named(draft, id), draft);
@@ -101,12 +101,12 @@ final class PlanEdges {
   }
 
   private boolean within(PlanDraft inner, PlanDraft choice) {
-    @Nullable Guard guard = inner.guard;
-    while (guard != null) {
-      if (guard.choice() == choice.ordinal) {
+    @Nullable Branch within = inner.within;
+    while (within != null) {
+      if (within.choice() == choice.ordinal) {
         return true;
       }
-      guard = drafts.get(guard.choice()).guard;
+      within = drafts.get(within.choice()).within;
     }
     return false;
   }

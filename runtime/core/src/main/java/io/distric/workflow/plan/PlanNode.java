@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param part part of the workflow to which the step belongs
  * @param before ordinals of the nodes that must end first
  * @param after ordinals of the nodes that wait for this one
- * @param guard the switch branch that contains the node, or null
+ * @param within the switch branch that contains the node, or null
  * @param condition the node runs only if this is true; null: always
  * @param probe finds the faults of the condition; null if there is none
  * @param optional whether the workflow goes on if the step fails, from engine level 5 on
@@ -30,7 +30,7 @@ public record PlanNode(
     Part part,
     int[] before,
     int[] after,
-    @Nullable Guard guard,
+    @Nullable Branch within,
     @Nullable CompiledExpression condition,
     @Nullable Probe probe,
     boolean optional,
@@ -109,9 +109,9 @@ public record PlanNode(
    * A branch of a switch.
    *
    * @param choice ordinal of the switch
-   * @param branch number of the branch, from 0
+   * @param number number of the branch, from 0
    */
-  public record Guard(int choice, int branch) {}
+  public record Branch(int choice, int number) {}
 
   /** The work of a node. */
   public sealed interface Work {}

@@ -10,8 +10,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 
 /**
- * Confined to the apply thread because of a cache. Finds the missing values and wrong types in an
- * expression that decides how a workflow goes on.
+ * Finds the missing values and wrong types that a condition reads, such as a misspelt field in an
+ * {@code if}. Confined to the apply thread because of a cache.
  */
 public final class Probe {
 

@@ -14,7 +14,11 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The references of a task to secrets and to a connection. Immutable.
+ * The secrets and the connection that a task uses. Immutable.
+ *
+ * <p>The engine never sees the value of a secret. It computes the input twice: with a hidden text
+ * for each {@code secret("name")}, and with a marker that names the secret. The difference tells
+ * where the value has to be inserted later.
  *
  * @param secrets names of the secrets in the parameters
  * @param marked the input with the markers of the secrets, see {@link SecretText}; null without

@@ -10,12 +10,13 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * When the steps of a plan run, for people. The first reader analyses the workflow, which can take
- * long, so no reader may hold the lock of a partition. Thread-safe.
+ * Describes in words when each step of a plan runs, such as "only if approve has completed", for
+ * the graph of an instance. The first call analyses the workflow and keeps the texts. That can take
+ * long, so the caller must not hold the lock of a partition. Thread-safe.
  */
 public final class StepConditions {
 
-  /** Maximum number of conditions of a step. All of them can grow with the square of the steps. */
+  /** Maximum number of texts for a step. Without it, each step could name all steps before it. */
   private static final int LINES_MAX = 12;
 
   private final Workflow source;

@@ -29,8 +29,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Describes under which terms the steps of a workflow run, so that two versions can be compared.
- * Equal hashes mean equal expressions, and equal values of the constants that they read.
+ * Hashes the conditions, settings and parameters of the steps of a workflow, so that two versions
+ * can be compared. Equal hashes mean equal expressions, and equal values of the constants that they
+ * read.
  */
 public final class StepTerms {
 

@@ -8,7 +8,7 @@ import io.distric.catalog.log.Author;
 import io.distric.job.NextRound;
 import io.distric.verticle.data.Partitions;
 import io.distric.verticle.running.RunningNamespace;
-import io.distric.workflow.decide.guards.UnrecordedAnswer;
+import io.distric.workflow.decide.guards.PendingAuditEntry;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,7 +45,7 @@ final class AnswerRecorder {
   private NextRound check() throws InterruptedException {
     boolean waiting = false;
     for (int partition = 0; partition < namespace.gateway.partitions(); partition++) {
-      List<UnrecordedAnswer> answers = oldest(partition);
+      List<PendingAuditEntry> answers = oldest(partition);
       waiting |= !answers.isEmpty();
       if (!answers.isEmpty()
           && access.isCurrent()
@@ -56,19 +56,19 @@ final class AnswerRecorder {
     return waiting ? NextRound.after(PAUSE) : NextRound.onChange(PAUSE);
   }
 
-  private List<UnrecordedAnswer> oldest(int partition) {
-    return UnrecordedAnswer.oldest(
+  private List<PendingAuditEntry> oldest(int partition) {
+    return PendingAuditEntry.oldest(
         namespace.partitions.machine(partition).engine().values(), BATCH_MAX);
   }
 
-  private void record(int partition, List<UnrecordedAnswer> answers) throws InterruptedException {
+  private void record(int partition, List<PendingAuditEntry> answers) throws InterruptedException {
     // An earlier leader may have written a record without removing its answer.
     Set<String> known =
         access.state().audit().stream()
             .map(it -> AuditDetails.withoutSeal(it.what()))
             .collect(Collectors.toSet());
-    List<UnrecordedAnswer> recorded = new ArrayList<>();
-    for (UnrecordedAnswer answer : answers) {
+    List<PendingAuditEntry> recorded = new ArrayList<>();
+    for (PendingAuditEntry answer : answers) {
       AuditText text = answer.text().visible();
       Optional<Problem> problem =
           known.contains(text.what()) || known.contains(text.joined())
@@ -84,7 +84,7 @@ final class AnswerRecorder {
       var _ =
           namespace
               .gateway
-              .send(partition, recorded.stream().map(UnrecordedAnswer::removal).toList())
+              .send(partition, recorded.stream().map(PendingAuditEntry::removal).toList())
               .join();
     }
   }
@@ -93,7 +93,7 @@ final class AnswerRecorder {
   void awaitRecords() throws InterruptedException {
     long deadline = System.nanoTime() + WAIT_NANOS_MAX;
     for (int partition = 0; partition < namespace.gateway.partitions(); partition++) {
-      for (UnrecordedAnswer answer : oldest(partition)) {
+      for (PendingAuditEntry answer : oldest(partition)) {
         while (namespace.partitions.machine(partition).engine().values().containsKey(answer.key())
             && System.nanoTime() - deadline < 0) {
           TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);

@@ -20,7 +20,7 @@ import io.distric.verticle.facts.FactsSubject;
 import io.distric.verticle.gateway.ClusterTable;
 import io.distric.verticle.refusal.RefusedException;
 import io.distric.verticle.running.RunningNamespace;
-import io.distric.workflow.decide.guards.UnrecordedAnswer;
+import io.distric.workflow.decide.guards.PendingAuditEntry;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.SortedMap;
@@ -107,7 +107,7 @@ final class OtherCopies {
     AccessService access = namespace.access().own();
     for (int partition = 0; partition < namespace.gateway.partitions() && !dryRun; partition++) {
       SortedMap<String, byte[]> values = namespace.partitions.machine(partition).engine().values();
-      if (UnrecordedAnswer.oldest(values, Integer.MAX_VALUE).stream()
+      if (PendingAuditEntry.oldest(values, Integer.MAX_VALUE).stream()
           .anyMatch(it -> mentions.hasInstance(it.what()))) {
         throw unavailable("the audit log does not have all answers yet");
       }

@@ -10,7 +10,10 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the family of an instance: itself and its open and held nested instances. */
+/**
+ * Finds the family of an instance, which a move changes as a whole: the instance itself, and at any
+ * depth the nested instances that run, or that have completed and are held for a later undo.
+ */
 public final class Families {
 
   /** Maximum number of nested instances in a move, which takes one log entry. */
@@ -23,7 +26,10 @@ public final class Families {
 
   private Families() {}
 
-  /** Returns an instance and its nested ones, each after its outer one. */
+  /**
+   * Returns an instance and its nested ones, each after its outer one. Stops early if there are
+   * more than a move allows.
+   */
   public static List<InstanceState> of(InstanceState outermost, InstanceTable instances) {
     List<InstanceState> all = new ArrayList<>(List.of(outermost));
     for (int i = 0; i < all.size() && all.size() <= NESTED_MAX + 1; i++) {

@@ -7,8 +7,8 @@
  * transitions between phases. {@code Growth} and {@code EntryBudget} limit the work of one log
  * entry.
  *
- * <p>A draft never changes the state. An instance changes another one only through a {@code
- * FollowUp}, which becomes a decision of its own in the same log entry.
+ * <p>A draft never changes the state. An instance starts, stops or continues another one through a
+ * {@code FollowUp}, which becomes a decision of its own in the same log entry.
  */
 @NullMarked
 package io.distric.workflow.decide.draft;

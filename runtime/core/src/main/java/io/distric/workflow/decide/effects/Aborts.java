@@ -19,7 +19,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Keeps the effects of an instance that ends at once, without compensation. */
+/**
+ * Completes the record of effects of an instance that ends at once, as after {@code cancel --now}.
+ * Its nested instances cannot report any more, so their effects are collected here.
+ */
 public final class Aborts {
 
   private Aborts() {}

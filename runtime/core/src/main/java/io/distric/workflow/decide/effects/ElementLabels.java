@@ -25,8 +25,10 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Computes the {@link NestedRuns#labels} of a list after a retry. An element of the first run keeps
- * the number that it had. Others get a hash. Only the parts that expressions read are compared.
+ * Keeps the idempotency keys in a {@code foreach} stable when a retry or a move computes another
+ * list. The keys of an element contain its label, see {@link NestedRuns#labels}. An element of the
+ * first list keeps its old position as label, and a new one gets a hash. Only the parts that
+ * expressions read are compared.
  *
  * <p>An element that has changed is recognized by a field that identifies the elements. Its label
  * also has the first element as JSON, after a space, so that each task can compare its own input.

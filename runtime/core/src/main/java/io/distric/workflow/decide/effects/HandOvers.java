@@ -25,8 +25,12 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Passes records between nested instances and outer ones. Beyond a limit, a record that nothing is
- * going to undo is reduced to counts, so that such a loop does not grow.
+ * Passes the {@link EffectRecord} of a nested instance to the outer one when it ends, and back when
+ * it runs again. So the outermost instance knows the effects of all its elements, rounds and
+ * children.
+ *
+ * <p>A loop with a million elements must not keep a million records. Beyond a limit, a record with
+ * nothing to undo is reduced to counts, such as "the task send has had 999 000 effects".
  */
 public final class HandOvers {
 
@@ -94,16 +98,18 @@ public final class HandOvers {
       outer.keep(counted(old == null ? record : record.without(old), ended));
       return;
     }
-    int stood = old == null ? 0 : old.since();
+    // The position in the outer record from which an effect of the run has been waiting for its
+    // undo.
+    int firstSince = old == null ? 0 : old.since();
     if (old != null
         && counts.undone() > old.record().counts().undone()
-        && (stood > 0 || hasRunAddedUndo(old.record(), inner))) {
-      record = record.withUndone(ended.place().step(), stood > 0 ? stood : old.order());
+        && (firstSince > 0 || hasRunAddedUndo(old.record(), inner))) {
+      record = record.withUndone(ended.place().step(), firstSince > 0 ? firstSince : old.order());
     }
     boolean reopened = old != null && inner.isReopened();
     int order = old != null && reopened ? old.order() : record.position() + 1;
     // Later steps do not go on from an effect whose undo has failed before they start.
-    int since = stood > 0 || counts.pending() == 0 ? stood : order;
+    int since = firstSince > 0 || counts.pending() == 0 ? firstSince : order;
     EndedRun source = old != null && reopened && !isOwn(old, id) ? old : ended;
     if (old != null && source.equals(old) && inner.undoing() == Undoing.NONE) {
       inner = inner.withCause(old.record().cause()).handled(old.record().isHandled());
@@ -136,7 +142,10 @@ public final class HandOvers {
     return false;
   }
 
-  /** An instance with another id has only stood in for the one that made the effects. */
+  /**
+   * An instance that was opened under a new id has only run undos for the one that made the
+   * effects.
+   */
   private static boolean isOwn(EndedRun run, UUID id) {
     return run.steps() != null && run.steps().id().equals(id);
   }
@@ -163,7 +172,10 @@ public final class HandOvers {
         && counts.undone() + counts.failed() == 0;
   }
 
-  /** An outermost instance that compensates never runs a step again. */
+  /**
+   * Returns whether the details of an undone run can go: an outermost instance that compensates
+   * never runs a step again.
+   */
   private static boolean isDoneForGood(InstanceDraft outer, EndedRun run) {
     return outer.header().nesting == null
         && outer.record().undoing().isUnfinished()

@@ -11,7 +11,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The reasons for which the past of a task refuses a move. */
+/** Words the refusals of a move that would repeat or lose the effect of a task that has started. */
 public final class MoveRefusals {
 
   /** The task type that only reads, and so can be repeated with any input. */
@@ -19,7 +19,7 @@ public final class MoveRefusals {
 
   private MoveRefusals() {}
 
-  public static String mayHaveHadItsEffect(InstanceDraft instance, PlanNode node) {
+  public static String unknownEffectMessage(InstanceDraft instance, PlanNode node) {
     return step(instance, node.id())
         + " may have had its effect, and has other parameters in that version; check its"
         + " effect, then keep its parameters or give it the option idempotency_key";

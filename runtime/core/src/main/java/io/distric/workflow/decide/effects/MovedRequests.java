@@ -65,7 +65,7 @@ final class MovedRequests {
     }
     // With the old key and other parameters, an undo would not know which of them have counted.
     if (running || !change.hasOwnKey || (!change.key && node.undo() >= 0)) {
-      return MoveRefusals.mayHaveHadItsEffect(pair.old(), node)
+      return MoveRefusals.unknownEffectMessage(pair.old(), node)
           + ". Its key is '"
           + sent.key()
           + "'; another key makes a second effect";

@@ -29,8 +29,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives single effects the undo tasks of another version, with the values of their own runs, and
- * describes what changes for them. Used once.
+ * Gives each effect of a moved instance the undo task of the new version. The undo must still read
+ * the values with which its task ran, so these are copied if the move changes them. Collects the
+ * changes for the dry run. Used once.
  */
 final class MovedUndos {
 

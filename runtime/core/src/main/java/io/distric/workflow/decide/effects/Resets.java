@@ -21,7 +21,11 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Computes the state from which a retry continues an instance, and resets single steps. */
+/**
+ * Computes the state from which a retry continues an instance that has ended. Finished steps keep
+ * their results. The others are reset, but loops and child workflows keep their progress where they
+ * can.
+ */
 public final class Resets {
 
   /** Time in which an interrupted attempt must have ended. */
@@ -169,8 +173,9 @@ public final class Resets {
   }
 
   /**
-   * Returns whether a retry continues a loop that has failed after a round. From its beginning, it
-   * would lose the signals that it has taken, and give new ones the idempotency keys of these.
+   * Returns whether a retry continues a loop that has failed between two rounds. If the loop began
+   * again, it would lose the signals that its rounds have taken, and the next signals would get the
+   * idempotency keys of the lost ones.
    */
   public static boolean keepsRounds(PlanNode.Repeat loop, TaskState task) {
     Event.Failure error = task.error();

@@ -77,9 +77,7 @@ public final class Compensation {
   /** Changes the phase of an ending instance, and its status if it is going to undo its tasks. */
   public static void enter(InstanceDraft instance, Transition transition) {
     instance.take(transition);
-    if (!instance.isCompensating()
-        && Causes.compensates(instance)
-        && !Causes.isStopping(instance)) {
+    if (Causes.compensates(instance) && !Causes.isStopping(instance)) {
       instance.beginCompensating(instance.error());
     }
   }

@@ -15,9 +15,9 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds a detached workflow that was started before a retry or a restart, in any element or round.
- * Only one step of the current run gets each, so equal starts keep their number. Used once, on the
- * apply thread.
+ * Finds a detached workflow that an earlier run has already started, so that a retry or a restart
+ * does not start it twice. Each such workflow is given to only one step: two equal starts stay two.
+ * Used once, on the apply thread.
  */
 final class EarlierStarts {
 

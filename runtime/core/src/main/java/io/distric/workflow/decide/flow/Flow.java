@@ -204,8 +204,8 @@ public final class Flow {
   private static void startIfWanted(
       InstanceDraft instance, PlanNode node, ArrayDeque<Integer> ended) {
     Event.Failure cause = failureBefore(instance, node);
-    PlanNode.Guard guard = node.guard();
-    boolean reached = cause == null && (guard == null || isChosen(instance, guard));
+    PlanNode.Branch within = node.within();
+    boolean reached = cause == null && (within == null || isChosen(instance, within));
     if (reached) {
       instance.step(node).fixClock(instance.now());
       if (failsByValue(instance, node, node.probe())) {
@@ -250,10 +250,10 @@ public final class Flow {
    * are skipped without a failure.
    */
   private static Event.@Nullable Failure failureBefore(InstanceDraft instance, PlanNode node) {
-    PlanNode.Guard guard = node.guard();
-    if (guard != null
-        && instance.task(guard.choice()).stage() == TaskState.Stage.COMPLETED
-        && !isChosen(instance, guard)) {
+    PlanNode.Branch within = node.within();
+    if (within != null
+        && instance.task(within.choice()).stage() == TaskState.Stage.COMPLETED
+        && !isChosen(instance, within)) {
       return null;
     }
     for (int before : node.before()) {
@@ -269,9 +269,9 @@ public final class Flow {
     return null;
   }
 
-  private static boolean isChosen(InstanceDraft instance, PlanNode.Guard guard) {
-    TaskState choice = instance.task(guard.choice());
-    return choice.stage() == TaskState.Stage.COMPLETED && choice.branch() == guard.branch();
+  private static boolean isChosen(InstanceDraft instance, PlanNode.Branch within) {
+    TaskState choice = instance.task(within.choice());
+    return choice.stage() == TaskState.Stage.COMPLETED && choice.branch() == within.number();
   }
 
   /** Chooses the first matching branch, or {@code else}, whose number follows the last branch. */

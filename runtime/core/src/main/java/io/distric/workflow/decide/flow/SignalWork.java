@@ -20,9 +20,12 @@ import java.util.Objects;
 import java.util.function.Predicate;
 
 /**
- * Keeps the {@link TakenSignals} of the instances that declare a state. A signal is listed from the
- * end of its wait until a wait begins that follows this one. A wait in a parallel branch does not
- * count, because the state may still lack the effect of the signal.
+ * Tracks whether the work that a signal causes has been done. A sender can wait for the {@code
+ * state} of an instance after its signal; that state is ready when the next wait begins.
+ *
+ * <p>So a signal is in the {@link TakenSignals} from the end of its wait until a later wait begins.
+ * A wait in a parallel branch does not count, because the state may still lack the effect of the
+ * signal.
  */
 public final class SignalWork {
 

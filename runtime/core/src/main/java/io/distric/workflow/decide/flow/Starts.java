@@ -17,7 +17,15 @@ import io.distric.workflow.state.instance.Phase.Transition;
 import io.distric.workflow.state.tables.BusinessKeys;
 import java.util.Objects;
 
-/** Starts new instances. Some of them wait for a time, or for others with their business key. */
+/**
+ * Decides when an instance begins to run: at once, after its delay, or when its business key is
+ * free.
+ *
+ * <p>A new instance enters at {@link #begin}, and a retried one at {@link #retry}. One with a delay
+ * or a key limit then waits, and a follow-up calls {@link #startOrWait}. When an instance ends,
+ * {@link #startNext} plans the follow-up that calls {@link #startWaiting} for the next one with its
+ * key.
+ */
 public final class Starts {
 
   private Starts() {}

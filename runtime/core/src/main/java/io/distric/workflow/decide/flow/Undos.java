@@ -28,8 +28,9 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Starts the undo of one entry in a record. An undo task runs in the instance that has made the
- * effect, so a nested instance that has ended opens again for it.
+ * Starts the undo of one effect, or of one nested instance, for {@link Compensation}. An undo task
+ * runs in the instance that has made the effect, so a nested instance that has ended opens again
+ * for it.
  */
 public final class Undos {
 

@@ -24,8 +24,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Describes the steps around a guarded step: those that supply its data, and those that do not wait
- * for it. Follows them into loops and child workflows. Used once, on the apply thread.
+ * Describes the steps around an approval as hashes, called {@link Term}s, so that two versions of a
+ * workflow can be compared. A move weakens the approval if it changes a step that supplies its
+ * data, or adds one that does not wait for it. Used once, on the apply thread.
  */
 final class GuardTerms {
 

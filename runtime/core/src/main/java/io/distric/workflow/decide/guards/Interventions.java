@@ -15,8 +15,9 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Collects the steps that an operator skips and the values that an operator changes. Finds the
- * guards that this affects; {@link Guards} decides who may do so. Used once.
+ * Collects what an operator changes in a repair, a move or a restart: skipped steps, replaced
+ * results and changed inputs. Then finds the approvals that these changes could bypass. {@link
+ * Guards} decides who may do so. Used once.
  */
 public final class Interventions {
 

@@ -4,8 +4,8 @@
  * allow}.
  *
  * <p>An operation that weakens or skips an approval, or changes what it has approved, counts as an
- * answer to it. Its sender needs the roles for that answer, and the audit log gets a record. The
- * checks only return a {@code Verdict}; their callers carry out the operation.
+ * answer to it. Its sender needs the roles for that answer, and the audit log gets a record. A
+ * check returns a {@code Verdict}, and its caller carries out the operation.
  */
 @NullMarked
 package io.distric.workflow.decide.guards;

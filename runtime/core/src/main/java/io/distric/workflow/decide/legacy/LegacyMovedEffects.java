@@ -34,7 +34,11 @@ import org.jspecify.annotations.Nullable;
 final class LegacyMovedEffects {
 
   private final KeyHistory history;
+
+  /** For each task whose input the move changes: the hash of its first input, by its key. */
   private final SortedMap<String, String> inputs;
+
+  /** The effects that compensation cannot reach, see {@link LegacyEarlierEffects}. */
   private final SortedMap<String, String> effects;
 
   /** Each version reads its outer instances from a table of its own. */
@@ -55,7 +59,10 @@ final class LegacyMovedEffects {
     return new KeyHistory(history.moved(), history.undone(), history.first(), inputs, effects);
   }
 
-  /** Returns why an instance must not continue in its state after a move, or null. */
+  /**
+   * Returns why an instance must not continue in its state after a move, or null. Also collects
+   * what {@link #history} returns.
+   */
   @Nullable String obstacle(InstanceState before, InstanceState after) {
     InstanceDraft old = oldVersion.read(before);
     InstanceDraft moved = newVersion.read(after);
@@ -92,7 +99,7 @@ final class LegacyMovedEffects {
     if (!task.isFinished(node)
         && !node.task().type().equals(MoveRefusals.READ)
         && isUnknown(task, node.id(), old.attempts().past())) {
-      return MoveRefusals.mayHaveHadItsEffect(old, node);
+      return MoveRefusals.unknownEffectMessage(old, node);
     }
     if (old.has(EngineFeature.EFFECT_RECORD)
         && old.header().nesting != null

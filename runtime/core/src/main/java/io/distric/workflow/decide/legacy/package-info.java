@@ -5,7 +5,8 @@
  *
  * <p>This package is closed. Logs of released versions need its decisions unchanged, and new
  * features do not go here. Its only public class is {@code LegacyRules}. {@code EntryProcessor}
- * names it once; all other code reaches it through {@code EffectRules}.
+ * names it once; all other code reaches it through {@code EffectRules}, and through the follow-ups
+ * that these rules plan.
  */
 @NullMarked
 package io.distric.workflow.decide.legacy;

@@ -111,21 +111,21 @@ final class InsertedSteps {
     if (node.work() instanceof PlanNode.Block block) {
       return isNamed(plan.node(block.owner()), ids);
     }
-    PlanNode.Guard guard = node.guard();
-    return ids.contains(node.id()) || (guard != null && isNamed(plan.node(guard.choice()), ids));
+    PlanNode.Branch within = node.within();
+    return ids.contains(node.id()) || (within != null && isNamed(plan.node(within.choice()), ids));
   }
 
   /** Returns the branch of a new switch that contains a step that has run, or -1. */
   private int startedBranch(int choice) {
     for (int ordinal : reached.stream().toArray()) {
       TaskState task = steps.tasks[ordinal];
-      PlanNode.Guard guard =
-          task == null || task.stage() == Stage.SKIPPED ? null : plan.node(ordinal).guard();
-      while (guard != null && guard.choice() != choice) {
-        guard = plan.node(guard.choice()).guard();
+      PlanNode.Branch within =
+          task == null || task.stage() == Stage.SKIPPED ? null : plan.node(ordinal).within();
+      while (within != null && within.choice() != choice) {
+        within = plan.node(within.choice()).within();
       }
-      if (guard != null) {
-        return guard.branch();
+      if (within != null) {
+        return within.number();
       }
     }
     return -1;

@@ -64,7 +64,7 @@ record Move(Command.MoveInstance command, InstanceState instance, WorkflowPlan p
       }
     }
     TaskState.continueAttempts(plan, before.tasks, tasks);
-    // Some steps of a failed before may not exist in the new version.
+    // Some steps of a failed instance may not exist in the new version.
     long ended = Arrays.stream(tasks).filter(task -> task != null && task.order() > 0).count();
     return new InstanceState(
         header,

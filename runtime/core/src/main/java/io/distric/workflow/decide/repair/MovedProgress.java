@@ -40,11 +40,11 @@ final class MovedProgress {
   private static int branch(
       WorkflowPlan old, PlanNode oldChoice, int chosen, WorkflowPlan plan, PlanNode choice) {
     for (PlanNode step : old.nodes) {
-      boolean inBranch = new PlanNode.Guard(oldChoice.ordinal(), chosen).equals(step.guard());
+      boolean inBranch = new PlanNode.Branch(oldChoice.ordinal(), chosen).equals(step.within());
       PlanNode same = inBranch ? plan.counterpart(step) : null;
-      PlanNode.Guard guard = same == null ? null : same.guard();
-      if (guard != null && guard.choice() == choice.ordinal()) {
-        return guard.branch();
+      PlanNode.Branch within = same == null ? null : same.within();
+      if (within != null && within.choice() == choice.ordinal()) {
+        return within.number();
       }
     }
     return chosen;

@@ -12,8 +12,8 @@ import io.distric.workflow.decide.effects.Requests;
 import io.distric.workflow.decide.guards.ApprovedValues;
 import io.distric.workflow.decide.guards.Guards;
 import io.distric.workflow.decide.guards.Interventions;
+import io.distric.workflow.decide.guards.PendingAuditEntry;
 import io.distric.workflow.decide.guards.Protections;
-import io.distric.workflow.decide.guards.UnrecordedAnswer;
 import io.distric.workflow.decide.guards.Verdict;
 import io.distric.workflow.outcome.Outcome;
 import io.distric.workflow.plan.PlanNode;
@@ -91,7 +91,7 @@ final class Repairs {
       decision.reject(Outcome.Reason.APPROVAL_AVOIDED, refused + verdict.refusal());
       return null;
     }
-    UnrecordedAnswer.add(values, decision, instance.header, verdict);
+    PendingAuditEntry.add(values, decision, instance.header, verdict);
     changed = changed.with(changed.attempts.with(verdict.approvals()));
     return record == null ? changed : changed.with(record);
   }

@@ -13,7 +13,7 @@ import io.distric.workflow.decide.flow.Starts;
 import io.distric.workflow.decide.guards.ApprovedValues;
 import io.distric.workflow.decide.guards.Guards;
 import io.distric.workflow.decide.guards.HeldAnswers;
-import io.distric.workflow.decide.guards.UnrecordedAnswer;
+import io.distric.workflow.decide.guards.PendingAuditEntry;
 import io.distric.workflow.decide.guards.Verdict;
 import io.distric.workflow.outcome.Outcome;
 import io.distric.workflow.plan.PlanNode;
@@ -104,7 +104,7 @@ public final class Retries {
     }
     if (next != null) {
       HeldAnswers.report(decision, failed, next);
-      UnrecordedAnswer.add(state.values, decision, failed.header, verdict);
+      PendingAuditEntry.add(state.values, decision, failed.header, verdict);
       InstanceState reset =
           rules.retriesOnlyUndos(failed)
               ? rules.resetUndos(decision.context(), next)

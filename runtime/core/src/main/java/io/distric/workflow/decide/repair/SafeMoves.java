@@ -13,8 +13,8 @@ import io.distric.workflow.decide.draft.InstanceDraft;
 import io.distric.workflow.decide.flow.Flow;
 import io.distric.workflow.decide.guards.ApprovedValues;
 import io.distric.workflow.decide.guards.Guards;
+import io.distric.workflow.decide.guards.PendingAuditEntry;
 import io.distric.workflow.decide.guards.Protections;
-import io.distric.workflow.decide.guards.UnrecordedAnswer;
 import io.distric.workflow.decide.guards.Verdict;
 import io.distric.workflow.outcome.Outcome;
 import io.distric.workflow.plan.PlanNode;
@@ -74,7 +74,7 @@ final class SafeMoves {
       replaceDeadLetter(decision, moved, move.command());
     }
     if (decision.outcome() == Outcome.Done.DONE) {
-      UnrecordedAnswer.add(state.values, decision, instance.header, verdict);
+      PendingAuditEntry.add(state.values, decision, instance.header, verdict);
     }
   }
 

@@ -7,7 +7,7 @@ import io.distric.workflow.decide.draft.InstanceDraft;
 import io.distric.workflow.decide.effects.IdempotencyKeys;
 import io.distric.workflow.decide.flow.Flow;
 import io.distric.workflow.decide.guards.Guards;
-import io.distric.workflow.decide.guards.UnrecordedAnswer;
+import io.distric.workflow.decide.guards.PendingAuditEntry;
 import io.distric.workflow.decide.guards.Verdict;
 import io.distric.workflow.outcome.Outcome;
 import io.distric.workflow.state.DeadLetters;
@@ -53,7 +53,7 @@ final class SingleMoves {
     }
     header = header.relabelled(decision.context().level(), decision.context().language());
     state.definitions.requireAll(header, added);
-    UnrecordedAnswer.add(state.values, decision, instance.header, verdict);
+    PendingAuditEntry.add(state.values, decision, instance.header, verdict);
     InstanceState moved =
         move.carried(decision, instance, header).with(instance.attempts.with(verdict.approvals()));
     if (move.open()) {

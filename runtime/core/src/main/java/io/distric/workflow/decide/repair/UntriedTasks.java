@@ -4,12 +4,15 @@ import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.state.steps.TaskState;
 import org.jspecify.annotations.Nullable;
 
-/** A task that no worker has ever got has had no effect, so a move can replace it. */
+/**
+ * Decides whether a move may replace or drop a task that has become ready. It may if no worker has
+ * ever got the task, because such an untried task has had no effect.
+ */
 final class UntriedTasks {
   private UntriedTasks() {}
 
   /**
-   * Returns whether a step is such a task, and can become another step.
+   * Returns whether a step is an untried task, and can become a step of the new version.
    *
    * @param node null: the new version does not have the step
    */
@@ -28,7 +31,10 @@ final class UntriedTasks {
         && (node == null || !(node.work() instanceof PlanNode.RunTask));
   }
 
-  /** The number of attempts can be that of another task with the same id; the worker cannot. */
+  /**
+   * Each attempt stores its worker. The count of attempts would not do: after a move, a task
+   * continues the count of the task that had its position.
+   */
   private static boolean isUntried(PlanNode old, TaskState task) {
     return old.work() instanceof PlanNode.RunTask && task.worker() == null;
   }

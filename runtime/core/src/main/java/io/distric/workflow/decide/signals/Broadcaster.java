@@ -10,7 +10,7 @@ import io.distric.workflow.decide.draft.Decider;
 import io.distric.workflow.decide.draft.Decision;
 import io.distric.workflow.decide.draft.EntryBudget;
 import io.distric.workflow.decide.draft.Failures;
-import io.distric.workflow.decide.guards.UnrecordedAnswer;
+import io.distric.workflow.decide.guards.PendingAuditEntry;
 import io.distric.workflow.outcome.Outcome;
 import io.distric.workflow.state.EngineState;
 import io.distric.workflow.state.instance.InstanceHeader;
@@ -52,7 +52,7 @@ public final class Broadcaster {
   /** Number of instances that are read at once, because they can be on disk. */
   private static final int READ_MAX = 16;
 
-  /** Pause of a broadcast while the audit log is behind, see {@link UnrecordedAnswer}. */
+  /** Pause of a broadcast while the audit log is behind, see {@link PendingAuditEntry}. */
   private static final long PAUSE_MILLIS = 1000;
 
   private final EngineState state;
@@ -195,7 +195,7 @@ public final class Broadcaster {
 
   private boolean waitsForAudit(Broadcast broadcast, InstanceState instance) {
     return broadcast.reach().cancels()
-        ? UnrecordedAnswer.isCrowded(state.values.all())
+        ? PendingAuditEntry.isCrowded(state.values.all())
         : SignalAdmission.auditBacklog(state, instance, broadcast.routed().signal()) != null;
   }
 

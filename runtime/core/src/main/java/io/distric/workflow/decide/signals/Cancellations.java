@@ -6,8 +6,8 @@ import io.distric.workflow.decide.draft.Decision;
 import io.distric.workflow.decide.draft.InstanceDraft;
 import io.distric.workflow.decide.flow.Endings;
 import io.distric.workflow.decide.guards.Guards;
+import io.distric.workflow.decide.guards.PendingAuditEntry;
 import io.distric.workflow.decide.guards.Senders;
-import io.distric.workflow.decide.guards.UnrecordedAnswer;
 import io.distric.workflow.decide.guards.Verdict;
 import io.distric.workflow.outcome.Outcome;
 import io.distric.workflow.state.EngineState;
@@ -41,7 +41,7 @@ public final class Cancellations {
       decision.reject(Outcome.Reason.APPROVAL_AVOIDED, why);
       return;
     }
-    UnrecordedAnswer.add(state.values, decision, instance.header, verdict);
+    PendingAuditEntry.add(state.values, decision, instance.header, verdict);
     InstanceDraft cancelled = decision.draft(instance);
     if (!verdict.approvals().equals(lineage.outermost().attempts.approvals())) {
       decision.draftOnce(lineage.outermost()).keep(verdict.approvals());

@@ -3,8 +3,8 @@ package io.distric.workflow.decide.signals;
 import io.distric.command.Requester;
 import io.distric.dsl.match.Violation;
 import io.distric.workflow.decide.draft.Definitions;
+import io.distric.workflow.decide.guards.PendingAuditEntry;
 import io.distric.workflow.decide.guards.Senders;
-import io.distric.workflow.decide.guards.UnrecordedAnswer;
 import io.distric.workflow.outcome.Outcome;
 import io.distric.workflow.plan.AnswerRule;
 import io.distric.workflow.plan.PlanNode;
@@ -62,10 +62,10 @@ public final class SignalAdmission {
   /** Returns why a signal has to wait for the audit log, or null if it does not. */
   public static @Nullable String auditBacklog(
       EngineState state, InstanceState receiver, Signal signal) {
-    return UnrecordedAnswer.isFull(state)
+    return PendingAuditEntry.isFull(state)
             && new SignalAdmission(receiver, state)
                 .passed(signal).stream().anyMatch(AnswerRule::isApproval)
-        ? UnrecordedAnswer.ANSWERS_MAX
+        ? PendingAuditEntry.ANSWERS_MAX
             + " answers are not in the audit log yet; send this one later"
         : null;
   }

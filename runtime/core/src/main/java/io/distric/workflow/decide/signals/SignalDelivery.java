@@ -7,8 +7,8 @@ import io.distric.workflow.decide.draft.Decision;
 import io.distric.workflow.decide.draft.InstanceDraft;
 import io.distric.workflow.decide.flow.Flow;
 import io.distric.workflow.decide.flow.SignalWork;
+import io.distric.workflow.decide.guards.PendingAuditEntry;
 import io.distric.workflow.decide.guards.Senders;
-import io.distric.workflow.decide.guards.UnrecordedAnswer;
 import io.distric.workflow.outcome.Outcome;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.state.EngineState;
@@ -111,7 +111,7 @@ public final class SignalDelivery {
   private static void complete(
       EngineState state, InstanceDraft instance, int ordinal, Signal signal) {
     if (instance.node(ordinal).work() instanceof PlanNode.Wait wait && wait.rule().isApproval()) {
-      UnrecordedAnswer.add(state.values, instance, ordinal, signal);
+      PendingAuditEntry.add(state.values, instance, ordinal, signal);
       if (wait.rule().separate()) {
         Lineage lineage = instance.lineage();
         InstanceState outermost = lineage.outermost();

@@ -16,8 +16,8 @@ import io.distric.workflow.decide.draft.InstanceDraft;
 import io.distric.workflow.decide.flow.Endings;
 import io.distric.workflow.decide.flow.Starts;
 import io.distric.workflow.decide.guards.Guards;
+import io.distric.workflow.decide.guards.PendingAuditEntry;
 import io.distric.workflow.decide.guards.Restarts;
-import io.distric.workflow.decide.guards.UnrecordedAnswer;
 import io.distric.workflow.decide.guards.Verdict;
 import io.distric.workflow.decide.signals.Cancellations;
 import io.distric.workflow.decide.signals.RuleSignals;
@@ -113,7 +113,7 @@ public final class MessageStarts {
       }
       ids.set(i, add(header, verdict.approvals()));
       if (ids.get(i).equals(header.id())) {
-        UnrecordedAnswer.add(state.values, decision, header, verdict);
+        PendingAuditEntry.add(state.values, decision, header, verdict);
       }
     }
     return true;

@@ -26,7 +26,12 @@ import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Computes what the instances of a message start with: their input, deadline, keys and labels. */
+/**
+ * Computes what the instances of a message start with: their input, deadline, labels and keys. The
+ * <i>business key</i> names the object of an instance, such as an order. The <i>idempotency key</i>
+ * is the beginning of the keys that its tasks send; by default it is the <i>start key</i>, which
+ * follows from the message.
+ */
 record StartHeaders(EngineState state, EntryContext context, AcceptMessage message) {
 
   /** Returns the header for the run at a position in the message. */
@@ -64,6 +69,7 @@ record StartHeaders(EngineState state, EntryContext context, AcceptMessage messa
         KeyHistory.NONE);
   }
 
+  /** Returns the fields of the message and the run, without those that only the receipt needs. */
   private TaggedFields fields(Run run) {
     TaggedFields fields =
         message

@@ -9,7 +9,10 @@ import io.distric.workflow.plan.WorkflowLanguage;
 import io.distric.workflow.state.steps.WorkerRef;
 import java.util.LinkedHashMap;
 
-/** Tells the tasks that coordinators run how many sent messages have led to their instance. */
+/**
+ * Adds to the input of a task how many sent messages have led to its instance. A workflow can send
+ * a message that starts itself again; {@code message.send} uses the number to end such a loop.
+ */
 public final class ChainDepth {
 
   private ChainDepth() {}

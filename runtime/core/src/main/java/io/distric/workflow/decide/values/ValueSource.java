@@ -14,7 +14,9 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The source of a value that an undo task reads. It decides when the value must be copied.
+ * Says where a value comes from that an undo task reads. An undo runs long after its task, when a
+ * retry, a move or the next round may have replaced the value. The source tells {@link UndoValues}
+ * when it must be copied.
  *
  * @param owner the instance that has the value
  * @param isStep whether the value belongs to a step, and is no input or element

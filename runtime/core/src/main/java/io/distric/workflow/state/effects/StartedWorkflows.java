@@ -9,9 +9,10 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Finds detached starts by their identity, which several can share. Passes those of an ended
- * instance to the one that repeats it, in {@link Field#DETACHED_STARTS}. Each line has the identity
- * of a start, and the id of its instance.
+ * Remembers which detached workflows an instance has started, so that its retry or restart finds
+ * them again. Each start has an <i>identity</i>, a hash of its step and business key, which several
+ * can share. A restart gets them in {@link Field#DETACHED_STARTS}: each line has an identity and
+ * the id of its instance.
  */
 public final class StartedWorkflows {
 

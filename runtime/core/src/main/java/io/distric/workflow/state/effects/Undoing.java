@@ -1,6 +1,9 @@
 package io.distric.workflow.state.effects;
 
-/** The compensation of one instance. The ordinals are stored: only append constants. */
+/**
+ * How far the compensation of one instance has come. The ordinals are stored: only append
+ * constants.
+ */
 public enum Undoing {
   /** It has not begun. */
   NONE,

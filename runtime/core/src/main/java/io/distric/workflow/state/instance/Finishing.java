@@ -5,8 +5,8 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The details of the error with which a {@code finish} stops instances. They hold the output while
- * the workflow waits for its running tasks.
+ * Marks the instances that a step {@code finish} stops. A stop is stored like an error, and these
+ * texts are its details. They hold the output of the workflow while it waits for its running tasks.
  */
 public final class Finishing {
   /** The details for the elements, rounds and blocks that contain the step. */

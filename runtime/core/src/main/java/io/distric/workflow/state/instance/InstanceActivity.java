@@ -3,7 +3,7 @@ package io.distric.workflow.state.instance;
 import io.distric.workflow.state.steps.NestedRuns;
 import io.distric.workflow.state.steps.TaskState;
 
-/** The activity of an instance decides whether it can move to disk. */
+/** How soon an instance is going to change. Only one that waits is worth moving to disk. */
 public enum InstanceActivity {
   WAITS,
   /** It needs a worker, or has many nested instances. */

@@ -21,7 +21,10 @@ import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** The constant properties of an instance, and its positions in two derived structures. */
+/**
+ * The properties of an instance that do not change while it runs, such as its plan, input and
+ * deadline. It also stores the positions of the instance in two indexes.
+ */
 public final class InstanceHeader implements Timed {
 
   /** Estimated memory of the index entry for a label that only one instance has, in bytes. */

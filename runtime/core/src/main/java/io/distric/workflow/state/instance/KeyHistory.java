@@ -21,8 +21,7 @@ import java.util.function.Supplier;
  *     first run, as JSON
  * @param inputs for started tasks whose input a move has changed: a hash of their first input, by
  *     the key that belongs to it
- * @param effects the steps that had an effect of which the instance has no state, see {@code
- *     LegacyEarlierEffects}
+ * @param effects the steps that had an effect of which the instance has no state
  */
 public record KeyHistory(
     SortedMap<String, String> moved,

@@ -3,7 +3,7 @@ package io.distric.workflow.state.instance;
 import java.util.List;
 
 /**
- * The part of its life in which an open instance is. Only a {@link Transition} changes it. An
+ * The part of its life in which an open instance is. {@link Transition} lists how it changes. An
  * instance can end in each phase, and a dead letter keeps its last one.
  *
  * <p>The ordinals are part of the snapshot format: only append constants.

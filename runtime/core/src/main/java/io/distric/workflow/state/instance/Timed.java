@@ -1,4 +1,6 @@
 package io.distric.workflow.state.instance;
 
-/** An instance with its position and key in the {@code TimerHeap}. On disk, the key is exact. */
+/**
+ * An instance as the {@code TimerHeap} holds it: by its header, or by its stub if it is on disk.
+ */
 public sealed interface Timed permits InstanceHeader, StoredInstance {}

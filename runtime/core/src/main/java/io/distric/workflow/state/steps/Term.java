@@ -4,7 +4,8 @@ import io.distric.codec.WireReader;
 import io.distric.codec.WireWriter;
 
 /**
- * A part of a workflow on which a {@link Protection} depends. Immutable.
+ * The hash of one part of a workflow on which an approval depends. Another hash means that a move
+ * changes the part. Immutable.
  *
  * @param step the step to which the part belongs
  * @param hash equal in two versions if the part is the same

@@ -16,8 +16,9 @@ import io.distric.workflow.state.steps.TaskState;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a start needs of a waiting instance, so that it does not have to decode it. Each record ends
- * with a summary and the byte 1, or with the byte 0.
+ * The few values of a waiting instance that a node needs when it reads a snapshot, so that it does
+ * not have to decode the instance. Each record on disk ends with a summary and the byte 1, or with
+ * the byte 0.
  *
  * @param shape a hash of all else that the indexes need, such as the workflow and the awaited
  *     signals. A start takes these from the first instance with the same shape

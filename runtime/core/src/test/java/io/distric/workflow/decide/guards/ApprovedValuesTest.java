@@ -351,8 +351,8 @@ final class ApprovedValuesTest {
   }
 
   private static List<String> audited(MoveRig rig) {
-    return UnrecordedAnswer.oldest(rig.world.rig.engine.values(), 9).stream()
-        .map(UnrecordedAnswer::what)
+    return PendingAuditEntry.oldest(rig.world.rig.engine.values(), 9).stream()
+        .map(PendingAuditEntry::what)
         .filter(it -> it.contains("changes the parameters of"))
         .toList();
   }

@@ -279,13 +279,13 @@ final class BypassesTest {
   }
 
   private static void assertAudited(GuardRig rig, String change) {
-    List<UnrecordedAnswer> records = audited(rig);
-    assertEquals(List.of("maria"), records.stream().map(UnrecordedAnswer::who).toList());
+    List<PendingAuditEntry> records = audited(rig);
+    assertEquals(List.of("maria"), records.stream().map(PendingAuditEntry::who).toList());
     assertTrue(records.getFirst().what().contains(change), records.toString());
   }
 
-  private static List<UnrecordedAnswer> audited(GuardRig rig) {
-    return UnrecordedAnswer.oldest(rig.world.rig.engine.values(), 9);
+  private static List<PendingAuditEntry> audited(GuardRig rig) {
+    return PendingAuditEntry.oldest(rig.world.rig.engine.values(), 9);
   }
 
   private static String replaced(String text, String old, String changed) {

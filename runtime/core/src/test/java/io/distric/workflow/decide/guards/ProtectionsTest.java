@@ -214,7 +214,7 @@ final class ProtectionsTest {
     assertRefused(APPROVAL_AVOIDED, "roles finance, board", rig.retry("pause", OTTO));
     assertEquals(DONE, rig.retry("pay", OTTO));
     assertEquals(DONE, rig.retry("approval", TOM));
-    assertEquals("tom", UnrecordedAnswer.oldest(rig.world.rig.engine.values(), 9).getLast().who());
+    assertEquals("tom", PendingAuditEntry.oldest(rig.world.rig.engine.values(), 9).getLast().who());
   }
 
   @Test

@@ -19,15 +19,16 @@ import java.util.SortedMap;
 import java.util.stream.Collectors;
 
 /**
- * An answer to an approval that the audit log does not have yet. The audit log is in another
- * replicated log. So the partition stores the answer among its values when the step completes, and
- * its leader removes the value after it has written the record.
+ * An entry that the audit log does not have yet: an answer to an approval, or an operation that has
+ * weakened one. The audit log is another replicated log, so a decision cannot write to it. The
+ * partition keeps the entry in its {@link ClusterValues} instead. Its leader copies the entry to
+ * the audit log, and then removes it here.
  *
  * @param key key of the value
  * @param who name of the client that has answered
  * @param what text of the record
  */
-public record UnrecordedAnswer(String key, String who, String what) {
+public record PendingAuditEntry(String key, String who, String what) {
   /** The beginning of the record of an answer. */
   public static final String ANSWER = "done: answer step ";
 
@@ -40,13 +41,13 @@ public record UnrecordedAnswer(String key, String who, String what) {
   private static final int WEAKENING_CHARS_MAX = 700;
 
   /** Returns the oldest answers among the values of a partition. */
-  public static List<UnrecordedAnswer> oldest(SortedMap<String, byte[]> values, int limit) {
+  public static List<PendingAuditEntry> oldest(SortedMap<String, byte[]> values, int limit) {
     return all(values).entrySet().stream()
         .limit(limit)
         .map(
             value -> {
               WireReader in = new WireReader(value.getValue());
-              return new UnrecordedAnswer(value.getKey(), in.text(), in.text());
+              return new PendingAuditEntry(value.getKey(), in.text(), in.text());
             })
         .toList();
   }
