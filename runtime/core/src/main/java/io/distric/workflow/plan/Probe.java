@@ -10,8 +10,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 
 /**
- * Finds the missing values and wrong types that a condition reads, such as a misspelt field in an
- * {@code if}. Confined to the apply thread because of a cache.
+ * Finds the missing values and wrong types that an expression reads, such as a misspelt field in an
+ * {@code if}. The expression is a condition, the value of a switch, or the values of a {@code
+ * fail}. Confined to the apply thread because of a cache.
  */
 public final class Probe {
 
@@ -28,6 +29,11 @@ public final class Probe {
   private final boolean isCondition;
   private final PlanTypes types;
   private final List<VariableTypes.Loop> loops;
+
+  /**
+   * The expression for each set of types. Which variables are times or durations depends on the
+   * versions of child workflows, so it can differ from one instance to the next.
+   */
   private final LinkedHashMap<VariableTypes, Inspection> variants = new LinkedHashMap<>();
 
   Probe(
@@ -45,6 +51,7 @@ public final class Probe {
     this.loops = loops;
   }
 
+  /** Evaluates the expression for an instance, and returns each missing value and wrong type. */
   public List<Inspection.Fault> faults(Scope scope) {
     Inspection inspection = variants.computeIfAbsent(types.in(scope), this::prepare);
     if (variants.size() > PlanTypes.VARIANTS_MAX) {

@@ -32,6 +32,19 @@ import org.jspecify.annotations.Nullable;
  * Hashes the conditions, settings and parameters of the steps of a workflow, so that two versions
  * can be compared. Equal hashes mean equal expressions, and equal values of the constants that they
  * read.
+ *
+ * <p>Each hash covers one question. A new option of a step belongs to the question whose answer it
+ * can change:
+ *
+ * <ul>
+ *   <li>{@link #condition}: does the step run?
+ *   <li>{@link #settings}: what completes a wait, a loop or a child?
+ *   <li>{@link #timeout}: when does the workflow go on without a signal?
+ *   <li>{@link #parameters}: what does a task send?
+ *   <li>{@link #work}: what is the result of the step? It includes the questions above.
+ * </ul>
+ *
+ * <p>The methods that return names say on which steps and inputs these answers depend.
  */
 public final class StepTerms {
 
@@ -128,7 +141,7 @@ public final class StepTerms {
   /** Returns a hash of the settings that decide what completes a wait, a loop or a child. */
   public long settings(String id) {
     Step step = steps.get(id);
-    return step == null ? 0 : hash(step.optional() + " " + constants(step), expressions(step));
+    return step == null ? 0 : hash(step.optional() + " " + plainSettings(step), expressions(step));
   }
 
   /** Returns the steps whose results are the list of a loop or the input of a child. */
@@ -297,7 +310,8 @@ public final class StepTerms {
     return definition;
   }
 
-  private static String constants(Step step) {
+  /** Returns those settings of a step that are no expressions, as text. */
+  private static String plainSettings(Step step) {
     return switch (step) {
       case Step.Wait pause ->
           new TreeSet<>(pause.signals())
@@ -371,6 +385,7 @@ public final class StepTerms {
     return hash;
   }
 
+  /** Returns the part of a constant or of the configuration that a path names. */
   private @Nullable Value fixedField(Expr.Path path) {
     Value value =
         path.head().equals(CONFIGURATION) && fixed.configuration() != null
@@ -385,6 +400,7 @@ public final class StepTerms {
     return value;
   }
 
+  /** Returns the whole constant, or the whole entry of the configuration, that a path reads. */
   private @Nullable Value fixedValue(Expr.Path path) {
     if (!path.head().equals(CONFIGURATION)
         || !(fixed.configuration() instanceof Value.Fields all)) {

@@ -6,7 +6,8 @@ import io.distric.verticle.http.KeyGate;
 import io.vertx.core.Vertx;
 
 /**
- * Creates the {@link HttpFront} of each HTTP server of a node. Thread-safe.
+ * Creates the {@link HttpFront} of each HTTP server of a node: the first handler of a request,
+ * which passes it to its namespace. Thread-safe.
  *
  * @param gate of the namespace {@code default}
  * @param clusterKey empty if the cluster needs no keys

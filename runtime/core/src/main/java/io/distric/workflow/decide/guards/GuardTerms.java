@@ -27,6 +27,16 @@ import java.util.TreeSet;
  * Describes the steps around an approval as hashes, called {@link Term}s, so that two versions of a
  * workflow can be compared. A move weakens the approval if it changes a step that supplies its
  * data, or adds one that does not wait for it. Used once, on the apply thread.
+ *
+ * <p>Seen from the step {@code approve} of a payment:
+ *
+ * <ul>
+ *   <li>{@code price}, whose result the approver sees, is a <em>source</em>;
+ *   <li>{@code pay}, which waits for the approval, is <em>behind</em> it;
+ *   <li>{@code notify}, which can run while the approval is open, is <em>beside</em> it;
+ *   <li>a {@code finish} beside it in a child workflow is an <em>early end</em>: the parent would
+ *       go on without the approval.
+ * </ul>
  */
 final class GuardTerms {
 
@@ -99,7 +109,10 @@ final class GuardTerms {
         .toList();
   }
 
-  /** Returns these steps, and for a loop also its own: they stop its other elements and rounds. */
+  /**
+   * Returns the {@link #earlyEnds}. For a loop, it adds each {@code finish} inside the loop, since
+   * that stops the other elements and rounds.
+   */
   List<String> allEarlyEnds(WorkflowPlan plan, PlanNode guarded) {
     List<String> found = new ArrayList<>(earlyEnds(plan, guarded));
     if (!plan.workflow.equals(root)
@@ -120,7 +133,7 @@ final class GuardTerms {
    * Describes the tasks, loops and children that can run although a step has not ended, and each
    * {@code finish} that can come before it or before its refusal.
    *
-   * @param readers the readers of answers, by the keys of their waits
+   * @param readers for each wait, the steps that read its answer; by {@link Protection#key}
    */
   List<Term> beside(WorkflowPlan plan, PlanNode guarded, Map<String, AnswerReaders> readers) {
     BitSet behind = StepOrder.behind(plan, guarded);

@@ -5,11 +5,15 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The effects of a nested instance that has ended. Immutable.
+ * The effects of a nested instance that has ended. The outer instance keeps them to undo them
+ * later. A retry can run the nested instance again, so it can end more than once. Immutable.
  *
- * @param order position in the outer record of its last end, not counting undos
- * @param since position in the outer record from which effects with an undo have stood; 0: none do
- * @param steps the state with which the instance opens again for its undo tasks, or null
+ * @param order the position in the outer record at which it has last ended. Compensation begins
+ *     with the highest position. Running its undo tasks does not change it
+ * @param since the position at which it has first ended with an effect that can be undone; 0 if it
+ *     has none. Later steps may have relied on that effect
+ * @param steps the state with which the instance opens again for its undo tasks; null if it will
+ *     never have to
  * @param input its element or input; null if it was not kept
  */
 public record EndedRun(

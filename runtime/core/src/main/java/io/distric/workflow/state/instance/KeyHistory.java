@@ -12,16 +12,20 @@ import java.util.function.Supplier;
 
 /**
  * The data about retries and moves of an instance from which {@code IdempotencyKeys} computes keys.
- * Nested instances share that of the outermost one. Those with an {@link EffectRecord} use only
- * {@code first}. Immutable.
+ * Nested instances share that of the outermost one. Immutable.
+ *
+ * <p>An instance with an {@link EffectRecord} uses only {@code first}. The other four maps serve
+ * the old rules, under which instances of earlier engine levels run.
  *
  * @param moved keys of the tasks that had started when a move first changed task ids, by step
  * @param undone how often a nested instance was undone, by its idempotency key
  * @param first for the steps that a retry from a step has run again: their status and result in the
  *     first run, as JSON
- * @param inputs for started tasks whose input a move has changed: a hash of their first input, by
- *     the key that belongs to it
- * @param effects the steps that had an effect of which the instance has no state
+ * @param inputs for each started task whose input a move has changed: its first idempotency key,
+ *     mapped to a hash of the input that it had then
+ * @param effects the effects that compensation cannot reach, because a retry or a move has replaced
+ *     the state of their step. It maps the idempotency key of a task, or the id of a loop or child,
+ *     to the id of the step
  */
 public record KeyHistory(
     SortedMap<String, String> moved,
