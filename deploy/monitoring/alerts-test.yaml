@@ -70,6 +70,29 @@ tests:
             exp_annotations: {summary: "5 tasks wait although workers have free slots"}
   - interval: 1m
     input_series:
+      - {series: 'distric_tasks_labels_missing{instance="a",type="os.patch",locality="require(host: \"web9\")"}', values: '2x20'}
+      - {series: 'distric_tasks_labels_missing{instance="b",type="os.patch",locality="require(host: \"web9\")"}', values: '2x20'}
+    alert_rule_test:
+      - eval_time: 6m
+        alertname: DistricLabelsWithoutWorker
+        exp_alerts:
+          - exp_labels: {type: os.patch, locality: 'require(host: "web9")', severity: warning}
+            exp_annotations: {summary: '2 tasks of type os.patch wait for a worker with the labels of require(host: "web9")'}
+  - interval: 1m
+    input_series:
+      - {series: 'distric_tasks_stuck{instance="w1"}', values: '1x20'}
+      - {series: 'distric_workers_stuck{instance="a"}', values: '2x20'}
+      - {series: 'distric_workers_stuck{instance="b"}', values: '2x20'}
+    alert_rule_test:
+      - eval_time: 6m
+        alertname: DistricTasksStuck
+        exp_alerts:
+          - exp_labels: {instance: w1, severity: warning}
+            exp_annotations: {summary: "1 tasks of w1 run after their time limit and occupy its slots"}
+          - exp_labels: {severity: warning}
+            exp_annotations: {summary: "2 tasks of a worker run after their time limit and occupy its slots"}
+  - interval: 1m
+    input_series:
       - {series: 'distric_certificate_expires{instance="a"}', values: '864000x70'}
       - {series: 'distric_certificate_expires{instance="b"}', values: '8640000x70'}
     alert_rule_test:

@@ -51,12 +51,18 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $value }} tasks wait although workers have free slots"
-      - alert: DistricTasksStuck
-        expr: sum by (namespace, instance) (distric_tasks_stuck) > 0
+      - alert: DistricLabelsWithoutWorker
+        expr: max by (namespace, type, locality) (distric_tasks_labels_missing) > 0
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $value }} tasks of {{ $labels.instance }} run after their time limit and occupy its slots"
+          summary: "{{ $value }} tasks of type {{ $labels.type }} wait for a worker with the labels of {{ $labels.locality }}"
+      - alert: DistricTasksStuck
+        expr: sum by (namespace, instance) (distric_tasks_stuck) > 0 or max by (namespace) (distric_workers_stuck) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: '{{ $value }} tasks of {{ or $labels.instance "a worker" }} run after their time limit and occupy its slots'
       - alert: DistricFailedInstances
         expr: sum by (namespace) (increase(distric_instances_ended_total{status="failed"}[15m])) > 10
         for: 0m

@@ -3868,6 +3868,10 @@ export interface components {
             silent?: boolean;
             /** @description tasks that ignore their cancellation or time limit, as the worker reports them; absent if there are none */
             stuck?: number;
+            /** @description by which tasks choose workers with the option locality */
+            labels?: {
+                [key: string]: string;
+            };
             task_types: string[];
         };
         TaskTypeList: {

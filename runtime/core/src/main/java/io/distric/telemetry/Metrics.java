@@ -180,6 +180,12 @@ public final class Metrics {
   /** Gauge: tasks that the connected workers run. */
   public static final String WORKERS_RUNNING = "distric.workers.running";
 
+  /** Gauge: tasks that ignore their cancellation or time limit in the workers of the libraries. */
+  public static final String WORKERS_STUCK = "distric.workers.stuck";
+
+  /** Gauge: ready tasks that require labels which no worker has, by their type and locality. */
+  public static final String TASKS_LABELS_MISSING = "distric.tasks.labels.missing";
+
   /** Gauge: running task attempts. */
   public static final String TASKS_RUNNING = "distric.tasks.running";
 

@@ -1,6 +1,7 @@
 package io.distric.qa.workers;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.distric.qa.fixtures.FreePorts;
 import io.distric.qa.fixtures.HeldCalls;
@@ -10,6 +11,7 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.AfterEach;
@@ -88,6 +90,30 @@ final class LocalityTest {
   }
 
   @Test
+  void shouldReportLabelsUntilAWorkerHasThem() throws Exception {
+    // given
+    String finding =
+        "2 tasks of type core.noop wait, but no worker for this type has the labels of"
+            + " require(gpu: \"yes\")";
+    try (var _ = LocalWorker.start("plain", coordinators)) {
+      node.send("{\"kind\": \"train\"}");
+      node.send("{\"kind\": \"train\"}");
+      HeldCalls.await(() -> "the findings are " + findings(), () -> findings().contains(finding));
+
+      // when
+      try (var _ = LocalWorker.start("gpu", coordinators, "execute.labels", "gpu=yes")) {
+
+        // then
+        HeldCalls.await(
+            () -> "the metric stays", () -> !node.get("/metrics").body().contains("locality="));
+        assertFalse(findings().contains(finding));
+        JsonObject first = node.json("/api/v1/workers").getJsonArray("workers").getJsonObject(0);
+        assertEquals(JsonObject.of("gpu", "yes"), first.getJsonObject("labels"));
+      }
+    }
+  }
+
+  @Test
   void shouldNotDelayTasksBehindThoseThatNobodyCanRun() throws Exception {
     // given
     try (var _ = LocalWorker.start("plain", coordinators)) {
@@ -113,6 +139,12 @@ final class LocalityTest {
     JsonObject result = node.result(message);
     assertEquals("completed", result.getString("status"), result::encode);
     return task(result.getString("workflow_instance_id")).getString("assigned_worker");
+  }
+
+  private List<String> findings() {
+    return node.json("/api/v1/cluster/findings").getJsonArray("findings").stream()
+        .map(finding -> ((JsonObject) finding).getString("what"))
+        .toList();
   }
 
   private boolean isCompleted(String instance) {

@@ -116,6 +116,7 @@ public final class Diagnosis {
     diagnosis.checkVotes(first);
     diagnosis.checkDrained(first);
     diagnosis.checkWorkers(reports);
+    diagnosis.findings.addAll(TaskDelivery.missingLabels(reports));
     diagnosis.checkStuckWorkers(reports);
     reports.forEach(report -> diagnosis.findings.addAll(TaskDelivery.findings(report)));
     diagnosis.checkInstances(reports);

@@ -16,6 +16,7 @@ public record Metrics(List<Sample> samples) {
   private static final Pattern LINE =
       Pattern.compile("([a-zA-Z_:][\\w:]*)(?:\\{(.*)})? ([^ ]+)(?: \\d+)?");
   private static final Pattern LABEL = Pattern.compile("(\\w+)=\"((?:[^\"\\\\]|\\\\.)*)\"");
+  private static final Pattern ESCAPE = Pattern.compile("\\\\(.)");
 
   /** A metric with its labels and value. */
   public record Sample(String name, Map<String, String> labels, double value) {}
@@ -25,11 +26,18 @@ public record Metrics(List<Sample> samples) {
     for (Matcher line : text.lines().map(LINE::matcher).filter(Matcher::matches).toList()) {
       Map<String, String> labels = new TreeMap<>();
       if (line.group(2) != null) {
-        LABEL.matcher(line.group(2)).results().forEach(l -> labels.put(l.group(1), l.group(2)));
+        LABEL
+            .matcher(line.group(2))
+            .results()
+            .forEach(l -> labels.put(l.group(1), unescape(l.group(2))));
       }
       samples.add(new Sample(line.group(1), labels, value(line.group(3))));
     }
     return new Metrics(samples);
+  }
+
+  private static String unescape(String label) {
+    return ESCAPE.matcher(label).replaceAll(it -> it.group(1).equals("n") ? "\n" : "$1");
   }
 
   private static double value(String text) {

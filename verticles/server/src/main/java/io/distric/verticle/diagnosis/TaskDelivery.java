@@ -4,8 +4,12 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** Finds the reasons for which coordinators cannot give tasks to workers that run. */
+/** Finds the reasons for which coordinators cannot give tasks to workers. */
 final class TaskDelivery {
 
   private TaskDelivery() {}
@@ -38,6 +42,37 @@ final class TaskDelivery {
                   + " releases or in other languages may need it in their own configuration"));
     }
     return findings;
+  }
+
+  /**
+   * Finds tasks that require labels which no worker has. A worker that only some coordinators hear
+   * has another finding, so all of them must miss the labels.
+   */
+  static List<Finding> missingLabels(List<Diagnosis.Report> reports) {
+    List<Set<Map<String, String>>> missed =
+        reports.stream()
+            .map(
+                it ->
+                    tasksWithoutWorker(it).map(Metrics.Sample::labels).collect(Collectors.toSet()))
+            .toList();
+    return tasksWithoutWorker(reports.getFirst())
+        .filter(tasks -> missed.stream().allMatch(each -> each.contains(tasks.labels())))
+        .map(
+            tasks ->
+                new Finding(
+                    true,
+                    "%.0f tasks of type %s wait, but no worker for this type has the labels of %s"
+                        .formatted(
+                            tasks.value(),
+                            tasks.labels().get("type"),
+                            tasks.labels().get("locality")),
+                    "start a worker with these labels; %s lists the instances"
+                        .formatted(reports.getFirst().command("instance list --needs-attention"))))
+        .toList();
+  }
+
+  private static Stream<Metrics.Sample> tasksWithoutWorker(Diagnosis.Report report) {
+    return report.metrics().positive("distric_tasks_labels_missing");
   }
 
   private static boolean leadsPartition(JsonObject cluster, String coordinator) {

@@ -41,6 +41,7 @@ public final class ConnectedWorkers {
   public void register(MeterRegistry registry) {
     registry.gauge(Metrics.WORKERS_SLOTS, this, it -> it.sum(WorkerHello::capacity));
     registry.gauge(Metrics.WORKERS_RUNNING, this, it -> it.sum(WorkerHello::running));
+    registry.gauge(Metrics.WORKERS_STUCK, this, it -> it.sum(hello -> (int) hello.stuck()));
   }
 
   /**
@@ -180,6 +181,23 @@ public final class ConnectedWorkers {
                 offers(hello, demand.type())
                     && supports(hello, demand)
                     && demand.allows(hello.labels()));
+  }
+
+  /**
+   * Returns the demands that require labels which no worker for their type has. Silent workers do
+   * not count.
+   *
+   * @param nanos current time, by {@link System#nanoTime}
+   */
+  List<TaskDemand> withMissingLabels(Set<TaskDemand> demands, long nanos) {
+    List<WorkerHello> heard = all(nanos).stream().filter(it -> !isSilent(it.worker())).toList();
+    return demands.stream()
+        .filter(demand -> !demand.allows(Map.of()))
+        .filter(
+            demand ->
+                heard.stream()
+                    .noneMatch(it -> demand.allows(it.labels()) && offers(it, demand.type())))
+        .toList();
   }
 
   private static boolean offers(WorkerHello hello, String type) {

@@ -17,6 +17,7 @@ import io.vertx.core.eventbus.EventBus;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -127,6 +128,9 @@ record WorkerRoutes(ConnectedWorkers workers) implements Routes {
     if (worker.stuck() > 0) {
       out.name("stuck").number(worker.stuck());
     }
+    out.name("labels").object();
+    new TreeMap<>(worker.labels()).forEach((name, value) -> out.name(name).text(value));
+    out.endObject();
     out.name("task_types").list();
     worker.types().forEach(out::text);
     out.endList().endObject();

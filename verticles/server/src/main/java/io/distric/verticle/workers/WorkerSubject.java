@@ -1,12 +1,18 @@
 package io.distric.verticle.workers;
 
+import io.distric.api.TaskDemand;
 import io.distric.verticle.route.Routes;
 import io.distric.verticle.running.RunningNamespace;
 import io.distric.verticle.running.Subject;
+import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /** Follows the workers of a namespace, and serves their task types and the limits of tasks. */
 public final class WorkerSubject implements Subject {
+
+  private static final Duration LABELS_CHECK = Duration.ofSeconds(2);
 
   private final RunningNamespace namespace;
   private final ConnectedWorkers connected;
@@ -17,6 +23,23 @@ public final class WorkerSubject implements Subject {
     connected = new ConnectedWorkers(namespace.config.coordinate().leaseDuration());
     connected.register(namespace.registry);
     limits = new Limits(namespace.gateway, namespace.queries);
+    MissingLabels missing = new MissingLabels(connected, namespace.registry);
+    namespace.jobs.every(
+        "missing-labels", LABELS_CHECK, () -> missing.update(specialDemands(), System.nanoTime()));
+  }
+
+  /** Returns the numbers of ready tasks that not every worker can run. */
+  private Map<TaskDemand, Integer> specialDemands() {
+    Map<TaskDemand, Integer> all = new HashMap<>();
+    for (int partition = 0; partition < namespace.partitions.size(); partition++) {
+      namespace
+          .partitions
+          .machine(partition)
+          .gauges()
+          .specialDemands()
+          .forEach((demand, tasks) -> all.merge(demand, tasks, Integer::sum));
+    }
+    return all;
   }
 
   @Override

@@ -10,6 +10,9 @@ import io.distric.api.TaskDemand;
 import io.distric.dsl.ast.Locality;
 import io.distric.placement.SilentWorkers;
 import io.distric.protocol.WorkerHello;
+import io.distric.telemetry.Metrics;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -143,6 +146,27 @@ final class ConnectedWorkersTest {
     assertEquals(
         Optional.of("a worker for 'a' that is not silent"), workers.waitingFor(waits, Map.of(), 0));
     assertTrue(workers.lack(demand, Set.of(), 0));
+  }
+
+  @Test
+  void shouldSumTheStuckTasksOfAllWorkers() {
+    // given
+    ConnectedWorkers live = new ConnectedWorkers(Duration.ofHours(1));
+    MeterRegistry registry = new SimpleMeterRegistry();
+    live.register(registry);
+    List<WorkerHello.Slots> slots =
+        List.of(new WorkerHello.Slots("a", 4, 3, false, List.of(), 0, null, 2));
+
+    // when
+    for (String name : List.of("w1", "w2")) {
+      live.hello(
+          new WorkerHello(name, name + "/1", "address", slots, 4, 1, Map.of(), null),
+          System.nanoTime());
+    }
+
+    // then
+    assertEquals(4, registry.get(Metrics.WORKERS_STUCK).gauge().value());
+    assertEquals(2, live.all(System.nanoTime()).size());
   }
 
   private static ClusterStatus.Node member(String id, String status) {

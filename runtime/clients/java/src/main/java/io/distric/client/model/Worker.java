@@ -2,7 +2,9 @@ package io.distric.client.model;
 
 import io.distric.client.json.JsonMap;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
+import java.util.TreeMap;
 
 /**
  * A worker that is connected to a coordinator.
@@ -37,6 +39,14 @@ public record Worker(JsonMap json) implements View {
   /** How many of the running tasks ignore their cancellation or time limit. */
   public long stuck() {
     return json.findNumber("stuck").orElse(0);
+  }
+
+  /** The labels by which tasks choose workers, sorted by their names. */
+  public Map<String, String> labels() {
+    Map<String, String> labels = new TreeMap<>();
+    json.findObject("labels")
+        .ifPresent(all -> all.keySet().forEach(name -> labels.put(name, all.text(name))));
+    return labels;
   }
 
   public List<String> taskTypes() {
