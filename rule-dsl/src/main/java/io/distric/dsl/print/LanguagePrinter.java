@@ -52,6 +52,16 @@ public final class LanguagePrinter {
     return printer.lines.text();
   }
 
+  /**
+   * Formats a file in the rule language. A line that would have more than 100 columns keeps the
+   * line breaks of its author, and a line with {@code ??} keeps its parentheses.
+   *
+   * @param source the text from which the model was read
+   */
+  public static String format(Model model, String source) {
+    return AuthorLayout.restore(print(model), source);
+  }
+
   private void model(Model model) {
     header(model.header());
     boolean first = lines.text().isEmpty();

@@ -30,7 +30,10 @@ final class FormatConversion {
     if (laidOut.isPresent() && isSame(laidOut.get(), format, result)) {
       return laidOut;
     }
-    String text = format.print(result.model());
+    String text =
+        format == FileFormat.DSL && FileFormat.ofFile(source.name()).orElse(format) == format
+            ? LanguagePrinter.format(result.model(), source.text())
+            : format.print(result.model());
     if (format == FileFormat.DSL && !isSame(text, format, result)) {
       // The first text keeps clauses with comments as written. This one moves the comments out.
       text = LanguagePrinter.print(result.model(), false);

@@ -219,7 +219,9 @@ final class OpenDocuments {
     }
     // Without the files beside it, or their content would be printed into the document.
     ReadResult alone = reader.read(new SourceText(nameOf(uri), text(uri)));
-    return alone.hasErrors() ? Optional.empty() : Optional.of(LanguagePrinter.print(alone.model()));
+    return alone.hasErrors()
+        ? Optional.empty()
+        : Optional.of(LanguagePrinter.format(alone.model(), text(uri)));
   }
 
   /** Returns all documents in the catalog of a document, by their URIs. */
