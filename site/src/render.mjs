@@ -22,7 +22,8 @@ export async function createRenderer(pages) {
       const [language, file] = fenceInfo(tokens[index]);
       const code = tokens[index].content;
       if (language === 'mermaid') return `<pre class="mermaid" tabindex="0">${escape(code)}</pre>\n`;
-      return `<figure>${file ? `<figcaption>${escape(file)}</figcaption>` : ''}${highlight(code, language)}</figure>\n`;
+      const figure = ['console', 'text'].includes(language) ? '<figure class="terminal">' : '<figure>';
+      return `${figure}${file ? `<figcaption>${escape(file)}</figcaption>` : ''}${highlight(code, language)}</figure>\n`;
     },
     heading_close(tokens, index) {
       const id = escape(tokens[index - 2].attrGet('id'));

@@ -9,6 +9,7 @@ import { chromium } from 'playwright-core';
 
 const SITE = new URL('../../target/site/', import.meta.url);
 const PHONE = { width: 375, height: 700 };
+const SMALL_LAPTOP = { width: 1280, height: 720 };
 const LAPTOP = { width: 1366, height: 768 };
 
 const addresses = readdirSync(SITE, { recursive: true }).filter((path) => path.endsWith('.html'));
@@ -59,6 +60,18 @@ test('draws each picture', async (t) => {
     const drawn = await page.locator('pre.mermaid > svg').count();
     assert.equal(drawn, await page.locator('pre.mermaid').count(), `a picture of ${address} is not drawn`);
   }
+});
+
+test('shows the examples of the README, the guides and the recipes without a scroll bar', async (t) => {
+  const page = await open(t, 'index.html', { viewport: SMALL_LAPTOP });
+  const guides = addresses.filter((it) => /^index\.html|^docs\/(?!reference\/|internals\/)/.test(it));
+  const scrolled = [];
+  for (const address of guides.filter((it) => source(it).includes('<figure'))) {
+    await page.goto(new URL(address, SITE).href);
+    const areCut = await page.locator('figure pre').evaluateAll((all) => all.map((it) => it.scrollWidth > it.clientWidth));
+    if (areCut.includes(true)) scrolled.push(address);
+  }
+  assert.deepEqual(scrolled, []);
 });
 
 test('finds a section by a question, by a name and in spite of a typing error', async (t) => {

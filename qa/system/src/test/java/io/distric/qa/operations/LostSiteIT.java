@@ -111,7 +111,9 @@ final class LostSiteIT {
 
   /** Returns the first command of the guide that begins with some words, with this test's paths. */
   private String fromGuide(String words) throws IOException {
-    return Files.readAllLines(GUIDE).stream()
+    return Files.readString(GUIDE)
+        .replaceAll("\\\\\n *", "")
+        .lines()
         .map(String::strip)
         .filter(line -> line.startsWith("distric " + words))
         .findFirst()
