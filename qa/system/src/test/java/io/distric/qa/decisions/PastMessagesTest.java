@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.distric.qa.fixtures.LocalCluster;
 import io.distric.qa.fixtures.LocalNode;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -112,6 +113,32 @@ final class PastMessagesTest {
       assertEquals(404, answer.statusCode());
       assertTrue(answer.body().contains("DC-1017"), answer.body());
       assertTrue(answer.body().contains("(see ingest.journal"), answer.body());
+    }
+  }
+
+  @Test
+  void shouldKeepAnUnmatchedMessageThatAWindowHasCounted() throws Exception {
+    // given
+    byte[] rules =
+        """
+        window per_card { key card.pan  over 1h }
+        rule deny { when per_card.count > 5  reply { decision: "deny" } }
+        """
+            .getBytes(UTF_8);
+    try (LocalNode node = LocalNode.start(dir, CATALOG)) {
+      assertEquals(200, node.post("/api/v1/catalog", "text/x-distric", rules).statusCode());
+      JsonObject receipt = LocalNode.object(node.send(MESSAGE.formatted("4")));
+      assertEquals("unmatched", receipt.getString("status"));
+      LocalCluster.await(
+          "the kept message", () -> node.get("/api/v1/messages/m-4/explain").statusCode() == 200);
+    }
+
+    // when
+    try (LocalNode node = LocalNode.start(dir, CATALOG)) {
+      String kept = explained(node, "m-4", "").encode();
+
+      // then
+      assertTrue(kept.contains("\"pan\":\"4111\""), kept);
     }
   }
 

@@ -1,6 +1,6 @@
 /**
- * Evaluates batches of messages in three stages: admits them, counts them in time windows, and
- * matches them against the rules.
+ * Evaluates batches of messages in four stages: admits them, counts them in time windows, matches
+ * them against the rules, and takes those out of the windows that rules {@code uncount}.
  */
 @NullMarked
 package io.distric.verticle.evaluate;
