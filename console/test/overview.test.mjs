@@ -1,4 +1,4 @@
-// Tests the overview, with the living system of `distric demo --stay`.
+// Tests the overview and a failed order, with the living system of `distric demo --stay`.
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { assertAccessible, openConsole, picture, see, startBrowser, startNode, until } from './harness.mjs';
@@ -29,6 +29,16 @@ test('shows rates, findings and leaderships', async (t) => {
   await see(page, /No problems found|can be retried/);
   await assertAccessible(page);
   await picture(page, 'overview', { docs: 'dark' });
+});
+
+test('shows an order whose payment provider is down', async (t) => {
+  const failed = async () => (await node.call('GET', 'instances?business_key=order-3&status=failed')).instances[0];
+  const order = await until('the third order has failed', failed);
+
+  const page = await openConsole(t, browser, `${node.url}#/instances/${order.workflow_instance_id}`, node.key);
+
+  await see(page.getByRole('complementary', { name: 'Step charge' }), 'down for maintenance');
+  await picture(page, 'instance', { docs: 'light' });
 });
 
 test('shows 1 000 workers without scrolling, and moves between them with the arrow keys', async (t) => {

@@ -52,7 +52,7 @@ test('leads from a failed payment to its cause and its repair in four clicks', a
   await see(page.getByRole('complementary', { name: 'Step charge' }), 'Earlier attempts');
   await see(page.getByRole('group', { name: 'Input' }), '129.9');
   await assertAccessible(page);
-  await picture(page, 'instance', { docs: 'light' });
+  await picture(page, 'failed-step');
   await button(page, 'Retry').click();
 
   await shows(page, 'completed');

@@ -108,7 +108,8 @@ final class HttpGuideTest {
   void shouldAnswerAsDocumentedInTheReadme() throws Exception {
     // given
     String readme = Files.readString(Path.of("../../README.md"));
-    Matcher rules = Pattern.compile("(?ms)^```distric\n(.*?)^```$").matcher(readme);
+    Matcher rules =
+        Pattern.compile("(?ms)^```distric rules/fraud.distric\n(.*?)^```$").matcher(readme);
     assertTrue(rules.find());
     int curl = readme.indexOf("```sh\ncurl");
     Matcher example = EXAMPLE.matcher(readme).region(curl, readme.length());

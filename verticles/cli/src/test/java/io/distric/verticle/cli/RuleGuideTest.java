@@ -103,6 +103,23 @@ final class RuleGuideTest {
   }
 
   @Test
+  void shouldDenyTheSixthPaymentInTheFirstExampleOfTheReadme() throws IOException {
+    // given
+    String tests =
+        """
+        test "five" { repeat 5 given { card: "1" }  expect no match }
+        test "six" { repeat 6 given { card: "1" }  expect reply { decision: "deny" } }
+        """;
+    take("readme.distric", readmeExamples(false) + tests);
+
+    // when
+    String output = run("$ distric test -f readme.distric");
+
+    // then
+    assertTrue(output.endsWith("2 tests, 0 failed\n"), output);
+  }
+
+  @Test
   void shouldBehaveAsTheReadmeSays() throws IOException {
     // given
     String tests =
@@ -135,7 +152,7 @@ final class RuleGuideTest {
           expect workflow order compensated with { ran: ["charge", "refund"] }
         }
         """;
-    take("readme.distric", readmeExamples() + tests);
+    take("readme.distric", readmeExamples(true) + tests);
 
     // when
     String output = run("$ distric test -f readme.distric");
@@ -147,7 +164,7 @@ final class RuleGuideTest {
   @Test
   void shouldStartOneWorkflowForTheRepeatedOrderOfTheReadme() throws IOException {
     // given
-    take("readme.distric", readmeExamples());
+    take("readme.distric", readmeExamples(true));
     Files.writeString(
         folder.resolve("orders.jsonl"),
         """
@@ -166,11 +183,12 @@ final class RuleGuideTest {
     assertTrue(starts.getFirst().startsWith("1 "), output);
   }
 
-  private static String readmeExamples() throws IOException {
+  /** Returns the examples that have a file name, or those without one. */
+  private static String readmeExamples(boolean named) throws IOException {
     return BLOCK
         .matcher(Files.readString(DOCS.resolveSibling("README.md")))
         .results()
-        .filter(block -> block.group(1).equals("distric"))
+        .filter(block -> block.group(1).equals("distric") && (block.group(2) != null) == named)
         .map(block -> block.group(3))
         .collect(Collectors.joining());
   }
