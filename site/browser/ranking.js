@@ -5,6 +5,7 @@ const RESULTS_MAX = 20;
 const RESULTS_PER_PAGE_MAX = 2;
 const FURTHER_SECTION_WEIGHT = 0.7;
 const SAME_QUESTION_WEIGHT = 1.1;
+const PHRASE_WEIGHT = 1.5;
 const TEXT_FIELDS = ['file', 'title', 'heading', 'text'];
 const FIELD_WEIGHTS = { names: 10, title: 2, heading: 1.5, file: 0.5 };
 const QUESTION_WORDS = new Set(['how', 'what', 'when', 'where', 'which', 'who', 'why']);
@@ -57,7 +58,7 @@ export function find(index, query) {
   const exact = search(index, wanted, names);
   const found = exact.length > 0 ? exact : search(index, wanted, names, { fuzzy: 0.2, processTerm: possibleStems });
   const questionWords = words.filter((word) => QUESTION_WORDS.has(word));
-  return spreadOverPages(preferSameQuestion(found, questionWords)).slice(0, RESULTS_MAX);
+  return spreadOverPages(preferSameQuestion(preferPhrase(found, query), questionWords)).slice(0, RESULTS_MAX);
 }
 
 /** A misspelt or incomplete ending is not recognized as one, so the beginning of the word is tried too. */
@@ -88,6 +89,15 @@ function preferSameQuestion(results, questionWords) {
   const asks = ({ title, heading }) =>
     tokenize(`${title} ${heading}`.toLowerCase()).some((word) => questionWords.includes(word));
   return results.map((result) => (asks(result) ? { ...result, score: result.score * SAME_QUESTION_WEIGHT } : result));
+}
+
+/** Terms such as "user task" consist of frequent words. A section that has them in a row is about the term. */
+function preferPhrase(results, query) {
+  const words = query.match(WORD) ?? [];
+  if (words.length < 2) return results;
+  const phrase = new RegExp(`\\b${words.join('[\\s-]')}`, 'iu');
+  const hasPhrase = ({ title, heading, text }) => [title, heading, text].some((it) => phrase.test(it));
+  return results.map((result) => (hasPhrase(result) ? { ...result, score: result.score * PHRASE_WEIGHT } : result));
 }
 
 /** Sorts by the score. The second section of a page counts less, so that the first results offer several pages. */

@@ -29,6 +29,12 @@ test('prefers a section with all words to one that repeats a single word', () =>
   assert.equal(search('fuel ship port', texts)[0], 'b');
 });
 
+test('prefers a section that has the words in a row', () => {
+  const texts = { b: '# B\nA ship needs fuel.', c: '# C\nEach port sells ship fuel.' };
+  assert.deepEqual(search('ship fuel', texts), ['c', 'b']);
+  assert.deepEqual(search('fuel ship', texts), ['b', 'c']);
+});
+
 test('lets a question word order the results, but not add any', () => {
   const texts = { b: '# When a ship leaves', c: '# Why a ship leaves', d: '# When and why it rains' };
   assert.deepEqual(search('When does a ship leave?', texts), ['b', 'c']);
