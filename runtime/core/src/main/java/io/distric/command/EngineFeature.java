@@ -427,7 +427,9 @@ public enum EngineFeature {
   /** A move can change the type of a task that has had no attempt, or remove it. */
   MOVES_BEFORE_ATTEMPTS(8),
 
-  /** A retry can have a {@link Repair}, and an ended instance can start with a changed input. */
+  /**
+   * A retry can have a {@link Retry.Repair}, and an ended instance can start with a changed input.
+   */
   REPAIRS(7),
 
   /** The record of an ended instance has the inputs that its tasks were sent. */

@@ -98,9 +98,9 @@ public final class TaggedFields {
     RUN_STEPS(160, true),
     /** Present if a move also retries the instance. */
     THEN_RETRY(161, true),
-    /** The step of a {@link Repair}. */
+    /** The step of a {@link Retry.Repair}. */
     REPAIRED_STEP(162, true),
-    /** The result of a {@link Repair}, as JSON. */
+    /** The result of a {@link Retry.Repair}, as JSON. */
     SUPPLIED_RESULT(163, true),
     /** The input of the instance that a start repeats with a changed input. */
     EARLIER_INPUT(164, true),

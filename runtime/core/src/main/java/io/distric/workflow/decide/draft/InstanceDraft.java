@@ -221,7 +221,8 @@ public final class InstanceDraft {
 
   /** Returns the states of all steps, in the order of the plan. */
   public List<@Nullable TaskState> tasks() {
-    return Collections.unmodifiableList(Arrays.asList(tasks));
+    return Collections.<@Nullable TaskState>unmodifiableList(
+        Arrays.<@Nullable TaskState>asList(tasks));
   }
 
   /** Returns the state of a step, or null if it has none yet. */
