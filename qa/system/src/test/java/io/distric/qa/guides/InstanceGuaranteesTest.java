@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import com.sun.net.httpserver.HttpServer;
 import io.distric.qa.fixtures.LocalNode;
 import io.vertx.core.json.JsonObject;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
@@ -25,7 +26,8 @@ final class InstanceGuaranteesTest {
   void shouldSendTheSameIdempotencyKeyInAllAttemptsOfATask() throws Exception {
     // given: a provider that refuses the first two requests
     List<String> keys = new CopyOnWriteArrayList<>();
-    HttpServer provider = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+    HttpServer provider =
+        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     provider.createContext(
         "/",
         exchange -> {
