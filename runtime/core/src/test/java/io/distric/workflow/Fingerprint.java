@@ -67,7 +67,7 @@ public final class Fingerprint {
     try {
       return component.getAccessor().invoke(record);
     } catch (ReflectiveOperationException e) {
-      throw new AssertionError("cannot read " + component, e);
+      throw new LinkageError("cannot read " + component, e);
     }
   }
 

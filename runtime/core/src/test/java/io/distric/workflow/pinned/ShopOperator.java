@@ -91,7 +91,7 @@ final class ShopOperator {
   }
 
   private Command move(InstanceRecord instance, boolean retry) {
-    long version = random.nextInt(ShopWorkflows.VERSIONS) + 1;
+    long version = random.nextInt(ShopWorkflows.VERSIONS) + 1L;
     return new Command.MoveInstance(
         instance.id(),
         version,
