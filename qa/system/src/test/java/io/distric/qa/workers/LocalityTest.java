@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.distric.qa.fixtures.FreePorts;
 import io.distric.qa.fixtures.HeldCalls;
+import io.distric.qa.fixtures.LocalCluster;
 import io.distric.qa.fixtures.LocalNode;
 import io.distric.qa.fixtures.LocalWorker;
 import io.vertx.core.json.JsonArray;
@@ -104,8 +105,8 @@ final class LocalityTest {
       try (var _ = LocalWorker.start("gpu", coordinators, "execute.labels", "gpu=yes")) {
 
         // then
-        HeldCalls.await(
-            () -> "the metric stays", () -> !node.get("/metrics").body().contains("locality="));
+        LocalCluster.await(
+            "the metric has no row", () -> !node.get("/metrics").body().contains("locality="));
         assertFalse(findings().contains(finding));
         JsonObject first = node.json("/api/v1/workers").getJsonArray("workers").getJsonObject(0);
         assertEquals(JsonObject.of("gpu", "yes"), first.getJsonObject("labels"));
