@@ -1,5 +1,8 @@
 package io.distric.dsl.print;
 
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
@@ -18,11 +21,15 @@ final class AuthorLayout {
 
   private AuthorLayout() {}
 
-  /** Returns the formatted text of a source, with the choices of its author. */
-  static String restore(String formatted, String source) {
-    String grouped =
-        rewrite(formatted, source, ",()", it -> it.contains(" ?? "), AuthorLayout::withParentheses);
-    return rewrite(grouped, source, ",", AuthorLayout::isWide, AuthorLayout::withBreaks);
+  /** Returns the formatted text of a source, with the parentheses of its author. */
+  static String restoreParentheses(String formatted, String source) {
+    return rewrite(
+        formatted, source, ",()", it -> it.contains(" ?? "), AuthorLayout::withParentheses);
+  }
+
+  /** Returns the formatted text of a source, with the line breaks of its author. */
+  static String restoreBreaks(String formatted, String source) {
+    return rewrite(formatted, source, ",", AuthorLayout::isWide, AuthorLayout::withBreaks);
   }
 
   private static String rewrite(
@@ -100,6 +107,9 @@ final class AuthorLayout {
     private final int[] offsets;
     private final String characters;
 
+    /** The indent of each line, by the offset at which the line begins. */
+    private final NavigableMap<Integer, Integer> indents = new TreeMap<>();
+
     Condensed(String text, String ignored) {
       this.text = text;
       this.offsets =
@@ -110,6 +120,11 @@ final class AuthorLayout {
       StringBuilder kept = new StringBuilder(offsets.length);
       IntStream.of(offsets).forEach(offset -> kept.append(text.charAt(offset)));
       this.characters = kept.toString();
+      int start = 0;
+      for (String line : text.split("\n", -1)) {
+        indents.put(start, line.length() - line.stripLeading().length());
+        start += line.length() + 1;
+      }
     }
 
     int length() {
@@ -141,8 +156,7 @@ final class AuthorLayout {
 
     /** Returns the indent of the line that has an index. */
     int indentAt(int index) {
-      String before = text.substring(text.lastIndexOf('\n', offsets[index]) + 1, offsets[index]);
-      return before.length() - before.stripLeading().length();
+      return Objects.requireNonNull(indents.floorEntry(offsets[index])).getValue();
     }
   }
 }

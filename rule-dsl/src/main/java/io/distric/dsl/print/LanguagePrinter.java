@@ -20,7 +20,10 @@ import io.distric.dsl.source.Span;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Prints a model in the rule language, in the layout of the formatter. Reading the text returns an
@@ -57,9 +60,17 @@ public final class LanguagePrinter {
    * line breaks of its author, and a line with {@code ??} keeps its parentheses.
    *
    * @param source the text from which the model was read
+   * @param reader returns the model of a text, or nothing if the text has errors
    */
-  public static String format(Model model, String source) {
-    return AuthorLayout.restore(print(model), source);
+  public static String format(
+      Model model, String source, Function<String, Optional<Model>> reader) {
+    String printed = print(model);
+    // A line can be mistaken for a similar one, whose parentheses have another meaning.
+    return Stream.of(AuthorLayout.restoreParentheses(printed, source), printed)
+        .map(text -> AuthorLayout.restoreBreaks(text, source))
+        .filter(text -> text.equals(printed) || reader.apply(text).equals(Optional.of(model)))
+        .findFirst()
+        .orElse(printed);
   }
 
   private void model(Model model) {

@@ -2,10 +2,12 @@ package io.distric.dsl.print;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.distric.dsl.ast.Model;
 import io.distric.dsl.read.ReadResult;
 import io.distric.dsl.read.SourceReader;
 import io.distric.dsl.source.SourceText;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -121,11 +123,32 @@ final class AuthorLayoutTest {
     assertEquals("rule a {\n  when a ?? 0 > 1 and b == LONG\n    and c == LONG\n}\n", formatted);
   }
 
+  @Test
+  void shouldNotTakeTheParenthesesOfASimilarLine() {
+    // given
+    String source =
+        """
+        rule a { when (x ?? 0) > 1 and (p or q) }
+        rule b { emit "a_rather_long_event_name_for_b"  when (x ?? 0) > 1 and p or q }
+        """;
+
+    // when
+    String formatted = format(source);
+
+    // then
+    assertEquals(read(source), read(formatted));
+  }
+
   /** Formats a source in which {@code LONG} stands for a text of 60 characters. */
   private static String format(String source) {
     String text = source.replace("LONG", LONG);
+    return LanguagePrinter.format(read(text), text, it -> Optional.of(read(it)))
+        .replace(LONG, "LONG");
+  }
+
+  private static Model read(String text) {
     ReadResult read = new SourceReader().read(new SourceText("a.distric", text));
     assertEquals(List.of(), read.diagnostics());
-    return LanguagePrinter.format(read.model(), text).replace(LONG, "LONG");
+    return read.model();
   }
 }

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -91,7 +92,10 @@ final class ExampleLayoutTest {
   private static Stream<String> unformatted(Example example) {
     SourceText source = new SourceText("example.distric", example.text());
     String formatted =
-        LanguagePrinter.format(new SourceReader().read(source).model(), source.text());
+        LanguagePrinter.format(
+            new SourceReader().read(source).model(),
+            source.text(),
+            it -> Optional.of(new SourceReader().read(new SourceText(source.name(), it)).model()));
     return formatted.equals(example.text())
         ? Stream.empty()
         : Stream.of(example.file() + ": write the example as distric fmt does:\n" + formatted);

@@ -1,5 +1,6 @@
 package io.distric.verticle.cli.author;
 
+import io.distric.dsl.ast.Model;
 import io.distric.dsl.print.DiagnosticPrinter;
 import io.distric.dsl.print.FileFormat;
 import io.distric.dsl.print.LanguagePrinter;
@@ -32,7 +33,7 @@ final class FormatConversion {
     }
     String text =
         format == FileFormat.DSL && FileFormat.ofFile(source.name()).orElse(format) == format
-            ? LanguagePrinter.format(result.model(), source.text())
+            ? LanguagePrinter.format(result.model(), source.text(), it -> read(it, format))
             : format.print(result.model());
     if (format == FileFormat.DSL && !isSame(text, format, result)) {
       // The first text keeps clauses with comments as written. This one moves the comments out.
@@ -48,7 +49,11 @@ final class FormatConversion {
   }
 
   private static boolean isSame(String text, FileFormat format, ReadResult as) {
-    ReadResult again = READER.read(new SourceText("printed" + format.ending(), text));
-    return !again.hasErrors() && again.model().equals(as.model());
+    return read(text, format).equals(Optional.of(as.model()));
+  }
+
+  private static Optional<Model> read(String text, FileFormat format) {
+    ReadResult result = READER.read(new SourceText("printed" + format.ending(), text));
+    return result.hasErrors() ? Optional.empty() : Optional.of(result.model());
   }
 }

@@ -1,6 +1,7 @@
 package io.distric.verticle.cli.lsp;
 
 import io.distric.catalog.folder.TableFiles;
+import io.distric.dsl.ast.Model;
 import io.distric.dsl.editor.Document;
 import io.distric.dsl.editor.StructuredFile;
 import io.distric.dsl.editor.TextLines;
@@ -217,11 +218,14 @@ final class OpenDocuments {
     if (!isRuleLanguage(uri)) {
       return Optional.empty();
     }
-    // Without the files beside it, or their content would be printed into the document.
-    ReadResult alone = reader.read(new SourceText(nameOf(uri), text(uri)));
-    return alone.hasErrors()
-        ? Optional.empty()
-        : Optional.of(LanguagePrinter.format(alone.model(), text(uri)));
+    return readAlone(uri, text(uri))
+        .map(model -> LanguagePrinter.format(model, text(uri), it -> readAlone(uri, it)));
+  }
+
+  /** Reads a text without the files beside it, whose content would be printed into the document. */
+  private Optional<Model> readAlone(String uri, String text) {
+    ReadResult alone = reader.read(new SourceText(nameOf(uri), text));
+    return alone.hasErrors() ? Optional.empty() : Optional.of(alone.model());
   }
 
   /** Returns all documents in the catalog of a document, by their URIs. */
