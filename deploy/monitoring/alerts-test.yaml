@@ -72,6 +72,9 @@ tests:
     input_series:
       - {series: 'distric_tasks_labels_missing{instance="a",type="os.patch",locality="require(host: \"web9\")"}', values: '2x20'}
       - {series: 'distric_tasks_labels_missing{instance="b",type="os.patch",locality="require(host: \"web9\")"}', values: '2x20'}
+      - {series: 'distric_tasks_labels_missing{instance="b",type="os.patch",locality="require(host: \"web1\")"}', values: '1x20'}
+      - {series: 'distric_workers_stuck{instance="a"}', values: '0x20'}
+      - {series: 'distric_workers_stuck{instance="b"}', values: '0x20'}
     alert_rule_test:
       - eval_time: 6m
         alertname: DistricLabelsWithoutWorker

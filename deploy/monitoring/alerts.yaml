@@ -52,7 +52,8 @@ groups:
         annotations:
           summary: "{{ $value }} tasks wait although workers have free slots"
       - alert: DistricLabelsWithoutWorker
-        expr: max by (namespace, type, locality) (distric_tasks_labels_missing) > 0
+        # All coordinators must miss the labels. Each of them has one series of distric_workers_stuck.
+        expr: max by (namespace, type, locality) (distric_tasks_labels_missing) > 0 and count by (namespace, type, locality) (distric_tasks_labels_missing) == on (namespace) group_left count by (namespace) (distric_workers_stuck)
         for: 5m
         labels: {severity: warning}
         annotations:

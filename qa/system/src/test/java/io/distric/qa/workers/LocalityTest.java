@@ -94,7 +94,7 @@ final class LocalityTest {
   void shouldReportLabelsUntilAWorkerHasThem() throws Exception {
     // given
     String finding =
-        "2 tasks of type core.noop wait, but no worker for this type has the labels of"
+        "2 tasks of type core.noop wait, but no active worker for this type has the labels of"
             + " require(gpu: \"yes\")";
     try (var _ = LocalWorker.start("plain", coordinators)) {
       node.send("{\"kind\": \"train\"}");

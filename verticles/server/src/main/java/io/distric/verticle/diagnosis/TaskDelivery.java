@@ -49,24 +49,31 @@ final class TaskDelivery {
    * has another finding, so all of them must miss the labels.
    */
   static List<Finding> missingLabels(List<Diagnosis.Report> reports) {
-    List<Set<Map<String, String>>> missed =
+    // Coordinators of older releases have neither of the two metrics.
+    List<Diagnosis.Report> counting =
         reports.stream()
+            .filter(it -> it.metrics().min("distric_workers_stuck").isPresent())
+            .toList();
+    List<Set<Map<String, String>>> missed =
+        counting.stream()
             .map(
                 it ->
                     tasksWithoutWorker(it).map(Metrics.Sample::labels).collect(Collectors.toSet()))
             .toList();
-    return tasksWithoutWorker(reports.getFirst())
+    return counting.stream()
+        .limit(1)
+        .flatMap(TaskDelivery::tasksWithoutWorker)
         .filter(tasks -> missed.stream().allMatch(each -> each.contains(tasks.labels())))
         .map(
             tasks ->
                 new Finding(
                     true,
-                    "%.0f tasks of type %s wait, but no worker for this type has the labels of %s"
+                    "%.0f tasks of type %s wait, but no active worker for this type has the labels of %s"
                         .formatted(
                             tasks.value(),
                             tasks.labels().get("type"),
                             tasks.labels().get("locality")),
-                    "start a worker with these labels; %s lists the instances"
+                    "start such a worker, or check its host; %s lists the instances"
                         .formatted(reports.getFirst().command("instance list --needs-attention"))))
         .toList();
   }

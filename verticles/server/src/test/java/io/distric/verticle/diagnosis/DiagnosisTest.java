@@ -7,6 +7,7 @@ import io.distric.verticle.diagnosis.Diagnosis.Report;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 final class DiagnosisTest {
@@ -98,6 +99,28 @@ final class DiagnosisTest {
     assertEquals(
         List.of("hint: coordinator n3 is drained or cannot write, so that it leads no log"),
         findings(cluster, nodes("active"), HEALTHY));
+  }
+
+  @Test
+  void shouldReportLabelsThatAllCurrentCoordinatorsMiss() {
+    // given
+    String hears = "distric_workers_stuck 0.0\n";
+    String misses =
+        hears
+            + "distric_tasks_labels_missing{locality=\"require(os: \\\"bsd\\\")\",type=\"a\"} 2.0";
+    String older = "";
+
+    // when
+    List<String> duringUpgrade = missingLabels(older, misses, misses);
+    List<String> withBrokenLink = missingLabels(misses, hears, misses);
+
+    // then
+    assertEquals(
+        List.of(
+            "2 tasks of type a wait, but no active worker for this type has the labels of"
+                + " require(os: \"bsd\")"),
+        duringUpgrade);
+    assertEquals(List.of(), withBrokenLink);
   }
 
   @Test
@@ -259,6 +282,17 @@ final class DiagnosisTest {
     return Diagnosis.of(List.of(report, report)).stream()
         .map(finding -> (finding.problem() ? "problem: " : "hint: ") + finding.what())
         .toList();
+  }
+
+  private static List<String> missingLabels(String... metrics) {
+    JsonObject none = new JsonObject();
+    List<Report> reports =
+        Stream.of(metrics)
+            .map(
+                it ->
+                    new Report("n", none, none, JsonArray.of(), JsonArray.of(), Metrics.parse(it)))
+            .toList();
+    return TaskDelivery.missingLabels(reports).stream().map(Finding::what).toList();
   }
 
   private static JsonObject cluster(String leader, String... members) {
