@@ -28,9 +28,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What routes and commands can ask the engines of all partitions on this node: instances, both open
- * and finished, dead letters, limits and pauses. The methods block, so event loops must not call
- * them.
+ * Reads instances, dead letters, limits and pauses from all partitions of this node. It finds open
+ * and finished instances. The methods block, so event loops must not call them.
  */
 public interface InstanceQueries {
 

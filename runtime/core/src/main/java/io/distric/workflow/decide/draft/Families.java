@@ -11,8 +11,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the family of an instance, which a move changes as a whole: the instance itself, and at any
- * depth the nested instances that run, or that have completed and are held for a later undo.
+ * Finds the family of an instance: the instance itself, and its nested instances at any depth.
+ * Completed ones belong to it while they are kept for an undo. A move changes the whole family.
  */
 public final class Families {
 

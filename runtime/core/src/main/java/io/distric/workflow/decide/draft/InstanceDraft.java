@@ -363,7 +363,7 @@ public final class InstanceDraft {
     effects = record;
   }
 
-  /** Keeps the next version of what the instance remembers about attempts and answers. */
+  /** Replaces the history of attempts and answers. */
   public void keep(AttemptHistory history) {
     attempts = history;
   }

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 
 /**
  * Completes the record of effects of an instance that ends at once, as after {@code cancel --now}.
- * Its nested instances cannot report any more, so their effects are collected here.
+ * Its nested instances end without a report, so their effects are collected here.
  */
 public final class Aborts {
 

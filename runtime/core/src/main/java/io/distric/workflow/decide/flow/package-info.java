@@ -1,6 +1,6 @@
 /**
- * Runs an instance from its start to its end: decides which step begins next, when a task gets
- * another attempt, how loops and child workflows go on, and what is undone after a failure.
+ * Runs an instance from its start to its end. It starts steps, repeats failed attempts, drives
+ * loops and child workflows, and undoes tasks after a failure.
  *
  * <p>Begin with {@code Flow} for the way forward, and with {@code Endings} and {@code Compensation}
  * for the way back. A step begins only when all its predecessors have ended. Undo tasks run one

@@ -3,9 +3,9 @@
  * wait with {@code roles} or {@code separate} (an <i>approval</i>), or a list of roles in {@code
  * allow}.
  *
- * <p>An operation that weakens or skips an approval, or changes what it has approved, counts as an
- * answer to it. Its sender needs the roles for that answer, and the audit log gets a record. A
- * check returns a {@code Verdict}, and its caller carries out the operation.
+ * <p>An operation can weaken an approval, skip it, or change the approved values. It then counts as
+ * an answer to that approval. Its sender needs the roles for that answer, and the audit log gets a
+ * record. A check returns a {@code Verdict}, and its caller carries out the operation.
  */
 @NullMarked
 package io.distric.workflow.decide.guards;
