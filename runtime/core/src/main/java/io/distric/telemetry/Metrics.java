@@ -180,10 +180,16 @@ public final class Metrics {
   /** Gauge: tasks that the connected workers run. */
   public static final String WORKERS_RUNNING = "distric.workers.running";
 
-  /** Gauge: tasks that ignore their cancellation or time limit in the workers of the libraries. */
+  /**
+   * Gauge: tasks that ignore their cancellation or time limit, as the workers of the libraries
+   * report them.
+   */
   public static final String WORKERS_STUCK = "distric.workers.stuck";
 
-  /** Gauge: ready tasks that require labels which no worker has, by their type and locality. */
+  /**
+   * Gauge: ready tasks that require labels which no worker for their type has, by tags {@link
+   * #TYPE} and {@code locality}.
+   */
   public static final String TASKS_LABELS_MISSING = "distric.tasks.labels.missing";
 
   /** Gauge: running task attempts. */
