@@ -26,7 +26,10 @@ final class AlertRulesTest {
   /** A metric, with the labels that a rule selects. */
   private static final Pattern SELECTOR = Pattern.compile("(distric_\\w+)(?:\\{([^}]*)})?");
 
-  /** Only nodes with scheduled backups, a history database, TLS or a source have these metrics. */
+  /**
+   * Only nodes with scheduled backups, a history database, TLS or a source have these metrics. The
+   * gauge of missing labels has a row for each set of labels, and its rule needs no increase.
+   */
   private static final Set<String> OPTIONAL =
       Set.of(
           "distric_backup_age",
@@ -36,7 +39,8 @@ final class AlertRulesTest {
           "distric_certificate_expires",
           "distric_source_failing",
           "distric_source_lag",
-          "distric_source_dropped_total");
+          "distric_source_dropped_total",
+          "distric_tasks_labels_missing");
 
   @TempDir private Path dir;
 
