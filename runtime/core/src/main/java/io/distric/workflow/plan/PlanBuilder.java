@@ -12,7 +12,6 @@ import io.distric.dsl.expand.ResultReads;
 import io.distric.dsl.expand.SecretCalls;
 import io.distric.dsl.expand.TaskSettings;
 import io.distric.dsl.source.Span;
-import io.distric.dsl.value.Value;
 import io.distric.workflow.plan.PlanNode.Branch;
 import io.distric.workflow.plan.PlanNode.Part;
 import java.time.Duration;
@@ -389,14 +388,12 @@ public final class PlanBuilder {
     List<List<Supplier<CompiledExpression>>> branches = new ArrayList<>();
     for (Step.Case branch : choice.cases()) {
       branches.add(
-          branch.is().stream().map(value -> compile(draft, equal(choice.on(), value))).toList());
+          branch.is().stream()
+              .map(value -> compile(draft, ConditionExpressions.isCase(choice, value)))
+              .toList());
     }
     Supplier<CompiledExpression> on = compile(draft, choice.on());
-    List<Expr> cases = choice.cases().stream().flatMap(it -> it.is().stream()).toList();
-    Expr known =
-        new Expr.Binary(
-            Expr.BinaryOperator.IN, choice.on(), new Expr.ListOf(cases, Span.NONE), Span.NONE);
-    Probe probe = probe(choice, known, true);
+    Probe probe = probe(choice, ConditionExpressions.isAnyCase(choice), true);
     draft.choice = true;
     draft.work =
         () ->
@@ -425,7 +422,7 @@ public final class PlanBuilder {
   private PlanDraft draft(Step step, Part part, @Nullable Branch within) {
     PlanDraft draft = draft(step.id(), part, step.after(), within);
     draft.optional = step.optional();
-    draft.condition = compile(draft, condition(step));
+    draft.condition = compile(draft, ConditionExpressions.of(step));
     draft.probe = step.condition().map(it -> probe(step, it, true)).orElse(null);
     return draft;
   }
@@ -434,24 +431,6 @@ public final class PlanBuilder {
     boolean isStrict = workflow.taskDefaults().isSet(Options.STRICT_VALUES);
     return new Probe(
         step.id(), isStrict, expressions.withClock(source), isCondition, types, around);
-  }
-
-  /** An approval is skipped only by a false condition, so that bad input cannot avoid it. */
-  private static Optional<Expr> condition(Step step) {
-    boolean isApproval = step instanceof Step.Wait pause && pause.answer().isApproval();
-    return isApproval ? step.condition().map(PlanBuilder::notFalse) : step.condition();
-  }
-
-  private static Expr notFalse(Expr condition) {
-    Span span = condition.span();
-    Expr differs =
-        new Expr.Binary(
-            Expr.BinaryOperator.NOT_EQUAL,
-            condition,
-            new Expr.Literal(Value.Bool.FALSE, span),
-            span);
-    return new Expr.Binary(
-        Expr.BinaryOperator.COALESCE, differs, new Expr.Literal(Value.Bool.TRUE, span), span);
   }
 
   private PlanDraft draft(String id, Part part, List<String> after, @Nullable Branch within) {
@@ -485,10 +464,6 @@ public final class PlanBuilder {
   private @Nullable Supplier<CompiledExpression> compile(
       PlanDraft draft, Optional<Expr> expression) {
     return expression.isPresent() ? compile(draft, expression.get()) : null;
-  }
-
-  private static Expr equal(Expr left, Expr right) {
-    return new Expr.Binary(Expr.BinaryOperator.EQUAL, left, right, Span.NONE);
   }
 
   /** Older engine levels refuse these steps with this message, which is stored in the instance. */
