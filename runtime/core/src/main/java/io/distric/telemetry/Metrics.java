@@ -180,16 +180,10 @@ public final class Metrics {
   /** Gauge: tasks that the connected workers run. */
   public static final String WORKERS_RUNNING = "distric.workers.running";
 
-  /**
-   * Gauge: tasks that ignore their cancellation or time limit, as the workers of the libraries
-   * report them.
-   */
+  /** Gauge: tasks that ignore their cancellation or time limit in the workers of the libraries. */
   public static final String WORKERS_STUCK = "distric.workers.stuck";
 
-  /**
-   * Gauge: ready tasks that require labels which no worker for their type has, by tags {@link
-   * #TYPE} and {@code locality}.
-   */
+  /** Gauge: ready tasks whose labels no worker has, by tags {@link #TYPE} and {@code locality}. */
   public static final String TASKS_LABELS_MISSING = "distric.tasks.labels.missing";
 
   /** Gauge: running task attempts. */
