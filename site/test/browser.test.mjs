@@ -30,7 +30,11 @@ async function open(t, address, options) {
   const errors = [];
   page.setDefaultTimeout(60_000);
   page.on('pageerror', (error) => errors.push(`${page.url()}: ${error.message}`));
-  page.on('requestfailed', (request) => errors.push(`${request.url()} cannot be loaded`));
+  page.on('requestfailed', (request) => {
+    // A browser aborts what it still loads, such as the icon, when it leaves a page.
+    const { errorText } = request.failure();
+    if (errorText !== 'net::ERR_ABORTED') errors.push(`${request.url()} cannot be loaded: ${errorText}`);
+  });
   t.after(async () => {
     await context.close();
     assert.deepEqual(errors, []);
