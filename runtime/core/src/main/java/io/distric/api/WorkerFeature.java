@@ -7,7 +7,10 @@ public enum WorkerFeature {
   /** The worker resolves and masks secrets. */
   SECRETS,
   /** The worker applies the settings of connections. */
-  CONNECTIONS;
+  CONNECTIONS,
+
+  /** The worker confirms the end of an attempt that the leader has given up. */
+  CONFIRMED_ENDS;
 
   /** Returns the name for users. Log entries contain it, so it must not change. */
   public String word() {

@@ -220,6 +220,35 @@ public sealed interface Command {
   record ReleaseTask(UUID task, int attempt) implements Command {}
 
   /**
+   * Reports that an attempt which the engine has given up does not run any longer. Its worker sends
+   * this, or an operator. It can be repeated without further effect. Needs engine level 9.
+   */
+  record ConfirmEnd(UUID task, int attempt, LogLines log) implements EndAttempt {
+
+    /** Reports an attempt without its log. */
+    public ConfirmEnd(UUID task, int attempt) {
+      this(task, attempt, LogLines.NONE);
+    }
+
+    @Override
+    public ConfirmEnd withLog(LogLines lines) {
+      return new ConfirmEnd(task, attempt, lines);
+    }
+  }
+
+  /**
+   * Stores the lines that an attempt had sent to the leader, if its worker cannot report them. It
+   * changes nothing else. Needs engine level 9.
+   */
+  record KeepLog(UUID task, int attempt, LogLines log) implements EndAttempt {
+
+    @Override
+    public KeepLog withLog(LogLines lines) {
+      return new KeepLog(task, attempt, lines);
+    }
+  }
+
+  /**
    * Reports that workers have stopped or cannot be reached. Their tasks are assigned again as new
    * attempts.
    *

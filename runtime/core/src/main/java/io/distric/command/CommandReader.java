@@ -69,6 +69,8 @@ final class CommandReader {
           new Command.FailTask(
               in.uuid(), number(), word(), word(), in.text(), in.flag(), in.varint(), "");
       case CommandWriter.RELEASE -> new Command.ReleaseTask(in.uuid(), number());
+      case CommandWriter.CONFIRM_END -> new Command.ConfirmEnd(in.uuid(), number());
+      case CommandWriter.KEEP_LOG -> new Command.KeepLog(in.uuid(), number(), LogLines.NONE);
       case CommandWriter.ADVANCE -> new Command.Advance();
       case CommandWriter.DISCARD ->
           in.flag()

@@ -52,6 +52,8 @@ final class CommandWriter {
   static final int FORGET_LOGS = 220;
   static final int ERASE = 240;
   static final int FORGET_ERASED = 241;
+  static final int CONFIRM_END = 40;
+  static final int KEEP_LOG = 41;
 
   private final WireWriter out;
   private final Repeated<String> words = new Repeated<>();
@@ -137,11 +139,9 @@ final class CommandWriter {
       case Command.AcceptMessage accept -> writeAccept(accept);
       case Command.CompleteTask complete -> writeComplete(complete);
       case Command.FailTask fail -> writeFail(fail);
-      case Command.ReleaseTask release -> {
-        out.u8(RELEASE);
-        out.uuid(release.task());
-        out.varint(release.attempt());
-      }
+      case Command.ReleaseTask it -> writeAttempt(RELEASE, it.task(), it.attempt());
+      case Command.ConfirmEnd it -> writeAttempt(CONFIRM_END, it.task(), it.attempt());
+      case Command.KeepLog it -> writeAttempt(KEEP_LOG, it.task(), it.attempt());
       case Command.LoseWorkers lose -> {
         out.u8(LOSE);
         writeWords(lose.sessions());
@@ -189,6 +189,12 @@ final class CommandWriter {
         out.varint(level);
       }
     }
+  }
+
+  private void writeAttempt(int tag, UUID task, int attempt) {
+    out.u8(tag);
+    out.uuid(task);
+    out.varint(attempt);
   }
 
   void reservations(List<Entry.SlotReservation> reservations) {

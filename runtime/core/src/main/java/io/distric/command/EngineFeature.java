@@ -528,13 +528,31 @@ public enum EngineFeature {
   AGE_LIMITS(8),
 
   /** New instances keep a record of their effects, which undos, retries, moves and keys read. */
-  EFFECT_RECORD(8);
+  EFFECT_RECORD(8),
+
+  /**
+   * The labels of {@code locality} are computed for each task. Tasks can have {@code
+   * start_timeout}, {@code concurrency} and {@code fair}.
+   */
+  COMPUTED_SCHEDULING(9),
+
+  /** An attempt that was given up counts for limits until its worker confirms its end. */
+  CONFIRMED_ENDS(9),
+
+  /** Tasks that lose a worker again take turns, and only a single suspect fails. */
+  DIVIDED_SUSPECTS(9),
+
+  /** The leader can reserve slots for the tasks with certain parameters. */
+  PARAMETER_DEMANDS(9),
+
+  /** The leader stores the log lines of an attempt whose worker was lost. */
+  KEPT_LIVE_LOGS(9);
 
   /** The level of a new partition, before its first leader raises it. */
   public static final int LEVEL_MIN = 1;
 
   /** The highest level that this release supports. */
-  public static final int LEVEL_MAX = 8;
+  public static final int LEVEL_MAX = 9;
 
   private final int level;
 

@@ -1,5 +1,6 @@
 package io.distric.protocol;
 
+import io.distric.command.AttemptId;
 import java.util.List;
 import java.util.UUID;
 
@@ -12,6 +13,19 @@ import java.util.UUID;
  *     so that it interrupts others
  * @param start attempts to run
  * @param cancel tasks to interrupt
+ * @param awaited attempts to interrupt, whose real end the worker has to confirm
  */
 public record AssignmentBatch(
-    int partition, long term, boolean complete, List<Assignment> start, List<UUID> cancel) {}
+    int partition,
+    long term,
+    boolean complete,
+    List<Assignment> start,
+    List<UUID> cancel,
+    List<AttemptId> awaited) {
+
+  /** Creates orders that ask for no confirmation. */
+  public AssignmentBatch(
+      int partition, long term, boolean complete, List<Assignment> start, List<UUID> cancel) {
+    this(partition, term, complete, start, cancel, List.of());
+  }
+}

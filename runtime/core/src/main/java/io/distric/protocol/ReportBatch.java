@@ -8,8 +8,8 @@ import java.util.List;
  *
  * @param worker id of the worker's node
  * @param session session of the worker
- * @param reports {@link Command.CompleteTask}, {@link Command.FailTask} or {@link
- *     Command.ReleaseTask}
+ * @param reports {@link Command.CompleteTask}, {@link Command.FailTask}, {@link
+ *     Command.ReleaseTask} or {@link Command.ConfirmEnd}
  * @param releaseReason why the worker did not run the tasks that it releases; empty if the batch
  *     has none. For operators
  */

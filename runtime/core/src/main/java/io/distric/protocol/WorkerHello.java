@@ -125,6 +125,11 @@ public record WorkerHello(
     return List.of();
   }
 
+  /** Returns whether the worker confirms the end of attempts that the leader has given up. */
+  public boolean confirmsEnds() {
+    return !tasks.isEmpty() && tasks.getFirst().features.contains(WorkerFeature.CONFIRMED_ENDS);
+  }
+
   /** Returns the task types that the worker runs. */
   public List<String> types() {
     return tasks.stream().map(Slots::type).toList();

@@ -104,6 +104,7 @@ public final class EntryProcessor {
           runner.report(report.task(), null, d -> ReportProcessor.decide(d, report));
       case Command.ReleaseTask report ->
           runner.report(report.task(), null, d -> ReportProcessor.decide(d, report));
+      case Command.ConfirmEnd _, Command.KeepLog _ -> Outcome.Done.DONE;
       case Command.CancelInstance cancel -> decide(d -> new Cancellations(state).decide(d, cancel));
       case Command.SendSignal signal -> decide(d -> new SignalProcessor(state).decide(d, signal));
       case Command.RetryInstance retry -> new Retries(state).process(retry, runner);

@@ -307,7 +307,8 @@ final class EntryBuilder {
       case Command.ResumeWork _ -> READY_PER_COMMAND;
       case Command.Erase _, Command.ForgetErased _, Command.ForgetLogs _ -> 0;
       case Command.PauseWork _, Command.LimitConnection _ -> 0;
-      case Command.ReleaseTask _ -> 1;
+      case Command.ReleaseTask _, Command.ConfirmEnd _ -> 1;
+      case Command.KeepLog _ -> 0;
       case Command.Advance _, Command.LoseWorkers _, Command.LimitTasks _ -> 0;
       case Command.DiscardDeadLetter _, Command.LimitDeadLetters _, Command.SetValue _ -> 0;
       case Command.AdvanceSource _, Command.Configure _, Command.RaiseLevel _ -> 0;

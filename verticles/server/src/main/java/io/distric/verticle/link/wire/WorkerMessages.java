@@ -5,9 +5,12 @@ import com.google.protobuf.UnsafeByteOperations;
 import io.distric.access.VisibleText;
 import io.distric.api.NodeResources;
 import io.distric.api.WorkerFeature;
+import io.distric.command.AttemptId;
 import io.distric.command.Command;
 import io.distric.command.TraceContext;
 import io.distric.grpc.v1.Assignments;
+import io.distric.grpc.v1.AwaitedEnd;
+import io.distric.grpc.v1.Ended;
 import io.distric.grpc.v1.Failure;
 import io.distric.grpc.v1.Hello;
 import io.distric.grpc.v1.Released;
@@ -45,6 +48,7 @@ public final class WorkerMessages {
             .setSlots(hello.capacity())
             .setVersion(ProductVersion.text())
             .putAllLabels(hello.labels())
+            .setConfirmsEnds(hello.confirmsEnds())
             .setZone(hello.labels().getOrDefault(WorkerHello.ZONE, ""));
     if (hello.instances() != null) {
       encoded.setInstances(hello.instances());
@@ -89,7 +93,7 @@ public final class WorkerMessages {
               type.getSlots(),
               type.getRunning(),
               type.getHideable(),
-              ReferenceMessages.features(type),
+              features(hello, type),
               IsolationMessages.capacity(type),
               signatures.of(type.getName()),
               type.getStuck()));
@@ -110,6 +114,14 @@ public final class WorkerMessages {
   private static String version(Hello hello) {
     int[] start = hello.getVersion().codePoints().limit(VERSION_CHARS_MAX).toArray();
     return VisibleText.of(new String(start, 0, start.length));
+  }
+
+  private static List<WorkerFeature> features(Hello hello, TaskType type) {
+    List<WorkerFeature> features = new ArrayList<>(ReferenceMessages.features(type));
+    if (hello.getConfirmsEnds()) {
+      features.add(WorkerFeature.CONFIRMED_ENDS);
+    }
+    return features;
   }
 
   public static Resources encode(NodeResources resources) {
@@ -160,6 +172,10 @@ public final class WorkerMessages {
               .setTracestate(TraceContext.state(assignment.trace())));
     }
     batch.cancel().forEach(task -> encoded.addCancel(encode(task)));
+    for (AttemptId awaited : batch.awaited()) {
+      encoded.addAwaited(
+          AwaitedEnd.newBuilder().setTask(encode(awaited.task())).setAttempt(awaited.attempt()));
+    }
     return encoded.build();
   }
 
@@ -190,7 +206,10 @@ public final class WorkerMessages {
         batch.getTerm(),
         batch.getComplete(),
         start,
-        batch.getCancelList().stream().map(WorkerMessages::id).toList());
+        batch.getCancelList().stream().map(WorkerMessages::id).toList(),
+        batch.getAwaitedList().stream()
+            .map(awaited -> new AttemptId(id(awaited.getTask()), awaited.getAttempt()))
+            .toList());
   }
 
   public static Reports encode(long id, ReportBatch batch) {
@@ -231,6 +250,12 @@ public final class WorkerMessages {
               .setTask(encode(task))
               .setAttempt(attempt)
               .setReleased(Released.newBuilder().setReason(releaseReason))
+              .build();
+      case Command.ConfirmEnd(var task, var attempt, _) ->
+          Report.newBuilder()
+              .setTask(encode(task))
+              .setAttempt(attempt)
+              .setEnded(Ended.getDefaultInstance())
               .build();
       default ->
           throw new IllegalArgumentException(
@@ -285,6 +310,7 @@ public final class WorkerMessages {
                 : failure.getDetails());
       }
       case RELEASED -> new Command.ReleaseTask(task, attempt);
+      case ENDED -> new Command.ConfirmEnd(task, attempt);
       case OUTCOME_NOT_SET ->
           throw new IllegalArgumentException(
               "the worker's report about task " + task + " has no outcome");
