@@ -30,23 +30,33 @@ public record Locality(boolean required, Map<String, String> labels) {
     labels = Collections.unmodifiableMap(new TreeMap<>(labels));
   }
 
-  /** Reads the value of the option. Returns nothing if it has another form. */
+  /** Reads the value of the option. Returns nothing unless all its labels are written as texts. */
   public static Optional<Locality> of(Expr value) {
-    if (!(value instanceof Expr.Call(String word, List<Expr> arguments, _))
-        || !WORDS.contains(word)
-        || arguments.size() != 1
-        || !(arguments.getFirst() instanceof Expr.MapOf(List<Expr.Entry> entries, _))
-        || entries.isEmpty()) {
-      return Optional.empty();
-    }
     Map<String, String> labels = new TreeMap<>();
-    for (Expr.Entry entry : entries) {
+    for (Expr.Entry entry : labelsOf(value)) {
       if (!(entry.value() instanceof Expr.Literal(Value.Text(String text), _))) {
         return Optional.empty();
       }
       labels.put(entry.key(), text);
     }
-    return Optional.of(new Locality(word.equals(REQUIRE), labels));
+    return labels.isEmpty()
+        ? Optional.empty()
+        : Optional.of(new Locality(isRequired(value), labels));
+  }
+
+  /** Returns the labels in the value of the option; none if it has another form. */
+  public static List<Expr.Entry> labelsOf(Expr value) {
+    return value instanceof Expr.Call(String word, List<Expr> arguments, _)
+            && WORDS.contains(word)
+            && arguments.size() == 1
+            && arguments.getFirst() instanceof Expr.MapOf map
+        ? map.entries()
+        : List.of();
+  }
+
+  /** Returns whether the value of the option begins with {@code require}. */
+  public static boolean isRequired(Expr value) {
+    return value instanceof Expr.Call call && call.function().equals(REQUIRE);
   }
 
   /** Returns whether a worker with these labels matches. It can have other labels too. */

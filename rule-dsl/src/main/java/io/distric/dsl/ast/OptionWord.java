@@ -42,7 +42,21 @@ public enum OptionWord {
       Place.DEFAULTS),
   LOCALITY(
       Form.VALUE,
-      "Labels of workers: `require(gpu: \"yes\")`, `prefer(zone: \"eu-1a\")`.",
+      "Labels of workers: `require(host: input.host)`, `prefer(zone: \"eu-1a\")`.",
+      Place.DEFAULTS),
+  START_TIMEOUT(
+      Form.DURATION_VALUE,
+      "Longest wait for a worker, a slot or a limit: `2m`. The attempt then fails with"
+          + " `not_started`.",
+      Place.DEFAULTS),
+  CONCURRENCY(
+      Form.VALUE,
+      "Limits the running tasks with the same key, in all workflows: `{ key: input.host, max: 1"
+          + " }`.",
+      Place.DEFAULTS),
+  FAIR(
+      Form.VALUE,
+      "Tasks with different values, such as `input.customer`, share the slots equally.",
       Place.DEFAULTS),
   CAPACITY(Form.VALUE, "Has no effect in this release.", Place.DEFAULTS),
   EXCLUSIVE(

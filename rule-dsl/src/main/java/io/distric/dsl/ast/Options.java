@@ -56,6 +56,19 @@ public record Options(
   /** Name of the option that {@link #retention} reads. */
   public static final String RETENTION = "retention";
 
+  /** Name of the option that limits the wait of a task for its start. */
+  public static final String START_TIMEOUT = "start_timeout";
+
+  /** Name of the option that limits the running tasks with a key. */
+  public static final String CONCURRENCY = "concurrency";
+
+  /** Name of the option with the value by which tasks share slots. */
+  public static final String FAIR = "fair";
+
+  /** The options that decide where and when a task starts. Their values can be expressions. */
+  public static final List<String> SCHEDULING =
+      List.of(Locality.OPTION, START_TIMEOUT, CONCURRENCY, FAIR);
+
   public Options {
     more = List.copyOf(more);
   }
@@ -90,7 +103,7 @@ public record Options(
     return find(option).flatMap(Options::constant).orElse(false);
   }
 
-  /** Returns the workers on which the task can run, or should run. */
+  /** Returns the workers on which the task can run, or should run, if the labels are texts. */
   public Optional<Locality> locality() {
     return find(Locality.OPTION).flatMap(Locality::of);
   }

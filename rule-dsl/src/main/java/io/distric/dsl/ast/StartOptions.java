@@ -62,7 +62,9 @@ public final class StartOptions {
 
   /** Returns whether the rule evaluates an option of {@code run} for each message. */
   public static boolean isComputed(String option) {
-    return NAMES.contains(option) || ComputedTimes.NAMES.contains(option);
+    return NAMES.contains(option)
+        || ComputedTimes.NAMES.contains(option)
+        || Options.SCHEDULING.contains(option);
   }
 
   /** Returns only the options that apply to tasks. */

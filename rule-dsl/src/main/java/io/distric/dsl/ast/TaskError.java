@@ -54,7 +54,7 @@ public enum TaskError {
   RESULT_TOO_LARGE("result_too_large", false),
   /** The worker has no such task type. */
   UNKNOWN_TYPE("unknown_type", false),
-  /** Three workers were lost during this task. */
+  /** The task has probably caused the loss of several workers. */
   WORKER_LOST("worker_lost", false),
   /** The task failed after it may have had its effect, for example with an unreadable result. */
   EFFECT_UNKNOWN("effect_unknown", false);

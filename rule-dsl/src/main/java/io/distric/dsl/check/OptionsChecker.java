@@ -22,8 +22,9 @@ record OptionsChecker(ExpressionChecker expressions, ItemDiagnostics diagnostics
   /** The options that only some task types have. */
   private static final List<String> OF_TASK_TYPES = List.of(TaskSettings.SIGN, TaskSettings.OK);
 
-  /** The error codes that only HTTP tasks report. */
-  private static final List<String> HTTP_CODES = List.of("http_3xx", "unexpected_status");
+  /** The error codes that {@link TaskError} does not have. */
+  private static final List<String> OTHER_CODES =
+      List.of("http_3xx", "unexpected_status", "not_started");
 
   /**
    * Checks the options of one or several tasks.
@@ -43,6 +44,10 @@ record OptionsChecker(ExpressionChecker expressions, ItemDiagnostics diagnostics
     for (Expr.Entry option : ComputedTimes.without(options).more()) {
       if (OF_TASK_TYPES.contains(option.key())) {
         checkOfType(option, type);
+        continue;
+      }
+      if (Options.SCHEDULING.contains(option.key())) {
+        new SchedulingChecker(expressions, diagnostics).check(option);
         continue;
       }
       if (option.value() instanceof Expr.Call(String word, List<Expr> arguments, _)
@@ -81,15 +86,6 @@ record OptionsChecker(ExpressionChecker expressions, ItemDiagnostics diagnostics
 
   private void checkEffect(Expr.Entry option) {
     switch (option.key()) {
-      case Locality.OPTION -> {
-        if (Locality.of(option.value()).isEmpty()) {
-          withoutEffect(
-              option.value().span(),
-              "the option 'locality' has no effect, because its value is not require(…) or"
-                  + " prefer(…) with labels whose values are constant texts",
-              "write require(gpu: \"yes\") or prefer(zone: \"eu-1a\")");
-        }
-      }
       case Options.EXCLUSIVE -> {
         if (Options.constant(option.value()).isEmpty()) {
           withoutEffect(
@@ -132,7 +128,7 @@ record OptionsChecker(ExpressionChecker expressions, ItemDiagnostics diagnostics
     boolean builtIn = BUILT_IN.stream().anyMatch(type::startsWith);
     Optional<String> nearest = Suggestion.nearest(code, TaskError.codes());
     if (TaskError.of(code).isEmpty()
-        && !HTTP_CODES.contains(code)
+        && !OTHER_CODES.contains(code)
         && (builtIn || nearest.isPresent())) {
       diagnostics.warning(
           DiagnosticCode.UNKNOWN_ERROR,

@@ -5,6 +5,7 @@ import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.expand.ReadPaths;
+import io.distric.dsl.expand.SchedulingOptions;
 import io.distric.dsl.source.DiagnosticCode;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -72,6 +73,7 @@ final class ReadOrder {
         task.params().forEach(entry -> expressions.add(entry.value()));
         task.options().idempotencyKey().ifPresent(expressions::add);
         ComputedTimes.of(task.options()).forEach(entry -> expressions.add(entry.value()));
+        SchedulingOptions.computed(task.options()).forEach(entry -> expressions.add(entry.value()));
       }
       case Step.Switch choice -> {
         expressions.add(choice.on());

@@ -2,12 +2,14 @@ package io.distric.dsl.check;
 
 import io.distric.dsl.ast.ComputedTimes;
 import io.distric.dsl.ast.Expr;
+import io.distric.dsl.ast.Locality;
 import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.expand.Calls;
 import io.distric.dsl.expand.ReadPaths;
 import io.distric.dsl.expand.ResultReads;
+import io.distric.dsl.expand.SchedulingOptions;
 import io.distric.dsl.print.ExpressionPrinter;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.Span;
@@ -50,7 +52,8 @@ final class WorkflowChecker {
     new LabelChecker(expressions, diagnostics).checkDeclared(workflow, scope);
     new AllowChecker(diagnostics).check(workflow);
     options.check(workflow.taskDefaults(), "", workflow.span());
-    ComputedTimes.of(workflow.taskDefaults()).forEach(this::defaultTime);
+    ComputedTimes.of(workflow.taskDefaults()).forEach(this::computedDefault);
+    SchedulingOptions.computed(workflow.taskDefaults()).forEach(this::computedDefault);
     InputChecker.checkStrict(workflow, diagnostics);
     scope.withClock(true);
     workflow.steps().forEach(this::step);
@@ -78,18 +81,25 @@ final class WorkflowChecker {
         "compute the key from input or message, as in key input.id");
   }
 
-  private void defaultTime(Expr.Entry option) {
-    ReadPaths.of(option.value()).stream()
-        .filter(path -> scope.needsInstance(path.head()))
-        .findFirst()
-        .ifPresent(
-            path ->
-                diagnostics.error(
-                    DiagnosticCode.DEFAULT_TOO_LATE,
-                    path.span(),
-                    "%s in the defaults of workflow '%s' reads '%s', which has no value before the instance starts"
-                        .formatted(ComputedTimes.word(option.key()), workflow.id(), path.head()),
-                    "compute it from input, message or constants"));
+  private void computedDefault(Expr.Entry option) {
+    Expr.Path late =
+        ReadPaths.of(option.value()).stream()
+            .filter(path -> scope.needsInstance(path.head()))
+            .findFirst()
+            .orElse(null);
+    if (late == null) {
+      return;
+    }
+    String message =
+        "%s in the defaults of workflow '%s' reads '%s', which has no value before the instance starts"
+            .formatted(ComputedTimes.word(option.key()), workflow.id(), late.head());
+    String hint = "compute it from input, message or constants";
+    if (option.key().equals(Locality.OPTION)) {
+      // Stored workflows can have such labels, and must stay valid.
+      diagnostics.warning(DiagnosticCode.WITHOUT_EFFECT, late.span(), message, hint);
+    } else {
+      diagnostics.error(DiagnosticCode.DEFAULT_TOO_LATE, late.span(), message, hint);
+    }
   }
 
   private void configured(Expr.Entry entry) {

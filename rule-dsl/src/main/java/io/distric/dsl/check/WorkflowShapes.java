@@ -5,6 +5,7 @@ import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Workflow;
+import io.distric.dsl.expand.SchedulingOptions;
 import io.distric.dsl.value.Value;
 import java.util.HashMap;
 import java.util.List;
@@ -52,6 +53,7 @@ final class WorkflowShapes implements ShapeNames {
     }
     workflow.key().ifPresent(shapes::of);
     shapes.entries(ComputedTimes.of(workflow.taskDefaults()));
+    shapes.entries(SchedulingOptions.computed(workflow.taskDefaults()));
     shapes.entries(workflow.labels());
     workflow.steps().forEach(this::step);
     workflow.onFailure().ifPresent(failure -> failure.steps().forEach(this::step));

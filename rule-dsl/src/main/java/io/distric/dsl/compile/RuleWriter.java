@@ -6,10 +6,12 @@ import static io.distric.dsl.compile.ClassDescriptors.VALUE;
 
 import io.distric.dsl.ast.Effect;
 import io.distric.dsl.ast.Expr;
+import io.distric.dsl.ast.Locality;
 import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.Rule;
 import io.distric.dsl.ast.StartOptions;
 import io.distric.dsl.expand.ReadPaths;
+import io.distric.dsl.expand.SchedulingOptions;
 import io.distric.dsl.match.message.SlotTable;
 import io.distric.dsl.match.rule.CompiledRule;
 import io.distric.dsl.match.rule.PlannedRule;
@@ -201,8 +203,13 @@ final class RuleWriter {
   private List<RuleEffect.ComputedOption> computed(Options options) {
     return options.more().stream()
         .filter(option -> StartOptions.isComputed(option.key()))
+        .filter(
+            option -> !option.key().equals(Locality.OPTION) || SchedulingOptions.isComputed(option))
         .filter(option -> !(option.value() instanceof Expr.Literal))
-        .map(option -> new RuleEffect.ComputedOption(option.key(), expression(option.value())))
+        .map(
+            option ->
+                new RuleEffect.ComputedOption(
+                    option.key(), expression(SchedulingOptions.expression(option))))
         .toList();
   }
 

@@ -43,6 +43,14 @@ final class OptionProposals {
         }
       }
       case "isolation" -> proposals.texts("jvm", "wasm", "process");
+      case "concurrency" ->
+          proposals.add(
+              "{ key, max }",
+              Kind.KEY,
+              "",
+              "Limits the running tasks with the same key.",
+              "{ key: $1, max: ${2:1} }",
+              0);
       case "locality" -> {
         proposals.function("prefer", "prefer(zone: \"$1\")", "Workers with these labels first.");
         proposals.function(

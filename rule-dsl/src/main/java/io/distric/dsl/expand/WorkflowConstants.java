@@ -166,7 +166,8 @@ public final class WorkflowConstants {
     return Stream.of(
             options.affinity().stream(),
             options.idempotencyKey().stream(),
-            values(ComputedTimes.of(options)))
+            values(ComputedTimes.of(options)),
+            values(SchedulingOptions.computed(options)))
         .flatMap(values -> values);
   }
 }

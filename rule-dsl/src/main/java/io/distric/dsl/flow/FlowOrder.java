@@ -5,6 +5,7 @@ import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.expand.ReadPaths;
+import io.distric.dsl.expand.SchedulingOptions;
 import io.distric.dsl.expand.WorkflowConstants;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -104,7 +105,7 @@ final class FlowOrder {
     Stream<Expr> own =
         reader.source instanceof Step.Task task
             ? Stream.concat(
-                Stream.concat(task.params().stream(), times(task)).map(Expr.Entry::value),
+                Stream.concat(task.params().stream(), options(task)).map(Expr.Entry::value),
                 task.options().idempotencyKey().stream())
             : WorkflowConstants.expressions(reader.source);
     Stream.concat(reader.source.condition().stream(), own)
@@ -114,9 +115,11 @@ final class FlowOrder {
         .forEach(names::add);
   }
 
-  private static Stream<Expr.Entry> times(Step.Task task) {
-    return ComputedTimes.of(task.options()).stream()
-        .filter(entry -> !entry.key().equals(ComputedTimes.DEADLINE));
+  private static Stream<Expr.Entry> options(Step.Task task) {
+    return Stream.concat(
+        ComputedTimes.of(task.options()).stream()
+            .filter(entry -> !entry.key().equals(ComputedTimes.DEADLINE)),
+        SchedulingOptions.computed(task.options()).stream());
   }
 
   /** Returns the step in the instance of a reader that has the value of another step, or null. */

@@ -1,9 +1,14 @@
 package io.distric.api;
 
 import io.distric.command.Entry;
+import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Locality;
+import io.distric.dsl.value.Value;
+import io.distric.task.api.TaskSignature;
+import io.distric.task.api.TaskSignature.Shape;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,6 +21,8 @@ import org.jspecify.annotations.Nullable;
  *     other tasks with this affinity
  * @param needs what the worker must support for the type
  * @param isolated whether the task should run on a worker that can isolate it
+ * @param parameters the sorted names of its parameters, which the worker should accept; null: they
+ *     do not matter. Each is followed by a colon and its {@link Shape}
  */
 public record TaskDemand(
     String type,
@@ -23,7 +30,8 @@ public record TaskDemand(
     String failedOn,
     boolean affinity,
     List<WorkerFeature> needs,
-    boolean isolated) {
+    boolean isolated,
+    @Nullable List<String> parameters) {
 
   private static final String ISOLATED = " isolated";
 
@@ -41,7 +49,65 @@ public record TaskDemand(
     this(type, locality, "", false);
   }
 
-  /** Returns whether every worker that runs the type will do. */
+  /** Creates a demand for which the parameters do not matter. */
+  public TaskDemand(
+      String type,
+      @Nullable Locality locality,
+      String failedOn,
+      boolean affinity,
+      List<WorkerFeature> needs,
+      boolean isolated) {
+    this(type, locality, failedOn, affinity, needs, isolated, null);
+  }
+
+  /** Returns the same demand with other {@link #parameters}. */
+  public TaskDemand taking(@Nullable List<String> others) {
+    return new TaskDemand(type, locality, failedOn, affinity, needs, isolated, others);
+  }
+
+  /** Returns the {@link #parameters} of a task in a workflow. */
+  public static List<String> parametersOf(List<Expr.Entry> params) {
+    return params.stream().map(it -> parameter(it.key(), shapeOf(it.value()))).sorted().toList();
+  }
+
+  private static String parameter(String name, Shape shape) {
+    return name + ':' + shape;
+  }
+
+  /** Returns the kind of a value that is written out, and {@code ANY} for other expressions. */
+  public static Shape shapeOf(Expr value) {
+    return switch (value) {
+      case Expr.ListOf _ -> Shape.LIST;
+      case Expr.MapOf _ -> Shape.MAP;
+      case Expr.Template _, Expr.Literal(Value.Text _, _) -> Shape.TEXT;
+      case Expr.Literal(Value.Num _, _) -> Shape.NUMBER;
+      case Expr.Literal(Value.Bool _, _) -> Shape.BOOLEAN;
+      case Expr _ -> Shape.ANY;
+    };
+  }
+
+  /** Returns whether a signature accepts all parameters, and misses none. */
+  public boolean fits(TaskSignature signature) {
+    if (parameters == null) {
+      return true;
+    }
+    int accepted = 0;
+    for (TaskSignature.Parameter known : signature.parameters()) {
+      boolean isGiven =
+          Stream.of(Shape.values())
+              .filter(
+                  shape ->
+                      shape == Shape.ANY || known.shape() == Shape.ANY || shape == known.shape())
+              .anyMatch(shape -> parameters.contains(parameter(known.name(), shape)));
+      if (known.required() && !isGiven) {
+        return false;
+      }
+      accepted += isGiven ? 1 : 0;
+    }
+    return signature.acceptsOthers() || accepted == parameters.size();
+  }
+
+  /** Returns whether every worker that runs the type will do, apart from the parameters. */
   public boolean isPlain() {
     return locality == null && failedOn.isEmpty() && !affinity && needs.isEmpty() && !isolated;
   }
@@ -56,6 +122,7 @@ public record TaskDemand(
     String labels = locality == null ? first : first + ' ' + locality;
     String key = affinity ? labels + " by affinity" : labels;
     key = needs.isEmpty() ? key : key + " with " + needsText();
+    key = parameters == null ? key : key + " taking " + parameters;
     return failedOn.isEmpty() ? key : key + " not on " + failedOn;
   }
 
@@ -83,5 +150,15 @@ public record TaskDemand(
   /** Returns whether the task should run on a worker with these labels. */
   public boolean prefers(Map<String, String> labels) {
     return locality == null || locality.fits(labels);
+  }
+
+  /** Returns the labels that a worker must have, each as in {@link #labels}. */
+  public List<String> requiredLabels() {
+    return locality == null || !locality.required() ? List.of() : labels(locality.labels());
+  }
+
+  /** Returns each label as one text, for an index. */
+  public static List<String> labels(Map<String, String> labels) {
+    return labels.entrySet().stream().map(it -> it.getKey() + '=' + it.getValue()).toList();
   }
 }

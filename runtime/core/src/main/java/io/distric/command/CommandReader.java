@@ -147,10 +147,7 @@ final class CommandReader {
   }
 
   private Entry.SlotReservation reservation() {
-    Entry.SlotReservation reservation =
-        new Entry.SlotReservation(word(), word(), words(), number());
-    var _ = fields();
-    return reservation;
+    return new Entry.SlotReservation(word(), word(), words(), number(), leaseMillis(fields()));
   }
 
   List<Entry.Definition> definitions() {

@@ -91,7 +91,7 @@ final class CommandWriter {
 
   private static TaggedFields fieldsOf(Command command) {
     if (command instanceof Command.LoseWorkers lose) {
-      return TaggedFields.NONE.with(TaggedFields.Field.LEASE, Long.toString(lose.leaseMillis()));
+      return lease(lose.leaseMillis());
     }
     if (command instanceof Command.FailTask fail && !fail.details().isEmpty()) {
       return logOf(fail).with(TaggedFields.Field.ERROR_DETAILS, fail.details());
@@ -132,6 +132,10 @@ final class CommandWriter {
     return report.log().isEmpty()
         ? TaggedFields.NONE
         : TaggedFields.NONE.withBytes(TaggedFields.Field.LOG, report.log().toByteArray());
+  }
+
+  private static TaggedFields lease(long millis) {
+    return TaggedFields.NONE.with(TaggedFields.Field.LEASE, Long.toString(millis));
   }
 
   private void writeContent(Command command) {
@@ -204,7 +208,7 @@ final class CommandWriter {
       word(reservation.session());
       writeWords(reservation.types());
       out.varint(reservation.slots());
-      fields(TaggedFields.NONE);
+      fields(reservation.leaseMillis() == 0 ? TaggedFields.NONE : lease(reservation.leaseMillis()));
     }
   }
 

@@ -26,8 +26,22 @@ public record Entry(
    * @param session id of one run of the worker process
    * @param types task types, or keys of {@code TaskDemand}s, for which the slots can be used;
    *     empty: all task types
+   * @param leaseMillis the lease of the worker if it confirms the ends of attempts, see {@link
+   *     EngineFeature#CONFIRMED_ENDS}; else 0
    */
-  public record SlotReservation(String worker, String session, List<String> types, int slots) {}
+  public record SlotReservation(
+      String worker, String session, List<String> types, int slots, long leaseMillis) {
+
+    /** Reserves slots of a worker that confirms no ends. */
+    public SlotReservation(String worker, String session, List<String> types, int slots) {
+      this(worker, session, types, slots, 0);
+    }
+
+    /** Returns the same slots of a worker that confirms ends. */
+    public SlotReservation withLease(long millis) {
+      return new SlotReservation(worker, session, types, slots, millis);
+    }
+  }
 
   /**
    * A workflow definition from the catalog.

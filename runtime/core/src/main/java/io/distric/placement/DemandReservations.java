@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.SequencedMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 
 /** Reserves worker slots for tasks with a {@link TaskDemand}, which not every worker meets. */
 final class DemandReservations {
@@ -24,6 +25,7 @@ final class DemandReservations {
   private static final long OTHERS_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private final Map<String, WorkerSession> sessions;
+  private final WorkerIndex index;
   private final Placement placement;
 
   /** Since when all other workers have been busy, by demand, in nanoseconds. */
@@ -31,7 +33,8 @@ final class DemandReservations {
 
   private long nanos;
 
-  DemandReservations(Map<String, WorkerSession> sessions, Placement placement) {
+  DemandReservations(Map<String, WorkerSession> sessions, WorkerIndex index, Placement placement) {
+    this.index = index;
     this.sessions = sessions;
     this.placement = placement;
   }
@@ -79,7 +82,10 @@ final class DemandReservations {
               : placement.reservations(candidates, tasks, inFlight);
       for (Entry.SlotReservation reservation : chosen) {
         WorkerSession session = Objects.requireNonNull(sessions.get(reservation.session()));
-        List<String> types = session.typesWithRoom(reservation.slots());
+        List<String> types =
+            session.typesWithRoom(reservation.slots()).stream()
+                .filter(type -> !index.disputed().contains(type))
+                .toList();
         session.reserve(reservation);
         left -= reservation.slots();
         if (shared && session.room(demand.type()) == 0) {
@@ -147,18 +153,21 @@ final class DemandReservations {
   }
 
   /**
-   * Returns the workers that meet a demand. An isolated task waits for busy workers that can
-   * isolate it, because its protection must not depend on the load.
+   * Returns the workers that meet a demand. A task waits for busy workers that accept its
+   * parameters or can isolate it, because its result and its protection must not depend on the
+   * load.
    */
   private List<WorkerSession> able(TaskDemand demand) {
     List<WorkerSession> able =
-        sessions.values().stream().filter(session -> session.meets(demand)).toList();
-    if (!demand.isolated()) {
-      return able;
-    }
-    List<WorkerSession> isolating =
-        able.stream().filter(session -> session.type(demand.type()).isolates).toList();
-    return isolating.isEmpty() ? able : isolating;
+        index.candidates(demand).stream().filter(session -> session.meets(demand)).toList();
+    able = demand.parameters() == null ? able : ifAny(able, session -> session.accepts(demand));
+    return demand.isolated() ? ifAny(able, session -> session.type(demand.type()).isolates) : able;
+  }
+
+  /** Returns the workers that pass a test, or all if none does. */
+  private static List<WorkerSession> ifAny(List<WorkerSession> all, Predicate<WorkerSession> test) {
+    List<WorkerSession> passing = all.stream().filter(test).toList();
+    return passing.isEmpty() ? all : passing;
   }
 
   private static List<WorkerSession> free(List<WorkerSession> workers, TaskDemand demand) {

@@ -11,6 +11,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.UUID;
@@ -34,6 +35,7 @@ public final class WorkerLoads {
   private final Placement placement;
   private final Map<String, WorkerSession> sessions = new LinkedHashMap<>();
   private final FailureWatch failures = new FailureWatch(sessions.values());
+  private final WorkerIndex index = new WorkerIndex(sessions.values());
   private final DemandReservations special;
   private final Map<UUID, Running> running = new HashMap<>();
   private final HiddenTypes hidden = new HiddenTypes();
@@ -45,7 +47,7 @@ public final class WorkerLoads {
   /** Creates an instance without workers. */
   public WorkerLoads(PlacementStrategy strategy) {
     this.placement = new Placement(strategy);
-    this.special = new DemandReservations(sessions, placement);
+    this.special = new DemandReservations(sessions, index, placement);
   }
 
   private record Running(int attempt, String session, String type, boolean isolated) {}
@@ -63,11 +65,10 @@ public final class WorkerLoads {
       int capacity,
       Map<String, String> labels,
       List<Slots> offered) {
-    WorkerSession known =
-        sessions.computeIfAbsent(session, name -> new WorkerSession(worker, name));
+    WorkerSession known = sessions.computeIfAbsent(session, name -> open(worker, name));
     known.silent = silent.contains(worker);
     known.capacity = capacity;
-    known.labels = Map.copyOf(labels);
+    index.setLabels(known, labels);
     boolean more = known.failed;
     known.failed = false;
     for (Slots slots : offered) {
@@ -84,10 +85,22 @@ public final class WorkerLoads {
       type.isolates = slots.isolatedCapacity() > 0;
       type.capacity = slots.capacity();
       type.features = slots.features();
+      index.setSignature(slots.type(), type, slots.signature());
       type.strays = Math.max(0, slots.running() - type.running);
       more |= full && known.room(type) > 0;
     }
     return more;
+  }
+
+  private WorkerSession open(String worker, String name) {
+    WorkerSession session = new WorkerSession(worker, name);
+    index.add(session);
+    return session;
+  }
+
+  /** Returns what the workers offer, to choose the demands that they may meet. */
+  public WorkerIndex index() {
+    return index;
   }
 
   /**
@@ -130,12 +143,13 @@ public final class WorkerLoads {
 
   /** Removes a session that has ended. */
   public void leave(String session) {
-    sessions.remove(session);
+    Optional.ofNullable(sessions.remove(session)).ifPresent(index::remove);
     running.values().removeIf(attempt -> attempt.session.equals(session));
   }
 
   /** Removes all sessions. */
   public void clear() {
+    sessions.values().forEach(index::remove);
     sessions.clear();
     running.clear();
   }
@@ -215,7 +229,8 @@ public final class WorkerLoads {
   private List<Entry.SlotReservation> reserveTrials() {
     List<Entry.SlotReservation> trials = new ArrayList<>();
     for (WorkerSession session : sessions.values()) {
-      List<String> types = session.typesOnTrial();
+      List<String> types =
+          session.typesOnTrial().stream().filter(type -> !index.disputed().contains(type)).toList();
       if (!types.isEmpty()) {
         trials.add(new Entry.SlotReservation(session.worker, session.session, types, 1));
         session.reserve(trials.getLast());
@@ -257,11 +272,11 @@ public final class WorkerLoads {
    * Calculates the load of a session from the task types with free slots. Adds a reservation for
    * each type with few free slots.
    */
-  private static WorkerLoad load(
+  private WorkerLoad load(
       String name, WorkerSession session, int slots, List<Entry.SlotReservation> scarce) {
     int most = 0;
-    for (WorkerSession.Type type : session.types.values()) {
-      most = Math.max(most, Math.min(session.capacity, session.room(type)));
+    for (Map.Entry<String, WorkerSession.Type> offered : session.types.entrySet()) {
+      most = Math.max(most, Math.min(session.capacity, plainRoom(session, offered)));
     }
     // Types with fewer free slots get a reservation of their own. Otherwise, they would reduce the
     // slots for all types.
@@ -269,7 +284,7 @@ public final class WorkerLoads {
     int free = most;
     List<String> types = new ArrayList<>(session.types.size());
     for (Map.Entry<String, WorkerSession.Type> offered : session.types.entrySet()) {
-      int room = session.room(offered.getValue());
+      int room = plainRoom(session, offered);
       if (room > 0 && room >= enough) {
         types.add(offered.getKey());
         free = Math.min(free, room);
@@ -279,6 +294,11 @@ public final class WorkerLoads {
       }
     }
     return session.load(free, types);
+  }
+
+  /** The tasks of a disputed type get their slots as demands, by their parameters. */
+  private int plainRoom(WorkerSession session, Map.Entry<String, WorkerSession.Type> offered) {
+    return index.disputed().contains(offered.getKey()) ? 0 : session.room(offered.getValue());
   }
 
   /**

@@ -5,6 +5,7 @@ import io.distric.api.WorkerFeature;
 import io.distric.command.Entry;
 import io.distric.protocol.WorkerHello;
 import io.distric.task.api.PlacementStrategy;
+import io.distric.task.api.TaskSignature;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -84,6 +85,9 @@ final class WorkerSession {
 
     List<WorkerFeature> features = List.of();
 
+    /** Null if the worker has not declared its parameters. */
+    @Nullable TaskSignature signature;
+
     void halve() {
       ended /= 2;
       failed /= 2;
@@ -133,6 +137,12 @@ final class WorkerSession {
     return offers(demand.type())
         && (WorkerHello.isCoordinator(worker) || demand.allows(labels))
         && type(demand.type()).features.containsAll(demand.needs());
+  }
+
+  /** Returns whether the worker accepts the parameters of the tasks with a demand. */
+  boolean accepts(TaskDemand demand) {
+    TaskSignature signature = type(demand.type()).signature;
+    return signature == null || demand.fits(signature);
   }
 
   /** Returns whether other workers have to run a type. */

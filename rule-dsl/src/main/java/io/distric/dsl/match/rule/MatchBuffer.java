@@ -1,8 +1,10 @@
 package io.distric.dsl.match.rule;
 
 import io.distric.dsl.ast.Expr;
+import io.distric.dsl.ast.Locality;
 import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.StartOptions;
+import io.distric.dsl.expand.SchedulingOptions;
 import io.distric.dsl.match.Matches;
 import io.distric.dsl.match.message.MessageSlots;
 import io.distric.dsl.source.Span;
@@ -198,6 +200,10 @@ final class MatchBuffer implements Matches {
       Value value = rule.kept(option.expression(), slots);
       if (option.name().equals(StartOptions.BATCH)) {
         more.add(new Expr.Entry(option.name(), new Expr.Literal(value, Span.NONE)));
+      } else if (option.name().equals(Locality.OPTION)
+          || option.name().equals(Options.CONCURRENCY)) {
+        Expr written = options.find(option.name()).orElseThrow();
+        more.add(new Expr.Entry(option.name(), SchedulingOptions.withValues(written, value)));
       } else {
         literal(value).ifPresent(it -> more.add(new Expr.Entry(option.name(), it)));
       }

@@ -71,6 +71,9 @@ public final class MatchedRuns {
     if (options.more().isEmpty()) {
       return options;
     }
+    var _ =
+        StartFields.millis(
+            Options.START_TIMEOUT, StartFields.value(options, Options.START_TIMEOUT));
     Options all = ComputedTimes.without(options);
     for (String name : ComputedTimes.NAMES) {
       Long millis = StartFields.millis(ComputedTimes.word(name), StartFields.value(options, name));

@@ -1,5 +1,6 @@
 package io.distric.catalog.tasks;
 
+import io.distric.api.TaskDemand;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.TaskConnection;
@@ -13,7 +14,6 @@ import io.distric.dsl.source.Suggestion;
 import io.distric.dsl.task.TaskDescription;
 import io.distric.dsl.task.TaskDescription.Shape;
 import io.distric.dsl.task.TaskDescriptions;
-import io.distric.dsl.value.Value;
 import io.distric.task.HideableTask;
 import io.distric.task.api.TaskPlugin;
 import java.util.ArrayList;
@@ -191,7 +191,7 @@ public final class TaskChecker {
   }
 
   private void checkShape(String type, TaskDescription.Parameter parameter, Expr value) {
-    Shape found = shapeOf(value);
+    Shape found = Shape.valueOf(TaskDemand.shapeOf(value).name());
     if (found != Shape.ANY && parameter.shape() != Shape.ANY && found != parameter.shape()) {
       report(
           DiagnosticCode.BAD_PARAMETERS,
@@ -201,18 +201,6 @@ public final class TaskChecker {
               .formatted(parameter.name(), type, word(parameter.shape()), word(found)),
           "");
     }
-  }
-
-  /** Returns the kind of a value that is written out, and {@code ANY} for other expressions. */
-  private static Shape shapeOf(Expr value) {
-    return switch (value) {
-      case Expr.ListOf _ -> Shape.LIST;
-      case Expr.MapOf _ -> Shape.MAP;
-      case Expr.Template _, Expr.Literal(Value.Text _, _) -> Shape.TEXT;
-      case Expr.Literal(Value.Num _, _) -> Shape.NUMBER;
-      case Expr.Literal(Value.Bool _, _) -> Shape.BOOLEAN;
-      case Expr _ -> Shape.ANY;
-    };
   }
 
   private static String word(Shape shape) {

@@ -24,6 +24,8 @@ import io.distric.dsl.ast.Table;
 import io.distric.dsl.ast.TrainedModel;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.expand.Connections;
+import io.distric.dsl.expand.ScheduledRule;
+import io.distric.dsl.expand.SchedulingOptions;
 import io.distric.dsl.expand.TaskSettings;
 import io.distric.dsl.expand.WorkflowConstants;
 import io.distric.dsl.read.dmn.DmnFile;
@@ -48,6 +50,9 @@ public record Construct(
     EngineFeature feature, String use, BiPredicate<ItemKey, @Nullable Declaration> isIn) {
 
   private static final String COMPUTED_TIME = "'until' or an expression as a duration in an option";
+
+  private static final String COMPUTED_SCHEDULING =
+      "'start_timeout', 'concurrency', 'fair' or a computed label in 'locality'";
 
   static final List<Construct> ALL =
       List.of(
@@ -200,6 +205,21 @@ public record Construct(
               "the option 'retention'",
               Workflow.class,
               workflow -> workflow.taskDefaults().retention().isPresent()),
+          item(
+              EngineFeature.COMPUTED_SCHEDULING,
+              COMPUTED_SCHEDULING,
+              Workflow.class,
+              SchedulingOptions::computesAny),
+          item(
+              EngineFeature.COMPUTED_SCHEDULING,
+              COMPUTED_SCHEDULING,
+              Rule.class,
+              SchedulingOptions::computesAny),
+          item(
+              EngineFeature.COMPUTED_SCHEDULING,
+              COMPUTED_SCHEDULING,
+              Schedule.class,
+              it -> SchedulingOptions.computesAny(ScheduledRule.of(it))),
           item(EngineFeature.LABELS, "labels", Workflow.class, it -> !it.labels().isEmpty()),
           item(EngineFeature.SHOWN_STATE, "state", Workflow.class, it -> !it.state().isEmpty()),
           item(

@@ -12,6 +12,8 @@ import io.distric.workflow.outcome.Outcome;
 import io.distric.workflow.state.EngineState;
 import io.distric.workflow.state.OpenInstances;
 import io.distric.workflow.state.instance.InstanceState;
+import io.distric.workflow.state.queue.UnendedAttempts;
+import io.distric.workflow.state.steps.UnendedAttempt;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -28,6 +30,7 @@ final class DecisionApplier {
   private final List<Event> events = new ArrayList<>();
   private final List<Assignment> assignments = new ArrayList<>();
   private final List<UUID> cancellations = new ArrayList<>();
+  private final List<Applied.Awaited> awaited = new ArrayList<>(0);
   private final List<InstanceRecord> finished = new ArrayList<>();
   private final List<Applied.Fault> faults = new ArrayList<>(0);
 
@@ -50,6 +53,10 @@ final class DecisionApplier {
     addAll(decision.cancellations, cancellations);
     addAll(decision.conditionFaults, faults);
     decision.changes.forEach(Decision.Change::apply);
+    for (UnendedAttempt attempt : decision.givenUp) {
+      state.unended.apply(new UnendedAttempts.GivenUp(attempt));
+      awaited.add(new Applied.Awaited(attempt.worker().session(), attempt.id()));
+    }
     Assignment assignment = decision.assignment();
     if (assignment != null) {
       assignments.add(assignment);
@@ -74,7 +81,7 @@ final class DecisionApplier {
       }
     }
     return new Applied(
-        index, outcomes, events, assignments, cancellations, finished, faults, slotsUsed);
+        index, outcomes, events, assignments, cancellations, awaited, finished, faults, slotsUsed);
   }
 
   private void apply(InstanceDraft draft) {

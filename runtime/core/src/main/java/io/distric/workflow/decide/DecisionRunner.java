@@ -169,6 +169,10 @@ final class DecisionRunner implements Decider {
     if (ordinal >= 0 && recovery.broken.cancellations.contains(header.taskId(ordinal))) {
       tried.decision.cancellations.addFirst(header.taskId(ordinal));
     }
+    tried.decision.givenUp.addAll(
+        recovery.broken.givenUp.stream()
+            .filter(it -> ordinal >= 0 && it.id().task().equals(header.taskId(ordinal)))
+            .toList());
     Faults.log(recovery.instance, cause, recovery.fault, true);
     apply(tried.decision);
   }

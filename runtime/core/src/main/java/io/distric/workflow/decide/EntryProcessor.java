@@ -1,5 +1,6 @@
 package io.distric.workflow.decide;
 
+import io.distric.command.AttemptId;
 import io.distric.command.Command;
 import io.distric.command.EngineFeature;
 import io.distric.command.Entry;
@@ -25,6 +26,7 @@ import io.distric.workflow.state.EngineState;
 import io.distric.workflow.state.Expiry;
 import io.distric.workflow.state.instance.InstanceState;
 import io.distric.workflow.state.messages.Cooldowns;
+import io.distric.workflow.state.queue.UnendedAttempts;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.Consumer;
@@ -73,7 +75,7 @@ public final class EntryProcessor {
     }
     pauses.spread(runner::followed);
     int[] slotsUsed = new TaskAssigner(state, runner, pauses).assign(entry.reservations());
-    state.ready.forgetClients(state.now);
+    state.ready.tidy(state.now);
     state.dedup.trim(state.now, state.limits.dedupWindowMillis(), state.limits.dedupBytesMax());
     state.definitions.trim(state.limits.definitionsIdleMax());
     Applied applied = runner.applier.result(state.index, slotsUsed);
@@ -104,7 +106,12 @@ public final class EntryProcessor {
           runner.report(report.task(), null, d -> ReportProcessor.decide(d, report));
       case Command.ReleaseTask report ->
           runner.report(report.task(), null, d -> ReportProcessor.decide(d, report));
-      case Command.ConfirmEnd _, Command.KeepLog _ -> Outcome.Done.DONE;
+      case Command.ConfirmEnd(UUID task, int attempt, _) ->
+          decide(
+              d ->
+                  d.change(
+                      state.unended, new UnendedAttempts.Confirmed(new AttemptId(task, attempt))));
+      case Command.KeepLog _ -> Outcome.Done.DONE;
       case Command.CancelInstance cancel -> decide(d -> new Cancellations(state).decide(d, cancel));
       case Command.SendSignal signal -> decide(d -> new SignalProcessor(state).decide(d, signal));
       case Command.RetryInstance retry -> new Retries(state).process(retry, runner);
@@ -152,6 +159,11 @@ public final class EntryProcessor {
     if (state.cooldowns.nextExpiry() <= state.now) {
       Cooldowns.Swept swept = new Cooldowns.Swept(state.now, state.limits.timersPerAdvance());
       var _ = decide(d -> d.change(state.cooldowns, swept));
+    }
+    if (state.unended.nextExpiry() <= state.now) {
+      UnendedAttempts.Expired expired =
+          new UnendedAttempts.Expired(state.now, state.limits.timersPerAdvance());
+      var _ = decide(d -> d.change(state.unended, expired));
     }
     fireTimers();
     return Outcome.Done.DONE;

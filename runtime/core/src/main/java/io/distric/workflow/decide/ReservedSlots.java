@@ -3,19 +3,27 @@ package io.distric.workflow.decide;
 import io.distric.api.TaskDemand;
 import io.distric.command.Entry;
 import io.distric.workflow.plan.Mix;
+import io.distric.workflow.state.queue.ReadyQueue;
 import io.distric.workflow.state.queue.Sessions;
 import io.distric.workflow.state.steps.WorkerRef;
+import java.util.Collection;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** The worker slots that a log entry reserves for ready tasks. Used for one entry. */
-final class ReservedSlots {
+final class ReservedSlots implements ReadyQueue.Slots {
+
+  /** Stands for a reservation without types among the keys. */
+  private static final String ANY = "";
 
   private final List<Entry.SlotReservation> reservations;
   private final @Nullable WorkerRef[] workers;
   private final int[] used;
   private int left;
+  private @Nullable Set<String> keys;
 
   /**
    * For each {@linkplain TaskDemand#key key} the first reservation that may have a free slot. Slots
@@ -42,16 +50,30 @@ final class ReservedSlots {
     return used;
   }
 
-  boolean accepts(String key) {
+  @Override
+  public boolean accepts(String key) {
     return first(key) < used.length;
   }
 
+  @Override
+  public @Nullable Collection<String> keys() {
+    if (keys == null) {
+      keys = new TreeSet<>();
+      for (Entry.SlotReservation reservation : reservations) {
+        keys.addAll(reservation.types().isEmpty() ? List.of(ANY) : reservation.types());
+      }
+    }
+    return keys.contains(ANY) ? null : keys;
+  }
+
   /**
-   * Uses a slot of the first reservation that accepts the key and has a free one.
+   * Uses a slot of the first reservation that accepts the demand and has a free one.
    *
    * @param affinity tasks with the same text use the same worker if it has a free slot; empty: none
    */
-  WorkerRef take(String key, String affinity, Sessions sessions) {
+  WorkerRef take(TaskDemand demand, String affinity, Sessions sessions) {
+    String anyParameters = demand.taking(null).key();
+    String key = accepts(anyParameters) ? anyParameters : demand.key();
     int at = affinity.isEmpty() ? first(key) : preferred(key, affinity);
     if (at == used.length) {
       throw new IllegalStateException(
@@ -61,7 +83,7 @@ final class ReservedSlots {
     left--;
     WorkerRef worker = workers[at];
     if (worker == null) {
-      worker = sessions.worker(reservations.get(at).worker(), reservations.get(at).session());
+      worker = sessions.worker(reservations.get(at));
       workers[at] = worker;
     }
     return worker;

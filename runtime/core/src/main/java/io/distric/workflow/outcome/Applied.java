@@ -3,6 +3,7 @@ package io.distric.workflow.outcome;
 import io.distric.api.ConditionFault;
 import io.distric.api.Event;
 import io.distric.api.InstanceRecord;
+import io.distric.command.AttemptId;
 import io.distric.protocol.Assignment;
 import java.util.List;
 import java.util.UUID;
@@ -16,6 +17,7 @@ import java.util.UUID;
  * @param assignments task attempts to send to workers
  * @param cancellations tasks whose running attempt the workers must interrupt. Send them before the
  *     assignments, which can contain the next attempt of the same task.
+ * @param awaited attempts whose end their workers have to confirm
  * @param finished instances that have ended
  * @param conditionFaults the missing values and wrong types that conditions have read
  * @param slotsUsed number of slots that tasks have taken, for each reservation of worker slots in
@@ -27,10 +29,14 @@ public record Applied(
     List<Event> events,
     List<Assignment> assignments,
     List<UUID> cancellations,
+    List<Awaited> awaited,
     List<InstanceRecord> finished,
     List<Fault> conditionFaults,
     int[] slotsUsed) {
 
   /** The fault of a condition in a workflow. */
   public record Fault(String workflow, ConditionFault fault) {}
+
+  /** An attempt that the engine has given up, and the session that runs it. */
+  public record Awaited(String session, AttemptId attempt) {}
 }

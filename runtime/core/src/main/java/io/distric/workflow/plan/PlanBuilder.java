@@ -1,5 +1,6 @@
 package io.distric.workflow.plan;
 
+import io.distric.api.TaskDemand;
 import io.distric.command.EngineFeature;
 import io.distric.command.Entry;
 import io.distric.dsl.ast.ComputedTimes;
@@ -334,9 +335,12 @@ public final class PlanBuilder {
     @Nullable Supplier<UrlTemplate> url = UrlTemplate.add(type, hidden, expressions);
     Supplier<ReferencePlan> references = ReferencePlan.add(type, params, expressions);
     @Nullable Supplier<CompiledExpression> key = compile(draft, options.idempotencyKey());
-    @Nullable Supplier<CompiledExpression> affinity = affinity(options);
+    ComputedOptions computed =
+        new ComputedOptions(options, workflow.taskDefaults(), level, draft, ownNames, expressions);
+    @Nullable Supplier<CompiledExpression> affinity = computed.affinity();
     List<Supplier<CompiledExpression>> needed = reads.stream().map(expressions::add).toList();
-    List<Supplier<PlanNode.Time>> times = times(draft, options);
+    List<Supplier<PlanNode.Computed>> times = computed.times();
+    List<Supplier<PlanNode.Computed>> scheduling = computed.scheduling();
     // The plan must not keep this builder or the draft alive.
     LoopReads reading = loops;
     String id = draft.id;
@@ -348,39 +352,14 @@ public final class PlanBuilder {
             references.get(),
             options,
             times.stream().map(Supplier::get).toList(),
+            scheduling.stream().map(Supplier::get).toList(),
+            TaskDemand.parametersOf(given),
             key == null ? null : key.get(),
             affinity == null ? null : affinity.get(),
             draft.undo,
             needed.stream().map(Supplier::get).toList(),
             draft.names.fields(),
             () -> reading.isRead(id));
-  }
-
-  private List<Supplier<PlanNode.Time>> times(PlanDraft draft, Options options) {
-    List<Supplier<PlanNode.Time>> times = new ArrayList<>(0);
-    for (String name : ComputedTimes.NAMES) {
-      boolean isDefault = !ComputedTimes.isSet(options, name);
-      Optional<Expr> source = (isDefault ? workflow.taskDefaults() : options).find(name);
-      if (source.isPresent() && !name.equals(ComputedTimes.DEADLINE)) {
-        Supplier<CompiledExpression> value = compile(draft, source.get());
-        times.add(() -> new PlanNode.Time(name, value.get(), isDefault));
-      }
-    }
-    return times;
-  }
-
-  /**
-   * Adds the affinity of a task. A task does not wait for the tasks that its affinity reads:
-   * otherwise, the order of steps would change in instances that are open when the engine level is
-   * raised.
-   */
-  private @Nullable Supplier<CompiledExpression> affinity(Options options) {
-    if (!EngineFeature.TASK_AFFINITY.isIn(level)) {
-      return null;
-    }
-    Optional<Expr> affinity = options.affinity().or(() -> workflow.taskDefaults().affinity());
-    affinity.ifPresent(ownNames::add);
-    return expressions.add(affinity).orElse(null);
   }
 
   private void addSwitch(Step.Switch choice, Part part, @Nullable Branch within) {

@@ -1,6 +1,7 @@
 package io.distric.workflow.plan;
 
 import io.distric.api.Event;
+import io.distric.api.TaskDemand;
 import io.distric.dsl.ast.ComputedTimes;
 import io.distric.dsl.ast.Options;
 import io.distric.dsl.compile.CompiledExpression;
@@ -125,6 +126,8 @@ public record PlanNode(
    * @param references its secrets and its connection
    * @param options options of the task
    * @param times the durations in its options that are expressions
+   * @param scheduling its scheduling options that have to be computed
+   * @param parameters its parameters, see {@link TaskDemand#parameters}
    * @param idempotencyKey key that the task sets itself, or null
    * @param affinity affinity of the task or of the workflow, or null; always null up to engine
    *     level 4
@@ -139,7 +142,9 @@ public record PlanNode(
       @Nullable UrlTemplate url,
       ReferencePlan references,
       Options options,
-      List<Time> times,
+      List<Computed> times,
+      List<Computed> scheduling,
+      List<String> parameters,
       @Nullable CompiledExpression idempotencyKey,
       @Nullable CompiledExpression affinity,
       int undo,
@@ -149,12 +154,12 @@ public record PlanNode(
       implements Work {}
 
   /**
-   * A duration in the options of a task that is an expression.
+   * An option of a task that is an expression.
    *
-   * @param name one of the {@link ComputedTimes}
+   * @param name one of the {@link ComputedTimes} or {@link Options#SCHEDULING}
    * @param isDefault whether it is in the defaults of the workflow, which the rule can override
    */
-  public record Time(String name, CompiledExpression value, boolean isDefault) {}
+  public record Computed(String name, CompiledExpression value, boolean isDefault) {}
 
   /**
    * Chooses a branch of a switch. The engine does this without a worker.

@@ -6,9 +6,11 @@ import io.distric.dsl.ast.Isolation;
 import io.distric.dsl.ast.Locality;
 import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.TaskError;
+import io.distric.dsl.expand.SchedulingOptions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param locality labels of the workers, from engine level 4 on; null: any worker
  * @param exclusive whether two attempts must never run at the same time, from engine level 5 on
  * @param isolation the process in which the task has to run; null: that of the worker will do
+ * @param computesScheduling whether one of the {@link SchedulingOptions} has to be computed
  */
 public record TaskPolicy(
     long timeoutMillis,
@@ -28,7 +31,8 @@ public record TaskPolicy(
     int priority,
     @Nullable Locality locality,
     boolean exclusive,
-    @Nullable Isolation isolation) {
+    @Nullable Isolation isolation,
+    boolean computesScheduling) {
 
   public static final int PRIORITIES = 10;
 
@@ -54,14 +58,21 @@ public record TaskPolicy(
         Math.clamp(priority, 0, PRIORITIES - 1),
         locality.orElse(null),
         first(own.exclusive(), run.exclusive(), defaults.exclusive()).orElse(false),
-        isolable ? Isolation.of(List.of(own, run, defaults)).orElse(null) : null);
+        isolable ? Isolation.of(List.of(own, run, defaults)).orElse(null) : null,
+        Stream.of(own, run, defaults).anyMatch(it -> !SchedulingOptions.computed(it).isEmpty()));
   }
 
   /** Returns the policy with the value of one of the {@link ComputedTimes}. */
   public TaskPolicy with(String name, Duration value) {
     long timeout = name.equals(ComputedTimes.TIMEOUT) ? millis(value) : timeoutMillis;
     return new TaskPolicy(
-        timeout, ComputedTimes.with(retry, name, value), priority, locality, exclusive, isolation);
+        timeout,
+        ComputedTimes.with(retry, name, value),
+        priority,
+        locality,
+        exclusive,
+        isolation,
+        computesScheduling);
   }
 
   /** Returns the time limit of the whole instance, or {@link Long#MAX_VALUE}. */

@@ -4,6 +4,7 @@ import io.distric.codec.WireReader;
 import io.distric.command.ChildWorkflows;
 import io.distric.command.EngineFeature;
 import io.distric.command.Entry;
+import io.distric.dsl.expand.SchedulingOptions;
 import io.distric.workflow.plan.PlanBuilder;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.plan.WorkflowLanguage;
@@ -35,7 +36,14 @@ public final class DefinitionTable implements StatePart<DefinitionTable.Use> {
 
   private static final SortedMap<String, Long> NO_CHILDREN = Collections.emptySortedMap();
 
+  /** The last level whose plans can be {@link Use#isEarly early}. */
+  private static final int EARLY_LEVEL = EngineFeature.COMPUTED_SCHEDULING.level() - 1;
+
   private final WorkflowLanguage language;
+
+  /** The definitions with early plans. Each gets a new plan when it has no open instances. */
+  private final Set<Key> early = new TreeSet<>();
+
   private final ConcurrentSkipListMap<Key, Use> uses = new ConcurrentSkipListMap<>();
 
   /** The engine level, see {@link EngineFeature}. */
@@ -63,10 +71,22 @@ public final class DefinitionTable implements StatePart<DefinitionTable.Use> {
     /** Why the definition has no plan; empty if it has one. */
     public final String fault;
 
+    /** Whether the plan ignores what the computed labels of its tasks read, as older levels do. */
+    final boolean isEarly;
+
     int open;
     long lastUsed;
 
-    Use(Entry.Definition definition, @Nullable WorkflowPlan plan, String fault, long lastUsed) {
+    Use(
+        Entry.Definition definition,
+        @Nullable WorkflowPlan plan,
+        String fault,
+        long lastUsed,
+        int level) {
+      this.isEarly =
+          plan != null
+              && !EngineFeature.COMPUTED_SCHEDULING.isIn(level)
+              && SchedulingOptions.computesAny(plan.source);
       this.definition = definition;
       this.plan = plan;
       this.fault = fault;
@@ -129,8 +149,12 @@ public final class DefinitionTable implements StatePart<DefinitionTable.Use> {
 
   /** Adds a definition, unless it exists. Invalid definitions are added without a plan. */
   public void add(Entry.Definition definition, long index) {
+    add(definition, index, level);
+  }
+
+  private void add(Entry.Definition definition, long index, int atLevel) {
     if (!has(definition.workflow(), definition.version())) {
-      apply(withPlan(definition, index, level));
+      apply(withPlan(definition, index, atLevel));
     }
   }
 
@@ -156,6 +180,9 @@ public final class DefinitionTable implements StatePart<DefinitionTable.Use> {
   public void apply(Use added) {
     uses.put(added.key(), added);
     idle++;
+    if (added.isEarly) {
+      early.add(added.key());
+    }
   }
 
   /**
@@ -167,7 +194,11 @@ public final class DefinitionTable implements StatePart<DefinitionTable.Use> {
     SortedMap<Key, Use> changed = new TreeMap<>();
     for (Use old : uses.values()) {
       if (old.plan == null || (getsAffinity && old.plan.namesAffinity())) {
-        Use use = withPlan(old.definition, old.lastUsed, newLevel);
+        Use use =
+            withPlan(
+                old.definition,
+                old.lastUsed,
+                old.isEarly ? Math.min(newLevel, EARLY_LEVEL) : newLevel);
         use.open = old.open;
         changed.put(use.key(), use);
       }
@@ -179,6 +210,7 @@ public final class DefinitionTable implements StatePart<DefinitionTable.Use> {
   void level(int newLevel, List<Use> changed) {
     level = newLevel;
     changed.forEach(use -> uses.put(use.key(), use));
+    changed.stream().filter(use -> use.isEarly).map(Use::key).forEach(early::add);
   }
 
   /** Throws an exception if {@link #opened} would throw one after some definitions were added. */
@@ -248,19 +280,34 @@ public final class DefinitionTable implements StatePart<DefinitionTable.Use> {
 
   /** Removes definitions without open instances until at most {@code idleMax} of them are left. */
   public void trim(int idleMax) {
+    if (level > EARLY_LEVEL && !early.isEmpty()) {
+      removeIdleEarly();
+    }
     if (idle <= idleMax) {
       return;
     }
     List<Use> unused = new ArrayList<>(uses.values().stream().filter(u -> u.open == 0).toList());
     unused.sort(Comparator.comparingLong((Use use) -> use.lastUsed).thenComparing(Use::key));
-    unused.subList(0, idle - idleMax).forEach(use -> uses.remove(use.key()));
-    idle = idleMax;
+    unused.subList(0, idle - idleMax).forEach(use -> remove(use.key()));
+  }
+
+  /** The leader sends the definition again when it is needed, with the constants of its labels. */
+  private void removeIdleEarly() {
+    early.stream().filter(key -> use(key).open == 0).toList().forEach(this::remove);
+  }
+
+  private void remove(Key key) {
+    uses.remove(key);
+    early.remove(key);
+    idle--;
   }
 
   @Override
   public Copy copy() {
     List<Kept> all =
-        uses.values().stream().map(use -> new Kept(use.definition, use.lastUsed)).toList();
+        uses.values().stream()
+            .map(use -> new Kept(use.definition, use.lastUsed, use.isEarly))
+            .toList();
     return new Copy(all.size(), snapshot -> write(all, snapshot));
   }
 
@@ -270,6 +317,9 @@ public final class DefinitionTable implements StatePart<DefinitionTable.Use> {
       snapshot.block.varint(kept.definition.version());
       snapshot.block.bytes(kept.definition.source());
       snapshot.block.varint(kept.lastUsed);
+      if (snapshot.level > EARLY_LEVEL) {
+        snapshot.block.flag(kept.isEarly);
+      }
       snapshot.flushIfFull();
     }
   }
@@ -277,7 +327,9 @@ public final class DefinitionTable implements StatePart<DefinitionTable.Use> {
   @Override
   public void restore(SnapshotReader snapshot) throws IOException {
     WireReader in = snapshot.next();
-    add(new Entry.Definition(in.text(), in.varint(), in.bytes()), in.varint());
+    Entry.Definition definition = new Entry.Definition(in.text(), in.varint(), in.bytes());
+    long lastUsed = in.varint();
+    add(definition, lastUsed, level > EARLY_LEVEL && in.flag() ? EARLY_LEVEL : level);
   }
 
   /**
@@ -285,15 +337,15 @@ public final class DefinitionTable implements StatePart<DefinitionTable.Use> {
    *
    * @param lastUsed log index of the entry that last started an instance
    */
-  private record Kept(Entry.Definition definition, long lastUsed) {}
+  private record Kept(Entry.Definition definition, long lastUsed, boolean isEarly) {}
 
   /** Creates the plan of a definition. */
   private Use withPlan(Entry.Definition definition, long index, int atLevel) {
     try {
       WorkflowPlan plan = DeepStack.get(() -> PlanBuilder.build(definition, language, atLevel));
-      return new Use(definition, plan, "", index);
+      return new Use(definition, plan, "", index, atLevel);
     } catch (RuntimeException | StackOverflowError e) {
-      return new Use(definition, null, String.valueOf(e.getMessage()), index);
+      return new Use(definition, null, String.valueOf(e.getMessage()), index, atLevel);
     }
   }
 }

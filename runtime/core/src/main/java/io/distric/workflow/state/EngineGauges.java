@@ -1,12 +1,17 @@
 package io.distric.workflow.state;
 
 import io.distric.api.TaskDemand;
+import io.distric.command.AttemptId;
 import io.distric.command.EngineLimits;
 import io.distric.command.TaskLimit;
+import io.distric.workflow.state.collections.SortedTree;
+import io.distric.workflow.state.queue.WaitingDemands;
+import io.distric.workflow.state.steps.UnendedAttempt;
 import io.distric.workflow.state.tables.InstanceMemory;
 import java.util.SequencedMap;
 import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeSet;
 
 /**
  * Key figures of a partition after a log entry. Immutable.
@@ -21,12 +26,13 @@ import java.util.SortedSet;
  *     need certain workers
  * @param heldUntil engine time at which the first task that waits for such a limit can start;
  *     {@link Long#MAX_VALUE}: when a running task ends
- * @param specialDemands number of tasks that wait for a free worker slot, for each demand that not
- *     every worker meets, in the order in which they should get slots
+ * @param specialTasks number of the {@code readyTasks} that not every worker can run
+ * @param demands the waiting tasks by the workers that they need
+ * @param unended the attempts that the engine has given up, but that may still run
  * @param runningTasks number of tasks that run on workers
  * @param tasksByType number of waiting and running tasks of each task type that has any
- * @param runningSessions sessions of the workers that run tasks; a session is one run of a worker
- *     process
+ * @param runningSessions sessions of the workers that run tasks or unended attempts; a session is
+ *     one run of a worker process
  * @param nextTimer engine time at which the next timer is due, or a limit allows the next task;
  *     {@link Long#MAX_VALUE}: none
  * @param taskLimits limits of operators by task type
@@ -52,7 +58,9 @@ public record EngineGauges(
     int readyTasks,
     int heldTasks,
     long heldUntil,
-    SequencedMap<TaskDemand, Integer> specialDemands,
+    int specialTasks,
+    WaitingDemands demands,
+    SortedTree<AttemptId, UnendedAttempt> unended,
     int runningTasks,
     SortedMap<String, Integer> tasksByType,
     SortedSet<String> runningSessions,
@@ -73,7 +81,12 @@ public record EngineGauges(
 
   /** Returns the number of waiting tasks that can run on every worker with their type. */
   public int plainTasks() {
-    return readyTasks - specialDemands.values().stream().mapToInt(Integer::intValue).sum();
+    return readyTasks - specialTasks;
+  }
+
+  /** Returns the number of {@code specialTasks} for each demand. Visits all their demands. */
+  public SequencedMap<TaskDemand, Integer> specialDemands() {
+    return demands.special();
   }
 
   /** Returns an upper limit of {@link #plainTasks()} at a later engine time. */
@@ -83,19 +96,22 @@ public record EngineGauges(
 
   public static EngineGauges of(EngineState state) {
     HeldTasks held = HeldTasks.of(state);
-    long nextLimit = state.pauses.isSpreading() ? state.now : held.until();
+    long nextLimit =
+        state.pauses.isSpreading() ? state.now : Math.min(held.until(), state.unended.nextExpiry());
     return new EngineGauges(
         state.index,
         state.now,
         state.instances.size(),
         state.instances.bytes() + state.cooldowns.bytes(),
-        state.ready.size() - held.size(),
+        state.ready.size() - state.ready.types.gated() - held.plain() - held.special(),
         held.plain(),
         held.until(),
-        held.free(),
+        state.ready.types.special() - held.special(),
+        held.demands(),
+        state.unended.all(),
         state.sessions.running(),
         state.ready.clients.tasks(),
-        state.sessions.names(),
+        sessions(state),
         Math.min(
             Math.min(Math.min(state.timers.next(), nextLimit), new Expiry(state).next()),
             Math.min(
@@ -114,5 +130,15 @@ public record EngineGauges(
         state.limits,
         state.entries,
         state.hash);
+  }
+
+  private static SortedSet<String> sessions(EngineState state) {
+    SortedSet<String> running = state.sessions.names();
+    if (running.containsAll(state.unended.sessions())) {
+      return running;
+    }
+    SortedSet<String> all = new TreeSet<>(running);
+    all.addAll(state.unended.sessions());
+    return all;
   }
 }

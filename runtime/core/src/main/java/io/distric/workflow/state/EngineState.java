@@ -9,6 +9,7 @@ import io.distric.workflow.plan.WorkflowLanguage;
 import io.distric.workflow.plan.WorkflowPlan;
 import io.distric.workflow.state.instance.InstanceHeader;
 import io.distric.workflow.state.instance.InstanceState;
+import io.distric.workflow.state.instance.KeyClaims;
 import io.distric.workflow.state.messages.Broadcasts;
 import io.distric.workflow.state.messages.Cooldowns;
 import io.distric.workflow.state.messages.DedupWindow;
@@ -20,9 +21,13 @@ import io.distric.workflow.state.messages.SourcePositions;
 import io.distric.workflow.state.queue.ClientUses;
 import io.distric.workflow.state.queue.ReadyQueue;
 import io.distric.workflow.state.queue.Sessions;
+import io.distric.workflow.state.queue.TaskLane;
 import io.distric.workflow.state.queue.TaskLimits;
+import io.distric.workflow.state.queue.UnendedAttempts;
+import io.distric.workflow.state.queue.WaitingTask;
 import io.distric.workflow.state.snapshot.SnapshotSection;
 import io.distric.workflow.state.snapshot.StatePart;
+import io.distric.workflow.state.steps.Scheduling;
 import io.distric.workflow.state.steps.TaskState;
 import io.distric.workflow.state.steps.WorkerRef;
 import io.distric.workflow.state.tables.BusinessKeys;
@@ -68,6 +73,7 @@ public final class EngineState {
   public final Pauses pauses = new Pauses();
   public ReadyQueue ready;
   public Sessions sessions = new Sessions();
+  public final UnendedAttempts unended = new UnendedAttempts(() -> ready);
   public final DedupWindow dedup = new DedupWindow();
   public final LastingIds lastingIds = new LastingIds(dedup);
   public final DefinitionTable definitions;
@@ -160,6 +166,7 @@ public final class EngineState {
           case BROADCASTS -> broadcasts;
           case LATE_LOGS -> lateLogs;
           case ERASURES -> erasures;
+          case UNENDED_ATTEMPTS -> unended;
           case DEAD_LETTERS -> deadLetters;
         };
     if (part.section() != section) {
@@ -276,17 +283,14 @@ public final class EngineState {
   void removeTask(InstanceHeader instance, int ordinal, @Nullable TaskState old) {
     if (old != null) {
       switch (old.stage()) {
-        case READY ->
-            ready.withdraw(
-                demand(instance, ordinal, old),
-                instance.connection(ordinal, old),
-                client(instance));
+        case READY -> ready.withdraw(place(instance, ordinal, old), entry(instance, ordinal, old));
         case RUNNING -> {
           sessions.ended(worker(old), instance);
           ready.connections.countRunning(instance.connection(ordinal, old), -1);
           ready.clients.apply(
               new ClientUses.AttemptEnded(
-                  type(instance, ordinal), client(instance), now - old.startedAt()));
+                  type(instance, ordinal), client(instance, old), now - old.startedAt()));
+          claim(old, -1);
         }
         case WAITING, COMPLETED, FAILED, CANCELLED, SKIPPED, PAUSED, NESTED, RESET -> {}
       }
@@ -304,32 +308,46 @@ public final class EngineState {
   void addTask(InstanceHeader instance, int ordinal, @Nullable TaskState task) {
     if (task != null) {
       switch (task.stage()) {
-        case READY -> enqueue(instance, ordinal, task);
+        case READY -> ready.add(place(instance, ordinal, task), entry(instance, ordinal, task));
         case RUNNING -> {
           sessions.started(worker(task), instance);
           ready.connections.countRunning(instance.connection(ordinal, task), 1);
-          ready.clients.started(type(instance, ordinal), client(instance));
+          ready.clients.started(type(instance, ordinal), client(instance, task));
+          claim(task, 1);
         }
         case WAITING, COMPLETED, FAILED, CANCELLED, SKIPPED, PAUSED, NESTED, RESET -> {}
       }
     }
   }
 
-  private void enqueue(InstanceHeader instance, int ordinal, TaskState task) {
-    ready.add(
-        instance.policy(ordinal).priority(),
-        demand(instance, ordinal, task),
-        instance.connection(ordinal, task),
-        client(instance),
-        new ReadyQueue.Waiting(
-            instance.high,
-            instance.low,
-            ordinal,
-            has(EngineFeature.OLDEST_INSTANCE_FIRST) ? instance.age() : 0,
-            task.mark()));
+  private void claim(TaskState running, int change) {
+    Scheduling values = running.scheduling();
+    if (values != null) {
+      ready.claim(KeyClaims.ofRunning(values), change);
+    }
   }
 
-  private String client(InstanceHeader instance) {
+  private ReadyQueue.Place place(InstanceHeader instance, int ordinal, TaskState task) {
+    TaskLane.Id lane =
+        new TaskLane.Id(
+            instance.policy(ordinal).priority(),
+            demand(instance, ordinal, task),
+            instance.connection(ordinal, task));
+    return new ReadyQueue.Place(
+        lane, client(instance, task), KeyClaims.needs(instance, ordinal, task));
+  }
+
+  private WaitingTask entry(InstanceHeader instance, int ordinal, TaskState task) {
+    long age = has(EngineFeature.OLDEST_INSTANCE_FIRST) ? instance.age() : 0;
+    return new WaitingTask(instance.high, instance.low, ordinal, age, task.mark());
+  }
+
+  /** Returns the name by which a task shares slots. Those of real clients have a space. */
+  private String client(InstanceHeader instance, TaskState task) {
+    Scheduling values = task.scheduling();
+    if (values != null && values.share() != 0) {
+      return Long.toHexString(values.share());
+    }
     return has(EngineFeature.CLIENT_SHARES) ? instance.client : "";
   }
 
@@ -337,15 +355,22 @@ public final class EngineState {
     return instance.plan.node(ordinal).task().type();
   }
 
-  /** Returns why tasks wait for the limits of their types and connections. */
+  /** Returns why tasks wait for limits. */
   public LimitReasons limitReasons() {
     return new LimitReasons(
-        taskLimits.reasons(ready.clients::running, now),
-        connectionLimits.reasons(ready.connections::running, now));
+        taskLimits.reasons(ready::attempts, now),
+        connectionLimits.reasons(ready.connections::running, now),
+        ready.claims(),
+        unended.all());
   }
 
   /** Returns which workers can run a task. */
   public TaskDemand demand(InstanceHeader instance, int ordinal, TaskState task) {
+    return demandOfOptions(instance, ordinal, task)
+        .taking(instance.plan.node(ordinal).task().parameters());
+  }
+
+  private TaskDemand demandOfOptions(InstanceHeader instance, int ordinal, TaskState task) {
     if (!has(EngineFeature.TASK_LOCALITY)) {
       return new TaskDemand(type(instance, ordinal), null);
     }

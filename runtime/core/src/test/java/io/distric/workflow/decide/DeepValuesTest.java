@@ -8,7 +8,7 @@ import io.distric.dsl.value.Json;
 import io.distric.dsl.value.Value;
 import io.distric.workflow.EngineRig;
 import io.distric.workflow.decide.draft.EntryContext;
-import io.distric.workflow.plan.ParseCache;
+import io.distric.workflow.decide.draft.ParseCache;
 import io.distric.workflow.plan.WorkflowLanguage;
 import io.distric.workflow.state.EngineState;
 import org.junit.jupiter.api.Test;

@@ -3,6 +3,7 @@ package io.distric.verticle.coordinate;
 import io.distric.catalog.CatalogReference;
 import io.distric.command.ChildWorkflows;
 import io.distric.command.Command;
+import io.distric.command.EngineFeature;
 import io.distric.command.Entry;
 import io.distric.command.EntryCodec;
 import io.distric.command.EntryEncoder;
@@ -170,10 +171,13 @@ final class EntryBuilder {
     }
     List<Entry.SlotReservation> reservations =
         workers.reserve(
-            readyTasks, state.specialDemands(), memoryIsFull ? endedTasks + 1 : Integer.MAX_VALUE);
+            readyTasks, workers.demands(state), memoryIsFull ? endedTasks + 1 : Integer.MAX_VALUE);
     List<Entry.Definition> added = List.copyOf(definitions.values());
     long seed = random.nextLong();
-    byte[] bytes = encoder.finish(clock.now(), seed, reservations, added);
+    boolean confirms = EngineFeature.CONFIRMED_ENDS.isIn(state.level());
+    byte[] bytes =
+        encoder.finish(
+            clock.now(), seed, confirms ? workers.withLeases(reservations) : reservations, added);
     return new ProposedEntry(
         seed,
         bytes,

@@ -37,6 +37,7 @@ final class Outbox {
   private final Workers workers;
   private final EngineClock clock;
   private final CurrentConnections connections;
+  final AwaitedEnds awaitedEnds;
 
   Outbox(
       Vertx vertx,
@@ -51,6 +52,7 @@ final class Outbox {
     this.partition = partition;
     this.workers = workers;
     this.clock = clock;
+    this.awaitedEnds = new AwaitedEnds(bus, partition, workers);
   }
 
   void publish(Applied applied) {

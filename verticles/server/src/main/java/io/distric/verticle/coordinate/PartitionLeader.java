@@ -259,6 +259,7 @@ final class PartitionLeader {
     }
     if (leads) {
       outbox.sendOrders(applied, term);
+      outbox.awaitedEnds.ask(applied.awaited(), term);
     }
     outbox.publish(applied);
     if (leads) {
@@ -286,7 +287,7 @@ final class PartitionLeader {
     if (entry.reservations().isEmpty() || Arrays.stream(applied.slotsUsed()).sum() > 0) {
       assignPause.end();
     } else if (entry.alone()) {
-      assignPause.extend(state.specialDemands(), workers);
+      assignPause.extend(workers.demands(state), workers);
     }
     // Before the events: a client waits for the results of the instances in its receipt.
     for (Work.Messages again : replies.entryApplied(entry, applied).reversed()) {
@@ -321,6 +322,7 @@ final class PartitionLeader {
     endExpiredSessions();
     if (leads) {
       outbox.sendDelayed(machine, term);
+      outbox.awaitedEnds.repeat(state, term, now);
     }
     settings.follow(state, openBytes());
     if (leads && now - settingsCheckedAt > SETTINGS_NANOS) {

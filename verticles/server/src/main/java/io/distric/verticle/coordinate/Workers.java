@@ -3,14 +3,17 @@ package io.distric.verticle.coordinate;
 import io.distric.api.TaskDemand;
 import io.distric.api.WorkerFeature;
 import io.distric.command.Command;
+import io.distric.command.EngineFeature;
 import io.distric.command.Entry;
 import io.distric.placement.SilentWorkers;
 import io.distric.placement.WorkerContacts;
+import io.distric.placement.WorkerIndex;
 import io.distric.placement.WorkerLoads;
 import io.distric.protocol.Assignment;
 import io.distric.protocol.WorkerHello;
 import io.distric.task.api.PlacementStrategy;
 import io.distric.workflow.state.EngineGauges;
+import io.distric.workflow.state.queue.WaitingDemands;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -42,6 +45,12 @@ final class Workers {
   private boolean held;
   private boolean gainedFreeSlots;
   private long leadsSince;
+
+  /** The last result of {@link #demands}, and what it was computed from. */
+  private SequencedMap<TaskDemand, Integer> demands = new LinkedHashMap<>();
+
+  private WaitingDemands waiting = WaitingDemands.NONE;
+  private long indexVersion;
 
   Workers(long leaseNanos, PlacementStrategy strategy) {
     this.leaseNanos = leaseNanos;
@@ -245,7 +254,19 @@ final class Workers {
 
   /** Whether a waiting task could start, so that an entry to assign it is useful. */
   boolean hasFreeSlots(EngineGauges state) {
-    return state.plainTasks() > 0 ? loads.hasRoom() : hasFreeSlots(state.specialDemands().keySet());
+    return state.plainTasks() > 0 ? loads.hasRoom() : hasFreeSlots(demands(state).keySet());
+  }
+
+  /** Returns the numbers of the waiting tasks that need certain workers, if these may exist. */
+  SequencedMap<TaskDemand, Integer> demands(EngineGauges state) {
+    WorkerIndex index = loads.index();
+    index.setRoutesByParameters(EngineFeature.PARAMETER_DEMANDS.isIn(state.level()));
+    if (!waiting.equals(state.demands()) || indexVersion != index.version()) {
+      waiting = state.demands();
+      indexVersion = index.version();
+      demands = waiting.forWorkers(index.labels(), index::ignoresLabels, index.disputed());
+    }
+    return demands;
   }
 
   /** Whether a task with one of these demands could start. */
@@ -270,6 +291,19 @@ final class Workers {
   List<Entry.SlotReservation> reserve(
       int plain, SequencedMap<TaskDemand, Integer> special, int slotsMax) {
     return loads.reserve(plain, special, slotsMax);
+  }
+
+  /** Tells the engine which of the workers with reserved slots confirm the ends of attempts. */
+  List<Entry.SlotReservation> withLeases(List<Entry.SlotReservation> reservations) {
+    long millis = TimeUnit.NANOSECONDS.toMillis(leaseNanos);
+    return reservations.stream()
+        .map(it -> confirmsEnds(it.session()) ? it.withLease(millis) : it)
+        .toList();
+  }
+
+  private boolean confirmsEnds(String name) {
+    Session known = sessions.get(name);
+    return known != null && known.heartbeat != null && known.heartbeat.confirmsEnds();
   }
 
   /** Ends the reservations of an entry. Tasks that use the slots are counted by themselves. */

@@ -19,10 +19,11 @@ import io.distric.protocol.ReportBatch;
 import io.distric.verticle.coordinate.CommandQueue.Slice;
 import io.distric.workflow.PartitionEngine;
 import io.distric.workflow.state.EngineGauges;
+import io.distric.workflow.state.collections.SortedTree;
+import io.distric.workflow.state.queue.WaitingDemands;
 import java.nio.ByteBuffer;
 import java.time.InstantSource;
 import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -176,7 +177,9 @@ final class EntryBuilderTest {
         waitingTasks,
         0,
         Long.MAX_VALUE,
-        new LinkedHashMap<>(),
+        0,
+        WaitingDemands.NONE,
+        new SortedTree<>(),
         0,
         Collections.emptySortedMap(),
         Collections.emptySortedSet(),

@@ -10,6 +10,7 @@ import io.distric.workflow.state.DefinitionTable;
 import io.distric.workflow.state.instance.InstanceHeader;
 import io.distric.workflow.state.instance.InstanceState;
 import io.distric.workflow.state.snapshot.StatePart;
+import io.distric.workflow.state.steps.UnendedAttempt;
 import io.distric.workflow.state.tables.InstanceTable;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,6 +37,9 @@ public final class Decision {
 
   /** Ids of the tasks whose running attempts workers must stop. */
   public final List<UUID> cancellations = new ArrayList<>(0);
+
+  /** The attempts that the engine gives up, and whose ends their workers have to confirm. */
+  public final List<UnendedAttempt> givenUp = new ArrayList<>(0);
 
   /** Changes of other instances that follow from this decision, in order. */
   public final List<FollowUp> followUps = new ArrayList<>(0);

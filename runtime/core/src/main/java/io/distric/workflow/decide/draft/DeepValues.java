@@ -8,7 +8,6 @@ import io.distric.dsl.compile.CompiledExpression;
 import io.distric.dsl.value.Json;
 import io.distric.dsl.value.MalformedJson;
 import io.distric.dsl.value.Value;
-import io.distric.workflow.plan.ParseCache;
 import io.distric.workflow.plan.WorkflowLanguage;
 import java.util.List;
 

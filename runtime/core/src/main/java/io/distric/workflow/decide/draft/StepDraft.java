@@ -2,13 +2,18 @@ package io.distric.workflow.decide.draft;
 
 import io.distric.api.Event;
 import io.distric.api.Status;
+import io.distric.command.AttemptId;
 import io.distric.command.EngineFeature;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.state.instance.InstanceHeader;
+import io.distric.workflow.state.instance.KeyClaims;
 import io.distric.workflow.state.steps.NestedRuns;
+import io.distric.workflow.state.steps.Scheduling;
 import io.distric.workflow.state.steps.TaskState;
 import io.distric.workflow.state.steps.TaskState.Stage;
+import io.distric.workflow.state.steps.UnendedAttempt;
 import io.distric.workflow.state.steps.WorkerRef;
+import java.util.Objects;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -43,6 +48,16 @@ public final class StepDraft {
     set(earliest > instance.now() ? ready.delayed(earliest) : ready);
   }
 
+  /** Sets the values that decide the start of a task. Its wait begins now. */
+  public void schedule(Scheduling values) {
+    set(state().scheduled(values.readyAt(instance.now())));
+  }
+
+  /** Lets a running suspect keep no other tasks waiting. */
+  public void endWatch() {
+    set(state().scheduled(Objects.requireNonNull(state().scheduling()).dueAt(NEVER)));
+  }
+
   /** Keeps a task out of the ready queue until a time. */
   public void delay(long until) {
     set(state().delayed(until));
@@ -61,6 +76,41 @@ public final class StepDraft {
   /** Tells the worker to stop the current attempt. */
   public void interrupt() {
     instance.decision().cancellations.add(instance.header().taskId(ordinal));
+    giveUp(NEVER);
+  }
+
+  /**
+   * Lets the current attempt count for all limits until its worker confirms its end. Its undo waits
+   * too, but at most for the time limit of the attempt and one lease.
+   *
+   * @param stoppedAt when a lost worker must have stopped the attempt; else {@link Long#MAX_VALUE}
+   */
+  public void giveUp(long stoppedAt) {
+    TaskState task = state();
+    WorkerRef worker = task.worker();
+    if (task.stage() != Stage.RUNNING || worker == null || !worker.confirmsEnds()) {
+      return;
+    }
+    InstanceHeader header = instance.header();
+    int undo = node().undo();
+    long undoMillis = task.mark() - task.startedAt() + worker.leaseMillis();
+    instance
+        .decision()
+        .givenUp
+        .add(
+            new UnendedAttempt(
+                new AttemptId(header.taskId(ordinal), task.attempt()),
+                header.workflowInstance(),
+                header.plan.workflow,
+                header.stepPrefix() + node().id(),
+                node().task().type(),
+                header.connection(ordinal, task),
+                worker,
+                instance.now(),
+                KeyClaims.ofUnended(header, ordinal, task),
+                undo < 0 ? 0 : KeyClaims.ofStep(KeyClaims.Kind.UNDO, header, undo),
+                undo < 0 ? NEVER : instance.now() + undoMillis,
+                stoppedAt));
   }
 
   /** Stores whether the attempt that just ended without a result may have had an effect. */
@@ -72,7 +122,10 @@ public final class StepDraft {
 
   /** Plans the next attempt after one that has failed. */
   public void retryAt(long time, Event.Failure cause) {
-    keepAttempt(cause);
+    // A task that has waited in vain has had no attempt that could be listed.
+    if (!instance.isIn(ordinal, Stage.READY)) {
+      keepAttempt(cause);
+    }
     set(state().retrying(time, cause));
     publish(Status.PENDING, cause);
   }

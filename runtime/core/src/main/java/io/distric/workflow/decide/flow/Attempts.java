@@ -3,26 +3,34 @@ package io.distric.workflow.decide.flow;
 import io.distric.api.Event;
 import io.distric.api.Status;
 import io.distric.command.EngineFeature;
+import io.distric.dsl.ast.Locality;
 import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.TaskError;
 import io.distric.workflow.decide.draft.Causes;
 import io.distric.workflow.decide.draft.InstanceDraft;
 import io.distric.workflow.decide.effects.Requests;
 import io.distric.workflow.decide.effects.Resets;
+import io.distric.workflow.decide.values.SchedulingValues;
 import io.distric.workflow.decide.values.TimeOptions;
 import io.distric.workflow.plan.Mix;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.plan.TaskPolicy;
 import io.distric.workflow.state.effects.Request;
 import io.distric.workflow.state.instance.Phase;
+import io.distric.workflow.state.steps.Scheduling;
+import io.distric.workflow.state.steps.SuspectTurn;
 import io.distric.workflow.state.steps.TaskState;
 import io.distric.workflow.state.steps.WorkerRef;
+import java.util.Objects;
 
 /** Handles task attempts that fail, time out or lose their worker. */
 public final class Attempts {
 
   /** Longest delay that a server can request with {@code Retry-After}: 1 hour. */
   private static final long RETRY_AFTER_MILLIS_MAX = 3_600_000;
+
+  /** The code of an attempt whose {@code start_timeout} has passed. */
+  private static final String NOT_STARTED = "not_started";
 
   /**
    * How an attempt has failed.
@@ -48,6 +56,10 @@ public final class Attempts {
     String exactCode = fault.exactCode();
     boolean retryable = fault.retryable();
     instance.decision().processes(cause);
+    if (exactCode.equals(Causes.TIMEOUT) || exactCode.equals(Causes.WORKER_LOST)) {
+      // A worker reports these when it interrupts the attempt, whose code can go on.
+      instance.step(ordinal).giveUp(Long.MAX_VALUE);
+    }
     boolean known =
         instance.has(EngineFeature.EFFECT_UNKNOWN_CODE)
             || !exactCode.equals(TaskError.EFFECT_UNKNOWN.code());
@@ -81,20 +93,49 @@ public final class Attempts {
     failed(instance, ordinal, new Fault(cause, Causes.TIMEOUT, true, wait));
   }
 
+  /** Fails the attempt of a ready task that has waited for too long. No worker has got it. */
+  static void notStarted(InstanceDraft instance, int ordinal) {
+    TaskState task = instance.task(ordinal);
+    Locality labels = instance.header().demand(ordinal, task, false).locality();
+    String message =
+        "the task did not start within its start_timeout, so this attempt has had no effect; it"
+            + " waited for a limit, or for a free worker for '"
+            + instance.node(ordinal).task().type()
+            + "'"
+            + (labels != null && labels.required() ? " with the labels of " + labels : "");
+    Event.Failure cause = new Event.Failure(NOT_STARTED, message);
+    if (instance.header().policy(ordinal).retries(NOT_STARTED, NOT_STARTED, true)
+        && hasAttemptsLeft(instance, ordinal)) {
+      retry(instance, ordinal, cause, 0);
+    } else {
+      Flow.failedBeforeAttempt(instance, ordinal, cause);
+    }
+  }
+
   /** Schedules the next attempt, or fails the task if it cannot have one. */
   private static void retryOrFail(
       InstanceDraft instance, int ordinal, Event.Failure cause, long waitMillisMin) {
-    TaskPolicy policy = instance.header().policy(ordinal);
-    int failures = instance.task(ordinal).failures() + 1;
-    int attemptsMax =
-        Math.min(policy.retry().attempts(), instance.context().limits().attemptsMax());
-    // An instance in the phase SETTLING is ending, and only waits for its running tasks.
-    if (failures >= attemptsMax
-        || instance.phase() == Phase.SETTLING
-        || startsOnce(instance, ordinal)) {
+    if (hasAttemptsLeft(instance, ordinal)) {
+      retry(instance, ordinal, cause, waitMillisMin);
+    } else {
       Flow.failed(instance, ordinal, cause);
-      return;
     }
+  }
+
+  private static boolean hasAttemptsLeft(InstanceDraft instance, int ordinal) {
+    int attemptsMax =
+        Math.min(
+            instance.header().policy(ordinal).retry().attempts(),
+            instance.context().limits().attemptsMax());
+    // An instance in the phase SETTLING is ending, and only waits for its running tasks.
+    return instance.task(ordinal).failures() + 1 < attemptsMax
+        && instance.phase() != Phase.SETTLING
+        && !startsOnce(instance, ordinal);
+  }
+
+  private static void retry(
+      InstanceDraft instance, int ordinal, Event.Failure cause, long waitMillisMin) {
+    int failures = instance.task(ordinal).failures() + 1;
     long entropy =
         Mix.mix(instance.context().seed() ^ instance.header().low, (long) ordinal << 32 | failures);
     long wait = TimeOptions.policy(instance, ordinal).waitMillis(failures, entropy);
@@ -111,7 +152,8 @@ public final class Attempts {
    * Handles an attempt whose worker was lost: another worker gets the task immediately, or when the
    * lease has ended if the task is exclusive.
    */
-  public static void lost(InstanceDraft instance, int ordinal, long leaseMillis) {
+  public static void lost(
+      InstanceDraft instance, int ordinal, long leaseMillis, Suspects suspects) {
     instance.decision().processes(ordinal);
     TaskState task = instance.task(ordinal);
     WorkerRef worker = task.worker();
@@ -120,6 +162,7 @@ public final class Attempts {
         new Event.Failure(
             Causes.WORKER_LOST, "worker '" + at + "' was lost during attempt " + task.attempt());
     instance.decision().processes(cause);
+    instance.step(ordinal).giveUp(instance.now() + leaseMillis + Resets.INTERRUPT_MILLIS);
     instance.step(ordinal).mayHaveTakenEffect(true);
     Requests.ended(instance, instance.node(ordinal), Request.End.UNKNOWN);
     // A task that fails below keeps this delay for a retry by an operator, see Resets.
@@ -129,12 +172,26 @@ public final class Attempts {
       Flow.failed(instance, ordinal, new Event.Failure(cause.code(), cause.message() + why));
       return;
     }
-    if (task.redeliveries() >= instance.context().limits().redeliveriesMax()
-        || instance.phase() == Phase.SETTLING) {
+    SuspectTurn turn = suspects.of(instance.header().taskId(ordinal));
+    if (turn != null) {
+      instance
+          .step(ordinal)
+          .schedule(Objects.requireNonNullElse(task.scheduling(), Scheduling.NONE).with(turn));
+    }
+    if (instance.phase() == Phase.SETTLING) {
       lostTooOften(instance, ordinal, cause, leaseMillis);
       return;
     }
+    if (suspects.convicts(task, turn, instance.context().limits().redeliveriesMax())) {
+      lostTooOften(
+          instance,
+          ordinal,
+          new Event.Failure(cause.code(), cause.message() + suspects.evidence(task, turn)),
+          leaseMillis);
+      return;
+    }
     instance.step(ordinal).redeliver(cause);
+    SchedulingValues.compute(instance, ordinal);
     // The task has a position in the ready queue instead of its delay.
     delayIfExclusive(instance, ordinal, leaseMillis + Resets.INTERRUPT_MILLIS);
   }
@@ -161,6 +218,7 @@ public final class Attempts {
 
   /** Handles an attempt that the worker did not start. This does not count as a failure. */
   public static void released(InstanceDraft instance, int ordinal) {
+    instance.step(ordinal).giveUp(Long.MAX_VALUE);
     Requests.ended(instance, instance.node(ordinal), Request.End.NO_EFFECT);
     if (instance.phase() == Phase.SETTLING) {
       Compensation.settled(instance, ordinal);

@@ -9,6 +9,7 @@ import io.distric.workflow.decide.draft.Failures;
 import io.distric.workflow.decide.draft.InstanceDraft;
 import io.distric.workflow.decide.effects.Requests;
 import io.distric.workflow.decide.values.ConditionChecks;
+import io.distric.workflow.decide.values.SchedulingValues;
 import io.distric.workflow.decide.values.TaskInputs;
 import io.distric.workflow.decide.values.TimeOptions;
 import io.distric.workflow.plan.PlanNode;
@@ -25,9 +26,7 @@ public final class Steps {
 
   private Steps() {}
 
-  /**
-   * Lets a task wait for a worker. If its URL or a duration is invalid, it fails in a follow-up.
-   */
+  /** Lets a task wait for a worker. If its URL or an option is invalid, it fails in a follow-up. */
   public static void ready(InstanceDraft instance, int ordinal) {
     PlanNode node = instance.node(ordinal);
     if (node.task().references().connections().size() > 1
@@ -38,6 +37,7 @@ public final class Steps {
     }
     TaskInputs.checkUrl(instance, ordinal);
     TimeOptions.check(instance, ordinal);
+    SchedulingValues.compute(instance, ordinal);
   }
 
   static void complete(InstanceDraft instance, int ordinal, byte[] result) {

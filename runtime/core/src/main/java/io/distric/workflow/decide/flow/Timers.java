@@ -49,6 +49,10 @@ public final class Timers {
     PlanNode.Work work = instance.node(ordinal).work();
     if (task.stage() == TaskState.Stage.WAITING) {
       Steps.ready(instance, ordinal);
+    } else if (task.stage() == TaskState.Stage.READY) {
+      Attempts.notStarted(instance, ordinal);
+    } else if (task.stage() == TaskState.Stage.RUNNING && task.mark() > instance.now()) {
+      instance.step(ordinal).endWatch();
     } else if (task.stage() == TaskState.Stage.NESTED) {
       NestedSteps.nextRound(instance, ordinal);
     } else if (work instanceof PlanNode.Wait wait) {

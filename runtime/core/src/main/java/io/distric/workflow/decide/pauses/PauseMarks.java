@@ -8,6 +8,7 @@ import io.distric.workflow.decide.draft.InstanceDraft;
 import io.distric.workflow.decide.flow.Flow;
 import io.distric.workflow.decide.flow.Timers;
 import io.distric.workflow.decide.flow.Waits;
+import io.distric.workflow.decide.values.SchedulingValues;
 import io.distric.workflow.decide.values.TaskInputs;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.state.EngineState;
@@ -104,6 +105,7 @@ public final class PauseMarks {
       if (isMisplaced(instance, ordinal, task)) {
         if (task.isParked()) {
           draft.step(ordinal).ready();
+          SchedulingValues.compute(draft, ordinal);
         } else {
           draft.step(ordinal).park();
         }

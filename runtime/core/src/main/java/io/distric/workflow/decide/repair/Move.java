@@ -2,10 +2,12 @@ package io.distric.workflow.decide.repair;
 
 import io.distric.command.ChildWorkflows;
 import io.distric.command.Command;
+import io.distric.command.EngineFeature;
 import io.distric.command.TaggedFields;
 import io.distric.workflow.decide.draft.Decision;
 import io.distric.workflow.outcome.Outcome;
 import io.distric.workflow.plan.PlanNode;
+import io.distric.workflow.plan.TaskPolicy;
 import io.distric.workflow.plan.WorkflowPlan;
 import io.distric.workflow.state.instance.InstanceHeader;
 import io.distric.workflow.state.instance.InstanceState;
@@ -57,9 +59,9 @@ record Move(Command.MoveInstance command, InstanceState instance, WorkflowPlan p
       PlanNode old = before.header.plan.counterpart(node);
       if (old != null && !UntriedTasks.isDropped(old, before.tasks[old.ordinal()], node)) {
         TaskState task = before.tasks[old.ordinal()];
-        // A new position makes the old entry in the ready queue invalid.
         boolean ready = open && task != null && task.stage() == Stage.READY;
-        tasks[node.ordinal()] = ready ? TaskState.ready(task, decision.takePosition()) : task;
+        tasks[node.ordinal()] =
+            task != null && ready ? requeued(decision, task, header.policy(node.ordinal())) : task;
         failedTask = old.ordinal() == before.failedTask ? node.ordinal() : failedTask;
       }
     }
@@ -77,5 +79,14 @@ record Move(Command.MoveInstance command, InstanceState instance, WorkflowPlan p
         before.signals,
         before.attempts,
         before.effects);
+  }
+
+  /** A new position makes the old entry in the ready queue invalid. */
+  private static TaskState requeued(Decision decision, TaskState task, TaskPolicy policy) {
+    // Its timer makes the task ready again, and computes the options of the new version.
+    return (policy.computesScheduling() || task.scheduling() != null)
+            && decision.has(EngineFeature.COMPUTED_SCHEDULING)
+        ? task.delayed(decision.now())
+        : TaskState.ready(task, decision.takePosition());
   }
 }

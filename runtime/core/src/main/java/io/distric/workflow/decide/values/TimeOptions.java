@@ -38,7 +38,7 @@ public final class TimeOptions {
   /** Returns the policy of a task, with the values of its computed durations. */
   public static TaskPolicy policy(InstanceDraft instance, int ordinal) {
     TaskPolicy policy = instance.header().policy(ordinal);
-    for (PlanNode.Time time : times(instance, ordinal)) {
+    for (PlanNode.Computed time : times(instance, ordinal)) {
       if (evaluate(UndoValues.scope(instance, instance.node(ordinal)), time.value())
           instanceof Value.Length(Duration length)) {
         policy = policy.with(time.name(), length);
@@ -49,7 +49,7 @@ public final class TimeOptions {
 
   /** Fails a ready task before a worker gets it, if one of its durations has no valid value. */
   public static void check(InstanceDraft instance, int ordinal) {
-    for (PlanNode.Time time : times(instance, ordinal)) {
+    for (PlanNode.Computed time : times(instance, ordinal)) {
       Value value = evaluate(UndoValues.scope(instance, instance.node(ordinal)), time.value());
       boolean isLimit = time.name().equals(ComputedTimes.TIMEOUT);
       if (!(value instanceof Value.Length(Duration length)) || (isLimit && !length.isPositive())) {
@@ -63,8 +63,8 @@ public final class TimeOptions {
     }
   }
 
-  private static List<PlanNode.Time> times(InstanceDraft instance, int ordinal) {
-    List<PlanNode.Time> all = instance.node(ordinal).task().times();
+  private static List<PlanNode.Computed> times(InstanceDraft instance, int ordinal) {
+    List<PlanNode.Computed> all = instance.node(ordinal).task().times();
     Options run = instance.header().options.options();
     return all.isEmpty()
         ? all

@@ -152,11 +152,12 @@ public final class InstanceReader {
   }
 
   private @Nullable TaskState task() {
-    int stage = in.u8();
-    if (stage == 0) {
+    int first = in.u8();
+    if (first == 0) {
       return null;
     }
-    if (stage > STAGES.length) {
+    int stage = first & ~(InstanceWriter.WITH_LEASE | InstanceWriter.WITH_SCHEDULING);
+    if (stage == 0 || stage > STAGES.length) {
       throw in.unknown("stage " + stage + " of a task");
     }
     return new TaskState(
@@ -167,12 +168,19 @@ public final class InstanceReader {
         count(),
         count(),
         in.signed(),
-        Repeated.readOrNull(in, workers, it -> new WorkerRef(it.text(), it.text())),
+        worker((first & InstanceWriter.WITH_LEASE) != 0),
         in.signed(),
         in.signed(),
         in.bytesOrNull(),
         failure(),
-        hasNested ? NestedCodec.readRuns(in, hasRetries ? this::task : null) : null);
+        hasNested ? NestedCodec.readRuns(in, hasRetries ? this::task : null) : null,
+        (first & InstanceWriter.WITH_SCHEDULING) == 0 ? null : SchedulingCodec.read(in));
+  }
+
+  private @Nullable WorkerRef worker(boolean withLease) {
+    WorkerRef worker = Repeated.readOrNull(in, workers, it -> new WorkerRef(it.text(), it.text()));
+    long lease = withLease ? in.varint() : 0;
+    return worker == null ? null : worker.withLease(lease);
   }
 
   private Event.@Nullable Failure failure() {

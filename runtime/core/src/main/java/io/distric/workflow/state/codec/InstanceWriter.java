@@ -10,6 +10,7 @@ import io.distric.dsl.ast.Options;
 import io.distric.workflow.state.effects.EffectRecord;
 import io.distric.workflow.state.instance.InstanceHeader;
 import io.distric.workflow.state.instance.InstanceState;
+import io.distric.workflow.state.steps.Scheduling;
 import io.distric.workflow.state.steps.TaskState;
 import io.distric.workflow.state.steps.WorkerRef;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +22,11 @@ import org.jspecify.annotations.Nullable;
  */
 @SuppressWarnings("EnumOrdinal") // constants are only appended, because the format has ordinals
 public final class InstanceWriter {
+
+  /** Bits beside the stage of a task, which say that it has more values. They need level 9. */
+  static final int WITH_LEASE = 0x40;
+
+  static final int WITH_SCHEDULING = 0x80;
 
   /** Added to the phase of an instance if an {@link EffectRecord} ends it. */
   static final int RECORDED = 64;
@@ -91,20 +97,34 @@ public final class InstanceWriter {
       block.u8(0);
       return;
     }
-    block.u8(task.stage().ordinal() + 1);
+    WorkerRef worker = task.worker();
+    long lease =
+        worker != null && task.stage() == TaskState.Stage.RUNNING ? worker.leaseMillis() : 0;
+    Scheduling scheduling = task.scheduling();
+    block.u8(
+        (task.stage().ordinal() + 1)
+            | (lease == 0 ? 0 : WITH_LEASE)
+            | (scheduling == null ? 0 : WITH_SCHEDULING));
     block.varint(task.attempt());
     block.varint(task.failures());
     block.varint(task.redeliveries());
     block.varint(task.order());
     block.varint(task.branch());
     block.signed(task.mark());
-    workers.writeOrNull(block, task.worker(), InstanceWriter::writeWorker);
+    workers.writeOrNull(
+        block, worker == null ? null : worker.withLease(0), InstanceWriter::writeWorker);
+    if (lease != 0) {
+      block.varint(lease);
+    }
     block.signed(task.startedAt());
     block.signed(task.completedAt());
     block.bytesOrNull(task.result());
     failure(task.error());
     if (hasNested) {
       NestedCodec.write(block, task.runs(), hasRetries ? this::writeTask : null);
+    }
+    if (scheduling != null) {
+      SchedulingCodec.write(block, scheduling);
     }
   }
 

@@ -1,5 +1,7 @@
 package io.distric.workflow.state.collections;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -43,6 +45,22 @@ public final class SortedTree<K extends Comparable<K>, V> {
   /** Tests the values in the order of their keys, up to the first one that fails. */
   public boolean allMatch(Predicate<V> test) {
     return allMatch(root, test);
+  }
+
+  public boolean isEmpty() {
+    return root == null;
+  }
+
+  /** Returns the first values in the order of their keys. */
+  public List<V> values(int max) {
+    List<V> values = new ArrayList<>();
+    var _ = allMatch(value -> values.add(value) && values.size() < max);
+    return values;
+  }
+
+  /** Returns all values in the order of their keys. */
+  public List<V> values() {
+    return values(Integer.MAX_VALUE);
   }
 
   /** Returns a copy with a value; null removes the key. */

@@ -8,6 +8,7 @@ import io.distric.command.TaggedFields;
 import io.distric.command.TaggedFields.Field;
 import io.distric.command.TraceParent;
 import io.distric.command.WorkflowRetention;
+import io.distric.dsl.ast.Locality;
 import io.distric.dsl.ast.Options;
 import io.distric.workflow.plan.DeclaredKey;
 import io.distric.workflow.plan.DeclaredLabels;
@@ -15,6 +16,7 @@ import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.plan.TaskPolicy;
 import io.distric.workflow.plan.WorkflowLanguage;
 import io.distric.workflow.plan.WorkflowPlan;
+import io.distric.workflow.state.steps.Scheduling;
 import io.distric.workflow.state.steps.TaskState;
 import io.distric.workflow.state.steps.WorkerRef;
 import java.util.List;
@@ -433,10 +435,18 @@ public final class InstanceHeader implements Timed {
     WorkerRef last = task.failures() == 0 ? null : task.worker();
     return new TaskDemand(
         work.type(),
-        policy(ordinal).locality(),
+        locality(ordinal, task.scheduling()),
         last == null ? "" : last.worker(),
         withAffinity && (affinity != null || work.affinity() != null),
         work.references().needs(),
         policy(ordinal).isolation() != null);
+  }
+
+  private @Nullable Locality locality(int ordinal, @Nullable Scheduling values) {
+    Locality computed = values == null ? null : values.locality();
+    if (computed == null) {
+      return policy(ordinal).locality();
+    }
+    return computed.labels().isEmpty() ? null : computed;
   }
 }

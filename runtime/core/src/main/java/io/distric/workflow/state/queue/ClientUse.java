@@ -1,11 +1,11 @@
 package io.distric.workflow.state.queue;
 
-import io.distric.api.TaskDemand;
 import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.LinkedHashSet;
+import java.util.Objects;
 import java.util.PriorityQueue;
-import java.util.TreeSet;
-import java.util.function.Predicate;
+import java.util.SequencedMap;
+import java.util.Set;
 
 /**
  * The tasks of one type that one client has started or wants to start. {@link ClientUses} compares
@@ -15,7 +15,10 @@ final class ClientUse {
 
   final String type;
   final String client;
-  private final Map<Lane, PriorityQueue<ReadyQueue.Waiting>> queues = new LinkedHashMap<>(2);
+  private final SequencedMap<TaskLane, PriorityQueue<WaitingTask>> queues = new LinkedHashMap<>(2);
+
+  /** The lanes that keep their clients sorted. */
+  private final Set<TaskLane> sorting = new LinkedHashSet<>(2);
 
   /** Number of waiting tasks. The queues can also contain withdrawn ones. */
   int waiting;
@@ -31,35 +34,6 @@ final class ClientUse {
   ClientUse(String type, String client) {
     this.type = type;
     this.client = client;
-  }
-
-  /** The clients that have ready tasks with the same priority, demand and connection. */
-  static final class Lane {
-    final TaskDemand demand;
-    final String key;
-
-    /** Empty for tasks without a connection. */
-    final String connection;
-
-    private final TreeSet<ClientUse> clients = new TreeSet<>(ClientUse::compare);
-
-    Lane(TaskDemand demand, String connection) {
-      this.key = demand.key();
-      this.connection = connection;
-      this.demand = demand;
-    }
-
-    boolean isEmpty() {
-      return clients.isEmpty();
-    }
-
-    ClientUse first() {
-      return clients.first();
-    }
-
-    void removeIf(Predicate<ReadyQueue.Waiting> condition) {
-      clients.forEach(client -> client.queue(this).removeIf(condition));
-    }
   }
 
   long millis() {
@@ -81,44 +55,45 @@ final class ClientUse {
   }
 
   /** Returns the waiting tasks in a lane, the oldest one first. Enters the lane if necessary. */
-  PriorityQueue<ReadyQueue.Waiting> queue(Lane lane) {
-    PriorityQueue<ReadyQueue.Waiting> queue = queues.get(lane);
+  PriorityQueue<WaitingTask> queue(TaskLane lane) {
+    PriorityQueue<WaitingTask> queue = queues.get(lane);
     if (queue == null) {
-      queue = new PriorityQueue<>(4, ReadyQueue.OLDEST_FIRST);
+      queue = new PriorityQueue<>(4, WaitingTask.OLDEST_FIRST);
       queues.put(lane, queue);
-      lane.clients.add(this);
+      lane.enter(this);
     }
     return queue;
   }
 
-  void leave(Lane lane) {
-    lane.clients.remove(this);
-    queues.remove(lane);
+  void sortedIn(TaskLane lane) {
+    sorting.add(lane);
+  }
+
+  /** Leaves a lane. Returns the number of entries in its queue. */
+  int leave(TaskLane lane) {
+    lane.clients().remove(this);
+    sorting.remove(lane);
+    return Objects.requireNonNull(queues.remove(lane)).size();
   }
 
   /** Leaves all lanes. Returns the number of entries in their queues. */
   int leaveAll() {
     int left = 0;
-    for (Map.Entry<Lane, PriorityQueue<ReadyQueue.Waiting>> queue : queues.entrySet()) {
-      queue.getKey().clients.remove(this);
-      left += queue.getValue().size();
+    while (!queues.isEmpty()) {
+      left += leave(queues.firstEntry().getKey());
     }
-    queues.clear();
     return left;
   }
 
   /** Changes the number of running attempts and the used time, and so the place in all lanes. */
   void add(int attempts, long usedMillis) {
-    for (Lane lane : queues.keySet()) {
-      // The only client of a lane keeps its place.
-      if (lane.clients.size() > 1) {
-        lane.clients.remove(this);
-      }
+    for (TaskLane lane : sorting) {
+      lane.clients().remove(this);
     }
     running += attempts;
     millis += usedMillis;
-    for (Lane lane : queues.keySet()) {
-      lane.clients.add(this);
+    for (TaskLane lane : sorting) {
+      lane.clients().add(this);
     }
   }
 }

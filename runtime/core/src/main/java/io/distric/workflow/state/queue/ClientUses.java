@@ -75,7 +75,7 @@ public final class ClientUses implements StatePart<ClientUses.AttemptEnded> {
   }
 
   /** A task waits for a slot. */
-  ClientUse ready(String type, String client) {
+  void ready(String type, String client) {
     OfType known = ofType(type);
     ClientUse use = get(known, type, client);
     long behind = known.servedMillis - use.millis();
@@ -84,7 +84,11 @@ public final class ClientUses implements StatePart<ClientUses.AttemptEnded> {
     }
     use.waiting++;
     known.tasks++;
-    return use;
+  }
+
+  /** Returns a client that has a waiting task of a type. */
+  ClientUse of(String type, String client) {
+    return get(ofType(type), type, client);
   }
 
   /** A task has stopped waiting. */

@@ -2,28 +2,26 @@ package io.distric.workflow.state.queue;
 
 import io.distric.api.TaskDemand;
 import io.distric.workflow.plan.TaskPolicy;
-import io.distric.workflow.state.instance.InstanceState;
-import io.distric.workflow.state.instance.StoredInstance;
-import io.distric.workflow.state.steps.TaskState;
+import io.distric.workflow.state.collections.SortedTree;
+import io.distric.workflow.state.instance.KeyClaims;
 import io.distric.workflow.state.tables.InstanceTable;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
+import java.util.Collection;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.PriorityQueue;
-import java.util.SequencedMap;
-import java.util.SortedMap;
+import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Tasks that wait for a free worker slot. Each priority, connection and {@link TaskDemand} has its
- * own lane with a queue for each client, so that tasks without a suitable worker do not block
- * others. Confined to the apply thread.
+ * own {@link TaskLane} with a queue for each client, so that tasks without a suitable worker do not
+ * block others. Tasks that need a key wait at the {@link ClaimGate} first. Confined to the apply
+ * thread.
  *
  * <p>From engine level 3 on (see {@code EngineState}), tasks of the oldest instance start first, so
  * that instances end and free their memory. Up to level 2, tasks start in the order of arrival.
@@ -34,46 +32,50 @@ public final class ReadyQueue {
 
   private static final int WITHDRAWN_MAX = 1024;
 
-  private static final SequencedMap<TaskDemand, Integer> NONE =
-      Collections.unmodifiableSequencedMap(new LinkedHashMap<>());
-
-  static final Comparator<Waiting> OLDEST_FIRST =
-      (one, other) ->
-          one.instance == other.instance
-              ? Long.compare(one.place, other.place)
-              : Long.compare(one.instance, other.instance);
-
-  private final InstanceTable instances;
-  private final TaskLimits limits;
-  private final TaskLimits connectionLimits;
-  private final List<TreeMap<String, ClientUse.Lane>> byPriority = new ArrayList<>();
+  /** With more keys than this, it is faster to look only at those that have reserved slots. */
+  private static final int FEW_KEYS = 32;
 
   /** Counts the waiting and running tasks of each client. */
   public final ClientUses clients = new ClientUses();
 
   public final ConnectionUses connections = new ConnectionUses();
 
-  /** Number of waiting tasks for each demand that not every worker meets. */
-  private final Map<TaskDemand, Integer> special = new LinkedHashMap<>();
+  public final TypeCounts types = new TypeCounts();
 
-  /** The result of {@link #special()}; empty: it must be computed again. */
-  private SequencedMap<TaskDemand, Integer> specialView = NONE;
+  private final InstanceTable instances;
+  private final TaskLimits limits;
+  private final TaskLimits connectionLimits;
+  private final ClaimGate gate = new ClaimGate(new GatedLanes());
+  private final Map<TaskLane.Id, TaskLane> lanes = new LinkedHashMap<>();
 
+  /** For each priority: the lanes by each of their {@link TaskLane#keys}. */
+  private final List<TreeMap<String, Set<TaskLane>>> byPriority = new ArrayList<>();
+
+  /** The lanes whose rows in {@link #demands} are outdated. */
+  private final Set<TaskLane> changed = new LinkedHashSet<>();
+
+  private WaitingDemands demands = WaitingDemands.NONE;
   private int size;
 
   /** Number of entries in the queues whose tasks do not wait any longer. */
   private int withdrawn;
 
-  /**
-   * A waiting task.
-   *
-   * @param high upper half of the instance id
-   * @param low lower half of the instance id
-   * @param ordinal ordinal of the task's node
-   * @param instance position of the instance in the order of creation; 0 up to engine level 2
-   * @param place position of the task in the order of arrival
-   */
-  public record Waiting(long high, long low, int ordinal, long instance, long place) {}
+  /** Where a task waits. */
+  public record Place(TaskLane.Id lane, String client, List<KeyClaims.Need> needs) {
+    String type() {
+      return lane.demand().type();
+    }
+  }
+
+  /** The free slots of a log entry. */
+  public interface Slots {
+
+    /** Returns whether a slot is free for the tasks with a {@linkplain TaskDemand#key key}. */
+    boolean accepts(String key);
+
+    /** Returns all keys that it may accept, in their order; null: any. */
+    @Nullable Collection<String> keys();
+  }
 
   public ReadyQueue(InstanceTable instances, TaskLimits limits, TaskLimits connectionLimits) {
     this.connectionLimits = connectionLimits;
@@ -89,43 +91,29 @@ public final class ReadyQueue {
     return size;
   }
 
-  /**
-   * Returns the number of waiting tasks for each demand that not every worker meets. The demand
-   * with the highest priority comes first, then the one with the oldest task. The map is replaced,
-   * not changed.
-   */
-  public SequencedMap<TaskDemand, Integer> special() {
-    if (specialView.isEmpty() && !special.isEmpty()) {
-      SequencedMap<TaskDemand, Integer> ordered = new LinkedHashMap<>();
-      for (TreeMap<String, ClientUse.Lane> lanes : byPriority.reversed()) {
-        lanes.values().stream()
-            .filter(lane -> !lane.demand.isPlain())
-            .flatMap(lane -> Stream.ofNullable(head(lane)))
-            .sorted(Head.OLDEST_FIRST)
-            .forEach(
-                head -> ordered.putIfAbsent(head.demand, special.getOrDefault(head.demand, 0)));
-      }
-      specialView = Collections.unmodifiableSequencedMap(ordered);
-    }
-    return specialView;
+  /** Returns the number of attempts that count for the limit of a type. */
+  public int attempts(String type) {
+    return clients.running(type) + types.unended(type);
   }
 
-  public void add(int priority, TaskDemand demand, String connection, String client, Waiting task) {
-    String key = connection.isEmpty() ? demand.key() : demand.key() + " via " + connection;
-    ClientUse.Lane lane =
-        byPriority
-            .get(priority)
-            .computeIfAbsent(key, any -> new ClientUse.Lane(demand, connection));
-    connections.countWaiting(connection, demand, 1);
-    clients.ready(demand.type(), client).queue(lane).add(task);
-    count(demand, 1);
+  /** Returns the number of {@link KeyClaims} of each key that has any. */
+  public SortedTree<Long, Integer> claims() {
+    return gate.claims();
+  }
+
+  /** Adds a claim to each key, or with -1 removes one. */
+  public void claim(List<Long> keys, int change) {
+    gate.claim(keys, change);
+  }
+
+  public void add(Place place, WaitingTask task) {
+    clients.ready(place.type(), place.client);
     size++;
-  }
-
-  private void count(TaskDemand demand, int tasks) {
-    if (!demand.isPlain()) {
-      special.merge(demand, tasks, (old, more) -> old + more == 0 ? null : old + more);
-      specialView = NONE;
+    if (place.needs.isEmpty()) {
+      enter(place, task);
+    } else {
+      types.countGated(place.type(), 1);
+      gate.add(place, task);
     }
   }
 
@@ -133,36 +121,114 @@ public final class ReadyQueue {
    * Withdraws a task that has started or ended. Its entry stays in the queue until it is the first
    * one, or until there are too many withdrawn entries.
    */
-  public void withdraw(TaskDemand demand, String connection, String client) {
-    connections.countWaiting(connection, demand, -1);
-    clients.withdrawn(demand.type(), client);
-    count(demand, -1);
+  public void withdraw(Place place, WaitingTask task) {
+    if (place.needs.isEmpty()) {
+      leave(place);
+    } else {
+      gate.remove(place, task);
+      types.countGated(place.type(), -1);
+    }
+    clients.withdrawn(place.type(), place.client);
     size--;
+  }
+
+  private final class GatedLanes implements ClaimGate.Lanes {
+    @Override
+    public void enter(Place place, WaitingTask task) {
+      types.countGated(place.type(), -1);
+      ReadyQueue.this.enter(place, task);
+    }
+
+    @Override
+    public void leave(Place place) {
+      types.countGated(place.type(), 1);
+      ReadyQueue.this.leave(place);
+    }
+  }
+
+  private void enter(Place place, WaitingTask task) {
+    TaskLane lane = lanes.computeIfAbsent(place.lane, this::open);
+    clients.of(place.type(), place.client).queue(lane).add(task);
+    count(lane, 1);
+  }
+
+  private void leave(Place place) {
+    count(Objects.requireNonNull(lanes.get(place.lane)), -1);
     withdrawn++;
+  }
+
+  private void count(TaskLane lane, int tasks) {
+    lane.tasks += tasks;
+    changed.add(lane);
+    connections.countWaiting(lane.id.connection(), lane.id.demand(), tasks);
+    if (!lane.id.demand().isPlain()) {
+      types.countSpecial(lane.id.demand().type(), tasks);
+    }
+  }
+
+  private TaskLane open(TaskLane.Id id) {
+    TaskLane lane = new TaskLane(id);
+    for (String key : lane.keys) {
+      byPriority.get(id.priority()).computeIfAbsent(key, _ -> new LinkedHashSet<>(2)).add(lane);
+    }
+    return lane;
+  }
+
+  private void close(TaskLane lane) {
+    lanes.remove(lane.id);
+    for (String key : lane.keys) {
+      byPriority
+          .get(lane.id.priority())
+          .computeIfPresent(key, (_, all) -> all.remove(lane) && all.isEmpty() ? null : all);
+    }
+    for (ClientUse client : List.copyOf(lane.clients())) {
+      withdrawn -= client.leave(lane);
+    }
+  }
+
+  /** Forgets idle clients and withdrawn entries. Call it after each entry. */
+  public void tidy(long now) {
+    withdrawn -= clients.forget(now);
     if (withdrawn > WITHDRAWN_MAX && withdrawn > size) {
-      byPriority.forEach(
-          lanes -> lanes.values().forEach(lane -> lane.removeIf(task -> !waits(task))));
+      for (TaskLane lane : lanes.values()) {
+        lane.clients()
+            .forEach(client -> client.queue(lane).removeIf(task -> !task.waits(instances)));
+      }
       withdrawn = 0;
     }
   }
 
-  /** Forgets clients that have had no tasks for some time. Call it after each entry. */
-  public void forgetClients(long now) {
-    withdrawn -= clients.forget(now);
+  /** Returns the numbers of the tasks in the lanes. Call it between entries. */
+  public WaitingDemands demands() {
+    for (TaskLane lane : changed) {
+      demands = lane.row == null ? demands : demands.without(lane.row);
+    }
+    for (TaskLane lane : changed) {
+      Head head = lane.tasks == 0 ? null : head(lane);
+      lane.row =
+          head == null
+              ? null
+              : new WaitingDemands.Row(lane.id, head.task().age, head.task().place, lane.tasks);
+      demands = lane.row == null ? demands : demands.with(lane.row);
+      if (lane.tasks == 0) {
+        close(lane);
+      }
+    }
+    changed.clear();
+    return demands;
   }
 
   /**
-   * Removes and returns the first task of the highest priority that has tasks with an accepted
-   * demand, and whose type and connection are within their limits. {@link #size} still counts the
-   * task until {@link #withdraw} is called.
+   * Removes and returns the first task of the highest priority that has tasks with a free slot, and
+   * whose type and connection are within their limits. {@link #size} still counts the task until
+   * {@link #withdraw} is called.
    *
-   * @param accepted accepts the {@linkplain TaskDemand#key keys} for which there are free slots
    * @param now engine time
    */
-  public @Nullable Waiting poll(Predicate<String> accepted, long now) {
+  public @Nullable WaitingTask poll(Slots slots, long now) {
     for (int priority = TaskPolicy.PRIORITIES - 1; priority >= 0; priority--) {
-      TreeMap<String, ClientUse.Lane> lanes = byPriority.get(priority);
-      Head first = lanes.isEmpty() ? null : first(lanes, accepted, now);
+      TreeMap<String, Set<TaskLane>> byKey = byPriority.get(priority);
+      Head first = byKey.isEmpty() ? null : first(byKey, slots, now);
       if (first != null) {
         // withdraw() will count the entry, although it is removed here.
         withdrawn--;
@@ -174,13 +240,13 @@ public final class ReadyQueue {
   }
 
   /** The next task of a lane. */
-  private record Head(TaskDemand demand, ClientUse client, PriorityQueue<Waiting> queue) {
-
-    static final Comparator<Head> OLDEST_FIRST =
-        Comparator.comparing(head -> head.queue.element(), ReadyQueue.OLDEST_FIRST);
+  private record Head(ClientUse client, PriorityQueue<WaitingTask> queue) {
+    WaitingTask task() {
+      return queue.element();
+    }
 
     boolean isOlderThan(Head other) {
-      return OLDEST_FIRST.compare(this, other) < 0;
+      return WaitingTask.OLDEST_FIRST.compare(task(), other.task()) < 0;
     }
 
     /** Compares two lanes for the same task type. */
@@ -191,36 +257,36 @@ public final class ReadyQueue {
 
   /**
    * Finds the next task of each type, and returns the oldest of them. Clients share the slots of a
-   * type, but types do not compete, because each has its own slots. The lanes of a type are
-   * adjacent, because their keys begin with the type.
+   * type, but types do not compete, because each has its own slots. The keys of a type are
+   * adjacent, because they begin with the type.
    */
-  private @Nullable Head first(
-      SortedMap<String, ClientUse.Lane> lanes, Predicate<String> accepted, long now) {
+  private @Nullable Head first(TreeMap<String, Set<TaskLane>> byKey, Slots slots, long now) {
     Head oldest = null;
     Head nextOfType = null;
-    var entries = lanes.entrySet().iterator();
-    while (entries.hasNext()) {
-      var entry = entries.next();
-      if (!accepted.test(entry.getValue().key) || !isWithinLimits(entry.getValue(), now)) {
-        continue;
-      }
-      Head head = head(entry.getValue());
-      if (head == null) {
-        entries.remove();
-      } else if (nextOfType == null || !nextOfType.client.type.equals(head.client.type)) {
-        oldest = older(oldest, nextOfType);
-        nextOfType = head;
-      } else if (head.precedes(nextOfType)) {
-        nextOfType = head;
+    Collection<String> reserved = byKey.size() > FEW_KEYS ? slots.keys() : null;
+    for (String key : reserved == null ? byKey.keySet() : reserved) {
+      for (TaskLane lane :
+          slots.accepts(key) ? byKey.getOrDefault(key, Set.of()) : Set.<TaskLane>of()) {
+        Head head = lane.tasks > 0 && isWithinLimits(lane.id, now) ? head(lane) : null;
+        if (head == null) {
+          continue;
+        }
+        if (nextOfType == null || !nextOfType.client.type.equals(head.client.type)) {
+          oldest = older(oldest, nextOfType);
+          nextOfType = head;
+        } else if (head.precedes(nextOfType)) {
+          nextOfType = head;
+        }
       }
     }
     return older(oldest, nextOfType);
   }
 
-  private boolean isWithinLimits(ClientUse.Lane lane, long now) {
-    String type = lane.demand.type();
-    return limits.room(type, clients.running(type), now) > 0
-        && connectionLimits.room(lane.connection, connections.running(lane.connection), now) > 0;
+  private boolean isWithinLimits(TaskLane.Id lane, long now) {
+    String type = lane.demand().type();
+    return limits.room(type, attempts(type), now) > 0
+        && connectionLimits.room(lane.connection(), connections.running(lane.connection()), now)
+            > 0;
   }
 
   private static @Nullable Head older(@Nullable Head one, @Nullable Head other) {
@@ -231,32 +297,18 @@ public final class ReadyQueue {
   }
 
   /** Returns the next task of a lane, or null. Removes withdrawn tasks before it. */
-  private @Nullable Head head(ClientUse.Lane lane) {
-    while (!lane.isEmpty()) {
-      ClientUse client = lane.first();
-      PriorityQueue<Waiting> queue = client.queue(lane);
-      while (!queue.isEmpty() && !waits(queue.element())) {
+  private @Nullable Head head(TaskLane lane) {
+    for (ClientUse client = lane.first(); client != null; client = lane.first()) {
+      PriorityQueue<WaitingTask> queue = client.queue(lane);
+      while (!queue.isEmpty() && !queue.element().waits(instances)) {
         queue.remove();
         withdrawn--;
       }
       if (!queue.isEmpty()) {
-        return new Head(lane.demand, client, queue);
+        return new Head(client, queue);
       }
-      client.leave(lane);
+      var _ = client.leave(lane);
     }
     return null;
-  }
-
-  private boolean waits(Waiting entry) {
-    return switch (instances.slot(entry.high(), entry.low())) {
-      case null -> false;
-      case StoredInstance stored -> stored.isReady(entry.ordinal(), entry.place());
-      case InstanceState instance -> {
-        // A move can have given the instance fewer steps.
-        TaskState task =
-            entry.ordinal() >= instance.tasks.length ? null : instance.tasks[entry.ordinal()];
-        yield task != null && task.stage() == TaskState.Stage.READY && task.mark() == entry.place();
-      }
-    };
   }
 }

@@ -1,5 +1,6 @@
 package io.distric.workflow.state.queue;
 
+import io.distric.command.Entry;
 import io.distric.workflow.state.instance.InstanceHeader;
 import io.distric.workflow.state.instance.InstanceState;
 import io.distric.workflow.state.steps.WorkerRef;
@@ -47,11 +48,10 @@ public final class Sessions {
   }
 
   /** Returns the object that all tasks of a session share to save memory. */
-  public WorkerRef worker(String worker, String session) {
-    Running at = bySession.get(session);
-    return at != null && at.worker.worker().equals(worker)
-        ? at.worker
-        : new WorkerRef(worker, session);
+  public WorkerRef worker(Entry.SlotReservation slots) {
+    WorkerRef worker = new WorkerRef(slots.worker(), slots.session(), slots.leaseMillis());
+    Running at = bySession.get(slots.session());
+    return at != null && at.worker.equals(worker) ? at.worker : worker;
   }
 
   /** Returns the instances with a running task in one of some sessions, the oldest first. */

@@ -31,6 +31,7 @@ public enum SnapshotSection {
   LASTING_IDS(2 * 109 + 1, EngineFeature.ENDPOINT_IDS),
   LATE_LOGS(2 * 40 + 1, EngineFeature.TASK_LOGS),
   ERASURES(2 * 240 + 1, EngineFeature.ERASURE),
+  UNENDED_ATTEMPTS(2 * 41 + 1, EngineFeature.CONFIRMED_ENDS),
   DEAD_LETTERS(2 * 4 + 1, EngineFeature.TAGGED_FIELDS);
 
   /** The sections that follow the header. The header ends with the numbers of their elements. */

@@ -32,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  * @param result JSON, or null
  * @param error last failure, or null
  * @param runs progress of a step with nested instances, or null
+ * @param scheduling of a task that has not ended, or null
  */
 public record TaskState(
     Stage stage,
@@ -46,7 +47,8 @@ public record TaskState(
     long completedAt,
     byte @Nullable [] result,
     Event.@Nullable Failure error,
-    @Nullable NestedRuns runs) {
+    @Nullable NestedRuns runs,
+    @Nullable Scheduling scheduling) {
 
   /** Value of {@code branch}: the last attempt returned no result, but may have had an effect. */
   static final int MAY_HAVE_TAKEN_EFFECT = 1;
@@ -62,7 +64,7 @@ public record TaskState(
 
   /** State of a step that has not started. */
   public static final TaskState NEW =
-      new TaskState(Stage.WAITING, 0, 0, 0, 0, 0, 0, null, 0, 0, null, null, null);
+      new TaskState(Stage.WAITING, 0, 0, 0, 0, 0, 0, null, 0, 0, null, null, null, null);
 
   /** Progress of a task. The ordinals are part of the snapshot format: only append constants. */
   public enum Stage {
@@ -104,14 +106,17 @@ public record TaskState(
         + (stage == Stage.RUNNING ? ATTEMPT : 0)
         + (result == null ? 0 : result.length)
         + (error == null ? 0 : error.message().length() + error.details().length())
-        + (runs == null ? 0 : runs.bytes());
+        + (runs == null ? 0 : runs.bytes())
+        + (scheduling == null ? 0 : scheduling.bytes());
   }
 
   /** Returns the time of its timer, or {@link Long#MAX_VALUE} if it has none. */
   public long due() {
     return switch (stage) {
-      case RUNNING, WAITING, PAUSED, NESTED -> mark;
-      case READY, COMPLETED, FAILED, CANCELLED, SKIPPED, RESET -> Long.MAX_VALUE;
+      case WAITING, PAUSED, NESTED -> mark;
+      case RUNNING -> scheduling == null ? mark : Math.min(mark, scheduling.due());
+      case READY -> scheduling == null ? Long.MAX_VALUE : scheduling.due();
+      case COMPLETED, FAILED, CANCELLED, SKIPPED, RESET -> Long.MAX_VALUE;
     };
   }
 
@@ -202,7 +207,7 @@ public record TaskState(
    */
   public TaskState reset(@Nullable NestedRuns progress, long earliest) {
     return new TaskState(
-        Stage.RESET, attempt, 0, 0, 0, 0, earliest, worker, 0, 0, null, null, progress);
+        Stage.RESET, attempt, 0, 0, 0, 0, earliest, worker, 0, 0, null, null, progress, null);
   }
 
   /** Does the same, but returns null if nothing is left of the step. */
@@ -277,7 +282,9 @@ public record TaskState(
   }
 
   public TaskState running(WorkerRef at, long now, long timesOut) {
-    return next(Stage.RUNNING, attempt + 1, failures, redeliveries, timesOut, at, now, error);
+    TaskState running =
+        next(Stage.RUNNING, attempt + 1, failures, redeliveries, timesOut, at, now, error);
+    return scheduling == null ? running : running.scheduled(scheduling.startedAt(now));
   }
 
   public TaskState completed(int position, long now, byte[] output) {
@@ -322,12 +329,36 @@ public record TaskState(
         now,
         output,
         null,
+        null,
         null);
   }
 
   /** Returns a ready task that starts later. */
   public TaskState delayed(long until) {
     return next(Stage.WAITING, attempt, failures, redeliveries, until, worker, startedAt, error);
+  }
+
+  /** Returns the same state with other values that decide its start. */
+  public TaskState scheduled(@Nullable Scheduling values) {
+    return new TaskState(
+        stage,
+        attempt,
+        failures,
+        redeliveries,
+        order,
+        branch,
+        mark,
+        worker,
+        startedAt,
+        completedAt,
+        result,
+        error,
+        runs,
+        values);
+  }
+
+  public @Nullable SuspectTurn turn() {
+    return scheduling == null ? null : scheduling.turn();
   }
 
   private TaskState copy(int attempts, int position, int taken, @Nullable NestedRuns progress) {
@@ -344,7 +375,8 @@ public record TaskState(
         completedAt,
         result,
         error,
-        progress);
+        progress,
+        scheduling);
   }
 
   private TaskState next(
@@ -369,7 +401,8 @@ public record TaskState(
         0,
         null,
         cause,
-        runs);
+        runs,
+        scheduling);
   }
 
   private TaskState ended(
@@ -392,6 +425,7 @@ public record TaskState(
         now,
         output,
         cause,
-        runs);
+        runs,
+        null);
   }
 }

@@ -138,7 +138,8 @@ final class InstanceTableTest {
     TaskState.Stage stage =
         random.nextBoolean() ? TaskState.Stage.WAITING : TaskState.Stage.COMPLETED;
     TaskState task =
-        new TaskState(stage, 1, 0, 0, 0, 0, random.nextInt(5000), null, 0, 0, null, null, null);
+        new TaskState(
+            stage, 1, 0, 0, 0, 0, random.nextInt(5000), null, 0, 0, null, null, null, null);
     Phase phase = random.nextBoolean() ? Phase.MAIN : Phase.ON_FAILURE;
     return new InstanceState(
         header,

@@ -1,8 +1,9 @@
-package io.distric.workflow.plan;
+package io.distric.workflow.decide.draft;
 
 import io.distric.command.Entry;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.value.Value;
+import io.distric.workflow.plan.WorkflowLanguage;
 import java.lang.ref.SoftReference;
 import java.util.ArrayDeque;
 

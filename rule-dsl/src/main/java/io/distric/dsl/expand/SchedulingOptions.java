@@ -1,0 +1,109 @@
+package io.distric.dsl.expand;
+
+import io.distric.dsl.ast.Effect;
+import io.distric.dsl.ast.Expr;
+import io.distric.dsl.ast.Locality;
+import io.distric.dsl.ast.Options;
+import io.distric.dsl.ast.Rule;
+import io.distric.dsl.ast.Step;
+import io.distric.dsl.ast.Workflow;
+import io.distric.dsl.source.Span;
+import io.distric.dsl.value.Value;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * Gives the {@link Options#SCHEDULING scheduling options} the form of plain expressions. {@code
+ * require} and {@code prefer} are no functions, so the expression of {@code locality} is the map of
+ * its labels.
+ */
+public final class SchedulingOptions {
+
+  /** In {@code concurrency}: the value that the limited tasks have in common. */
+  public static final String KEY = "key";
+
+  /** In {@code concurrency}: the maximum number of running tasks. */
+  public static final String MAX = "max";
+
+  private SchedulingOptions() {}
+
+  /** Returns the options that have to be computed, each with its expression. */
+  public static List<Expr.Entry> computed(Options options) {
+    return options.more().stream()
+        .filter(SchedulingOptions::isComputed)
+        .map(option -> new Expr.Entry(option.key(), expression(option)))
+        .toList();
+  }
+
+  /** Returns whether a workflow has an option to compute. */
+  public static boolean computesAny(Workflow workflow) {
+    return !computed(workflow).isEmpty();
+  }
+
+  /** Returns whether a rule has an option to compute. */
+  public static boolean computesAny(Rule rule) {
+    return !computed(rule).isEmpty();
+  }
+
+  /** Returns the options to compute in the defaults, tasks and undos of a workflow. */
+  public static List<Expr.Entry> computed(Workflow workflow) {
+    List<Expr.Entry> all = new ArrayList<>(computed(workflow.taskDefaults()));
+    for (Step step : workflow.allSteps()) {
+      if (step instanceof Step.Task task) {
+        all.addAll(computed(task.options()));
+        task.undo().ifPresent(undo -> all.addAll(computed(undo.options())));
+      }
+    }
+    return all;
+  }
+
+  /** Returns the options to compute in the actions of a rule. */
+  public static List<Expr.Entry> computed(Rule rule) {
+    return rule.effects().stream()
+        .flatMap(
+            it -> it instanceof Effect.Run run ? computed(run.options()).stream() : Stream.empty())
+        .toList();
+  }
+
+  /** Returns whether an option has to be computed. A {@code locality} with texts need not. */
+  public static boolean isComputed(Expr.Entry option) {
+    return option.key().equals(Locality.OPTION)
+        ? !Locality.labelsOf(option.value()).isEmpty() && Locality.of(option.value()).isEmpty()
+        : Options.SCHEDULING.contains(option.key());
+  }
+
+  /** Returns the expression of any option. */
+  public static Expr expression(Expr.Entry option) {
+    return option.key().equals(Locality.OPTION)
+        ? new Expr.MapOf(Locality.labelsOf(option.value()), option.value().span())
+        : option.value();
+  }
+
+  /**
+   * Returns {@code locality} or {@code concurrency} with values in place of its expressions. A part
+   * without a value becomes {@code null}, so that the task does not lose its constraint.
+   *
+   * @param computed the value of the option's {@link #expression}
+   */
+  public static Expr withValues(Expr option, Value computed) {
+    if (option instanceof Expr.Call call) {
+      return new Expr.Call(
+          call.function(), List.of(withValues(call.arguments().getFirst(), computed)), Span.NONE);
+    }
+    Map<String, Value> values = computed instanceof Value.Fields(var fields) ? fields : Map.of();
+    List<Expr.Entry> parts = option instanceof Expr.MapOf map ? map.entries() : List.of();
+    return new Expr.MapOf(
+        parts.stream().map(part -> literal(part.key(), values)).toList(), Span.NONE);
+  }
+
+  private static Expr.Entry literal(String name, Map<String, Value> values) {
+    Value value = values.getOrDefault(name, Value.Null.NULL);
+    boolean isScalar =
+        !(value instanceof Value.Missing
+            || value instanceof Value.Items
+            || value instanceof Value.Fields);
+    return new Expr.Entry(name, new Expr.Literal(isScalar ? value : Value.Null.NULL, Span.NONE));
+  }
+}

@@ -1,0 +1,187 @@
+package io.distric.workflow.decide.values;
+
+import io.distric.api.Event;
+import io.distric.command.EngineFeature;
+import io.distric.command.KeyText;
+import io.distric.dsl.ast.Expr;
+import io.distric.dsl.ast.Locality;
+import io.distric.dsl.ast.Options;
+import io.distric.dsl.expand.SchedulingOptions;
+import io.distric.dsl.value.Functions;
+import io.distric.dsl.value.Value;
+import io.distric.workflow.decide.draft.InstanceDraft;
+import io.distric.workflow.plan.Mix;
+import io.distric.workflow.plan.PlanNode;
+import io.distric.workflow.plan.TaskPolicy;
+import io.distric.workflow.state.steps.Scheduling;
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** Computes the {@link SchedulingOptions} of a task that has become ready. */
+public final class SchedulingValues {
+
+  /** Maximum length of a label's value. Log entries and metrics repeat it. */
+  private static final int LABEL_CHARS_MAX = 256;
+
+  private final InstanceDraft instance;
+  private final PlanNode node;
+  private Event.@Nullable Failure failure;
+
+  private SchedulingValues(InstanceDraft instance, PlanNode node) {
+    this.instance = instance;
+    this.node = node;
+  }
+
+  /** Gives a task its values. If one is invalid, the task fails in a follow-up. */
+  public static void compute(InstanceDraft instance, int ordinal) {
+    // After a move, a task can still have the values of another version.
+    boolean computes =
+        instance.header().policy(ordinal).computesScheduling()
+            || instance.task(ordinal).scheduling() != null;
+    if (!computes || !instance.has(EngineFeature.COMPUTED_SCHEDULING)) {
+      return;
+    }
+    SchedulingValues values = new SchedulingValues(instance, instance.node(ordinal));
+    instance.step(ordinal).schedule(values.all().with(instance.task(ordinal).turn()));
+    if (values.failure != null) {
+      instance.step(ordinal).failLater(values.failure);
+    }
+  }
+
+  private Scheduling all() {
+    Locality locality = find(Locality.OPTION).map(this::locality).orElse(null);
+    long startMillis = find(Options.START_TIMEOUT).map(it -> startMillis(it.value)).orElse(0L);
+    Optional<Value> concurrency = find(Options.CONCURRENCY).map(Found::value);
+    String share = find(Options.FAIR).map(it -> KeyText.of(it.value)).orElse(null);
+    return new Scheduling(
+        locality,
+        startMillis,
+        concurrency.map(this::key).orElse(0L),
+        concurrency.map(this::max).orElse(0),
+        share == null ? 0 : Mix.mix(0, share) | 1,
+        null,
+        Long.MAX_VALUE);
+  }
+
+  /** An option as it is written, and the value of its expression. */
+  private record Found(Expr written, Value value) {}
+
+  /** Takes an option from the task, else from the action of the rule, else from the defaults. */
+  private Optional<Found> find(String name) {
+    return written(node.task().options(), name)
+        .map(it -> new Found(it.value(), evaluate(it, false)))
+        .or(
+            () ->
+                written(instance.header().options.options(), name)
+                    .map(it -> new Found(it.value(), constant(SchedulingOptions.expression(it)))))
+        .or(
+            () ->
+                written(instance.plan().defaults, name)
+                    .map(it -> new Found(it.value(), evaluate(it, true))));
+  }
+
+  /** A {@code locality} of another form is like no option. The checker warns of it. */
+  private static Optional<Expr.Entry> written(Options options, String name) {
+    return options
+        .find(name)
+        .filter(value -> !name.equals(Locality.OPTION) || !Locality.labelsOf(value).isEmpty())
+        .map(value -> new Expr.Entry(name, value));
+  }
+
+  private Value evaluate(Expr.Entry option, boolean isDefault) {
+    for (PlanNode.Computed computed : node.task().scheduling()) {
+      if (computed.name().equals(option.key()) && computed.isDefault() == isDefault) {
+        return computed.value().evaluate(UndoValues.scope(instance, node));
+      }
+    }
+    return constant(SchedulingOptions.expression(option));
+  }
+
+  /** Returns the value of an option that has only literals, as those of rules do. */
+  private static Value constant(Expr expression) {
+    if (expression instanceof Expr.MapOf map) {
+      LinkedHashMap<String, Value> fields = new LinkedHashMap<>();
+      for (Expr.Entry entry : map.entries()) {
+        if (entry.value() instanceof Expr.Literal literal) {
+          fields.put(entry.key(), literal.value());
+        }
+      }
+      return new Value.Fields(fields);
+    }
+    return expression instanceof Expr.Literal literal ? literal.value() : Value.Missing.MISSING;
+  }
+
+  private Locality locality(Found option) {
+    Optional<Locality> texts = Locality.of(option.written);
+    if (texts.isPresent()) {
+      return texts.get();
+    }
+    boolean isRequired = Locality.isRequired(option.written);
+    Map<String, String> labels = new TreeMap<>();
+    for (Expr.Entry label : Locality.labelsOf(option.written)) {
+      Value value = field(option.value, label.key());
+      String text = KeyText.of(value);
+      if (text != null && text.length() <= LABEL_CHARS_MAX) {
+        labels.put(label.key(), text);
+      } else if (isRequired) {
+        refuse(
+            Locality.OPTION,
+            "a text of at most "
+                + LABEL_CHARS_MAX
+                + " characters for the label '"
+                + label.key()
+                + "'",
+            value);
+      }
+    }
+    return new Locality(isRequired, labels);
+  }
+
+  private long startMillis(Value value) {
+    if (Functions.durationOrSame(value) instanceof Value.Length(Duration length)
+        && length.isPositive()) {
+      return TaskPolicy.millis(length);
+    }
+    refuse(Options.START_TIMEOUT, "a duration above zero", value);
+    return 0;
+  }
+
+  private long key(Value concurrency) {
+    Value value = field(concurrency, SchedulingOptions.KEY);
+    String text = KeyText.of(value);
+    if (text == null) {
+      refuse(Options.CONCURRENCY, "a text or a number as its key", value);
+    }
+    return text == null ? 0 : Mix.mix(0, text);
+  }
+
+  private int max(Value concurrency) {
+    Value value = field(concurrency, SchedulingOptions.MAX);
+    if (value instanceof Value.Num(BigDecimal number)
+        && number.signum() > 0
+        && number.stripTrailingZeros().scale() <= 0) {
+      return number.min(BigDecimal.valueOf(Integer.MAX_VALUE)).intValue();
+    }
+    refuse(Options.CONCURRENCY, "a whole number from 1 as its max", value);
+    return 0;
+  }
+
+  private static Value field(Value map, String name) {
+    return map instanceof Value.Fields(var fields)
+        ? fields.getOrDefault(name, Value.Missing.MISSING)
+        : Value.Missing.MISSING;
+  }
+
+  private void refuse(String option, String expected, Value value) {
+    if (failure == null) {
+      failure =
+          new Event.Failure(
+              TimeOptions.INVALID, TimeOptions.needs(instance, option, node.id(), expected, value));
+    }
+  }
+}

@@ -1,0 +1,68 @@
+package io.distric.workflow.state.steps;
+
+import io.distric.dsl.ast.Locality;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The values that decide where and when a task starts. Only tasks with computed options or a {@link
+ * SuspectTurn} have them. Keys are hashes, so that they keep no data of users.
+ *
+ * @param locality replaces that of the policy, unless it is null. It can have no labels
+ * @param startMillis longest wait for the start of an attempt; 0: no limit
+ * @param key the key of {@code concurrency}
+ * @param max maximum number of running tasks with this key; 0: there is no key
+ * @param share the value of {@code fair}; 0: none
+ * @param due for a ready task: the end of its wait. For a running one: the end of the time in which
+ *     it is watched. {@link Long#MAX_VALUE}: none
+ */
+public record Scheduling(
+    @Nullable Locality locality,
+    long startMillis,
+    long key,
+    int max,
+    long share,
+    @Nullable SuspectTurn turn,
+    long due) {
+
+  public static final Scheduling NONE = new Scheduling(null, 0, 0, 0, 0, null, Long.MAX_VALUE);
+
+  /**
+   * Estimated memory with the entries in the ready queue, and that of a label without its texts.
+   */
+  private static final long OVERHEAD = 500;
+
+  private static final long LABEL_OVERHEAD = 400;
+
+  public Scheduling with(@Nullable SuspectTurn other) {
+    return new Scheduling(locality, startMillis, key, max, share, other, due);
+  }
+
+  /** Returns the values of a task that begins to wait. */
+  public Scheduling readyAt(long now) {
+    return dueAt(startMillis == 0 ? Long.MAX_VALUE : now + startMillis);
+  }
+
+  /** Returns the values of a task that starts. */
+  Scheduling startedAt(long now) {
+    return dueAt(turn == null ? Long.MAX_VALUE : now + turn.watchMillis());
+  }
+
+  public Scheduling dueAt(long time) {
+    return new Scheduling(locality, startMillis, key, max, share, turn, time);
+  }
+
+  /** Returns whether a running task keeps the other teams of its group waiting. */
+  public boolean isWatched() {
+    return turn != null && due != Long.MAX_VALUE;
+  }
+
+  long bytes() {
+    long bytes = OVERHEAD;
+    if (locality != null) {
+      for (String value : locality.labels().values()) {
+        bytes += LABEL_OVERHEAD + value.length();
+      }
+    }
+    return bytes;
+  }
+}
