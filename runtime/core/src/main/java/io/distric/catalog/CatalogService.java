@@ -155,6 +155,10 @@ public final class CatalogService implements AutoCloseable {
     registry.gauge(Metrics.CATALOG_RULES, reference, it -> it.get().matcher().size());
     registry.gauge(Metrics.CATALOG_AWAITED, reference, it -> it.awaitsRules() ? 1 : 0);
     registry.gauge(Metrics.CATALOG_WORKFLOWS, reference, it -> it.get().workflows().size());
+    registry.gauge(
+        Metrics.CATALOG_CONCURRENCY_LIMITS,
+        reference,
+        it -> KeyLimits.concurrencyOptions(it.get().model()).size());
     registry.gauge(Metrics.CATALOG_KEY_LIMITS, reference, it -> KeyLimits.count(it.get().model()));
     registry.gauge(
         Metrics.CATALOG_WRONG_RESULTS, reference, it -> WrongResult.in(it.get().model()).size());

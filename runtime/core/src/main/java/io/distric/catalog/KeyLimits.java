@@ -6,16 +6,23 @@ import io.distric.catalog.item.ItemKey;
 import io.distric.catalog.item.ItemKind;
 import io.distric.catalog.upgrade.Construct;
 import io.distric.dsl.ast.Effect;
+import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Model;
+import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.Rule;
 import io.distric.dsl.ast.StartOptions;
+import io.distric.dsl.expand.SchedulingOptions;
 import io.distric.dsl.source.Diagnostic;
+import io.distric.dsl.source.Span;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
 
 /**
- * Finds rules that limit, signal or cancel instances. Each partition does so only for its own
- * instances.
+ * Finds items that limit tasks by a key, or that limit, signal or cancel instances. Each partition
+ * does so only for its own instances.
  */
 final class KeyLimits {
 
@@ -26,12 +33,49 @@ final class KeyLimits {
     return model.rules().stream().filter(KeyLimits::hasLimit).count();
   }
 
+  /** Returns the items with the option {@code concurrency}, each with its first position. */
+  static Map<ItemKey, Span> concurrencyOptions(Model model) {
+    Map<ItemKey, Span> found = new TreeMap<>();
+    BiConsumer<ItemKey, List<Expr.Entry>> add =
+        (key, options) ->
+            options.stream()
+                .filter(option -> option.key().equals(Options.CONCURRENCY))
+                .forEach(option -> found.putIfAbsent(key, option.value().span()));
+    model
+        .workflows()
+        .forEach(
+            it ->
+                add.accept(
+                    new ItemKey(ItemKind.WORKFLOW, it.id()), SchedulingOptions.computed(it)));
+    model
+        .rules()
+        .forEach(
+            it -> add.accept(new ItemKey(ItemKind.RULE, it.id()), SchedulingOptions.computed(it)));
+    model
+        .schedules()
+        .forEach(it -> add.accept(new ItemKey(ItemKind.SCHEDULE, it.id()), it.options().more()));
+    return found;
+  }
+
   /** Returns a warning for each such rule that a change creates or updates. */
   static List<Diagnostic> warnings(ChangePlan plan, int partitions) {
     if (partitions == 1) {
       return List.of();
     }
     List<Diagnostic> warnings = new ArrayList<>();
+    concurrencyOptions(plan.model())
+        .forEach(
+            (key, span) -> {
+              if (plan.edits().containsKey(key)) {
+                warnings.add(
+                    CatalogFault.LIMIT_PER_PARTITION.at(
+                        plan.files().getOrDefault(key, "catalog"),
+                        span,
+                        "%s has the option concurrency, but each of the %d partitions counts only its own tasks"
+                            .formatted(key, partitions),
+                        "send all messages of a key with the same header Message-Key"));
+              }
+            });
     for (Rule rule : plan.model().rules()) {
       ItemKey key = new ItemKey(ItemKind.RULE, rule.id());
       if (plan.edits().containsKey(key) && hasLimit(rule)) {

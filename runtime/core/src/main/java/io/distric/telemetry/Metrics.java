@@ -186,6 +186,9 @@ public final class Metrics {
   /** Gauge: ready tasks whose labels no worker has, by tags {@link #TYPE} and {@code locality}. */
   public static final String TASKS_LABELS_MISSING = "distric.tasks.labels.missing";
 
+  /** Gauge: tasks that a further worker could start, by tags {@link #TYPE} and {@code workers}. */
+  public static final String TASKS_STARTABLE = "distric.tasks.startable";
+
   /** Gauge: running task attempts. */
   public static final String TASKS_RUNNING = "distric.tasks.running";
 
@@ -263,6 +266,9 @@ public final class Metrics {
 
   /** Gauge: active rules that limit the instances of a business key. */
   public static final String CATALOG_KEY_LIMITS = "distric.catalog.key.limits";
+
+  /** Gauge: active workflows, rules and schedules with the option {@code concurrency}. */
+  public static final String CATALOG_CONCURRENCY_LIMITS = "distric.catalog.concurrency.limits";
 
   /** Counter: rejected catalog changes. */
   public static final String CATALOG_REFUSED = "distric.catalog.refused";

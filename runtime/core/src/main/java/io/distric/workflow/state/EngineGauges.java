@@ -1,12 +1,10 @@
 package io.distric.workflow.state;
 
 import io.distric.api.TaskDemand;
-import io.distric.command.AttemptId;
 import io.distric.command.EngineLimits;
 import io.distric.command.TaskLimit;
-import io.distric.workflow.state.collections.SortedTree;
 import io.distric.workflow.state.queue.WaitingDemands;
-import io.distric.workflow.state.steps.UnendedAttempt;
+import io.distric.workflow.state.steps.UnendedList;
 import io.distric.workflow.state.tables.InstanceMemory;
 import java.util.SequencedMap;
 import java.util.SortedMap;
@@ -60,7 +58,7 @@ public record EngineGauges(
     long heldUntil,
     int specialTasks,
     WaitingDemands demands,
-    SortedTree<AttemptId, UnendedAttempt> unended,
+    UnendedList unended,
     int runningTasks,
     SortedMap<String, Integer> tasksByType,
     SortedSet<String> runningSessions,

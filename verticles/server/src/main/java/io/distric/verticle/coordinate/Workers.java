@@ -258,10 +258,11 @@ final class Workers {
   }
 
   /** Returns the numbers of the waiting tasks that need certain workers, if these may exist. */
+  @SuppressWarnings("ReferenceEquality") // a change replaces the object
   SequencedMap<TaskDemand, Integer> demands(EngineGauges state) {
     WorkerIndex index = loads.index();
     index.setRoutesByParameters(EngineFeature.PARAMETER_DEMANDS.isIn(state.level()));
-    if (!waiting.equals(state.demands()) || indexVersion != index.version()) {
+    if (waiting != state.demands() || indexVersion != index.version()) {
       waiting = state.demands();
       indexVersion = index.version();
       demands = waiting.forWorkers(index.labels(), index::ignoresLabels, index.disputed());

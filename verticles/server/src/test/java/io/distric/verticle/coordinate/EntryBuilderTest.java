@@ -19,8 +19,8 @@ import io.distric.protocol.ReportBatch;
 import io.distric.verticle.coordinate.CommandQueue.Slice;
 import io.distric.workflow.PartitionEngine;
 import io.distric.workflow.state.EngineGauges;
-import io.distric.workflow.state.collections.SortedTree;
 import io.distric.workflow.state.queue.WaitingDemands;
+import io.distric.workflow.state.steps.UnendedList;
 import java.nio.ByteBuffer;
 import java.time.InstantSource;
 import java.util.Collections;
@@ -179,7 +179,7 @@ final class EntryBuilderTest {
         Long.MAX_VALUE,
         0,
         WaitingDemands.NONE,
-        new SortedTree<>(),
+        UnendedList.EMPTY,
         0,
         Collections.emptySortedMap(),
         Collections.emptySortedSet(),

@@ -3,11 +3,11 @@ package io.distric.workflow.state.queue;
 import io.distric.codec.WireReader;
 import io.distric.codec.WireWriter;
 import io.distric.command.AttemptId;
-import io.distric.workflow.state.collections.SortedTree;
 import io.distric.workflow.state.snapshot.SnapshotReader;
 import io.distric.workflow.state.snapshot.SnapshotSection;
 import io.distric.workflow.state.snapshot.StatePart;
 import io.distric.workflow.state.steps.UnendedAttempt;
+import io.distric.workflow.state.steps.UnendedList;
 import io.distric.workflow.state.steps.WorkerRef;
 import java.io.IOException;
 import java.util.Comparator;
@@ -34,7 +34,7 @@ public final class UnendedAttempts implements StatePart<UnendedAttempts.Change> 
   /** The attempts of each session that is not lost. */
   private final TreeMap<String, Set<AttemptId>> bySession = new TreeMap<>();
 
-  private SortedTree<AttemptId, UnendedAttempt> all = new SortedTree<>();
+  private UnendedList all = UnendedList.EMPTY;
 
   /** A change of the attempts. */
   public sealed interface Change {}
@@ -55,7 +55,7 @@ public final class UnendedAttempts implements StatePart<UnendedAttempts.Change> 
     this.queue = queue;
   }
 
-  public SortedTree<AttemptId, UnendedAttempt> all() {
+  public UnendedList all() {
     return all;
   }
 
@@ -134,7 +134,7 @@ public final class UnendedAttempts implements StatePart<UnendedAttempts.Change> 
 
   @Override
   public Copy copy() {
-    SortedTree<AttemptId, UnendedAttempt> attempts = all;
+    UnendedList attempts = all;
     return new Copy(
         timers.size(),
         snapshot ->

@@ -186,4 +186,15 @@ public final class WaitingDemands {
     }
     return sums;
   }
+
+  /** Ignores the order of the demands, which can differ between replicas. */
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof WaitingDemands demands && special().equals(demands.special());
+  }
+
+  @Override
+  public int hashCode() {
+    return special().hashCode();
+  }
 }

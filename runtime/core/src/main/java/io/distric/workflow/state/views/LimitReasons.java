@@ -1,12 +1,12 @@
 package io.distric.workflow.state.views;
 
-import io.distric.command.AttemptId;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.state.collections.SortedTree;
 import io.distric.workflow.state.instance.InstanceHeader;
 import io.distric.workflow.state.instance.KeyClaims;
 import io.distric.workflow.state.steps.TaskState;
 import io.distric.workflow.state.steps.UnendedAttempt;
+import io.distric.workflow.state.steps.UnendedList;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
@@ -25,7 +25,7 @@ public record LimitReasons(
     Map<String, String> types,
     Map<String, String> connections,
     SortedTree<Long, Integer> claims,
-    SortedTree<AttemptId, UnendedAttempt> unended) {
+    UnendedList unended) {
 
   /** Returns the event for which a ready task waits, or null if no limit holds it back. */
   @Nullable String of(InstanceHeader instance, PlanNode node, TaskState task) {
