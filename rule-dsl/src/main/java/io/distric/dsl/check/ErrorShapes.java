@@ -41,6 +41,7 @@ record ErrorShapes(Workflow workflow, CatalogShapes catalog, ShapeWarnings warni
           "internal",
           "interrupted",
           "no_room",
+          "not_started",
           "not_undone",
           "option_invalid",
           "repeat_max",

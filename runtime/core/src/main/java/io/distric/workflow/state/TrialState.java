@@ -41,7 +41,7 @@ public final class TrialState {
     for (DefinitionTable.Use use : definitions) {
       if (!trial.definitions.has(use.definition.workflow(), use.definition.version())) {
         trial.definitions.apply(
-            new DefinitionTable.Use(use.definition, use.plan, use.fault, use.lastUsed));
+            new DefinitionTable.Use(use.definition, use.plan, use.fault, use.lastUsed, real.level));
       }
     }
     for (InstanceState instance : family) {

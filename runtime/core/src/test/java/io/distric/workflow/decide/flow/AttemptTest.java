@@ -13,6 +13,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.distric.api.InstanceRecord;
 import io.distric.api.Status;
 import io.distric.command.Command;
+import io.distric.command.EngineFeature;
 import io.distric.command.EngineLimits;
 import io.distric.command.Entry;
 import io.distric.dsl.ast.Expr;
@@ -22,6 +23,7 @@ import io.distric.dsl.value.Value;
 import io.distric.protocol.Assignment;
 import io.distric.protocol.TaskReferences;
 import io.distric.workflow.EngineRig;
+import io.distric.workflow.PartitionEngine;
 import io.distric.workflow.TaskSketch;
 import io.distric.workflow.outcome.Applied;
 import io.distric.workflow.outcome.Outcome;
@@ -228,9 +230,11 @@ final class AttemptTest {
   }
 
   @Test
-  void shouldFailATaskThatLosesAWorkerTooOften() {
+  void shouldFailEachTaskThatLosesAWorkerTooOftenAtOlderLevels() {
     // given
     EngineRig rig = new EngineRig(flow("f", task("a"), task("b")));
+    rig.engine = new PartitionEngine(0, rig.language());
+    rig.apply(new Command.RaiseLevel(EngineFeature.DIVIDED_SUSPECTS.level() - 1));
     rig.apply(new Command.Configure(new EngineLimits(7000, 5, 1, 10, 1000, 1000, 1, 10)));
     rig.start("f", "{}");
 
