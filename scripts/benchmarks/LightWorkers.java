@@ -2,6 +2,8 @@ import com.google.protobuf.ByteString;
 import io.distric.grpc.v1.Assignment;
 import io.distric.grpc.v1.CoordinatorMessage;
 import io.distric.grpc.v1.Hello;
+import io.distric.grpc.v1.Report;
+import io.distric.grpc.v1.Reports;
 import io.distric.grpc.v1.TaskType;
 import io.distric.grpc.v1.WorkerMessage;
 import io.vertx.core.Vertx;
@@ -26,6 +28,9 @@ import java.util.UUID;
  * Many workers in one process, for measurements of coordinators. Each worker has a connection to
  * every coordinator. It accepts tasks of the type {@code core.sleep}, and never ends them.
  *
+ * <p>With {@code -Dfleet=true}, each has its name as the label {@code host}, and also completes
+ * tasks of the type {@code fleet.quick} at once.
+ *
  * <p>Prints a line every 50 ms: wall clock in milliseconds, open streams, and assigned tasks.
  * Arguments: prefix of the names, number of workers, slots of each, gRPC addresses of the
  * coordinators.
@@ -42,6 +47,7 @@ public final class LightWorkers {
   /** Time between the starts of two workers. */
   private static final long START_MILLIS = 2;
 
+  private static final String QUICK = "fleet.quick";
   private static final long HEARTBEAT_MILLIS = 1000;
   private static final long RETRY_MILLIS = 200;
   private static final long PRINT_MILLIS = 50;
@@ -50,6 +56,7 @@ public final class LightWorkers {
   private final GrpcClient client;
   private final Set<ByteString> tasks = new HashSet<>();
   private int open;
+  private int completed;
 
   private LightWorkers(int streams) {
     HttpClientOptions options =
@@ -80,7 +87,7 @@ public final class LightWorkers {
   }
 
   private void print() {
-    System.out.println(System.currentTimeMillis() + " " + open + " " + tasks.size());
+    System.out.println(System.currentTimeMillis() + " " + open + " " + (tasks.size() + completed));
     if (System.out.checkError()) {
       // The process that reads the output has ended.
       System.exit(1);
@@ -88,16 +95,19 @@ public final class LightWorkers {
   }
 
   private void add(String name, int slots, List<String> addresses) {
-    WorkerMessage hello =
-        WorkerMessage.newBuilder()
-            .setHello(
-                Hello.newBuilder()
-                    .setProtocol(1)
-                    .setWorker(name)
-                    .setBoot(UUID.randomUUID().toString())
-                    .setSlots(slots)
-                    .addTaskTypes(TaskType.newBuilder().setName("core.sleep").setSlots(slots)))
-            .build();
+    Hello.Builder offer =
+        Hello.newBuilder()
+            .setProtocol(1)
+            .setWorker(name)
+            .setBoot(UUID.randomUUID().toString())
+            .setSlots(slots)
+            .addTaskTypes(TaskType.newBuilder().setName("core.sleep").setSlots(slots));
+    if (Boolean.getBoolean("fleet")) {
+      offer
+          .putLabels("host", name)
+          .addTaskTypes(TaskType.newBuilder().setName(QUICK).setSlots(slots));
+    }
+    WorkerMessage hello = WorkerMessage.newBuilder().setHello(offer).build();
     for (String address : addresses) {
       String[] parts = address.split(":");
       new Stream(SocketAddress.inetSocketAddress(Integer.parseInt(parts[1]), parts[0]), hello)
@@ -124,24 +134,44 @@ public final class LightWorkers {
 
     private void begin(GrpcClientRequest<WorkerMessage, CoordinatorMessage> request) {
       request.exceptionHandler(failure -> retry());
-      request.response().onSuccess(this::receive).onFailure(failure -> retry());
+      request
+          .response()
+          .onSuccess(response -> receive(request, response))
+          .onFailure(failure -> retry());
       request.write(hello);
       heartbeat = vertx.setPeriodic(HEARTBEAT_MILLIS, timer -> request.write(hello));
     }
 
-    private void receive(GrpcClientResponse<WorkerMessage, CoordinatorMessage> response) {
+    private void receive(
+        GrpcClientRequest<WorkerMessage, CoordinatorMessage> request,
+        GrpcClientResponse<WorkerMessage, CoordinatorMessage> response) {
       response.exceptionHandler(failure -> retry());
       response.endHandler(end -> retry());
-      response.handler(this::received);
+      response.handler(message -> received(request, message));
     }
 
-    private void received(CoordinatorMessage message) {
+    private void received(
+        GrpcClientRequest<WorkerMessage, CoordinatorMessage> request, CoordinatorMessage message) {
       if (!welcomed) {
         welcomed = true;
         open++;
       }
+      Reports.Builder reports =
+          Reports.newBuilder().setPartition(message.getAssignments().getPartition());
       for (Assignment assignment : message.getAssignments().getStartList()) {
-        tasks.add(assignment.getTask());
+        if (assignment.getType().equals(QUICK)) {
+          reports.addReports(
+              Report.newBuilder()
+                  .setTask(assignment.getTask())
+                  .setAttempt(assignment.getAttempt())
+                  .setCompleted(ByteString.copyFromUtf8("{}")));
+        } else {
+          tasks.add(assignment.getTask());
+        }
+      }
+      if (reports.getReportsCount() > 0) {
+        completed += reports.getReportsCount();
+        request.write(WorkerMessage.newBuilder().setReports(reports).build());
       }
       message.getAssignments().getCancelList().forEach(tasks::remove);
     }

@@ -91,6 +91,13 @@ GOALS = (
         lambda it: max(it["silent_tasks"].high, it["silent_event"].high) <= 5,
     ),
     Goal(
+        "fleet",
+        "rate of tasks while 100 000 wait for a missing host, and 100 000 more for keys",
+        "{one_host} and {keys}",
+        "at least 90 %",
+        lambda it: min(it["one_host"].median, it["keys"].median) >= 90,
+    ),
+    Goal(
         "lost-worker",
         "cost of a lost worker with 1 million waiting instances, compared with 10 000",
         "{ratio} times",

@@ -33,13 +33,17 @@ def prepare(options: Options) -> str:
 class LightWorkers(Process):
     """A process with many workers that accept tasks and never end them."""
 
-    def __init__(self, run: Run, cluster: Cluster, count: int, slots: int) -> None:
+    def __init__(
+        self, run: Run, cluster: Cluster, count: int, slots: int, in_fleet: bool = False
+    ) -> None:
         log = run.new_log("workers")
         addresses = [node.grpc_address for node in cluster.coordinators]
         arguments = f"{log.stem}-", str(count), str(slots), *addresses
-        command = java.command(prepare(run.options), *JVM_OPTIONS, "LightWorkers", *arguments)
+        options = *JVM_OPTIONS, f"-Dfleet={in_fleet}"
+        command = java.command(prepare(run.options), *options, "LightWorkers", *arguments)
         super().__init__(command, log)
-        self.first_name = f"{log.stem}-0"
+        self.prefix = f"{log.stem}-"
+        self.first_name = f"{self.prefix}0"
         self._all_streams = count * len(addresses)
 
     def _last_line(self) -> tuple[int, int]:
