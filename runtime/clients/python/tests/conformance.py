@@ -2,6 +2,7 @@
 
 import asyncio
 import math
+import os
 import time
 from datetime import datetime, timezone
 from decimal import Decimal
@@ -43,9 +44,39 @@ async def wait(file: str, millis: float, context: distric.Context) -> object:
 
 
 @worker.task("conformance.stubborn")
-def stubborn(file: str, millis: float, context: distric.Context) -> None:
-    mark(file, "started", context)
+def stubborn(millis: float, context: distric.Context, file: str | None = None) -> object:
+    context.log.info("started")
+    if file:
+        mark(file, "started", context)
     time.sleep(millis / 1000)
+    return {}
+
+
+@worker.task("conformance.chatter")
+def chatter(lines: int, millis: float, context: distric.Context, text: str | None = None) -> object:
+    for number in range(1, lines + 1):
+        context.log.info(f"line {number}" if text is None else f"line {number} {text}")
+    context.sleep(millis / 1000)
+    return {}
+
+
+@worker.task("conformance.crash")
+def crash() -> None:
+    os._exit(9)
+
+
+def first_version(to: Any) -> object:
+    return {"version": 1}
+
+
+def second_version(to: Any, lang: Any) -> object:
+    return {"version": 2}
+
+
+if os.environ.get("CONFORMANCE_VERSION") == "2":
+    worker.task("conformance.versioned", second_version)
+else:
+    worker.task("conformance.versioned", first_version)
 
 
 @worker.task("conformance.compute")

@@ -59,6 +59,11 @@ class Lines(NamedTuple):
     lines: list[tuple[int, str, str]]
     dropped: int
 
+    @property
+    def total(self) -> int:
+        """The number of all lines that the attempt has logged."""
+        return self.dropped + len(self.lines)
+
 
 class Configure(NamedTuple):
     """The first message to the connection process."""
@@ -80,6 +85,18 @@ class Logged(NamedTuple):
 
     number: int
     log: Lines
+
+
+class NewLines(NamedTuple):
+    """The lines of a running attempt since the last such message, as far as they are kept.
+
+    The attempt has logged `total` lines, and keeps the last `kept` of them.
+    """
+
+    number: int
+    lines: list[tuple[int, str, str]]
+    total: int
+    kept: int
 
 
 class SecretProblems(NamedTuple):
@@ -142,7 +159,7 @@ class Ended(NamedTuple):
     error: str
 
 
-ToLink = Configure | Finished | Logged | SecretProblems | Stop
+ToLink = Configure | Finished | Logged | NewLines | SecretProblems | Stop
 ToWorker = Start | Cancel | CheckSecrets | Notice | Ended
 
 

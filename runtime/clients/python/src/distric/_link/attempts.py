@@ -3,17 +3,18 @@
 import itertools
 import logging
 import time
-from collections import Counter, deque
+from collections import Counter
 from collections.abc import Callable
 from dataclasses import dataclass
 from uuid import UUID
 
 from .. import _pipe
-from . import protocol
+from . import messages, protocol
 from .coordinators import Coordinators
+from .history import History, Key
+from .live_logs import LiveLogs
 from .reports import Reports
 
-_ENDED_MAX = 1 << 17
 # The coordinator cancels an attempt by its own clock, a moment before or after ours.
 _DEADLINE_SLACK_SECONDS = 0.25
 _STUCK_SECONDS = 5
@@ -31,6 +32,12 @@ class _Attempt:
     at_most_once: bool
     #: The report for the lines of a cancelled attempt.
     interruption: _pipe.Failure | None = None
+    #: The number of lines that the attempt had logged at its last report.
+    reported_lines: int = 0
+
+    @property
+    def key(self) -> Key:
+        return self.task, self.attempt
 
 
 class Attempts:
@@ -43,6 +50,7 @@ class Attempts:
         tell: Callable[[_pipe.ToWorker], None],
     ) -> None:
         self.reports = Reports(coordinators.leader, self._stored)
+        self.live_logs = LiveLogs(coordinators.leader, self.reports.recovers)
         #: The attempts whose outcome counts, by task.
         self.running: dict[bytes, _Attempt] = {}
         #: The slots in use, by task type. An interrupted function keeps its slot until it returns.
@@ -54,15 +62,17 @@ class Attempts:
         self._coordinators = coordinators
         self._tell = tell
         self._numbers = itertools.count()
+        #: The attempts whose function has not returned, by number, and their keys.
         self._started: dict[int, _Attempt] = {}
+        self._unreturned: set[Key] = set()
+        #: The attempts whose end a leader awaits, until the answer is stored.
+        self._awaited: set[Key] = set()
         #: The times at which functions that still run were interrupted, by number, until a warning.
         self._interrupted: dict[int, float] = {}
         #: The functions that have had this warning and still run, by number.
         self._stuck: set[int] = set()
         self._terms: dict[int, int] = {}
-        #: Tasks with their attempts, from the assignment until a lease after the end.
-        self._seen: set[tuple[bytes, int]] = set()
-        self._ended: deque[tuple[float, bytes, int]] = deque()
+        self._history = History()
         self._not_isolated: set[str] = set()
 
     def slots(self, task_type: str | None = None) -> int:
@@ -89,20 +99,35 @@ class Attempts:
             for attempt in list(self.running.values()):
                 if attempt.partition == partition and attempt.task not in listed:
                     self._cancel(attempt)
+        for awaited in orders.awaited:
+            self._await_end(partition, (awaited.task, awaited.attempt))
         for assignment in orders.start:
             self._start(partition, assignment)
         return True
 
     def finished(self, message: _pipe.Finished) -> None:
         attempt = self._started.pop(message.number)
+        self._unreturned.remove(attempt.key)
+        self.live_logs.remove(attempt.key)
         self._interrupted.pop(message.number, None)
         self._stuck.discard(message.number)
         self.busy[attempt.type] -= 1
+        new_log = (
+            message.log if message.log and message.log.total > attempt.reported_lines else None
+        )
         if self.running.get(attempt.task) is attempt and message.outcome is not None:
             del self.running[attempt.task]
             self._report(attempt, message.outcome, message.log)
-        elif attempt.interruption and message.log:
-            self._report(attempt, attempt.interruption, message.log)
+        elif attempt.key in self._awaited:
+            self._report(attempt, protocol.Ended(), new_log)
+        elif new_log and attempt.interruption:
+            self._report(attempt, attempt.interruption, new_log)
+        elif new_log:
+            self._history.keep_log(attempt.key, new_log)
+
+    def add_lines(self, message: _pipe.NewLines) -> None:
+        if attempt := self._started.get(message.number):
+            self.live_logs.add(attempt.partition, attempt.key, message)
 
     def logged(self, message: _pipe.Logged) -> None:
         attempt = self._started.get(message.number)
@@ -122,9 +147,7 @@ class Attempts:
             elif now >= attempt.deadline:
                 self._cancel(attempt)
         self._warn_of_stuck(now)
-        oldest = now - self._coordinators.lease
-        while self._ended and (self._ended[0][0] < oldest or len(self._ended) > _ENDED_MAX):
-            self._seen.discard(self._ended.popleft()[1:])
+        self._history.forget_before(now - self._coordinators.lease)
 
     def _warn_of_stuck(self, now: float) -> None:
         for number in [it for it, at in self._interrupted.items() if now - at >= _STUCK_SECONDS]:
@@ -142,16 +165,27 @@ class Attempts:
         for attempt in list(self.running.values()):
             self._give_back(attempt, reason)
 
+    def _await_end(self, partition: int, key: Key) -> None:
+        if key in self._awaited:
+            return
+        self._awaited.add(key)
+        attempt = self.running.get(key[0])
+        if attempt and attempt.key == key:
+            self._interrupt(attempt)
+        elif key not in self._unreturned:
+            report = messages.report(key, protocol.Ended(), self._history.take_log(key))
+            self.reports.add(partition, report)
+
     def _start(self, partition: int, assignment: protocol.Assignment) -> None:
         task = assignment.task
+        key = (task, assignment.attempt)
         other = self.running.get(task)
-        if (task, assignment.attempt) in self._seen or (
-            other and other.attempt > assignment.attempt
-        ):
+        known = key in self._history or key in self._unreturned or key in self._awaited
+        if known or (other and other.attempt > assignment.attempt):
             return
         if other:
             self._cancel(other)
-        self._seen.add((task, assignment.attempt))
+        self._history.begin(key)
         attempt = _Attempt(
             number=next(self._numbers),
             partition=partition,
@@ -166,6 +200,7 @@ class Attempts:
             self._report(attempt, refusal)
             return
         self.running[task] = self._started[attempt.number] = attempt
+        self._unreturned.add(key)
         self.busy[attempt.type] += 1
         self._tell(_start_message(attempt, assignment, self._coordinators.result_bytes_max))
 
@@ -194,9 +229,8 @@ class Attempts:
 
     def _cancel(self, attempt: _Attempt) -> None:
         self._interrupt(attempt)
-        now = time.monotonic()
-        self._ended.append((now, attempt.task, attempt.attempt))
-        if now >= attempt.deadline - _DEADLINE_SLACK_SECONDS:
+        self._history.end(attempt.key)
+        if time.monotonic() >= attempt.deadline - _DEADLINE_SLACK_SECONDS:
             attempt.interruption = _pipe.Failure("timeout", "the time limit was reached", True)
         else:
             attempt.interruption = _pipe.Failure("cancelled", "the attempt was cancelled", True)
@@ -210,26 +244,17 @@ class Attempts:
         self._report(attempt, _pipe.Failure("worker_lost", message))
 
     def _report(
-        self,
-        attempt: _Attempt,
-        outcome: bytes | _pipe.Failure | protocol.Released,
-        log: _pipe.Lines | None = None,
+        self, attempt: _Attempt, outcome: messages.Outcome, log: _pipe.Lines | None = None
     ) -> None:
-        report = protocol.Report(task=attempt.task, attempt=attempt.attempt)
-        if isinstance(outcome, bytes):
-            report.completed = outcome
-        elif isinstance(outcome, _pipe.Failure):
-            report.failed.CopyFrom(protocol.Failure(**outcome._asdict()))
-        else:
-            report.released.CopyFrom(outcome)
         if log:
-            report.log.dropped = min(log.dropped, 2**31 - 1)
-            for millis, level, text in log.lines:
-                report.log.lines.add(time_millis=millis, level=f"LEVEL_{level.upper()}", text=text)
-        self.reports.add(attempt.partition, report)
+            attempt.reported_lines = log.total
+        self.reports.add(attempt.partition, messages.report(attempt.key, outcome, log))
 
     def _stored(self, report: protocol.Report) -> None:
-        self._ended.append((time.monotonic(), report.task, report.attempt))
+        key = (report.task, report.attempt)
+        self._history.end(key)
+        if report.HasField("ended"):
+            self._awaited.discard(key)
 
 
 def _start_message(

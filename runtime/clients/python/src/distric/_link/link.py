@@ -83,6 +83,9 @@ class Link:
     def notice(self, level: int, text: str) -> None:
         self._outbox.append(_pipe.Notice(level, text))
 
+    def broken(self, stream: Stream) -> None:
+        self._attempts.reports.broken(stream, time.monotonic())
+
     def received(self, stream: Stream, message: protocol.CoordinatorMessage) -> None:
         match message.WhichOneof("content"):
             case "welcome":
@@ -109,6 +112,8 @@ class Link:
                 self._attempts.finished(message)
             elif isinstance(message, _pipe.Logged):
                 self._attempts.logged(message)
+            elif isinstance(message, _pipe.NewLines):
+                self._attempts.add_lines(message)
             elif isinstance(message, _pipe.Stop):
                 self._drain()
             elif isinstance(message, _pipe.SecretProblems):
@@ -139,6 +144,7 @@ class Link:
         self._coordinators.check(now)
         attempts.check(now)
         attempts.reports.repeat(now)
+        attempts.live_logs.send(now)
         if now >= self._heartbeat_due:
             self._heartbeat_due = now + min(_HEARTBEAT_SECONDS, self._coordinators.lease / 5)
             self._resources = self._parent.resources(now)
@@ -177,6 +183,7 @@ class Link:
             labels=self._settings.labels,
             instances=attempts.instances,
             resources=self._resources,
+            confirms_ends=True,
         )
         return protocol.WorkerMessage(hello=hello)
 
@@ -186,7 +193,7 @@ class Link:
             stream.send(hello)
 
     def _flush(self) -> None:
-        self._attempts.reports.flush()
+        self._attempts.reports.flush(time.monotonic())
         if self._outbox and not self._pipe.is_closing():
             self._pipe.write(_pipe.pack(self._outbox))
         self._outbox.clear()

@@ -8,17 +8,19 @@ from typing import ClassVar as _ClassVar, Optional as _Optional, Union as _Union
 DESCRIPTOR: _descriptor.FileDescriptor
 
 class WorkerMessage(_message.Message):
-    __slots__ = ("hello", "reports", "secret_problems")
+    __slots__ = ("hello", "reports", "secret_problems", "live_logs")
     HELLO_FIELD_NUMBER: _ClassVar[int]
     REPORTS_FIELD_NUMBER: _ClassVar[int]
     SECRET_PROBLEMS_FIELD_NUMBER: _ClassVar[int]
+    LIVE_LOGS_FIELD_NUMBER: _ClassVar[int]
     hello: Hello
     reports: Reports
     secret_problems: SecretProblems
-    def __init__(self, hello: _Optional[_Union[Hello, _Mapping]] = ..., reports: _Optional[_Union[Reports, _Mapping]] = ..., secret_problems: _Optional[_Union[SecretProblems, _Mapping]] = ...) -> None: ...
+    live_logs: LiveLogs
+    def __init__(self, hello: _Optional[_Union[Hello, _Mapping]] = ..., reports: _Optional[_Union[Reports, _Mapping]] = ..., secret_problems: _Optional[_Union[SecretProblems, _Mapping]] = ..., live_logs: _Optional[_Union[LiveLogs, _Mapping]] = ...) -> None: ...
 
 class Hello(_message.Message):
-    __slots__ = ("protocol", "worker", "boot", "task_types", "slots", "zone", "version", "labels", "instances", "resources")
+    __slots__ = ("protocol", "worker", "boot", "task_types", "slots", "zone", "version", "labels", "instances", "resources", "confirms_ends")
     class LabelsEntry(_message.Message):
         __slots__ = ("key", "value")
         KEY_FIELD_NUMBER: _ClassVar[int]
@@ -36,6 +38,7 @@ class Hello(_message.Message):
     LABELS_FIELD_NUMBER: _ClassVar[int]
     INSTANCES_FIELD_NUMBER: _ClassVar[int]
     RESOURCES_FIELD_NUMBER: _ClassVar[int]
+    CONFIRMS_ENDS_FIELD_NUMBER: _ClassVar[int]
     protocol: int
     worker: str
     boot: str
@@ -46,7 +49,8 @@ class Hello(_message.Message):
     labels: _containers.ScalarMap[str, str]
     instances: int
     resources: Resources
-    def __init__(self, protocol: _Optional[int] = ..., worker: _Optional[str] = ..., boot: _Optional[str] = ..., task_types: _Optional[_Iterable[_Union[TaskType, _Mapping]]] = ..., slots: _Optional[int] = ..., zone: _Optional[str] = ..., version: _Optional[str] = ..., labels: _Optional[_Mapping[str, str]] = ..., instances: _Optional[int] = ..., resources: _Optional[_Union[Resources, _Mapping]] = ...) -> None: ...
+    confirms_ends: bool
+    def __init__(self, protocol: _Optional[int] = ..., worker: _Optional[str] = ..., boot: _Optional[str] = ..., task_types: _Optional[_Iterable[_Union[TaskType, _Mapping]]] = ..., slots: _Optional[int] = ..., zone: _Optional[str] = ..., version: _Optional[str] = ..., labels: _Optional[_Mapping[str, str]] = ..., instances: _Optional[int] = ..., resources: _Optional[_Union[Resources, _Mapping]] = ..., confirms_ends: _Optional[bool] = ...) -> None: ...
 
 class Resources(_message.Message):
     __slots__ = ("cores", "cpu_used_millicores", "memory_limit_bytes", "memory_used_bytes")
@@ -139,20 +143,22 @@ class Reports(_message.Message):
     def __init__(self, id: _Optional[int] = ..., partition: _Optional[int] = ..., reports: _Optional[_Iterable[_Union[Report, _Mapping]]] = ...) -> None: ...
 
 class Report(_message.Message):
-    __slots__ = ("task", "attempt", "completed", "failed", "released", "log")
+    __slots__ = ("task", "attempt", "completed", "failed", "released", "ended", "log")
     TASK_FIELD_NUMBER: _ClassVar[int]
     ATTEMPT_FIELD_NUMBER: _ClassVar[int]
     COMPLETED_FIELD_NUMBER: _ClassVar[int]
     FAILED_FIELD_NUMBER: _ClassVar[int]
     RELEASED_FIELD_NUMBER: _ClassVar[int]
+    ENDED_FIELD_NUMBER: _ClassVar[int]
     LOG_FIELD_NUMBER: _ClassVar[int]
     task: bytes
     attempt: int
     completed: bytes
     failed: Failure
     released: Released
+    ended: Ended
     log: Log
-    def __init__(self, task: _Optional[bytes] = ..., attempt: _Optional[int] = ..., completed: _Optional[bytes] = ..., failed: _Optional[_Union[Failure, _Mapping]] = ..., released: _Optional[_Union[Released, _Mapping]] = ..., log: _Optional[_Union[Log, _Mapping]] = ...) -> None: ...
+    def __init__(self, task: _Optional[bytes] = ..., attempt: _Optional[int] = ..., completed: _Optional[bytes] = ..., failed: _Optional[_Union[Failure, _Mapping]] = ..., released: _Optional[_Union[Released, _Mapping]] = ..., ended: _Optional[_Union[Ended, _Mapping]] = ..., log: _Optional[_Union[Log, _Mapping]] = ...) -> None: ...
 
 class Log(_message.Message):
     __slots__ = ("lines", "dropped")
@@ -161,6 +167,24 @@ class Log(_message.Message):
     lines: _containers.RepeatedCompositeFieldContainer[LogLine]
     dropped: int
     def __init__(self, lines: _Optional[_Iterable[_Union[LogLine, _Mapping]]] = ..., dropped: _Optional[int] = ...) -> None: ...
+
+class LiveLogs(_message.Message):
+    __slots__ = ("partition", "attempts")
+    PARTITION_FIELD_NUMBER: _ClassVar[int]
+    ATTEMPTS_FIELD_NUMBER: _ClassVar[int]
+    partition: int
+    attempts: _containers.RepeatedCompositeFieldContainer[LiveLog]
+    def __init__(self, partition: _Optional[int] = ..., attempts: _Optional[_Iterable[_Union[LiveLog, _Mapping]]] = ...) -> None: ...
+
+class LiveLog(_message.Message):
+    __slots__ = ("task", "attempt", "log")
+    TASK_FIELD_NUMBER: _ClassVar[int]
+    ATTEMPT_FIELD_NUMBER: _ClassVar[int]
+    LOG_FIELD_NUMBER: _ClassVar[int]
+    task: bytes
+    attempt: int
+    log: Log
+    def __init__(self, task: _Optional[bytes] = ..., attempt: _Optional[int] = ..., log: _Optional[_Union[Log, _Mapping]] = ...) -> None: ...
 
 class LogLine(_message.Message):
     __slots__ = ("time_millis", "level", "text")
@@ -204,6 +228,10 @@ class Released(_message.Message):
     reason: str
     def __init__(self, reason: _Optional[str] = ...) -> None: ...
 
+class Ended(_message.Message):
+    __slots__ = ()
+    def __init__(self) -> None: ...
+
 class CoordinatorMessage(_message.Message):
     __slots__ = ("welcome", "assignments", "acknowledgement", "scale", "check_secrets")
     WELCOME_FIELD_NUMBER: _ClassVar[int]
@@ -219,7 +247,7 @@ class CoordinatorMessage(_message.Message):
     def __init__(self, welcome: _Optional[_Union[Welcome, _Mapping]] = ..., assignments: _Optional[_Union[Assignments, _Mapping]] = ..., acknowledgement: _Optional[_Union[Acknowledgement, _Mapping]] = ..., scale: _Optional[_Union[Scale, _Mapping]] = ..., check_secrets: _Optional[_Union[CheckSecrets, _Mapping]] = ...) -> None: ...
 
 class Welcome(_message.Message):
-    __slots__ = ("protocol", "coordinator", "partitions", "leads", "lease_millis", "coordinators", "result_bytes_max")
+    __slots__ = ("protocol", "coordinator", "partitions", "leads", "lease_millis", "coordinators", "result_bytes_max", "live_logs")
     class CoordinatorsEntry(_message.Message):
         __slots__ = ("key", "value")
         KEY_FIELD_NUMBER: _ClassVar[int]
@@ -234,6 +262,7 @@ class Welcome(_message.Message):
     LEASE_MILLIS_FIELD_NUMBER: _ClassVar[int]
     COORDINATORS_FIELD_NUMBER: _ClassVar[int]
     RESULT_BYTES_MAX_FIELD_NUMBER: _ClassVar[int]
+    LIVE_LOGS_FIELD_NUMBER: _ClassVar[int]
     protocol: int
     coordinator: str
     partitions: int
@@ -241,21 +270,32 @@ class Welcome(_message.Message):
     lease_millis: int
     coordinators: _containers.ScalarMap[str, str]
     result_bytes_max: int
-    def __init__(self, protocol: _Optional[int] = ..., coordinator: _Optional[str] = ..., partitions: _Optional[int] = ..., leads: _Optional[_Iterable[int]] = ..., lease_millis: _Optional[int] = ..., coordinators: _Optional[_Mapping[str, str]] = ..., result_bytes_max: _Optional[int] = ...) -> None: ...
+    live_logs: bool
+    def __init__(self, protocol: _Optional[int] = ..., coordinator: _Optional[str] = ..., partitions: _Optional[int] = ..., leads: _Optional[_Iterable[int]] = ..., lease_millis: _Optional[int] = ..., coordinators: _Optional[_Mapping[str, str]] = ..., result_bytes_max: _Optional[int] = ..., live_logs: _Optional[bool] = ...) -> None: ...
 
 class Assignments(_message.Message):
-    __slots__ = ("partition", "term", "complete", "start", "cancel")
+    __slots__ = ("partition", "term", "complete", "start", "cancel", "awaited")
     PARTITION_FIELD_NUMBER: _ClassVar[int]
     TERM_FIELD_NUMBER: _ClassVar[int]
     COMPLETE_FIELD_NUMBER: _ClassVar[int]
     START_FIELD_NUMBER: _ClassVar[int]
     CANCEL_FIELD_NUMBER: _ClassVar[int]
+    AWAITED_FIELD_NUMBER: _ClassVar[int]
     partition: int
     term: int
     complete: bool
     start: _containers.RepeatedCompositeFieldContainer[Assignment]
     cancel: _containers.RepeatedScalarFieldContainer[bytes]
-    def __init__(self, partition: _Optional[int] = ..., term: _Optional[int] = ..., complete: _Optional[bool] = ..., start: _Optional[_Iterable[_Union[Assignment, _Mapping]]] = ..., cancel: _Optional[_Iterable[bytes]] = ...) -> None: ...
+    awaited: _containers.RepeatedCompositeFieldContainer[AwaitedEnd]
+    def __init__(self, partition: _Optional[int] = ..., term: _Optional[int] = ..., complete: _Optional[bool] = ..., start: _Optional[_Iterable[_Union[Assignment, _Mapping]]] = ..., cancel: _Optional[_Iterable[bytes]] = ..., awaited: _Optional[_Iterable[_Union[AwaitedEnd, _Mapping]]] = ...) -> None: ...
+
+class AwaitedEnd(_message.Message):
+    __slots__ = ("task", "attempt")
+    TASK_FIELD_NUMBER: _ClassVar[int]
+    ATTEMPT_FIELD_NUMBER: _ClassVar[int]
+    task: bytes
+    attempt: int
+    def __init__(self, task: _Optional[bytes] = ..., attempt: _Optional[int] = ...) -> None: ...
 
 class Assignment(_message.Message):
     __slots__ = ("task", "instance", "step", "type", "attempt", "millis_left", "idempotency_key", "input", "traceparent", "secrets", "connection", "exclusive", "at_most_once", "tracestate", "isolation")

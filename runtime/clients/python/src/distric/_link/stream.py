@@ -12,7 +12,7 @@ import grpc
 
 from .. import _settings
 from .._pipe import Settings
-from . import protocol
+from . import breaks, protocol
 
 _SILENCE_SECONDS_MAX = 3
 _QUEUED_MAX = 10_000
@@ -36,6 +36,9 @@ class Listener(Protocol):
     def received(self, stream: "Stream", message: protocol.CoordinatorMessage) -> None:
         """Handles a message."""
 
+    def broken(self, stream: "Stream") -> None:
+        """Handles the end of a stream, also of one that had no Welcome."""
+
     def notice(self, level: int, text: str) -> None:
         """Writes a line to the log."""
 
@@ -57,13 +60,19 @@ class Stream:
         self.holders: list[str] = []
         #: Counts the connections. Messages that were sent over an earlier one may be lost.
         self.generation = 0
-        self.heard_at = time.monotonic()
+        self.heard_at = self.welcomed_at = time.monotonic()
+        self.breaks = breaks.Breaks()
         self._settings = settings
         self._listener = listener
         self._problem = ""
         self._call: Any = None
         self._queue: asyncio.Queue[protocol.WorkerMessage] = asyncio.Queue()
         self._task = asyncio.create_task(self._keep_open())
+
+    @property
+    def is_congested(self) -> bool:
+        """Whether messages wait for the network."""
+        return not self._queue.empty()
 
     def leads(self, partition: int) -> bool:
         return self.welcome is not None and partition in self.welcome.leads
@@ -89,14 +98,26 @@ class Stream:
     async def _keep_open(self) -> None:
         while True:
             problem, self.holders = await self._connect()
+            self._log_end(problem)
             self.welcome = self._call = None
             self.generation += 1
-            if problem != self._problem:
-                self._problem = problem
-                text = f"No connection to the coordinator at {self.address}: {problem}"
-                self._listener.notice(logging.INFO if self.holders else logging.WARNING, text)
+            self._listener.broken(self)
             pause = _ELSEWHERE_PAUSE_SECONDS if self.holders else 0
             await asyncio.sleep(pause + random.uniform(0.2, 0.5))
+
+    def _log_end(self, problem: str) -> None:
+        if self.welcome is not None and not self.holders:
+            now = time.monotonic()
+            warned = self.breaks.are_frequent(now)
+            self.breaks.add(now)
+            if self.breaks.are_frequent(now):
+                if not warned:
+                    self._listener.notice(logging.WARNING, breaks.warning(self.address, problem))
+                return
+        if problem != self._problem:
+            self._problem = problem
+            text = f"No connection to the coordinator at {self.address}: {problem}"
+            self._listener.notice(logging.INFO if self.holders else logging.WARNING, text)
 
     async def _connect(self) -> tuple[str, list[str]]:
         """Reads the stream until it ends. Returns the reason, and the holders that it names."""
@@ -152,11 +173,13 @@ class Stream:
     def _received(self, message: protocol.CoordinatorMessage) -> None:
         self.heard_at = time.monotonic()
         if self.welcome is None and message.HasField("welcome"):
+            self.coordinator = message.welcome.coordinator
+            if self._problem or not self.breaks.are_frequent(self.heard_at):
+                text = f"Connected to the coordinator '{self.coordinator}' at {self.address}"
+                self._listener.notice(logging.INFO, text)
             self.refused, self.denial, self._problem = False, None, ""
             self.holders = []
-            self.coordinator = message.welcome.coordinator
-            text = f"Connected to the coordinator '{self.coordinator}' at {self.address}"
-            self._listener.notice(logging.INFO, text)
+            self.welcomed_at = self.heard_at
         self._listener.received(self, message)
 
     async def _write(self, call: Any) -> None:

@@ -4,6 +4,7 @@ import threading
 import time
 from collections import deque
 from collections.abc import Callable
+from itertools import islice
 from typing import NamedTuple
 from uuid import UUID
 
@@ -40,6 +41,7 @@ class Log:
         self._lines: deque[LogLine] = deque()
         self._bytes = 0
         self._dropped = 0
+        self._taken = 0
 
     def debug(self, text: object, *arguments: object) -> None:
         """Logs a detail."""
@@ -81,6 +83,16 @@ class Log:
     def _snapshot(self) -> _pipe.Lines | None:
         with self._lock:
             return _pipe.Lines(list(self._lines), self._dropped) if self._lines else None
+
+    def _take_new(self, number: int) -> _pipe.NewLines | None:
+        with self._lock:
+            kept = len(self._lines)
+            total = self._dropped + kept
+            new, self._taken = total - self._taken, total
+            if not new:
+                return None
+            lines = islice(self._lines, max(kept - new, 0), None)
+            return _pipe.NewLines(number, list(lines), total, kept)
 
 
 def _size(line: LogLine) -> int:

@@ -15,6 +15,7 @@ from .function import Function
 from .process import LinkProcess
 
 _CLEAN_UP_SECONDS = 1
+_LINES_SECONDS = 0.1
 
 
 class Runner:
@@ -32,6 +33,7 @@ class Runner:
         self._attempts: dict[int, Attempt] = {}
         # An event loop has only weak references to its tasks.
         self._tasks: set[asyncio.Task[None]] = set()
+        self._stopped = threading.Event()
         self._has_own_loop = loop is None
         self._loop = loop or asyncio.new_event_loop()
         types = [function.describe() for function in functions.values()]
@@ -41,6 +43,7 @@ class Runner:
         """Returns when the worker has stopped."""
         if self._has_own_loop:
             threading.Thread(target=self._run_loop, name="distric-async", daemon=True).start()
+        threading.Thread(target=self._send_lines, name="distric-lines", daemon=True).start()
         try:
             while (ended := self._handle(self.link.receive())) is None:
                 pass
@@ -103,11 +106,18 @@ class Runner:
         problems = secrets.problems(self._secrets_dir, check.names)
         self.link.send(_pipe.SecretProblems(check.address, check.id, problems))
 
+    def _send_lines(self) -> None:
+        while not self._stopped.wait(_LINES_SECONDS):
+            for number, attempt in self._attempts.copy().items():
+                if lines := attempt.context.log._take_new(number):
+                    self.link.send(lines)
+
     def _run_loop(self) -> None:
         self._loop.run_forever()
         self._loop.close()
 
     def _clean_up(self) -> None:
+        self._stopped.set()
         for attempt in self._attempts.copy().values():
             attempt.cancel()
         deadline = time.monotonic() + _CLEAN_UP_SECONDS
