@@ -38,11 +38,34 @@ worker.task("conformance.context", {}, (_, context) => ({
 
 worker.task("conformance.wait", TIMED, wait);
 
-worker.task("conformance.stubborn", TIMED, async ({ file, millis }, { attempt }) => {
-  mark(file, "started", attempt);
-  await sleep(millis);
-  return {};
-});
+worker.task(
+  "conformance.stubborn",
+  { file: "string?", millis: "number" },
+  async ({ file, millis }, { attempt, log }) => {
+    log.info("started");
+    if (file) mark(file, "started", attempt);
+    await sleep(millis);
+    return {};
+  },
+);
+
+worker.task(
+  "conformance.chatter",
+  { lines: "integer", millis: "number", text: "string?" },
+  async ({ lines, millis, text }, { signal, log }) => {
+    for (let line = 1; line <= lines; line++) log.info(text === undefined ? `line ${line}` : `line ${line} ${text}`);
+    await sleep(millis, undefined, { signal });
+    return {};
+  },
+);
+
+worker.task("conformance.crash", {}, () => process.exit(9));
+
+if (process.env.CONFORMANCE_VERSION === "2") {
+  worker.task("conformance.versioned", { to: "any", lang: "any" }, () => ({ version: 2 }));
+} else {
+  worker.task("conformance.versioned", { to: "any" }, () => ({ version: 1 }));
+}
 
 worker.task("conformance.compute", TIMED, ({ file, millis }, { attempt }) => {
   mark(file, "started", attempt);

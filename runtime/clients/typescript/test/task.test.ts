@@ -3,6 +3,7 @@ import { test } from "node:test";
 import { Decimal, type JsonObject, parse, task, Worker, type WorkerOptions } from "distric";
 import { startNode, testContext } from "distric/testing";
 import { Attempts } from "#internal/connection/attempts";
+import { LiveLogs } from "#internal/connection/live-logs";
 import { Outbox } from "#internal/connection/outbox";
 import type { Assignments } from "#internal/connection/protocol";
 import { now, type ThreadData } from "#internal/threads";
@@ -62,13 +63,14 @@ test("a number rounds a fraction, and refuses a whole number that it cannot hold
 test("the worker warns once of a function that ignores its cancellation", () => {
   const warnings: string[] = [];
   const data = { offers: [{ name: "a.b", slots: 3 }], settings: {} } as ThreadData;
-  const attempts = new Attempts(data, new Outbox(() => undefined), (message) => {
+  const outbox = new Outbox(() => undefined);
+  const attempts = new Attempts(data, outbox, new LiveLogs(() => undefined, outbox), (message) => {
     if (message.kind === "log") warnings.push(message.text);
   });
   const tasks = [0, 1, 2].map((byte) => Buffer.alloc(16, byte));
   const start = tasks.map((id) => ({ task: id, instance: id, type: "a.b", millisLeft: 1e6, input: "", secrets: [] }));
-  attempts.assigned({ start, cancel: [] } as unknown as Assignments);
-  attempts.assigned({ start: [], cancel: tasks.slice(0, 2) } as unknown as Assignments);
+  attempts.assigned({ start, cancel: [], awaited: [] } as unknown as Assignments);
+  attempts.assigned({ start: [], cancel: tasks.slice(0, 2), awaited: [] } as unknown as Assignments);
   attempts.returned([1, undefined]);
 
   const counts = [0, 6000, 60_000].map((millis) => {

@@ -1,8 +1,17 @@
 import { type Ending, type Interruption, now, type Start, type ThreadData, type ToTasks, uuid } from "../threads.js";
 import { EndedAttempts } from "./ended.js";
+import type { LiveLogs } from "./live-logs.js";
 import { AttemptLog } from "./log.js";
 import type { Outbox } from "./outbox.js";
-import { type Assignment, type Assignments, type LogLine, type Outcome, toNumber } from "./protocol.js";
+import {
+  type Assignment,
+  type Assignments,
+  type AwaitedEnd,
+  type Log,
+  type LogLine,
+  type Outcome,
+  toNumber,
+} from "./protocol.js";
 
 const STUCK_MILLIS = 5000;
 const INTERRUPTIONS = {
@@ -19,7 +28,7 @@ export interface Attempt {
   log: AttemptLog | undefined;
 }
 
-/** Decides which assignments run, interrupts them, and reports each attempt once. */
+/** Decides which assignments run, interrupts them, and reports their outcomes and ends. */
 export class Attempts {
   /** The factor for the slots. */
   instances = 1;
@@ -27,6 +36,7 @@ export class Attempts {
   resultBytesMax = 0;
 
   readonly #outbox: Outbox;
+  readonly #liveLogs: LiveLogs;
   readonly #post: (message: ToTasks) => void;
   readonly #isolationRequired: boolean;
   readonly #types = new Map<string, { slots: number; running: number; warned: boolean }>();
@@ -34,6 +44,10 @@ export class Attempts {
   readonly #open = new Map<string, Attempt>();
   /** The attempts whose function has not returned, by number. They keep their slot, also after an interruption. */
   readonly #running = new Map<number, Attempt>();
+  /** The keys of these attempts. */
+  readonly #unreturned = new Set<string>();
+  /** The keys of the attempts whose end a leader awaits, until the answer is stored. */
+  readonly #awaited = new Set<string>();
   /** When functions that still run were interrupted, until the worker has warned of them. */
   readonly #interruptedAt = new Map<Attempt, number>();
   /** The attempts that have had this warning and still run. */
@@ -41,8 +55,9 @@ export class Attempts {
   readonly #ended = new EndedAttempts();
   #lastNumber = 0;
 
-  constructor({ offers, settings }: ThreadData, outbox: Outbox, post: (message: ToTasks) => void) {
+  constructor({ offers, settings }: ThreadData, outbox: Outbox, liveLogs: LiveLogs, post: (message: ToTasks) => void) {
     this.#outbox = outbox;
+    this.#liveLogs = liveLogs;
     this.#post = post;
     this.#isolationRequired = settings.isolationRequired;
     for (const { name, slots } of offers) this.#types.set(name, { slots, running: 0, warned: false });
@@ -66,7 +81,7 @@ export class Attempts {
     return this.draining ? 0 : Math.min(slots * this.instances, 2 ** 31 - 1);
   }
 
-  assigned({ partition, complete, start, cancel }: Assignments): void {
+  assigned({ partition, complete, start, cancel, awaited }: Assignments): void {
     for (const task of cancel) this.#cancel(this.#open.get(task.toString("hex")));
     if (complete) {
       const listed = new Set(start.map(({ task }) => task.toString("hex")));
@@ -74,13 +89,13 @@ export class Attempts {
         if (attempt.partition === partition && !listed.has(attempt.task)) this.#cancel(attempt);
       }
     }
+    for (const question of awaited) this.#awaitEnd(partition, question);
     const time = now();
     const starts: Start[] = [];
     for (const assignment of start) {
       const task = assignment.task.toString("hex");
       const earlier = this.#open.get(task);
-      if ((earlier && earlier.assignment.attempt >= assignment.attempt) || this.#ended.has(task, assignment.attempt))
-        continue;
+      if ((earlier && earlier.assignment.attempt >= assignment.attempt) || this.#isKnown(assignment, task)) continue;
       this.#cancel(earlier);
       const deadline = time + toNumber(assignment.millisLeft);
       const attempt = { number: ++this.#lastNumber, task, partition, assignment, deadline, log: undefined };
@@ -93,7 +108,9 @@ export class Attempts {
 
   logged(number: number, line: LogLine): void {
     const attempt = this.#running.get(number);
-    if (attempt && this.#open.get(attempt.task) === attempt) (attempt.log ??= new AttemptLog()).add(line);
+    if (!attempt) return;
+    if (!attempt.log) this.#liveLogs.add(attempt);
+    (attempt.log ??= new AttemptLog()).add(line);
   }
 
   returned([number, outcome]: Ending): void {
@@ -101,11 +118,13 @@ export class Attempts {
     const type = attempt && this.#types.get(attempt.assignment.type);
     if (!type) return;
     this.#running.delete(number);
+    this.#unreturned.delete(keyOf(attempt.assignment));
+    this.#liveLogs.remove(attempt);
     this.#interruptedAt.delete(attempt);
     this.#stuck.delete(attempt);
     type.running--;
-    if (this.#open.get(attempt.task) !== attempt) return;
-    if (outcome === undefined) this.#end(attempt, failure("timeout"));
+    if (this.#open.get(attempt.task) !== attempt) this.#returnedLate(attempt);
+    else if (outcome === undefined) this.#end(attempt, failure("timeout"));
     else this.#end(attempt, typeof outcome === "string" ? { completed: Buffer.from(outcome) } : { failed: outcome });
   }
 
@@ -129,6 +148,35 @@ export class Attempts {
       // Until its report is stored, each new leader assigns an attempt again.
       for (const { task, attempt } of this.#outbox.unstored()) this.#ended.add(task.toString("hex"), attempt);
     }
+  }
+
+  #awaitEnd(partition: number, question: AwaitedEnd): void {
+    const key = keyOf(question);
+    if (this.#awaited.has(key)) return;
+    this.#awaited.add(key);
+    const open = this.#open.get(question.task.toString("hex"));
+    if (open?.assignment.attempt === question.attempt) this.#interrupt(open, causeOfCancellation(open), undefined);
+    else if (!this.#unreturned.has(key)) this.#confirmEnd(partition, question, this.#ended.takeLog(key));
+  }
+
+  #isKnown(assignment: Assignment, task: string): boolean {
+    const key = keyOf(assignment);
+    return this.#ended.has(task, assignment.attempt) || this.#unreturned.has(key) || this.#awaited.has(key);
+  }
+
+  /** Handles the return of a function that was interrupted. */
+  #returnedLate(attempt: Attempt): void {
+    const key = keyOf(attempt.assignment);
+    const log = attempt.log?.takeForReport();
+    if (this.#awaited.has(key)) this.#confirmEnd(attempt.partition, attempt.assignment, log);
+    else if (log) this.#ended.keepLog(key, log);
+  }
+
+  #confirmEnd(partition: number, { task, attempt }: AwaitedEnd, log: Log | undefined): void {
+    this.#outbox.add(partition, { task, attempt, log, ended: {} }, () => {
+      this.#awaited.delete(keyOf({ task, attempt }));
+      this.#ended.add(task.toString("hex"), attempt);
+    });
   }
 
   #warnOfStuck(time: number): void {
@@ -168,6 +216,7 @@ export class Attempts {
     const { number, task, deadline, assignment } = attempt;
     this.#open.set(task, attempt);
     this.#running.set(number, attempt);
+    this.#unreturned.add(keyOf(assignment));
     return {
       number,
       type: assignment.type,
@@ -188,8 +237,7 @@ export class Attempts {
   /** The coordinator needs no report, but it keeps the log lines of one. */
   #cancel(attempt: Attempt | undefined): void {
     if (!attempt) return;
-    // The coordinator also cancels an attempt at its time limit, which it can notice just before the worker.
-    const why = now() > attempt.deadline - 100 ? "timeout" : "cancelled";
+    const why = causeOfCancellation(attempt);
     this.#interrupt(attempt, why, attempt.log && failure(why));
   }
 
@@ -202,8 +250,19 @@ export class Attempts {
   #end({ task, partition, assignment, log }: Attempt, outcome: Outcome | undefined): void {
     this.#open.delete(task);
     this.#ended.add(task, assignment.attempt);
-    if (outcome) this.#outbox.add(partition, { task: assignment.task, attempt: assignment.attempt, log, ...outcome });
+    if (!outcome) return;
+    const report = { task: assignment.task, attempt: assignment.attempt, log: log?.takeForReport(), ...outcome };
+    this.#outbox.add(partition, report);
   }
+}
+
+function keyOf({ task, attempt }: AwaitedEnd): string {
+  return `${task.toString("hex")} ${attempt}`;
+}
+
+/** The coordinator also cancels an attempt at its time limit, which it can notice just before the worker. */
+function causeOfCancellation({ deadline }: Attempt): Interruption {
+  return now() > deadline - 100 ? "timeout" : "cancelled";
 }
 
 function failure(code: Interruption): Outcome {

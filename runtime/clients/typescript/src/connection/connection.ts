@@ -2,6 +2,7 @@ import grpc from "@grpc/grpc-js";
 import protobuf from "protobufjs";
 import { isAddress, listOf, needsEcho } from "../settings.js";
 import { now, type WorkerSettings } from "../threads.js";
+import { Breaks, breaksWarning } from "./breaks.js";
 import { descriptor } from "./descriptor.js";
 import type { CoordinatorMessage, Hello, Welcome, WorkerMessage } from "./protocol.js";
 
@@ -48,6 +49,10 @@ export class Connection {
   denial: { since: number; last: number; reason: string } | undefined;
   /** The addresses to which the coordinator refers, if it does not hold the namespace. */
   holders: string[] = [];
+  /** When the last message arrived, and when the first Welcome of the present stream did. */
+  heardAt = 0;
+  welcomedAt = 0;
+  readonly breaks = new Breaks();
 
   readonly #namespace: string | undefined;
   readonly #credentials: grpc.ChannelCredentials;
@@ -55,7 +60,6 @@ export class Connection {
   readonly #listener: Listener;
   #client: grpc.Client | undefined;
   #stream: grpc.ClientDuplexStream<WorkerMessage, CoordinatorMessage> | undefined;
-  #heardAt = 0;
   #retry: NodeJS.Timeout | undefined;
   /** The kind of the last failure that was logged. A lasting failure is logged once. */
   #logged: string | undefined;
@@ -72,12 +76,17 @@ export class Connection {
     if (namespace !== undefined) this.#metadata.set("namespace", namespace);
   }
 
+  /** Whether messages wait for the network. */
+  get isCongested(): boolean {
+    return (this.#stream?.writableLength ?? 0) > 0;
+  }
+
   open(): void {
     // After failures, a client waits up to two minutes before it connects again. A new client connects at once.
     this.#client = new grpc.Client(this.address, this.#credentials, CHANNEL);
     const stream = this.#client.makeBidiStreamRequest("/distric.v1.Workers/Connect", encode, decode, this.#metadata);
     this.#stream = stream;
-    this.#heardAt = now();
+    this.heardAt = now();
     let confirmed = !needsEcho(this.#namespace);
     stream.on("metadata", (headers: grpc.Metadata) => (confirmed ||= headers.get("namespace")[0] === this.#namespace));
     stream.on("data", (message: CoordinatorMessage) => {
@@ -105,7 +114,7 @@ export class Connection {
 
   /** Breaks the stream if the coordinator is silent. Call it several times a second. */
   check(): void {
-    if (this.#stream && now() - this.#heardAt > SILENCE_MILLIS_MAX) {
+    if (this.#stream && now() - this.heardAt > SILENCE_MILLIS_MAX) {
       this.#broken(grpc.status.DEADLINE_EXCEEDED, `no message has arrived for ${SILENCE_MILLIS_MAX / 1000} s`);
     }
   }
@@ -120,13 +129,16 @@ export class Connection {
   }
 
   #received(message: CoordinatorMessage): void {
-    this.#heardAt = now();
+    this.heardAt = now();
     if (message.welcome && !this.welcome) {
+      this.coordinator = message.welcome.coordinator;
+      if (this.#logged !== undefined || !this.breaks.areFrequent(now())) {
+        this.#listener.log("info", `Connected to the coordinator '${this.coordinator}' at ${this.address}`);
+      }
       this.stopped = false;
       this.holders = [];
       this.denial = this.#logged = undefined;
-      this.coordinator = message.welcome.coordinator;
-      this.#listener.log("info", `Connected to the coordinator '${this.coordinator}' at ${this.address}`);
+      this.welcomedAt = now();
     }
     this.#listener.received(this, message);
   }
@@ -144,14 +156,25 @@ export class Connection {
     this.stopped = reason.includes("ECONNREFUSED");
     const denied = code === grpc.status.UNAUTHENTICATED || code === grpc.status.PERMISSION_DENIED;
     this.denial = denied ? { since: this.denial?.since ?? now(), last: now(), reason } : undefined;
-    const kind = `${code} ${this.stopped} ${elsewhere}`;
-    if (this.#logged !== kind) {
-      this.#logged = kind;
-      const why = this.stopped ? "nothing listens there; check that it runs, and that this is its gRPC port" : reason;
-      const text = `No connection to the coordinator at ${this.address}: ${why}. Trying again`;
-      this.#listener.log(elsewhere ? "info" : "warn", text);
-    }
+    this.#logEnd(code, reason, elsewhere);
     this.close();
     this.#retry = setTimeout(this.open.bind(this), elsewhere ? ELSEWHERE_RETRY_MILLIS : RETRY_MILLIS);
+  }
+
+  #logEnd(code: grpc.status, reason: string, elsewhere: boolean): void {
+    if (this.welcome && !elsewhere) {
+      const warned = this.breaks.areFrequent(now());
+      this.breaks.add(now());
+      if (this.breaks.areFrequent(now())) {
+        if (!warned) this.#listener.log("warn", breaksWarning(this.address, reason));
+        return;
+      }
+    }
+    const kind = `${code} ${this.stopped} ${elsewhere}`;
+    if (this.#logged === kind) return;
+    this.#logged = kind;
+    const why = this.stopped ? "nothing listens there; check that it runs, and that this is its gRPC port" : reason;
+    const text = `No connection to the coordinator at ${this.address}: ${why}. Trying again`;
+    this.#listener.log(elsewhere ? "info" : "warn", text);
   }
 }

@@ -26,7 +26,8 @@ export const descriptor: object = {
          "oneof": [
           "hello",
           "reports",
-          "secretProblems"
+          "secretProblems",
+          "liveLogs"
          ]
         }
        },
@@ -42,6 +43,10 @@ export const descriptor: object = {
         "secretProblems": {
          "type": "SecretProblems",
          "id": 3
+        },
+        "liveLogs": {
+         "type": "LiveLogs",
+         "id": 4
         }
        }
       },
@@ -98,6 +103,10 @@ export const descriptor: object = {
         "resources": {
          "type": "Resources",
          "id": 16
+        },
+        "confirmsEnds": {
+         "type": "bool",
+         "id": 17
         }
        },
        "reserved": [
@@ -256,7 +265,8 @@ export const descriptor: object = {
          "oneof": [
           "completed",
           "failed",
-          "released"
+          "released",
+          "ended"
          ]
         }
        },
@@ -281,6 +291,10 @@ export const descriptor: object = {
          "type": "Released",
          "id": 5
         },
+        "ended": {
+         "type": "Ended",
+         "id": 7
+        },
         "log": {
          "type": "Log",
          "id": 6
@@ -297,6 +311,35 @@ export const descriptor: object = {
         "dropped": {
          "type": "uint32",
          "id": 2
+        }
+       }
+      },
+      "LiveLogs": {
+       "fields": {
+        "partition": {
+         "type": "uint32",
+         "id": 1
+        },
+        "attempts": {
+         "rule": "repeated",
+         "type": "LiveLog",
+         "id": 2
+        }
+       }
+      },
+      "LiveLog": {
+       "fields": {
+        "task": {
+         "type": "bytes",
+         "id": 1
+        },
+        "attempt": {
+         "type": "uint32",
+         "id": 2
+        },
+        "log": {
+         "type": "Log",
+         "id": 3
         }
        }
       },
@@ -361,6 +404,9 @@ export const descriptor: object = {
          "id": 1
         }
        }
+      },
+      "Ended": {
+       "fields": {}
       },
       "CoordinatorMessage": {
        "oneofs": {
@@ -428,6 +474,10 @@ export const descriptor: object = {
         "resultBytesMax": {
          "type": "uint32",
          "id": 7
+        },
+        "liveLogs": {
+         "type": "bool",
+         "id": 8
         }
        }
       },
@@ -454,6 +504,23 @@ export const descriptor: object = {
          "rule": "repeated",
          "type": "bytes",
          "id": 4
+        },
+        "awaited": {
+         "rule": "repeated",
+         "type": "AwaitedEnd",
+         "id": 6
+        }
+       }
+      },
+      "AwaitedEnd": {
+       "fields": {
+        "task": {
+         "type": "bytes",
+         "id": 1
+        },
+        "attempt": {
+         "type": "uint32",
+         "id": 2
         }
        }
       },

@@ -10,6 +10,7 @@ export function toNumber(value: Long): number {
 export type WorkerMessage =
   | { hello: Hello }
   | { reports: { id: number; partition: number; reports: Report[] } }
+  | { liveLogs: { partition: number; attempts: LiveLog[] } }
   | { secretProblems: { id: Long; problems: Record<string, string> } };
 
 export interface Hello {
@@ -30,6 +31,7 @@ export interface Hello {
   labels: Record<string, string>;
   instances: number;
   resources: Resources;
+  confirmsEnds: boolean;
 }
 
 export interface Resources {
@@ -51,6 +53,7 @@ export interface Outcome {
   completed?: Buffer;
   failed?: Failure;
   released?: { reason: string };
+  ended?: object;
 }
 
 export interface Report extends Outcome {
@@ -62,6 +65,12 @@ export interface Report extends Outcome {
 export interface Log {
   lines: LogLine[];
   dropped: number;
+}
+
+export interface LiveLog {
+  task: Buffer;
+  attempt: number;
+  log: Log;
 }
 
 export const LEVEL = { info: 0, debug: 1, warn: 2, error: 3 } as const;
@@ -94,6 +103,7 @@ export interface Welcome {
   leaseMillis: number;
   coordinators: Record<string, string>;
   resultBytesMax: number;
+  liveLogs: boolean;
 }
 
 export interface Assignments {
@@ -102,6 +112,12 @@ export interface Assignments {
   complete: boolean;
   start: Assignment[];
   cancel: Buffer[];
+  awaited: AwaitedEnd[];
+}
+
+export interface AwaitedEnd {
+  task: Buffer;
+  attempt: number;
 }
 
 export interface Assignment {

@@ -6,6 +6,7 @@ import { now, type ThreadData, type ToConnection, type ToTasks } from "../thread
 import { Attempts } from "./attempts.js";
 import { Cluster } from "./cluster.js";
 import type { Connection, Listener } from "./connection.js";
+import { LiveLogs } from "./live-logs.js";
 import { Outbox } from "./outbox.js";
 import {
   type Assignments,
@@ -43,6 +44,7 @@ export class Session implements Listener {
   readonly #partitions = new Map<number, Partition>();
   readonly #cluster: Cluster;
   readonly #outbox: Outbox;
+  readonly #liveLogs: LiveLogs;
   readonly #attempts: Attempts;
   readonly #timer = setInterval(this.#tick.bind(this), TICK_MILLIS);
   #leaseMillis = 10_000;
@@ -53,8 +55,10 @@ export class Session implements Listener {
     this.#data = data;
     this.#post = post;
     this.#cluster = new Cluster(data.settings, this);
-    this.#outbox = new Outbox((partition) => this.#cluster.leader(partition));
-    this.#attempts = new Attempts(data, this.#outbox, post);
+    const leader = (partition: number) => this.#cluster.leader(partition);
+    this.#outbox = new Outbox(leader);
+    this.#liveLogs = new LiveLogs(leader, this.#outbox);
+    this.#attempts = new Attempts(data, this.#outbox, this.#liveLogs, post);
     this.#cluster.check();
   }
 
@@ -100,6 +104,7 @@ export class Session implements Listener {
 
   broken(connection: Connection): void {
     this.#outbox.broken(connection);
+    this.#liveLogs.broken(connection);
   }
 
   log(level: "info" | "warn", text: string): void {
@@ -127,6 +132,7 @@ export class Session implements Listener {
       labels,
       instances: attempts.instances,
       resources: this.#resources.sample(),
+      confirmsEnds: true,
     };
   }
 
@@ -201,6 +207,7 @@ export class Session implements Listener {
   #tick(): void {
     const time = now();
     this.#cluster.check();
+    this.#liveLogs.send(time);
     if (time - this.#heartbeatAt >= Math.min(HEARTBEAT_MILLIS_MAX, this.#leaseMillis / 5)) this.#heartbeat();
     this.#attempts.check(time, this.#leaseMillis);
     this.#checkLeases(time);
