@@ -85,7 +85,8 @@ final class Attempt implements Context {
     return text(assignment.getInstance());
   }
 
-  private static String text(ByteString id) {
+  /** Returns an id as the HTTP API shows it. */
+  static String text(ByteString id) {
     ByteBuffer bytes = id.asReadOnlyByteBuffer();
     return new UUID(bytes.getLong(), bytes.getLong()).toString();
   }

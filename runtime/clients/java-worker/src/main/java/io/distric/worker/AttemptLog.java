@@ -11,6 +11,7 @@ import java.nio.charset.CodingErrorAction;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.Optional;
 
 /** The last lines of an attempt, without secrets. Thread-safe. */
@@ -24,6 +25,7 @@ final class AttemptLog implements TaskLog {
   private volatile Mask mask = Mask.NONE;
   private int bytes;
   private int dropped;
+  private int reported;
 
   void hide(Mask secrets) {
     mask = secrets;
@@ -49,10 +51,33 @@ final class AttemptLog implements TaskLog {
   }
 
   /** Returns the lines up to now; empty if there are none. */
-  synchronized Optional<Log> lines() {
-    return lines.isEmpty()
-        ? Optional.empty()
-        : Optional.of(Log.newBuilder().addAllLines(lines).setDropped(dropped).build());
+  Optional<Log> lines() {
+    return linesAfter(0);
+  }
+
+  /** Returns the kept lines except the first ones that were logged; empty if there are none. */
+  synchronized Optional<Log> linesAfter(int count) {
+    int skipped = Math.max(0, count - dropped);
+    if (skipped >= lines.size()) {
+      return Optional.empty();
+    }
+    List<LogLine> rest = lines.stream().skip(skipped).toList();
+    return Optional.of(Log.newBuilder().addAllLines(rest).setDropped(dropped + skipped).build());
+  }
+
+  /** Notes the lines that a report carries. */
+  synchronized void reported(Log log) {
+    reported = count(log);
+  }
+
+  /** Returns all kept lines if no report has carried the last one. */
+  synchronized Optional<Log> unreported() {
+    return dropped + lines.size() > reported ? lines() : Optional.empty();
+  }
+
+  /** Returns the number of lines that were logged up to the end of a log. */
+  static int count(Log log) {
+    return log.getDropped() + log.getLinesCount();
   }
 
   /** Returns the characters that fit into 4 KiB of UTF-8. */

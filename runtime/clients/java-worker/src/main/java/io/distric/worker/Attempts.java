@@ -3,11 +3,10 @@ package io.distric.worker;
 import com.google.protobuf.ByteString;
 import io.distric.grpc.v1.Assignment;
 import io.distric.grpc.v1.Assignments;
+import io.distric.grpc.v1.AwaitedEnd;
 import io.distric.grpc.v1.Report;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.Iterator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -18,7 +17,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** Starts and interrupts attempts, and gives each at most one report. Confined to the loop. */
+/** Starts and interrupts attempts, and gives each at most one outcome. Confined to the loop. */
 final class Attempts {
 
   private static final System.Logger LOG = System.getLogger(Worker.class.getName());
@@ -26,7 +25,7 @@ final class Attempts {
   private final Settings settings;
   private final Slots slots;
   private final Executor loop;
-  private final BiConsumer<Integer, Report> reports;
+  private final Endings endings;
 
   /** The slots limit the number of threads. */
   private final ExecutorService threads =
@@ -34,11 +33,6 @@ final class Attempts {
 
   /** The attempts whose outcome is still wanted, by task. */
   private final Map<ByteString, Attempt> running = new HashMap<>();
-
-  private final Set<Attempt.Id> unstored = new HashSet<>();
-
-  /** When attempts have ended, the earliest first. */
-  private final Map<Attempt.Id, Long> endedAt = new LinkedHashMap<>();
 
   private final Set<String> warnedOfIsolation = new HashSet<>();
   private final StuckAttempts stuck = new StuckAttempts();
@@ -52,7 +46,7 @@ final class Attempts {
     this.settings = settings;
     this.slots = slots;
     this.loop = loop;
-    this.reports = reports;
+    this.endings = new Endings(reports);
   }
 
   int stuck(String type) {
@@ -63,8 +57,19 @@ final class Attempts {
     return running.isEmpty();
   }
 
+  /** Returns the attempts whose outcome is still wanted. */
+  List<Attempt> running() {
+    return List.copyOf(running.values());
+  }
+
+  /** Whether a leader waits for the end of an attempt. */
+  boolean isAwaited() {
+    return endings.isAwaited();
+  }
+
   void apply(Assignments orders, int resultBytesMax) {
     orders.getCancelList().forEach(this::cancel);
+    orders.getAwaitedList().forEach(awaited -> await(orders.getPartition(), awaited));
     if (orders.getComplete()) {
       Set<ByteString> listed =
           orders.getStartList().stream().map(Assignment::getTask).collect(Collectors.toSet());
@@ -82,11 +87,17 @@ final class Attempts {
     }
   }
 
+  private void await(int partition, AwaitedEnd awaited) {
+    Attempt current = running.get(awaited.getTask());
+    if (current != null && current.attempt() == awaited.getAttempt()) {
+      cancel(awaited.getTask());
+    }
+    endings.await(partition, new Attempt.Id(awaited.getTask(), awaited.getAttempt()));
+  }
+
   private boolean isKnown(Attempt.Id id) {
     Attempt current = running.get(id.task());
-    return current != null && current.attempt() >= id.number()
-        || unstored.contains(id)
-        || endedAt.containsKey(id);
+    return current != null && current.attempt() >= id.number() || endings.knows(id);
   }
 
   private void start(Attempt attempt, int resultBytesMax) {
@@ -139,6 +150,8 @@ final class Attempts {
     stuck.returned(attempt);
     if (running.remove(attempt.id().task(), attempt)) {
       end(attempt, report);
+    } else {
+      endings.returned(attempt);
     }
   }
 
@@ -151,8 +164,6 @@ final class Attempts {
     // Coordinators keep the lines of an attempt that they have already ended.
     if (attempt.log().lines().isPresent()) {
       end(attempt, attempt.failed("cancelled", "the attempt was cancelled", true));
-    } else {
-      endedAt.put(attempt.id(), System.nanoTime());
     }
   }
 
@@ -178,16 +189,11 @@ final class Attempts {
       end(attempt, attempt.failed("timeout", "the attempt has reached its time limit", true));
     }
     stuck.warnings(System.nanoTime()).forEach(text -> LOG.log(System.Logger.Level.WARNING, text));
-    Iterator<Long> times = endedAt.values().iterator();
-    while (times.hasNext() && System.nanoTime() - times.next() > leaseNanos) {
-      times.remove();
-    }
+    endings.forgetOld(leaseNanos);
   }
 
   void stored(Report report) {
-    Attempt.Id id = new Attempt.Id(report.getTask(), report.getAttempt());
-    unstored.remove(id);
-    endedAt.put(id, System.nanoTime());
+    endings.stored(report);
   }
 
   /** Interrupts all attempts, without reports. */
@@ -203,11 +209,11 @@ final class Attempts {
   private void interrupt(Attempt attempt) {
     running.remove(attempt.id().task());
     attempt.cancel();
+    endings.interrupted(attempt);
     stuck.interrupted(attempt, System.nanoTime());
   }
 
   private void end(Attempt attempt, Report report) {
-    unstored.add(attempt.id());
-    reports.accept(attempt.partition(), report);
+    endings.report(attempt, report);
   }
 }

@@ -60,10 +60,11 @@ final class Link {
   private final Credentials credentials;
   private final Executor loop;
   private final BiConsumer<Link, CoordinatorMessage> receiver;
+  private final Reconnects reconnects = new Reconnects();
   private @Nullable Stream stream;
+  private StreamUsage usage;
   private Welcome welcome = Welcome.getDefaultInstance();
   private String coordinator = "";
-  private int streamNumber;
   private long activeAt = System.nanoTime() - REOPEN_NANOS;
   private boolean stopped;
   private String problem = "";
@@ -81,6 +82,7 @@ final class Link {
     this.credentials = credentials;
     this.loop = loop;
     this.receiver = receiver;
+    this.usage = new StreamUsage(address, 0);
   }
 
   static boolean isAddress(String text) {
@@ -102,9 +104,18 @@ final class Link {
     return welcome;
   }
 
-  /** Changes each time that a stream ends. */
-  int streamNumber() {
-    return streamNumber;
+  /** Is replaced each time that a stream ends. */
+  StreamUsage usage() {
+    return usage;
+  }
+
+  /** Whether the stream takes more messages without buffering them. */
+  boolean isReady() {
+    return stream != null && stream.call.isReady();
+  }
+
+  boolean keepsBreaking() {
+    return reconnects.areFrequent(System.nanoTime());
   }
 
   boolean isConnected() {
@@ -163,16 +174,22 @@ final class Link {
 
   void send(WorkerMessage message) {
     if (stream != null) {
+      usage.sent(message);
       stream.call.sendMessage(message);
     }
   }
 
   void close() {
+    close(Status.OK);
+  }
+
+  private void close(Status status) {
     if (stream != null) {
       stream.channel.shutdownNow();
     }
     stream = null;
-    streamNumber++;
+    usage.end(status, System.nanoTime());
+    usage = new StreamUsage(address, usage.number() + 1);
     welcome = Welcome.getDefaultInstance();
     activeAt = System.nanoTime();
   }
@@ -181,7 +198,9 @@ final class Link {
     activeAt = System.nanoTime();
     if (message.hasWelcome()) {
       if (!isConnected()) {
-        LOG.log(Level.INFO, "Connected to the coordinator at " + address);
+        usage.welcomed(activeAt);
+        Level level = keepsBreaking() && problem.isEmpty() ? Level.DEBUG : Level.INFO;
+        LOG.log(level, "Connected to the coordinator at " + address);
       }
       welcome = message.getWelcome();
       coordinator = welcome.getCoordinator();
@@ -228,7 +247,9 @@ final class Link {
   }
 
   private void broken(Status status) {
-    close();
+    StreamUsage used = usage;
+    boolean wasConnected = isConnected();
+    close(status);
     ignoresNamespace = false;
     Throwable cause = status.getCause();
     stopped =
@@ -242,6 +263,12 @@ final class Link {
     String reason =
         status.getDescription() == null ? status.getCode().name() : status.getDescription();
     reason = stopped ? "nothing listens there" : reason + (cause == null ? "" : " (" + cause + ")");
+    if (wasConnected) {
+      reconnects.broken(used, reason).ifPresent(warning -> LOG.log(Level.WARNING, warning));
+      if (keepsBreaking()) {
+        return;
+      }
+    }
     if (!reason.equals(problem)) {
       LOG.log(
           Level.WARNING,

@@ -8,8 +8,10 @@ import io.distric.grpc.v1.Welcome;
 import io.distric.grpc.v1.WorkerMessage;
 import java.lang.System.Logger.Level;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -24,7 +26,15 @@ final class Session {
   private static final long CHECK_MILLIS = 100;
   private static final long HEARTBEAT_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
   private static final long LAST_REPORTS_NANOS = TimeUnit.SECONDS.toNanos(3);
+  private static final long LAST_ENDS_NANOS = TimeUnit.SECONDS.toNanos(1);
   private static final int RESULT_BYTES = 1 << 20;
+  private static final long LOGS_MILLIS = 200;
+
+  /** The log lines that a stream gets at a time. */
+  private static final int LOG_BYTES = 256 << 10;
+
+  /** The same if streams keep breaking: each new one gets all lines again, which can break it. */
+  private static final int FEW_LOG_BYTES = 8 << 10;
 
   private enum Phase {
     RUNNING,
@@ -43,6 +53,8 @@ final class Session {
   private final Attempts attempts;
   private final Coordinators coordinators;
   private final Map<Integer, Partition> partitions = new TreeMap<>();
+  private final Outbox outbox = new Outbox(System::nanoTime);
+  private final LogFeed logs = new LogFeed();
 
   /** The partitions that each address led in its last message. */
   private final Map<String, List<Integer>> led = new HashMap<>();
@@ -51,7 +63,6 @@ final class Session {
   private long phaseSince;
   private long leaseNanos = TimeUnit.SECONDS.toNanos(10);
   private long heartbeatAt = System.nanoTime();
-  private long lastMessageId;
   private boolean flushPlanned;
 
   Session(Settings settings, Map<String, Offer<?>> offers) {
@@ -71,6 +82,7 @@ final class Session {
         "Worker '%s' offers %s, and connects to %s"
             .formatted(settings.name(), types, String.join(", ", settings.coordinators())));
     loop.repeat(CHECK_MILLIS, this::check);
+    loop.repeat(LOGS_MILLIS, this::sendLogs);
   }
 
   void stop() {
@@ -112,8 +124,8 @@ final class Session {
             attempt -> attempt.partition() == partition.number(),
             "the worker had no connection to the leader for coordinate.leaseDuration");
       }
-      partition.flush();
     }
+    sendReports();
     continueStop();
     coordinators.denial().ifPresent(reason -> fail(new WorkerException(reason, null)));
   }
@@ -147,10 +159,8 @@ final class Session {
         attempts.apply(message.getAssignments(), bytesMax == 0 ? RESULT_BYTES : bytesMax);
       }
     } else if (message.hasAcknowledgement()) {
-      for (Partition partition : partitions.values()) {
-        partition.acknowledged(message.getAcknowledgement()).forEach(attempts::stored);
-        partition.flush();
-      }
+      outbox.acknowledged(message.getAcknowledgement()).forEach(attempts::stored);
+      sendReports();
     } else if (message.hasScale()) {
       scale(message.getScale().getInstances());
     } else if (message.hasCheckSecrets()) {
@@ -188,21 +198,59 @@ final class Session {
   }
 
   private Partition partition(int number) {
-    return partitions.computeIfAbsent(
-        number, unused -> new Partition(number, () -> ++lastMessageId));
+    return partitions.computeIfAbsent(number, Partition::new);
   }
 
   /** Sends a report together with the others that are already in the queue of the loop. */
   private void report(int number, Report report) {
-    partition(number).add(report);
+    outbox.add(number, report);
     if (!flushPlanned) {
       flushPlanned = true;
       loop.execute(
           () -> {
             flushPlanned = false;
-            partitions.values().forEach(Partition::flush);
+            sendReports();
           });
     }
+  }
+
+  private void sendReports() {
+    leaders().forEach((link, numbers) -> outbox.flush(numbers, link.usage(), link::send));
+  }
+
+  private void sendLogs() {
+    // Reports go first, and this also finds those that a broken stream has left.
+    sendReports();
+    List<Attempt> running = attempts.running();
+    logs.retain(running);
+    leaders()
+        .forEach(
+            (link, numbers) -> {
+              if (link.welcome().getLiveLogs() && link.isReady() && !outbox.hasSuspects(numbers)) {
+                sendLogs(running, link, numbers);
+              }
+            });
+  }
+
+  private void sendLogs(List<Attempt> running, Link link, Set<Integer> numbers) {
+    Map<Integer, LogFeed.Audience> audiences = new HashMap<>();
+    for (int number : numbers) {
+      audiences.put(number, new LogFeed.Audience(link.usage(), partition(number).leadership()));
+    }
+    logs.next(running, audiences, link.keepsBreaking() ? FEW_LOG_BYTES : LOG_BYTES)
+        .forEach(lines -> link.send(WorkerMessage.newBuilder().setLiveLogs(lines).build()));
+  }
+
+  /** Returns the numbers of the partitions by the link to their leader. */
+  private Map<Link, Set<Integer>> leaders() {
+    Map<Link, Set<Integer>> leaders = new HashMap<>();
+    partitions.forEach(
+        (number, partition) ->
+            partition
+                .leader()
+                .ifPresent(
+                    link -> leaders.computeIfAbsent(link, it -> new HashSet<>()).add(number)));
+    return leaders;
   }
 
   private void drain() {
@@ -222,7 +270,8 @@ final class Session {
         && (attempts.isEmpty() || elapsed >= TimeUnit.NANOSECONDS.convert(settings.grace()))) {
       giveBackAll();
     } else if (phase == Phase.REPORTING) {
-      boolean stored = partitions.values().stream().noneMatch(Partition::hasReports);
+      // An unconfirmed end holds its limits until the leader gives the worker up.
+      boolean stored = outbox.isEmpty() && (!attempts.isAwaited() || elapsed >= LAST_ENDS_NANOS);
       if (!stored && elapsed >= LAST_REPORTS_NANOS) {
         LOG.log(
             Level.WARNING,

@@ -91,6 +91,7 @@ final class Slots {
                     Worker.class.getPackage().getImplementationVersion(), ""))
             .putAllLabels(settings.labels())
             .setInstances(instances)
+            .setConfirmsEnds(true)
             .setResources(resources());
     offers.forEach(
         (name, offer) -> {

@@ -3,8 +3,9 @@ package io.distric.worker;
 import java.lang.System.Logger.Level;
 
 /**
- * The log of an attempt, which {@code distric task show} displays. The last 16 KiB are kept, and
- * the values of secrets are replaced. Thread-safe.
+ * The log of an attempt, which {@code distric task show} displays. The lines reach the cluster
+ * while the attempt runs. The last 16 KiB are kept, and the values of secrets are replaced.
+ * Thread-safe.
  */
 @FunctionalInterface
 public interface TaskLog {

@@ -29,6 +29,14 @@ public final class ConformanceWorker {
 
   record Timed(String file, long millis) {}
 
+  record Stubborn(Optional<String> file, long millis) {}
+
+  record Chatter(int lines, long millis, Optional<String> text) {}
+
+  record FirstVersion(String to) {}
+
+  record SecondVersion(String to, String lang) {}
+
   record Fail(String code, String message, boolean retryable) {}
 
   record Throw(String message) {}
@@ -54,11 +62,18 @@ public final class ConformanceWorker {
   }
 
   static Worker offer(Worker worker) {
+    if ("2".equals(System.getenv("CONFORMANCE_VERSION"))) {
+      worker.task("conformance.versioned", SecondVersion.class, (input, context) -> version(2));
+    } else {
+      worker.task("conformance.versioned", FirstVersion.class, (input, context) -> version(1));
+    }
     return worker
         .task("conformance.echo", Echo.class, (input, context) -> input)
         .task("conformance.context", Nothing.class, (input, context) -> describe(context))
         .task("conformance.wait", Timed.class, ConformanceWorker::pause)
-        .task("conformance.stubborn", Timed.class, ConformanceWorker::persist)
+        .task("conformance.stubborn", Stubborn.class, ConformanceWorker::persist)
+        .task("conformance.chatter", Chatter.class, ConformanceWorker::chatter)
+        .task("conformance.crash", Nothing.class, (input, context) -> crash())
         .task("conformance.compute", Timed.class, ConformanceWorker::compute)
         .task("conformance.fail", Fail.class, (input, context) -> fail(input))
         .task(
@@ -77,6 +92,10 @@ public final class ConformanceWorker {
             (input, context) -> Map.of("odd", odd(input.kind())))
         .task("conformance.log", Lines.class, ConformanceWorker::log)
         .task("conformance.typed", Typed.class, (input, context) -> null);
+  }
+
+  private static Object version(int number) {
+    return Map.of("version", number);
   }
 
   private static Object describe(Context context) {
@@ -104,12 +123,28 @@ public final class ConformanceWorker {
     return Map.of("attempt", context.attempt());
   }
 
-  private static Object persist(Timed input, Context context) throws IOException {
-    mark(input, "started", context);
+  private static Object persist(Stubborn input, Context context) throws IOException {
+    context.log().info("started");
+    if (input.file().isPresent()) {
+      mark(new Timed(input.file().get(), input.millis()), "started", context);
+    }
     // The method join ignores interrupts.
     return new CompletableFuture<>()
         .completeOnTimeout(Map.of(), input.millis(), TimeUnit.MILLISECONDS)
         .join();
+  }
+
+  private static Object chatter(Chatter input, Context context) throws InterruptedException {
+    for (int i = 1; i <= input.lines(); i++) {
+      context.log().info("line " + i + input.text().map(text -> " " + text).orElse(""));
+    }
+    var _ = new CountDownLatch(1).await(input.millis(), TimeUnit.MILLISECONDS);
+    return Map.of();
+  }
+
+  private static Object crash() {
+    Runtime.getRuntime().halt(9);
+    return Map.of();
   }
 
   private static Object compute(Timed input, Context context) throws IOException {
