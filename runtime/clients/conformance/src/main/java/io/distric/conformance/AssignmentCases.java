@@ -99,7 +99,7 @@ final class AssignmentCases {
         .alter(
             (_, message) -> {
               if (message.hasAssignments()) {
-                message.getAssignmentsBuilder().clearCancel().clearComplete();
+                message.getAssignmentsBuilder().clearCancel().clearComplete().clearAwaited();
               }
             });
     Run run = trial.start(Workflow.WAIT_LIMITED, Trial.FOREVER_MILLIS);

@@ -50,6 +50,10 @@ final class Lane implements AutoCloseable {
     return name;
   }
 
+  WorkerProgram program() {
+    return program;
+  }
+
   Proxy proxy() {
     return proxy;
   }
@@ -73,6 +77,16 @@ final class Lane implements AutoCloseable {
   ChildProcess start(Map<String, String> changed) {
     kill();
     starts++;
+    return launch(changed);
+  }
+
+  /** Starts the usual worker again under its name, as a supervisor does after a crash. */
+  ChildProcess restart() {
+    kill();
+    return launch(Map.of());
+  }
+
+  private ChildProcess launch(Map<String, String> changed) {
     Map<String, String> variables = new HashMap<>();
     variables.put("DISTRIC_COORDINATORS", proxy.wires().getFirst().address());
     variables.put("DISTRIC_KEY", key.secret().orElseThrow());

@@ -5,6 +5,7 @@ import io.distric.client.json.Json;
 import io.distric.conformance.Traffic.Seen;
 import io.distric.grpc.v1.Assignment;
 import io.distric.grpc.v1.Assignments;
+import io.distric.grpc.v1.AwaitedEnd;
 import io.distric.grpc.v1.CoordinatorMessage;
 import io.distric.grpc.v1.Report;
 import java.nio.file.Path;
@@ -32,6 +33,17 @@ record Order(Trial trial, int leader, int partition, long term, Assignment assig
 
   Order send() {
     send(message().addStart(assignment));
+    return this;
+  }
+
+  /** Asks for the end of this attempt. */
+  Order sendAwaited() {
+    send(
+        message()
+            .addAwaited(
+                AwaitedEnd.newBuilder()
+                    .setTask(assignment.getTask())
+                    .setAttempt(assignment.getAttempt())));
     return this;
   }
 
@@ -78,6 +90,17 @@ record Order(Trial trial, int leader, int partition, long term, Assignment assig
 
   List<Seen<Report>> reports() {
     return trial.proxy().traffic().reports(assignment.getTask());
+  }
+
+  /** Waits until the worker confirms the end of this attempt. */
+  Seen<Report> ended() {
+    return trial.find(
+        "the worker reports attempt " + assignment.getAttempt() + " of the task as ended",
+        () ->
+            reports().stream()
+                .filter(it -> it.message().getAttempt() == assignment.getAttempt())
+                .filter(it -> it.message().hasEnded())
+                .findFirst());
   }
 
   /** Waits for the first report about this attempt. */

@@ -32,6 +32,12 @@ final class Proxy implements AutoCloseable {
   private static final String UNAVAILABLE = "14";
 
   /**
+   * The coordinator learns this late that the worker has left the stream. Otherwise, it would give
+   * up a worker that needs a little longer for a new stream on a busy machine.
+   */
+  private static final Duration LINGER = Duration.ofSeconds(5);
+
+  /**
    * A stream on which a coordinator has answered.
    *
    * @param greeting the first message of the worker
@@ -50,6 +56,8 @@ final class Proxy implements AutoCloseable {
   private volatile BiConsumer<Integer, CoordinatorMessage.Builder> alteration = (_, _) -> {};
   private volatile Predicate<WorkerMessage> lostFromWorker = _ -> false;
   private volatile Duration lease = Coordinators.LEASE;
+  private volatile Duration linger = LINGER;
+  private volatile int bytesMax;
   private volatile boolean refusing;
 
   /** Opens a port for each of these ports of coordinators. */
@@ -118,6 +126,25 @@ final class Proxy implements AutoCloseable {
     lostFromWorker = lost;
   }
 
+  /** Resets each stream on which the worker sends more bytes from now on, as nginx does. */
+  void limit(int bytes) {
+    bytesMax = bytes;
+  }
+
+  /** 0 without a limit. */
+  int bytesMax() {
+    return bytesMax;
+  }
+
+  /** Lets the coordinators know at once when the worker leaves a stream. */
+  void stopLingering() {
+    linger = Duration.ofMillis(1);
+  }
+
+  Duration linger() {
+    return linger;
+  }
+
   /** Tells the worker another lease than the coordinators have. */
   void announce(Duration shorter) {
     lease = shorter;
@@ -144,6 +171,8 @@ final class Proxy implements AutoCloseable {
     alteration = (_, _) -> {};
     lostFromWorker = _ -> false;
     lease = Coordinators.LEASE;
+    linger = LINGER;
+    bytesMax = 0;
     refusing = false;
     wires.forEach(Wire::repair);
   }

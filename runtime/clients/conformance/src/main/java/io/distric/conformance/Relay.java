@@ -26,11 +26,8 @@ final class Relay {
   /** A flag for compression, and the length of the message. */
   private static final int PREFIX_BYTES = 5;
 
-  /**
-   * The coordinator learns this late that the worker has left the stream. Otherwise, it would give
-   * up a worker that needs a little longer for a new stream on a busy machine.
-   */
-  private static final long LINGER_MILLIS = 5000;
+  /** The error code of HTTP/2 with which nginx resets a stream. */
+  private static final int INTERNAL_ERROR = 2;
 
   private final Proxy proxy;
   private final int coordinator;
@@ -39,6 +36,7 @@ final class Relay {
   private final HttpClientRequest toCoordinator;
   private volatile boolean open = true;
   private boolean greeted;
+  private long limitedBytes;
 
   Relay(
       Proxy proxy,
@@ -93,6 +91,12 @@ final class Relay {
     if (!open) {
       return;
     }
+    limitedBytes = proxy.bytesMax() == 0 ? 0 : limitedBytes + message.getSerializedSize();
+    if (limitedBytes > proxy.bytesMax()) {
+      left();
+      toWorker.reset(INTERNAL_ERROR);
+      return;
+    }
     boolean first = !greeted;
     greeted = true;
     if (proxy.fromWorker(this, message, first)) {
@@ -133,7 +137,7 @@ final class Relay {
   private void left() {
     if (open) {
       open = false;
-      context.owner().setTimer(LINGER_MILLIS, _ -> toCoordinator.reset());
+      context.owner().setTimer(proxy.linger().toMillis(), _ -> toCoordinator.reset());
     }
   }
 

@@ -4,6 +4,7 @@ import io.distric.grpc.v1.WorkerMessage;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** The worker repeats a report until a leader has stored it. */
 final class ReportCases {
@@ -13,7 +14,15 @@ final class ReportCases {
           new Case("lost-ack", "an unacknowledged report is sent again", ReportCases::lostAck),
           new Case("not-stored", "a report is repeated until it is stored", ReportCases::notStored),
           new Case("lost-report", "a report survives a broken stream", ReportCases::lostReport),
-          new Case("new-leader", "a report goes to the present leader", ReportCases::newLeader));
+          new Case("new-leader", "a report goes to the present leader", ReportCases::newLeader),
+          new Case("stream-limit", "reports that break a stream are split", ReportCases::split),
+          new Case(
+              "report-too-large",
+              "a report that cannot pass a proxy fails its task",
+              ReportCases::tooLarge));
+
+  /** The limit of the proxy for a whole stream. */
+  private static final int STREAM_BYTES_MAX = 256 << 10;
 
   private ReportCases() {}
 
@@ -81,6 +90,51 @@ final class ReportCases {
         () -> order.reports().stream().anyMatch(report -> report.coordinator() == next));
     trial.proxy().repair();
     expectOneRun(run);
+  }
+
+  /** Each stream can carry one result. Two of the three tasks are in the same partition. */
+  private static void split(Trial trial) {
+    trial.worker();
+    // A worker that knows no leader collects its reports, and then sends them together.
+    trial
+        .proxy()
+        .alter(
+            (_, message) -> {
+              if (message.hasWelcome()) {
+                message.getWelcomeBuilder().clearLeads();
+              }
+            });
+    trial.proxy().drop(WorkerMessage::hasReports);
+    trial.await(
+        "each coordinator sends a Welcome",
+        () -> trial.proxy().streams().stream().allMatch(it -> it.welcome().getLeadsCount() == 0));
+    int length = STREAM_BYTES_MAX * 3 / 5;
+    List<Run> runs =
+        Stream.generate(() -> trial.start(Workflow.LARGE, Map.of("length", length)))
+            .limit(3)
+            .toList();
+    runs.forEach(Run::order);
+    trial.proxy().traffic().clearHellos();
+    trial.hello(
+        "without running tasks",
+        hello -> ConnectionCases.type(hello, "conformance.large").getRunning() == 0);
+
+    trial.proxy().limit(STREAM_BYTES_MAX);
+    trial.proxy().alter((_, _) -> {});
+    trial.proxy().drop(_ -> false);
+    for (Run run : runs) {
+      Expect.equal("the length of the result", length, run.result().text("value").length());
+      Expect.equal("the number of attempts", 1L, run.ended().attempt());
+    }
+  }
+
+  private static void tooLarge(Trial trial) {
+    trial.worker();
+    trial.proxy().limit(STREAM_BYTES_MAX);
+    Run run = trial.start(Workflow.LARGE, Map.of("length", 2 * STREAM_BYTES_MAX));
+    Expect.contains("the message", "client_max_body_size", run.failure("result_too_large", 1));
+    Expect.that(!run.report().getFailed().getRetryable(), "a final failure", run.report());
+    trial.expectWorking();
   }
 
   static void expectOneRun(Run run) {

@@ -21,10 +21,15 @@ import org.jspecify.annotations.Nullable;
 /** Runs cases for several programs side by side, on one cluster. Thread-safe. */
 final class Suite implements AutoCloseable {
 
-  /** The cases that end their worker are the last ones, which saves starts. */
+  /**
+   * The long case with crashes is the first one, so that others run beside it. The cases that end
+   * their worker are the last ones, which saves starts.
+   */
   static final List<Case> CASES =
       Stream.of(
+              FleetCases.ALL,
               TaskCases.ALL,
+              EndCases.ALL,
               LogCases.ALL,
               SecretCases.ALL,
               ReportCases.ALL,

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.distric.grpc.v1.Assignments;
 import io.distric.grpc.v1.CoordinatorMessage;
 import io.distric.grpc.v1.Hello;
+import io.distric.grpc.v1.LiveLog;
 import io.distric.grpc.v1.Report;
 import io.distric.grpc.v1.SecretProblems;
 import io.distric.grpc.v1.WorkerMessage;
@@ -24,6 +25,7 @@ final class Traffic {
   private final List<Seen<Hello>> hellos = new ArrayList<>();
   private final List<Seen<Report>> reports = new ArrayList<>();
   private final List<Seen<Assignments>> assignments = new ArrayList<>();
+  private final List<Seen<LiveLog>> liveLogs = new ArrayList<>();
   private final List<SecretProblems> secretProblems = new ArrayList<>();
 
   synchronized void add(int coordinator, WorkerMessage message) {
@@ -33,6 +35,9 @@ final class Traffic {
     }
     if (message.hasSecretProblems()) {
       secretProblems.add(message.getSecretProblems());
+    }
+    for (LiveLog lines : message.getLiveLogs().getAttemptsList()) {
+      liveLogs.add(new Seen<>(coordinator, now, lines));
     }
     for (Report report : message.getReports().getReportsList()) {
       reports.add(new Seen<>(coordinator, now, report));
@@ -53,6 +58,10 @@ final class Traffic {
     return reports.stream().filter(it -> it.message().getTask().equals(task)).toList();
   }
 
+  synchronized List<Seen<LiveLog>> liveLogs(ByteString task) {
+    return liveLogs.stream().filter(it -> it.message().getTask().equals(task)).toList();
+  }
+
   synchronized List<Seen<Assignments>> assignments() {
     return List.copyOf(assignments);
   }
@@ -68,6 +77,7 @@ final class Traffic {
   synchronized void clear() {
     hellos.clear();
     reports.clear();
+    liveLogs.clear();
     secretProblems.clear();
     assignments.clear();
   }

@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/** The workflows of the cases. Each has one task, whose step is named {@code work}. */
+/** The workflows of the cases. The step of the first task is named {@code work}. */
 enum Workflow {
   ECHO("echo { value: input.value }"),
   CONTEXT("context {}", "timeout: 100s, idempotency_key: input.key"),
@@ -12,7 +12,13 @@ enum Workflow {
   WAIT_EXCLUSIVE(Tasks.WAIT, "exclusive: true"),
   WAIT_AT_MOST_ONCE(Tasks.WAIT, "at_most_once: true"),
   WAIT_LIMITED(Tasks.WAIT, "timeout: 3s"),
-  STUBBORN("stubborn { file: input.file, millis: input.millis }"),
+  STUBBORN(Tasks.STUBBORN),
+  STUBBORN_EXCLUSIVE(Tasks.STUBBORN, "exclusive: true, timeout: 1s, " + Tasks.RETRY),
+  CHATTER("chatter { lines: input.lines, millis: input.millis, text: secret(\"in_file\") }"),
+  /** Also has a healthy task. Each further one would cost a start of the worker. */
+  CRASH("crash {}", "optional: true"),
+  FIRST_VERSION("versioned { to: input.to }"),
+  SECOND_VERSION("versioned { to: input.to, lang: input.lang }"),
   COMPUTE("compute { file: input.file, millis: input.millis }"),
   FAIL(
       "fail { code: input.code, message: input.message, retryable: input.retryable }", Tasks.RETRY),
@@ -34,6 +40,7 @@ enum Workflow {
   /** Texts that several workflows use. */
   private static final class Tasks {
     static final String WAIT = "wait { file: input.file, millis: input.millis }";
+    static final String STUBBORN = "stubborn { file: input.file, millis: input.millis }";
     static final String RETRY = "retry: { attempts: 2, backoff: fixed(10ms) }";
   }
 
@@ -56,13 +63,18 @@ enum Workflow {
   }
 
   private String text(String lane) {
-    return """
-    workflow %s {
-      task work: conformance.%s
-        with { locality: require(lane: "%s", zone: "%s")%s }
+    boolean anyZone = this == FIRST_VERSION || this == SECOND_VERSION;
+    String zone = anyZone ? "" : ", zone: \"" + Lane.ZONE + "\"";
+    String locality = "locality: require(lane: \"%s\"%s)".formatted(lane, zone);
+    String tasks = step("work", task, locality + options);
+    if (this == CRASH) {
+      tasks += step("healthy", Tasks.WAIT, locality);
     }
-    """
-        .formatted(id(lane), task, lane, Lane.ZONE, options);
+    return "workflow %s {\n%s}\n".formatted(id(lane), tasks);
+  }
+
+  private static String step(String name, String task, String options) {
+    return "  task %s: conformance.%s with { %s }\n".formatted(name, task, options);
   }
 
   String id(String lane) {

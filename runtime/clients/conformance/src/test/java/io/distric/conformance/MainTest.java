@@ -31,7 +31,7 @@ final class MainTest {
     // then
     assertEquals(2, code);
     assertTrue(
-        output.toString().startsWith("there is no case 'nothing'; the cases are values, numbers"),
+        output.toString().startsWith("there is no case 'nothing'; the cases are crash, versions"),
         output::toString);
   }
 

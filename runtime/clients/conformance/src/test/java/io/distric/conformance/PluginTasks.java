@@ -81,10 +81,51 @@ public final class PluginTasks {
   public static final class Stubborn implements Named {
     @Override
     public TaskOutcome execute(TaskContext task) {
-      mark(task, "started");
+      task.log().info("started");
+      if (task.input().containsKey("file")) {
+        mark(task, "started");
+      }
       return new CompletableFuture<TaskOutcome>()
           .completeOnTimeout(TaskOutcome.completed(), number(task, "millis"), TimeUnit.MILLISECONDS)
           .join();
+    }
+  }
+
+  /** Logs numbered lines, and then waits. */
+  public static final class Chatter implements Named {
+    @Override
+    public TaskOutcome execute(TaskContext task) throws InterruptedException {
+      String suffix = task.input().containsKey("text") ? " " + text(task, "text") : "";
+      for (int i = 1; i <= number(task, "lines"); i++) {
+        task.log().info("line " + i + suffix);
+      }
+      boolean _ = new CountDownLatch(1).await(number(task, "millis"), TimeUnit.MILLISECONDS);
+      return TaskOutcome.completed(Map.of());
+    }
+  }
+
+  /** Ends the process. */
+  public static final class Crash implements Named {
+    @Override
+    public TaskOutcome execute(TaskContext task) {
+      Runtime.getRuntime().halt(9);
+      return TaskOutcome.completed();
+    }
+  }
+
+  /** Has one more parameter in its second version. */
+  public static final class Versioned implements Named {
+    private final boolean second = "2".equals(System.getenv("CONFORMANCE_VERSION"));
+
+    @Override
+    public Optional<TaskSignature> signature() {
+      TaskSignature first = TaskSignature.of("Returns its version.").required("to", Shape.TEXT);
+      return Optional.of(second ? first.required("lang", Shape.TEXT) : first);
+    }
+
+    @Override
+    public TaskOutcome execute(TaskContext task) {
+      return TaskOutcome.completed(Map.of("version", second ? 2 : 1));
     }
   }
 
