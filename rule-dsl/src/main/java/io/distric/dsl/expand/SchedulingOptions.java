@@ -10,6 +10,7 @@ import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.source.Span;
 import io.distric.dsl.value.Value;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -82,8 +83,9 @@ public final class SchedulingOptions {
   }
 
   /**
-   * Returns {@code locality} or {@code concurrency} with values in place of its expressions. A part
-   * without a value becomes {@code null}, so that the task does not lose its constraint.
+   * Returns {@code locality} or {@code concurrency} with values in place of its expressions. Each
+   * part becomes a list with its value, which is empty if it has none. So the engine can tell it
+   * from a written text, and the task does not lose its constraint.
    *
    * @param computed the value of the option's {@link #expression}
    */
@@ -94,16 +96,45 @@ public final class SchedulingOptions {
     }
     Map<String, Value> values = computed instanceof Value.Fields(var fields) ? fields : Map.of();
     List<Expr.Entry> parts = option instanceof Expr.MapOf map ? map.entries() : List.of();
-    return new Expr.MapOf(
-        parts.stream().map(part -> literal(part.key(), values)).toList(), Span.NONE);
+    return new Expr.MapOf(parts.stream().map(part -> part(part.key(), values)).toList(), Span.NONE);
   }
 
-  private static Expr.Entry literal(String name, Map<String, Value> values) {
-    Value value = values.getOrDefault(name, Value.Null.NULL);
-    boolean isScalar =
+  /**
+   * Returns the value of an expression that has only literals, or is a result of {@link
+   * #withValues}.
+   */
+  public static Value valueOf(Expr expression) {
+    return switch (expression) {
+      case Expr.Literal literal -> literal.value();
+      case Expr.ListOf(List<Expr> one, _) when one.size() == 1 -> valueOf(one.getFirst());
+      case Expr.MapOf map -> {
+        LinkedHashMap<String, Value> fields = new LinkedHashMap<>();
+        map.entries().forEach(part -> fields.put(part.key(), valueOf(part.value())));
+        fields.values().removeIf(Value.Missing.class::isInstance);
+        yield new Value.Fields(fields);
+      }
+      case Expr _ -> Value.Missing.MISSING;
+    };
+  }
+
+  /** Returns whether an option of a started instance can differ for each message. */
+  public static boolean hasValuesOfMessage(Expr.Entry option) {
+    return option.key().equals(Options.FAIR)
+        || option.key().equals(Options.CONCURRENCY)
+        || (option.key().equals(Locality.OPTION)
+            && Locality.labelsOf(option.value()).stream()
+                .anyMatch(label -> label.value() instanceof Expr.ListOf));
+  }
+
+  private static Expr.Entry part(String name, Map<String, Value> values) {
+    Value value = values.getOrDefault(name, Value.Missing.MISSING);
+    boolean isSingle =
         !(value instanceof Value.Missing
             || value instanceof Value.Items
             || value instanceof Value.Fields);
-    return new Expr.Entry(name, new Expr.Literal(isScalar ? value : Value.Null.NULL, Span.NONE));
+    return new Expr.Entry(
+        name,
+        new Expr.ListOf(
+            isSingle ? List.of(new Expr.Literal(value, Span.NONE)) : List.of(), Span.NONE));
   }
 }

@@ -83,6 +83,8 @@ public final class WorkflowConstants {
     Set<String> names = names(workflow.steps());
     workflow.onFailure().ifPresent(failure -> names.addAll(names(failure.steps())));
     add(outsideSteps(workflow), names);
+    // Only here: guards store hashes of the other expressions, which must stay the same.
+    add(values(SchedulingOptions.computed(workflow)), names);
     workflow.allSteps().forEach(step -> names.remove(step.id()));
     FIXED_NAMES.forEach(names::remove);
     if (!workflow.configuration().isEmpty()) {
@@ -166,8 +168,7 @@ public final class WorkflowConstants {
     return Stream.of(
             options.affinity().stream(),
             options.idempotencyKey().stream(),
-            values(ComputedTimes.of(options)),
-            values(SchedulingOptions.computed(options)))
+            values(ComputedTimes.of(options)))
         .flatMap(values -> values);
   }
 }

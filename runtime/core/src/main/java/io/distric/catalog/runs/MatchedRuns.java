@@ -71,6 +71,7 @@ public final class MatchedRuns {
     if (options.more().isEmpty()) {
       return options;
     }
+    // This only refuses an invalid value. The engine reads the option itself.
     var _ =
         StartFields.millis(
             Options.START_TIMEOUT, StartFields.value(options, Options.START_TIMEOUT));

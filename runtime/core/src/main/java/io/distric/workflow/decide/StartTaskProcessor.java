@@ -39,7 +39,7 @@ final class StartTaskProcessor {
     decision.processes(ordinal);
     PlanNode node = instance.node(ordinal);
     instance.rules().beforeAttempt(instance, node);
-    long timesOut = decision.now() + timeoutMillis(instance, ordinal);
+    long timesOut = decision.now() + TimeOptions.timeoutMillis(instance, ordinal);
     instance.step(ordinal).startAttempt(worker, timesOut);
     byte[] input = TaskInputs.of(instance, node);
     Requests.started(instance, node, input);
@@ -94,11 +94,6 @@ final class StartTaskProcessor {
     return Objects.requireNonNullElse(
         KeyText.of(work.affinity().evaluate(UndoValues.scope(instance, instance.node(ordinal)))),
         "");
-  }
-
-  private static long timeoutMillis(InstanceDraft instance, int ordinal) {
-    long own = TimeOptions.policy(instance, ordinal).timeoutMillis();
-    return own > 0 ? own : instance.context().limits().timeoutMillis();
   }
 
   /** A task for which compensation would wait can continue after the deadline of the instance. */

@@ -6,6 +6,7 @@ import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.Schema;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.compile.CompiledExpression;
+import io.distric.dsl.expand.SchedulingOptions;
 import io.distric.dsl.source.Span;
 import io.distric.dsl.task.TaskDescriptions;
 import io.distric.dsl.value.Functions;
@@ -86,6 +87,8 @@ public final class WorkflowPlan {
 
   private final LinkedHashMap<String, PlanNode> byId = new LinkedHashMap<>();
   private static final int RESOLVED_MAX = 64;
+  private static final int OPTIONS_BYTES = 400;
+  private static final int POLICY_BYTES = 64;
 
   /** The last results of the method {@link #resolved(Options)}. */
   private final LinkedHashMap<Options, Resolved> resolved = new LinkedHashMap<>();
@@ -188,8 +191,10 @@ public final class WorkflowPlan {
    *
    * @param options the options; instances with equal options share this object
    * @param policies one policy for each node
+   * @param ownBytes estimated memory if the options have values of one message, so that instances
+   *     do not share them; else 0
    */
-  public record Resolved(Options options, TaskPolicy[] policies) {}
+  public record Resolved(Options options, TaskPolicy[] policies, int ownBytes) {}
 
   /** Returns the task policies for the options of a rule action. Any thread. */
   @SuppressWarnings("ReferenceEquality") // a shortcut before the deep comparison
@@ -314,6 +319,8 @@ public final class WorkflowPlan {
                 TaskPolicy.of(Options.NONE, options, defaults, false);
           };
     }
-    return new Resolved(options, policies);
+    boolean hasValues = options.more().stream().anyMatch(SchedulingOptions::hasValuesOfMessage);
+    return new Resolved(
+        options, policies, hasValues ? OPTIONS_BYTES + POLICY_BYTES * nodes.length : 0);
   }
 }

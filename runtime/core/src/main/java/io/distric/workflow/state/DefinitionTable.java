@@ -36,13 +36,13 @@ public final class DefinitionTable implements StatePart<DefinitionTable.Use> {
 
   private static final SortedMap<String, Long> NO_CHILDREN = Collections.emptySortedMap();
 
-  /** The last level whose plans can be {@link Use#isEarly early}. */
-  private static final int EARLY_LEVEL = EngineFeature.COMPUTED_SCHEDULING.level() - 1;
+  /** The last level at which a definition gets {@link Use#hasOldPlan an old plan}. */
+  private static final int OLD_PLAN_LEVEL = EngineFeature.COMPUTED_SCHEDULING.level() - 1;
 
   private final WorkflowLanguage language;
 
-  /** The definitions with early plans. Each gets a new plan when it has no open instances. */
-  private final Set<Key> early = new TreeSet<>();
+  /** The definitions with old plans. Each gets a new plan when it has no open instances. */
+  private final Set<Key> oldPlans = new TreeSet<>();
 
   private final ConcurrentSkipListMap<Key, Use> uses = new ConcurrentSkipListMap<>();
 
@@ -72,7 +72,7 @@ public final class DefinitionTable implements StatePart<DefinitionTable.Use> {
     public final String fault;
 
     /** Whether the plan ignores what the computed labels of its tasks read, as older levels do. */
-    final boolean isEarly;
+    final boolean hasOldPlan;
 
     int open;
     long lastUsed;
@@ -83,7 +83,7 @@ public final class DefinitionTable implements StatePart<DefinitionTable.Use> {
         String fault,
         long lastUsed,
         int level) {
-      this.isEarly =
+      this.hasOldPlan =
           plan != null
               && !EngineFeature.COMPUTED_SCHEDULING.isIn(level)
               && SchedulingOptions.computesAny(plan.source);
@@ -180,8 +180,8 @@ public final class DefinitionTable implements StatePart<DefinitionTable.Use> {
   public void apply(Use added) {
     uses.put(added.key(), added);
     idle++;
-    if (added.isEarly) {
-      early.add(added.key());
+    if (added.hasOldPlan) {
+      oldPlans.add(added.key());
     }
   }
 
@@ -198,7 +198,7 @@ public final class DefinitionTable implements StatePart<DefinitionTable.Use> {
             withPlan(
                 old.definition,
                 old.lastUsed,
-                old.isEarly ? Math.min(newLevel, EARLY_LEVEL) : newLevel);
+                old.hasOldPlan ? Math.min(newLevel, OLD_PLAN_LEVEL) : newLevel);
         use.open = old.open;
         changed.put(use.key(), use);
       }
@@ -210,7 +210,7 @@ public final class DefinitionTable implements StatePart<DefinitionTable.Use> {
   void level(int newLevel, List<Use> changed) {
     level = newLevel;
     changed.forEach(use -> uses.put(use.key(), use));
-    changed.stream().filter(use -> use.isEarly).map(Use::key).forEach(early::add);
+    changed.stream().filter(use -> use.hasOldPlan).map(Use::key).forEach(oldPlans::add);
   }
 
   /** Throws an exception if {@link #opened} would throw one after some definitions were added. */
@@ -280,8 +280,8 @@ public final class DefinitionTable implements StatePart<DefinitionTable.Use> {
 
   /** Removes definitions without open instances until at most {@code idleMax} of them are left. */
   public void trim(int idleMax) {
-    if (level > EARLY_LEVEL && !early.isEmpty()) {
-      removeIdleEarly();
+    if (level > OLD_PLAN_LEVEL && !oldPlans.isEmpty()) {
+      removeIdleOldPlans();
     }
     if (idle <= idleMax) {
       return;
@@ -292,13 +292,13 @@ public final class DefinitionTable implements StatePart<DefinitionTable.Use> {
   }
 
   /** The leader sends the definition again when it is needed, with the constants of its labels. */
-  private void removeIdleEarly() {
-    early.stream().filter(key -> use(key).open == 0).toList().forEach(this::remove);
+  private void removeIdleOldPlans() {
+    oldPlans.stream().filter(key -> use(key).open == 0).toList().forEach(this::remove);
   }
 
   private void remove(Key key) {
     uses.remove(key);
-    early.remove(key);
+    oldPlans.remove(key);
     idle--;
   }
 
@@ -306,7 +306,7 @@ public final class DefinitionTable implements StatePart<DefinitionTable.Use> {
   public Copy copy() {
     List<Kept> all =
         uses.values().stream()
-            .map(use -> new Kept(use.definition, use.lastUsed, use.isEarly))
+            .map(use -> new Kept(use.definition, use.lastUsed, use.hasOldPlan))
             .toList();
     return new Copy(all.size(), snapshot -> write(all, snapshot));
   }
@@ -317,8 +317,8 @@ public final class DefinitionTable implements StatePart<DefinitionTable.Use> {
       snapshot.block.varint(kept.definition.version());
       snapshot.block.bytes(kept.definition.source());
       snapshot.block.varint(kept.lastUsed);
-      if (snapshot.level > EARLY_LEVEL) {
-        snapshot.block.flag(kept.isEarly);
+      if (snapshot.level > OLD_PLAN_LEVEL) {
+        snapshot.block.flag(kept.hasOldPlan);
       }
       snapshot.flushIfFull();
     }
@@ -329,7 +329,9 @@ public final class DefinitionTable implements StatePart<DefinitionTable.Use> {
     WireReader in = snapshot.next();
     Entry.Definition definition = new Entry.Definition(in.text(), in.varint(), in.bytes());
     long lastUsed = in.varint();
-    add(definition, lastUsed, level > EARLY_LEVEL && in.flag() ? EARLY_LEVEL : level);
+    // Only snapshots of later levels have this flag.
+    boolean hasOldPlan = level > OLD_PLAN_LEVEL && in.flag();
+    add(definition, lastUsed, hasOldPlan ? OLD_PLAN_LEVEL : level);
   }
 
   /**
@@ -337,7 +339,7 @@ public final class DefinitionTable implements StatePart<DefinitionTable.Use> {
    *
    * @param lastUsed log index of the entry that last started an instance
    */
-  private record Kept(Entry.Definition definition, long lastUsed, boolean isEarly) {}
+  private record Kept(Entry.Definition definition, long lastUsed, boolean hasOldPlan) {}
 
   /** Creates the plan of a definition. */
   private Use withPlan(Entry.Definition definition, long index, int atLevel) {

@@ -1,6 +1,6 @@
 package io.distric.workflow.state;
 
-import io.distric.api.TaskDemand;
+import io.distric.workflow.state.queue.ConnectionUses;
 import io.distric.workflow.state.queue.ReadyQueue;
 import io.distric.workflow.state.queue.TaskLimits;
 import io.distric.workflow.state.queue.WaitingDemands;
@@ -49,13 +49,13 @@ record HeldTasks(int plain, int special, WaitingDemands demands, long until) {
       int running = state.ready.connections.running(name);
       int room = state.connectionLimits.room(name, running, state.now);
       connectionRooms.put(name, room);
-      Map<TaskDemand, Integer> waiting = state.ready.connections.waiting(name);
+      Map<ConnectionUses.Kind, Integer> waiting = state.ready.connections.waiting(name);
       if (room == 0 && !waiting.isEmpty()) {
         until = Math.min(until, state.connectionLimits.opensAt(name, running, state.now));
         waiting.forEach(
-            (demand, held) ->
-                (demand.isPlain() ? plainByType : specialByType)
-                    .merge(demand.type(), held, Integer::sum));
+            (kind, held) ->
+                (kind.isPlain() ? plainByType : specialByType)
+                    .merge(kind.type(), held, Integer::sum));
       }
     }
 

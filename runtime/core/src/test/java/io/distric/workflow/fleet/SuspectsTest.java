@@ -129,4 +129,25 @@ final class SuspectsTest {
         fleet.error().contains("it has lost 3 workers, the last 2 as the only suspect"),
         fleet::error);
   }
+
+  @Test
+  void shouldNotKeepAShortTaskWaitingForLongTasks() {
+    // given
+    fleet.offer("w/1", 1);
+    fleet.send("{'millis':3600000}");
+    UUID quick = fleet.send("{'millis':1000}");
+    fleet.rig.reservations = List.of();
+    fleet.apply(new Command.LoseWorkers(List.of("w/1"), FleetRig.LEASE));
+    fleet.offer("w/0", 100);
+    fleet.advance(1);
+
+    // when
+    fleet.offer("w/1", 100);
+    fleet.assigned.clear();
+    fleet.apply(new Command.LoseWorkers(List.of("w/0"), FleetRig.LEASE));
+    run(10_000, false);
+
+    // then
+    assertEquals(List.of(quick), fleet.finished.stream().map(InstanceRecord::id).toList());
+  }
 }

@@ -163,4 +163,16 @@ workflow main { foreach l: n in [1] { task a: t with { exclusive: true, timeout:
     assertEquals(List.of(), fleet.advance(60_000));
     assertEquals(1, fleet.confirm(fleet.last()).size());
   }
+
+  @Test
+  void shouldNotLetTheStartTimeoutFailAnUndoThatWaitsForItsAttempt() {
+    // given
+    FleetRig fleet =
+        new FleetRig(PAYMENT.replace("main {", "main { defaults { start_timeout: 1s }"));
+    fleet.send("{}");
+    fleet.advance(3000);
+
+    // then
+    assertEquals(List.of("refund"), fleet.advance(13_000));
+  }
 }

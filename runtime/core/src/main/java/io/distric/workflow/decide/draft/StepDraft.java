@@ -76,6 +76,11 @@ public final class StepDraft {
   /** Tells the worker to stop the current attempt. */
   public void interrupt() {
     instance.decision().cancellations.add(instance.header().taskId(ordinal));
+    awaitEnd();
+  }
+
+  /** Does the same as {@link #giveUp} for an attempt whose worker is not lost. */
+  public void awaitEnd() {
     giveUp(NEVER);
   }
 

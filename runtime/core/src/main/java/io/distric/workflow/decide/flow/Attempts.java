@@ -58,7 +58,7 @@ public final class Attempts {
     instance.decision().processes(cause);
     if (exactCode.equals(Causes.TIMEOUT) || exactCode.equals(Causes.WORKER_LOST)) {
       // A worker reports these when it interrupts the attempt, whose code can go on.
-      instance.step(ordinal).giveUp(Long.MAX_VALUE);
+      instance.step(ordinal).awaitEnd();
     }
     boolean known =
         instance.has(EngineFeature.EFFECT_UNKNOWN_CODE)
@@ -218,7 +218,8 @@ public final class Attempts {
 
   /** Handles an attempt that the worker did not start. This does not count as a failure. */
   public static void released(InstanceDraft instance, int ordinal) {
-    instance.step(ordinal).giveUp(Long.MAX_VALUE);
+    // A worker that shuts down also gives back attempts that it has started.
+    instance.step(ordinal).awaitEnd();
     Requests.ended(instance, instance.node(ordinal), Request.End.NO_EFFECT);
     if (instance.phase() == Phase.SETTLING) {
       Compensation.settled(instance, ordinal);

@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  * fails.
  *
  * <p>A turn lasts about twice as long as the lost attempts did, so that long tasks do not keep the
- * others waiting. An attempt that has outlived its turn is probably healthy, and is not divided.
+ * others waiting. An attempt that has outlived its turn is probably healthy. It is a suspect only
+ * if no other is.
  */
 public final class Suspects {
 
@@ -86,16 +87,12 @@ public final class Suspects {
         (id, task) -> {
           SuspectTurn old = task.turn();
           int singleLosses =
-              suspects.equals(List.of(id)) ? (old == null ? 0 : old.singleLosses()) + 1 : 0;
+              divided.equals(List.of(id)) ? (old == null ? 0 : old.singleLosses()) + 1 : 0;
           long watchMillis = watchMillis(task, now, inTurn.isEmpty() && teams.containsKey(id));
           all.put(
               id,
               new SuspectTurn(
-                  group,
-                  teams.getOrDefault(id, BYSTANDERS),
-                  watchMillis,
-                  divided.equals(List.of(id)),
-                  singleLosses));
+                  group, teams.getOrDefault(id, BYSTANDERS), watchMillis, singleLosses));
         });
     return new Suspects(all, true, lost.size() == 1);
   }

@@ -13,10 +13,11 @@ import io.distric.workflow.decide.draft.InstanceDraft;
 import io.distric.workflow.plan.Mix;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.plan.TaskPolicy;
+import io.distric.workflow.state.effects.Effect;
+import io.distric.workflow.state.effects.EffectRecord;
 import io.distric.workflow.state.steps.Scheduling;
 import java.math.BigDecimal;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -27,6 +28,9 @@ public final class SchedulingValues {
 
   /** Maximum length of a label's value. Log entries and metrics repeat it. */
   private static final int LABEL_CHARS_MAX = 256;
+
+  /** The engine does not know the lease of a worker that runs none of its tasks. */
+  private static final long LEASE_MILLIS_MAX = 60_000;
 
   private final InstanceDraft instance;
   private final PlanNode node;
@@ -78,7 +82,7 @@ public final class SchedulingValues {
         .or(
             () ->
                 written(instance.header().options.options(), name)
-                    .map(it -> new Found(it.value(), constant(SchedulingOptions.expression(it)))))
+                    .map(it -> new Found(it.value(), constant(it))))
         .or(
             () ->
                 written(instance.plan().defaults, name)
@@ -99,21 +103,11 @@ public final class SchedulingValues {
         return computed.value().evaluate(UndoValues.scope(instance, node));
       }
     }
-    return constant(SchedulingOptions.expression(option));
+    return constant(option);
   }
 
-  /** Returns the value of an option that has only literals, as those of rules do. */
-  private static Value constant(Expr expression) {
-    if (expression instanceof Expr.MapOf map) {
-      LinkedHashMap<String, Value> fields = new LinkedHashMap<>();
-      for (Expr.Entry entry : map.entries()) {
-        if (entry.value() instanceof Expr.Literal literal) {
-          fields.put(entry.key(), literal.value());
-        }
-      }
-      return new Value.Fields(fields);
-    }
-    return expression instanceof Expr.Literal literal ? literal.value() : Value.Missing.MISSING;
+  private static Value constant(Expr.Entry option) {
+    return SchedulingOptions.valueOf(SchedulingOptions.expression(option));
   }
 
   private Locality locality(Found option) {
@@ -145,10 +139,23 @@ public final class SchedulingValues {
   private long startMillis(Value value) {
     if (Functions.durationOrSame(value) instanceof Value.Length(Duration length)
         && length.isPositive()) {
-      return TaskPolicy.millis(length);
+      return TaskPolicy.millis(length) + millisForUndoneTask();
     }
     refuse(Options.START_TIMEOUT, "a duration above zero", value);
     return 0;
+  }
+
+  /** An undo must not fail because it waits for the end of an attempt without a result. */
+  private long millisForUndoneTask() {
+    EffectRecord record = node.part() == PlanNode.Part.UNDO ? instance.effects() : null;
+    Effect effect = record == null ? null : record.lastUndone(node.id());
+    PlanNode task =
+        effect == null || effect.request().isCertain()
+            ? null
+            : instance.plan().named(effect.step());
+    return task == null || task.undo() < 0
+        ? 0
+        : TimeOptions.timeoutMillis(instance, task.ordinal()) + LEASE_MILLIS_MAX;
   }
 
   private long key(Value concurrency) {

@@ -47,6 +47,12 @@ public final class TimeOptions {
     return policy;
   }
 
+  /** Returns the time limit of an attempt. */
+  public static long timeoutMillis(InstanceDraft instance, int ordinal) {
+    long own = policy(instance, ordinal).timeoutMillis();
+    return own > 0 ? own : instance.context().limits().timeoutMillis();
+  }
+
   /** Fails a ready task before a worker gets it, if one of its durations has no valid value. */
   public static void check(InstanceDraft instance, int ordinal) {
     for (PlanNode.Computed time : times(instance, ordinal)) {

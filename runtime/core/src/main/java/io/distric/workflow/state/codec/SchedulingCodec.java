@@ -36,7 +36,7 @@ final class SchedulingCodec {
       out.signed(turn.group());
       out.signed(turn.team());
       out.varint(turn.watchMillis());
-      out.flag(turn.isPrime());
+
       out.varint(turn.singleLosses());
     }
     out.signed(values.due());
@@ -49,9 +49,7 @@ final class SchedulingCodec {
         in.signed(),
         count(in),
         in.signed(),
-        in.flag()
-            ? new SuspectTurn(in.signed(), in.signed(), in.varint(), in.flag(), count(in))
-            : null,
+        in.flag() ? new SuspectTurn(in.signed(), in.signed(), in.varint(), count(in)) : null,
         in.signed());
   }
 

@@ -51,16 +51,16 @@ public final class SortedTree<K extends Comparable<K>, V> {
     return root == null;
   }
 
-  /** Returns the first values in the order of their keys. */
-  public List<V> values(int max) {
+  /** Returns the first values that pass a test, in the order of their keys. */
+  public List<V> first(int max, Predicate<V> test) {
     List<V> values = new ArrayList<>();
-    var _ = allMatch(value -> values.add(value) && values.size() < max);
+    var _ = allMatch(value -> !(test.test(value) && values.add(value)) || values.size() < max);
     return values;
   }
 
   /** Returns all values in the order of their keys. */
   public List<V> values() {
-    return values(Integer.MAX_VALUE);
+    return first(Integer.MAX_VALUE, _ -> true);
   }
 
   /** Returns a copy with a value; null removes the key. */

@@ -385,6 +385,7 @@ public final class InstanceHeader implements Timed {
         + (message == null ? 0 : message.length)
         + fields.size()
         + labelBytes()
+        + options.ownBytes()
         + (nesting == null ? history.bytes() : 0);
   }
 

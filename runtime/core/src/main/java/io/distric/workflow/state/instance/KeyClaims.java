@@ -21,8 +21,8 @@ public final class KeyClaims {
    * A condition for the start of a task.
    *
    * @param max the key must have fewer claims than this
-   * @param team if not 0, the key must instead have only the claims of tasks that claim this one
-   *     too
+   * @param team for a suspect, the key of its team; else 0. Its team can claim the key any number
+   *     of times, but no other team may claim it
    */
   public record Need(Kind kind, long key, int max, long team) {
 
@@ -66,10 +66,7 @@ public final class KeyClaims {
     }
     SuspectTurn turn = task.turn();
     if (turn != null) {
-      needs.add(
-          turn.isPrime()
-              ? new Need(Kind.SUSPECT, turn.group(), 1, 0)
-              : new Need(Kind.SUSPECT, watched(turn), 1, team(turn)));
+      needs.add(new Need(Kind.SUSPECT, turn.group(), 1, team(turn)));
     }
     return needs;
   }
@@ -81,11 +78,8 @@ public final class KeyClaims {
       keys.add(values.key());
     }
     SuspectTurn turn = values.turn();
-    if (turn != null) {
-      keys.add(turn.group());
-      if (values.isWatched()) {
-        keys.addAll(List.of(watched(turn), team(turn)));
-      }
+    if (turn != null && values.isWatched()) {
+      keys.addAll(List.of(turn.group(), team(turn)));
     }
     return keys;
   }
@@ -106,10 +100,6 @@ public final class KeyClaims {
     String place = instance.nesting == null ? "" : String.valueOf(instance.idempotencyKey);
     return Mix.mix(
         Mix.mix(Mix.mix(instance.age(), kind.name()), place), instance.plan.node(ordinal).id());
-  }
-
-  private static long watched(SuspectTurn turn) {
-    return Mix.mix(turn.group());
   }
 
   private static long team(SuspectTurn turn) {

@@ -12,15 +12,18 @@ public final class ConnectionUses {
 
   private final TreeMap<String, Integer> running = new TreeMap<>();
 
-  /** The order of the demands must not matter, because it can differ between replicas. */
-  private final TreeMap<String, Map<TaskDemand, Integer>> waiting = new TreeMap<>();
+  /** The order of the kinds must not matter, because it can differ between replicas. */
+  private final TreeMap<String, Map<Kind, Integer>> waiting = new TreeMap<>();
+
+  /** A task type, and whether every worker of that type can run the tasks. */
+  public record Kind(String type, boolean isPlain) {}
 
   public int running(String connection) {
     return running.getOrDefault(connection, 0);
   }
 
-  /** Returns the number of waiting tasks of a connection for each demand. */
-  public Map<TaskDemand, Integer> waiting(String connection) {
+  /** Returns the number of waiting tasks of a connection for each kind. */
+  public Map<Kind, Integer> waiting(String connection) {
     return waiting.getOrDefault(connection, Collections.emptySortedMap());
   }
 
@@ -36,10 +39,9 @@ public final class ConnectionUses {
     if (connection.isEmpty()) {
       return;
     }
-    Map<TaskDemand, Integer> demands =
-        waiting.computeIfAbsent(connection, _ -> new LinkedHashMap<>());
-    demands.merge(demand, tasks, ConnectionUses::sumOrNull);
-    if (demands.isEmpty()) {
+    Map<Kind, Integer> kinds = waiting.computeIfAbsent(connection, _ -> new LinkedHashMap<>());
+    kinds.merge(new Kind(demand.type(), demand.isPlain()), tasks, ConnectionUses::sumOrNull);
+    if (kinds.isEmpty()) {
       waiting.remove(connection);
     }
   }

@@ -12,6 +12,7 @@ import java.util.Objects;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -74,14 +75,17 @@ public final class WaitingDemands {
     }
 
     /** Adds the rows whose paths have only some labels; with null, all rows. */
-    void collect(@Nullable Set<String> labels, int rowsMax, List<Row> found) {
-      found.addAll(rows.values(rowsMax));
+    void collect(
+        @Nullable Set<String> labels,
+        Function<SortedTree<Row, Row>, List<Row>> choice,
+        List<Row> found) {
+      found.addAll(choice.apply(rows));
       Stream<Node> next =
           labels == null || width <= labels.size()
               ? children.values().stream()
                   .filter(child -> labels == null || labels.contains(child.name))
               : labels.stream().map(children::get).filter(Objects::nonNull);
-      next.forEach(child -> child.collect(labels, rowsMax, found));
+      next.forEach(child -> child.collect(labels, choice, found));
     }
   }
 
@@ -122,7 +126,7 @@ public final class WaitingDemands {
   /** Returns the demands that not every worker meets, in the order in which they get slots. */
   public SequencedMap<TaskDemand, Integer> special() {
     List<Row> rows = new ArrayList<>();
-    special.collect(null, Integer.MAX_VALUE, rows);
+    special.collect(null, SortedTree::values, rows);
     return sums(rows, Set.of());
   }
 
@@ -138,7 +142,12 @@ public final class WaitingDemands {
       Set<String> labels, Predicate<String> ignoresLabels, Set<String> disputed) {
     List<Row> rows = new ArrayList<>();
     for (Node type : special.children.values()) {
-      type.collect(ignoresLabels.test(type.name) ? null : labels, ROWS_MAX, rows);
+      if (typeRooms.getOrDefault(type.name, 1) > 0) {
+        type.collect(
+            ignoresLabels.test(type.name) ? null : labels,
+            all -> all.first(ROWS_MAX, this::hasRoom),
+            rows);
+      }
     }
     if (!disputed.isEmpty()) {
       plain.values().stream()
@@ -153,8 +162,7 @@ public final class WaitingDemands {
     SequencedMap<TaskDemand, Integer> sums = new LinkedHashMap<>();
     for (Row row : rows) {
       TaskDemand demand = row.lane.demand();
-      if (typeRooms.getOrDefault(demand.type(), 1) > 0
-          && connectionRooms.getOrDefault(row.lane.connection(), 1) > 0) {
+      if (hasRoom(row)) {
         sums.merge(
             disputed.contains(demand.type()) ? demand : demand.taking(null),
             row.tasks,
@@ -164,10 +172,15 @@ public final class WaitingDemands {
     return sums;
   }
 
+  private boolean hasRoom(Row row) {
+    return typeRooms.getOrDefault(row.lane.demand().type(), 1) > 0
+        && connectionRooms.getOrDefault(row.lane.connection(), 1) > 0;
+  }
+
   /** Returns how many tasks of each demand could start within all limits, if they had workers. */
   public Map<TaskDemand, Integer> startable() {
     List<Row> rows = plain.values();
-    special.collect(null, Integer.MAX_VALUE, rows);
+    special.collect(null, SortedTree::values, rows);
     Collections.sort(rows);
     Map<String, Integer> types = new TreeMap<>(typeRooms);
     Map<String, Integer> connections = new TreeMap<>(connectionRooms);
