@@ -1448,6 +1448,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/workers/{id}/tasks": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Lists the running tasks of a worker, also those in loops and child workflows */
+        get: operations["listWorkerTasks"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/workers/{id}/scale": {
         parameters: {
             query?: never;
@@ -2900,7 +2917,7 @@ export interface components {
             /** @description any JSON value */
             result: unknown;
             error: components["schemas"]["Failure"] | null;
-            /** @description last lines that the last attempt has logged; absent if it has logged none, and in lists */
+            /** @description last lines that the last attempt has logged, also while it runs; absent if it has logged none, and in lists */
             log?: components["schemas"]["LogLine"][];
             /**
              * Format: int32
@@ -7542,6 +7559,37 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["SecretReport"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    listWorkerTasks: {
+        parameters: {
+            query?: {
+                /** @description maximum number of rows in a page */
+                limit?: components["parameters"]["Limit"];
+                /** @description value of next in the previous page */
+                cursor?: components["parameters"]["Cursor"];
+                /** @description position of a receipt or of the answer to a command: the answer includes this change, at any coordinator */
+                position?: components["parameters"]["Position"];
+            };
+            header?: never;
+            path: {
+                /** @description node id */
+                id: components["parameters"]["NodeId"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A page of tasks, those of the newest instances first; empty for an unknown worker */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["TaskPage"];
                 };
             };
             default: components["responses"]["Problem"];

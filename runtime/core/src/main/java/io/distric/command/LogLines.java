@@ -66,6 +66,15 @@ public final class LogLines {
       return this;
     }
 
+    private void add(Line line) {
+      var _ = add(line.time, line.level, line.text);
+    }
+
+    /** Returns the number of kept and dropped lines. */
+    public long written() {
+      return dropped + kept.size();
+    }
+
     /** Counts lines that were dropped before they got here. */
     public Builder dropped(long lines) {
       dropped += lines;
@@ -141,6 +150,33 @@ public final class LogLines {
   /** Returns a log in which all lines count as dropped. */
   public LogLines withoutLines() {
     return isEmpty() ? this : new Builder().dropped(written()).build();
+  }
+
+  /** Returns a log in which the first lines of the attempt count as dropped. */
+  public LogLines after(long lines) {
+    if (lines <= dropped()) {
+      return this;
+    }
+    Builder rest = new Builder().dropped(Math.min(lines, written()));
+    lines().stream().skip(lines - dropped()).forEach(rest::add);
+    return rest.build();
+  }
+
+  /**
+   * Joins two parts of the log of one attempt, which may overlap. If lines are missing between
+   * them, the earlier part counts as dropped.
+   */
+  public LogLines join(LogLines other) {
+    if (other.dropped() < dropped()) {
+      return other.join(this);
+    }
+    if (other.dropped() > written()) {
+      return other;
+    }
+    Builder all = new Builder().dropped(dropped());
+    lines().forEach(all::add);
+    other.lines().stream().skip(written() - other.dropped()).forEach(all::add);
+    return all.build();
   }
 
   /** Returns the size of the stored form in bytes. */

@@ -47,6 +47,18 @@ public final class Addresses {
    */
   public static final String LEASE_ENDED = "distric.lease.ended";
 
+  /** Publishes {@link BrokenStream}s. */
+  public static final String BROKEN_STREAMS = "distric.workers.broken";
+
+  /** Publishes the {@link LiveLogBatch}es of this node's worker and of connected workers. */
+  public static final String LIVE_LOGS = "distric.workers.logs";
+
+  /**
+   * Publishes the number of a partition if this node's worker has a new stream to its leader, or a
+   * stream to a new leader.
+   */
+  public static final String LEADER_REACHED = "distric.reached";
+
   /** Publishes a message when the worker of this node has to take no more tasks. */
   public static final String DRAIN = "distric.drain";
 

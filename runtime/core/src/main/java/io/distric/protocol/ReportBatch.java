@@ -14,4 +14,16 @@ import java.util.List;
  *     has none. For operators
  */
 public record ReportBatch(
-    int partition, String worker, String session, List<Command> reports, String releaseReason) {}
+    int partition, String worker, String session, List<Command> reports, String releaseReason) {
+
+  /** Code of the failed reply if the stream broke before the batch was acknowledged. */
+  public static final int STREAM_BROKEN = 502;
+
+  /** Like {@link #STREAM_BROKEN}, if nothing but the batch itself explains the break. */
+  public static final int BROKE_STREAM = 413;
+
+  /** Returns a batch of the same worker with other reports. */
+  public ReportBatch with(List<Command> others) {
+    return new ReportBatch(partition, worker, session, List.copyOf(others), releaseReason);
+  }
+}

@@ -183,6 +183,9 @@ public final class Metrics {
   /** Gauge: tasks that ignore their cancellation or time limit in the workers of the libraries. */
   public static final String WORKERS_STUCK = "distric.workers.stuck";
 
+  /** Gauge: recent breaks of a reconnecting worker, by tags {@code worker} and {@code cause}. */
+  public static final String WORKERS_RECONNECTS = "distric.workers.reconnects";
+
   /** Gauge: ready tasks whose labels no worker has, by tags {@link #TYPE} and {@code locality}. */
   public static final String TASKS_LABELS_MISSING = "distric.tasks.labels.missing";
 

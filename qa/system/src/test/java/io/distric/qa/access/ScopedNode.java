@@ -31,6 +31,7 @@ final class ScopedNode implements AutoCloseable {
         - {id: bank_fail, tasks: [{id: fail, task: core.fail, params: {retryable: false}}]}
         - {id: shop_work, tasks: [{id: work, task: shop.pack}]}
         - {id: bank_work, tasks: [{id: work, task: bank.pay}]}
+        - {id: bank_audit, tasks: [{id: work, task: bank.audit}]}
       """;
 
   final LocalNode node;

@@ -7,11 +7,16 @@ import com.google.protobuf.ByteString;
 import io.distric.grpc.v1.Assignment;
 import io.distric.grpc.v1.CoordinatorMessage;
 import io.distric.grpc.v1.Hello;
+import io.distric.grpc.v1.LiveLog;
+import io.distric.grpc.v1.LiveLogs;
+import io.distric.grpc.v1.Log;
+import io.distric.grpc.v1.LogLine;
 import io.distric.grpc.v1.Report;
 import io.distric.grpc.v1.Reports;
 import io.distric.grpc.v1.TaskType;
 import io.distric.grpc.v1.WorkerMessage;
 import io.distric.qa.fixtures.GrpcClient;
+import io.distric.qa.fixtures.LocalCluster;
 import io.vertx.grpc.client.GrpcClientRequest;
 import io.vertx.grpc.common.GrpcStatus;
 import java.nio.file.Path;
@@ -44,6 +49,19 @@ final class ScopedWorkersTest {
 
     List<Assignment> assignments() throws InterruptedException {
       return next(it -> it.getAssignments().getStartCount() > 0).getAssignments().getStartList();
+    }
+
+    void log(Assignment task, String text) {
+      LiveLog.Builder log =
+          LiveLog.newBuilder()
+              .setTask(task.getTask())
+              .setAttempt(task.getAttempt())
+              .setLog(Log.newBuilder().addLines(LogLine.newBuilder().setText(text)));
+      var _ =
+          out.write(
+              WorkerMessage.newBuilder()
+                  .setLiveLogs(LiveLogs.newBuilder().addAttempts(log))
+                  .build());
     }
 
     /** Reports a result, and returns whether the coordinator has acknowledged it. */
@@ -98,6 +116,30 @@ final class ScopedWorkersTest {
     assertTrue(sameSession.message().contains("another node has the name"), sameSession::message);
     assertTrue(bank.complete(payment));
     assertEquals("completed", api.status(other));
+  }
+
+  @Test
+  void shouldKeepOtherKeysFromTheLogAndTheListOfARunningTask() throws Exception {
+    // given
+    String instance = api.start("bank_audit");
+    Connection bank = connect(api.key("teller --role worker"), "teller", "bank.audit");
+    Assignment payment = bank.assignments().getFirst();
+    Connection scoped = connect(shop, "writer", "shop.other");
+
+    // when
+    scoped.log(payment, "forged");
+    assertTrue(scoped.complete(payment));
+    bank.log(payment, "genuine");
+
+    // then
+    String path = "/instances/" + instance;
+    LocalCluster.await("a line", () -> api.get(api.admin, path).body().contains("genuine"));
+    String blind = api.get(api.key("blind --role viewer --hide-data"), path).body();
+    assertTrue(blind.contains("log_dropped") && !blind.contains("genuine"), blind);
+    String viewer = api.key("clerk --role viewer --workflows shop_*");
+    assertTrue(api.get(api.admin, "/workers/teller/tasks").body().contains(instance));
+    assertEquals("{\"tasks\":[],\"next\":null}", api.get(viewer, "/workers/teller/tasks").body());
+    assertTrue(bank.complete(payment));
   }
 
   @Test

@@ -115,6 +115,7 @@ final class OpenApiAnswersTest {
       200 GET /api/v1/cluster/status
       200 GET /api/v1/cluster/nodes
       200 GET /api/v1/workers
+      200 GET /api/v1/workers/WORKER/tasks
       200 GET /api/v1/secrets
       200 GET /api/v1/task-types
       200 POST /api/v1/workers/WORKER/scale?instances=2

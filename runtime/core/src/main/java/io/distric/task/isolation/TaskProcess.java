@@ -208,7 +208,8 @@ final class TaskProcess {
 
   /**
    * Sends a request, and waits for the response. If it does not arrive in time, or the thread is
-   * interrupted, the task is asked to stop, and the process is killed a second later.
+   * interrupted, the task is asked to stop, and the process is killed a second later. The method
+   * returns when the process has ended.
    *
    * @param cpuMillis processor time after which the process is killed; 0: no such limit
    * @param lines takes the lines that the task logs
@@ -251,7 +252,7 @@ final class TaskProcess {
     } finally {
       if (reply == null) {
         send(TaskCall.of(TaskCall.Kind.STOP, "", 0, new byte[0]));
-        Thread.ofVirtual().name("end of an isolated task").start(this::killSoon);
+        killSoon();
       }
     }
   }
@@ -268,7 +269,7 @@ final class TaskProcess {
         return reply;
       }
       if (cpuMillis() - usedBefore > cpuMillis) {
-        kill();
+        killAndWait();
         return TaskReply.of(
             TaskReply.Kind.ENDED,
             "used more than %d ms of processor time; if it needs more, raise limits.cpu of the task"
@@ -282,14 +283,30 @@ final class TaskProcess {
     return process.info().totalCpuDuration().orElse(Duration.ZERO).toMillis();
   }
 
-  /** Kills the process when the task has ended, but at the latest after {@link #STOP_MAX}. */
+  /**
+   * Kills the process when the task has ended, but at the latest after {@link #STOP_MAX}. Ignores
+   * interrupts, because the worker confirms the end of the attempt when its thread has returned.
+   */
   private void killSoon() {
-    try {
-      replies.poll(STOP_MAX.toMillis(), TimeUnit.MILLISECONDS);
-    } catch (InterruptedException e) {
+    long end = System.nanoTime() + STOP_MAX.toNanos();
+    boolean interrupted = false;
+    while (true) {
+      try {
+        replies.poll(end - System.nanoTime(), TimeUnit.NANOSECONDS);
+        break;
+      } catch (InterruptedException e) {
+        interrupted = true;
+      }
+    }
+    killAndWait();
+    if (interrupted) {
       Thread.currentThread().interrupt();
     }
+  }
+
+  private void killAndWait() {
     kill();
+    var _ = process.toHandle().onExit().join();
   }
 
   boolean isAlive() {

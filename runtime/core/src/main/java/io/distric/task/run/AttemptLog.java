@@ -16,8 +16,15 @@ public final class AttemptLog implements TaskLog {
   /** Null until the first line, because most attempts log nothing. */
   private LogLines.@Nullable Builder lines;
 
+  private volatile Runnable onFirstLine = () -> {};
+
   /** Creates an empty log. */
   public AttemptLog() {}
+
+  /** Sets a listener, before the attempt starts. It runs on the thread of the task. */
+  public void onFirstLine(Runnable listener) {
+    onFirstLine = listener;
+  }
 
   /** Masks these secrets in all further lines. */
   void hide(Mask secrets) {
@@ -38,6 +45,11 @@ public final class AttemptLog implements TaskLog {
     return lines == null ? LogLines.NONE : lines.build();
   }
 
+  /** Returns the number of lines so far, including the dropped ones. */
+  public synchronized long written() {
+    return lines == null ? 0 : lines.written();
+  }
+
   /** Returns a report with the lines so far. */
   Command addTo(Command report) {
     LogLines log = lines();
@@ -47,6 +59,7 @@ public final class AttemptLog implements TaskLog {
   private LogLines.Builder builder() {
     if (lines == null) {
       lines = new LogLines.Builder();
+      onFirstLine.run();
     }
     return lines;
   }

@@ -17,6 +17,8 @@ import io.distric.placement.WorkerContacts;
 import io.distric.protocol.Addresses;
 import io.distric.protocol.CommandResult;
 import io.distric.protocol.EvaluatedBatch;
+import io.distric.protocol.LiveLogBatch;
+import io.distric.protocol.LiveLogQuestion;
 import io.distric.protocol.OperatorCommands;
 import io.distric.protocol.ReportBatch;
 import io.distric.protocol.WorkerHello;
@@ -51,6 +53,7 @@ import java.util.function.IntSupplier;
 public final class CoordinateVerticle extends VerticleBase {
 
   private static final long TIMEOUT_CHECK_MILLIS = 250;
+  private static final long EARLY_LINES_MILLIS = 500;
   private static final int RELAY_FAILED = 503;
   private static final Problem NOT_UPGRADED =
       ProblemCode.NOT_POSSIBLE.problem(
@@ -74,6 +77,7 @@ public final class CoordinateVerticle extends VerticleBase {
   private final ClusterCursors cursors;
   private final CoordinateMeters meters;
   private final Workers workers;
+  private final LiveLogs liveLogs = new LiveLogs();
   private final ScheduledRuns schedules;
   private PartitionLeader leader;
   private LeaderRoute route;
@@ -163,6 +167,7 @@ public final class CoordinateVerticle extends VerticleBase {
             queue,
             builder,
             workers,
+            liveLogs,
             new OwnTaskTypes(
                 workers,
                 () -> machine.engine().values(),
@@ -172,7 +177,7 @@ public final class CoordinateVerticle extends VerticleBase {
                 catalogs, machine.engine()::connectionLimits, config.coordinate().partitions()),
             clock,
             replies,
-            new Outbox(vertx, context, partition, workers, clock, catalogs),
+            new Outbox(vertx, context, partition, workers, liveLogs, clock, catalogs),
             meters,
             engineLevel);
     ForwardedMessages forwarded = new ForwardedMessages(bus, partition, catalogs, machine, replies);
@@ -203,6 +208,10 @@ public final class CoordinateVerticle extends VerticleBase {
         Addresses.SILENT_WORKERS, message -> workers.setSilent(message.body()));
     bus.<WorkerContacts>localConsumer(
         Addresses.WORKER_CONTACTS, message -> workers.setContacts(message.body()));
+    bus.<LiveLogBatch>localConsumer(Addresses.LIVE_LOGS, message -> onLiveLogs(message.body()));
+    bus.<byte[]>localConsumer(
+        Addresses.question(LiveLogQuestion.topic(partition)),
+        asked -> asked.reply(LiveLogQuestion.answer(asked.body(), liveLogs::find), Delivery.LOCAL));
     bus.<MemberNews>localConsumer(
         Addresses.MEMBERS,
         message -> {
@@ -236,6 +245,13 @@ public final class CoordinateVerticle extends VerticleBase {
   private void onHeartbeat(WorkerHello heartbeat) {
     if (!isHeld()) {
       leader.onHeartbeat(heartbeat);
+    }
+  }
+
+  private void onLiveLogs(LiveLogBatch batch) {
+    if (batch.partition() == partition && !liveLogs.add(batch) && log.status().elected()) {
+      // A worker can learn of a new leader before the leader has read its running attempts.
+      vertx.setTimer(EARLY_LINES_MILLIS, timer -> liveLogs.add(batch));
     }
   }
 
@@ -277,12 +293,22 @@ public final class CoordinateVerticle extends VerticleBase {
               .onFailure(failure -> message.fail(status(failure), failure.getMessage()));
       case OperatorCommands batch -> leader.add(new Work.Operations(batch, message));
       case ReportBatch batch ->
-          ScopedReports.limit(batch, machine::sessionOf, context)
+          ScopedReports.limit(withinLevel(batch), machine::sessionOf, context)
               .map(leader::withinMemory)
               .onSuccess(limited -> leader.add(new Work.Reports(limited, message)))
               .onFailure(failure -> message.fail(RELAY_FAILED, failure.getMessage()));
       default -> throw new IllegalArgumentException(message.body().getClass().getName());
     }
+  }
+
+  /** Replaces the reports that older coordinators could not read from the log. */
+  private ReportBatch withinLevel(ReportBatch batch) {
+    return EngineFeature.CONFIRMED_ENDS.isIn(machine.gauges().level())
+        ? batch
+        : batch.with(
+            batch.reports().stream()
+                .map(it -> it instanceof Command.ConfirmEnd ? new Command.Advance() : it)
+                .toList());
   }
 
   /** A new partition gets its level without an operator, when all coordinators have answered. */

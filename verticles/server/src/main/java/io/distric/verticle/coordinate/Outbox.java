@@ -35,6 +35,7 @@ final class Outbox {
   private final EventBus bus;
   private final int partition;
   private final Workers workers;
+  private final LiveLogs liveLogs;
   private final EngineClock clock;
   private final CurrentConnections connections;
 
@@ -43,6 +44,7 @@ final class Outbox {
       Context context,
       int partition,
       Workers workers,
+      LiveLogs liveLogs,
       EngineClock clock,
       CatalogReference catalogs) {
     this.connections = new CurrentConnections(catalogs);
@@ -50,6 +52,7 @@ final class Outbox {
     this.bus = vertx.eventBus();
     this.partition = partition;
     this.workers = workers;
+    this.liveLogs = liveLogs;
     this.clock = clock;
   }
 
@@ -80,6 +83,7 @@ final class Outbox {
     }
     Map<String, Orders> byAddress = new LinkedHashMap<>();
     for (UUID task : applied.cancellations()) {
+      liveLogs.cancelled(task);
       String address = workers.cancelled(task);
       if (address != null) {
         byAddress.computeIfAbsent(address, a -> new Orders()).cancel.add(task);
@@ -160,6 +164,7 @@ final class Outbox {
    * @param mayWait whether it waits for the catalog if its connection is unknown
    */
   private void add(Assignment assignment, Orders orders, boolean mayWait) {
+    liveLogs.started(assignment);
     TaskReferences references = assignment.references();
     TaskReferences.Connection named = references.connection();
     if (named != null) {

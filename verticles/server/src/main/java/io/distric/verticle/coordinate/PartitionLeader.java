@@ -56,6 +56,7 @@ final class PartitionLeader {
   private final InflightEntries inflight;
   private final EntryPace pace;
   private final Workers workers;
+  private final LiveLogs liveLogs;
   private final OwnTaskTypes ownTypes;
   private final ConnectionLimits connectionLimits;
   private final RoomSetting room = new RoomSetting();
@@ -86,6 +87,7 @@ final class PartitionLeader {
       CommandQueue queue,
       EntryBuilder builder,
       Workers workers,
+      LiveLogs liveLogs,
       OwnTaskTypes ownTypes,
       ConnectionLimits connectionLimits,
       EngineClock clock,
@@ -108,6 +110,7 @@ final class PartitionLeader {
     this.inflight = new InflightEntries(context, log, problems, this::onEntryFailed);
     this.pace = new EntryPace(config.coordinate().entriesInflightMax());
     this.workers = workers;
+    this.liveLogs = liveLogs;
     this.ownTypes = ownTypes;
     this.connectionLimits = connectionLimits;
     this.clock = clock;
@@ -208,6 +211,7 @@ final class PartitionLeader {
     term = newTerm;
     state = newState;
     builder.forgetEntries();
+    liveLogs.clear();
     endWait();
     if (!leads) {
       timer.cancel();
@@ -259,6 +263,7 @@ final class PartitionLeader {
     }
     if (leads) {
       outbox.sendOrders(applied, term);
+      keepLiveLogs();
     }
     outbox.publish(applied);
     if (leads) {
@@ -282,6 +287,7 @@ final class PartitionLeader {
     meters.applied(entry);
     awaitCommands(entry);
     workers.release(entry.reservations());
+    liveLogs.applied(entry.slices());
     builder.definitionsApplied(entry.definitions());
     if (entry.reservations().isEmpty() || Arrays.stream(applied.slotsUsed()).sum() > 0) {
       assignPause.end();
@@ -427,6 +433,12 @@ final class PartitionLeader {
     queue.add(new Work.LeaderCommands(List.of(command)));
   }
 
+  private void keepLiveLogs() {
+    for (Command keep : liveLogs.takeUnreported(state.level())) {
+      addOwn(settings.resultMemory(openBytes()).limit(keep, openBytes()));
+    }
+  }
+
   private void endExpiredSessions() {
     long now = System.nanoTime();
     if (leads) {
@@ -443,6 +455,8 @@ final class PartitionLeader {
       List<String> names = sessions.stream().map(WorkerHello::workerOf).toList();
       LOG.info(
           "Workers {} stopped or do not answer. Tasks without at_most_once start again", names);
+      liveLogs.lost(sessions);
+      keepLiveLogs();
       addOwn(new Command.LoseWorkers(sessions, config.coordinate().leaseDuration().toMillis()));
       submitQueued();
     }

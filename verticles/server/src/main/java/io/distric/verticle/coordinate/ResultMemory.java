@@ -47,6 +47,11 @@ final class ResultMemory {
         batch.partition(), batch.worker(), batch.session(), reports, batch.releaseReason());
   }
 
+  /** Drops the lines of a command of the leader if memory is short. */
+  Command limit(Command keepLog, long openBytes) {
+    return openBytes < logBytesMax ? keepLog : withoutLines(keepLog);
+  }
+
   private static Command withoutLines(Command report) {
     return report instanceof Command.EndAttempt ended && !ended.log().isEmpty()
         ? ended.withLog(ended.log().withoutLines())

@@ -33,10 +33,7 @@ final class ScopedReports {
 
   private static ReportBatch own(
       ReportBatch batch, String scope, Function<UUID, Optional<String>> sessions) {
-    List<Command> own =
-        batch.reports().stream()
-            .filter(it -> task(it).flatMap(sessions).filter(at -> at.endsWith(scope)).isPresent())
-            .toList();
+    List<Command> own = batch.reports().stream().filter(it -> isOwn(it, scope, sessions)).toList();
     // The answer still waits for a log entry, because a deposed leader does not know new tasks.
     return new ReportBatch(
         batch.partition(),
@@ -44,6 +41,13 @@ final class ScopedReports {
         batch.session(),
         own.isEmpty() ? List.of(new Command.Advance()) : own,
         batch.releaseReason());
+  }
+
+  private static boolean isOwn(
+      Command report, String scope, Function<UUID, Optional<String>> sessions) {
+    // The task can have a later attempt elsewhere. A stream confirms only what it was asked for.
+    return report instanceof Command.ConfirmEnd
+        || task(report).flatMap(sessions).filter(at -> at.endsWith(scope)).isPresent();
   }
 
   private static Optional<UUID> task(Command report) {

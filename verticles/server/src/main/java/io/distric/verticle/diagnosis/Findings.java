@@ -84,6 +84,7 @@ public final class Findings {
   public List<Finding> list() {
     List<Finding> all = new ArrayList<>(reports.isEmpty() ? List.of() : Diagnosis.of(reports));
     all.addAll(BackupFindings.of(reports));
+    all.addAll(ReconnectFindings.of(reports));
     all.addAll(found);
     return all.stream().distinct().sorted(Comparator.comparing(it -> !it.problem())).toList();
   }

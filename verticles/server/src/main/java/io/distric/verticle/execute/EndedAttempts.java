@@ -30,7 +30,7 @@ final class EndedAttempts {
       newer = new HashMap<>();
       newerSince = nanos;
     }
-    newer.put(task, attempt);
+    newer.merge(task, attempt, Math::max);
   }
 
   /**
@@ -43,10 +43,6 @@ final class EndedAttempts {
 
   /** Whether this attempt or a later one of the task has ended. */
   boolean contains(UUID task, int attempt) {
-    Integer ended = newer.get(task);
-    if (ended == null) {
-      ended = older.get(task);
-    }
-    return ended != null && ended >= attempt;
+    return newer.getOrDefault(task, -1) >= attempt || older.getOrDefault(task, -1) >= attempt;
   }
 }

@@ -1,5 +1,7 @@
 package io.distric.verticle.execute;
 
+import io.distric.api.WorkerFeature;
+import io.distric.command.AttemptId;
 import io.distric.command.Command;
 import io.distric.command.LogLines;
 import io.distric.config.ExecuteConfig;
@@ -34,6 +36,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /**
  * Runs the tasks that coordinators assign to this node, reports their results and sends heartbeats.
@@ -76,6 +79,7 @@ public final class ExecuteVerticle extends VerticleBase {
 
   private final Map<String, Timer> timers = new HashMap<>();
   private ReportSender reports;
+  private LiveLogSender liveLogs;
   private boolean draining;
   private boolean watchesTimeLimits;
 
@@ -93,7 +97,7 @@ public final class ExecuteVerticle extends VerticleBase {
    * @param clock wall clock, for the deadlines of tasks
    * @param tracing for the spans of task attempts
    */
-  @SuppressWarnings("NullAway.Init") // start() sets the reports
+  @SuppressWarnings("NullAway.Init") // start() sets the senders
   public ExecuteVerticle(
       NodeConfig config,
       String worker,
@@ -122,6 +126,7 @@ public final class ExecuteVerticle extends VerticleBase {
     long timeout = 2 * config.coordinate().proposalTimeout().toMillis();
     reports =
         new ReportSender(vertx, worker, session, timeout, () -> ended.extend(System.nanoTime()));
+    liveLogs = new LiveLogSender(vertx, context, session, attempts, reports::isRecovering);
     Gauge.builder(Metrics.TASKS_RUNNING, attempts, RunningAttempts::size).register(meters);
     Gauge.builder(Metrics.TASKS_STUCK, attempts, RunningAttempts::stuck).register(meters);
     EventBus bus = vertx.eventBus();
@@ -131,6 +136,7 @@ public final class ExecuteVerticle extends VerticleBase {
     bus.<JsonArray>localConsumer(Addresses.secrets(address), this::checkSecrets);
     bus.<Integer>localConsumer(Addresses.ISOLATED, message -> onIsolated(message.body()));
     bus.<Integer>localConsumer(Addresses.LEASE_ENDED, message -> onLeaseEnded(message.body()));
+    bus.<Integer>localConsumer(Addresses.LEADER_REACHED, it -> liveLogs.repeat(it.body()));
     bus.localConsumer(Addresses.DRAIN, message -> drain());
     vertx.setPeriodic(0, config.execute().heartbeat().toMillis(), timer -> sendHeartbeat());
 
@@ -173,6 +179,7 @@ public final class ExecuteVerticle extends VerticleBase {
   }
 
   private void sendHeartbeat() {
+    Map<String, Integer> stuck = attempts.stuckByType(System.nanoTime());
     WorkerHello hello =
         new WorkerHello(
             worker,
@@ -186,16 +193,21 @@ public final class ExecuteVerticle extends VerticleBase {
                             slots(type),
                             attempts.size(type),
                             registry.isHideable(type),
-                            registry.features(type),
+                            features(type),
                             registry.isolatedMax(type),
                             registry.signature(type),
-                            0))
+                            stuck.getOrDefault(type, 0)))
                 .toList(),
             capacity(),
             instances,
             labels,
             resources.sample());
     vertx.eventBus().publish(Addresses.WORKERS, hello, Delivery.LOCAL);
+  }
+
+  private List<WorkerFeature> features(String type) {
+    return Stream.concat(registry.features(type).stream(), Stream.of(WorkerFeature.CONFIRMED_ENDS))
+        .toList();
   }
 
   private int capacity() {
@@ -217,12 +229,22 @@ public final class ExecuteVerticle extends VerticleBase {
     }
     terms.put(batch.partition(), batch.term());
     batch.cancel().forEach(attempts::cancel);
+    batch.awaited().forEach(attempt -> awaitEnd(batch.partition(), attempt));
     if (batch.complete()) {
       // The batch has all tasks of the partition that this worker has to run.
       attempts.cancelOthers(batch.partition(), batch.start());
+      liveLogs.repeat(batch.partition());
     }
     for (Assignment assignment : batch.start()) {
       start(assignment);
+    }
+  }
+
+  /** Confirms the end of an attempt at once, or when its thread has returned. */
+  private void awaitEnd(int partition, AttemptId attempt) {
+    ended.add(attempt.task(), attempt.attempt(), System.nanoTime());
+    if (!attempts.await(attempt)) {
+      reports.add(partition, new Command.ConfirmEnd(attempt.task(), attempt.attempt()));
     }
   }
 
@@ -313,6 +335,7 @@ public final class ExecuteVerticle extends VerticleBase {
       return;
     }
     attempts.add(attempt);
+    liveLogs.watch(attempt);
     watchTimeLimits();
     if (thread != TaskThread.PLATFORM || !start(attempt, Thread.ofPlatform().daemon())) {
       start(attempt, Thread.ofVirtual());
@@ -361,12 +384,21 @@ public final class ExecuteVerticle extends VerticleBase {
 
   private void runOnOwnThread(RunningAttempts.Attempt attempt) {
     Command report = runner.run(attempt.assignment(), attempt.log());
-    context.runOnContext(
-        event -> {
-          if (attempts.remove(attempt)) {
-            finish(attempt, report);
-          }
-        });
+    context.runOnContext(event -> onReturned(attempt, report));
+  }
+
+  private void onReturned(RunningAttempts.Attempt attempt, Command report) {
+    if (attempts.remove(attempt)) {
+      finish(attempt, report);
+    }
+    if (attempt.isAwaited()) {
+      Assignment assignment = attempt.assignment();
+      LogLines log = attempt.isReported() ? LogLines.NONE : attempt.log().lines();
+      attempt.reported();
+      reports.add(
+          assignment.partition(),
+          new Command.ConfirmEnd(assignment.task(), assignment.attempt(), log));
+    }
   }
 
   private void finish(RunningAttempts.Attempt attempt, Command report) {

@@ -4,6 +4,7 @@ import io.distric.command.Command;
 import io.distric.protocol.Addresses;
 import io.distric.protocol.Assignment;
 import io.distric.protocol.ReportBatch;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.DeliveryOptions;
 import java.util.ArrayList;
@@ -20,13 +21,14 @@ import java.util.TreeMap;
  */
 final class ReportSender {
 
-  private static final long RETRY_MILLIS = 200;
+  static final long RETRY_MILLIS = 200;
 
   private final Vertx vertx;
   private final String worker;
   private final String session;
   private final DeliveryOptions options;
   private final Runnable onNotStored;
+  private final BrokenReports broken;
 
   /** Results to send next, by partition. */
   private final Map<Integer, List<Command>> waiting = new TreeMap<>();
@@ -49,11 +51,21 @@ final class ReportSender {
     this.worker = worker;
     this.session = session;
     this.options = new DeliveryOptions().setLocalOnly(true).setSendTimeout(timeoutMillis);
+    this.broken =
+        new BrokenReports(
+            (millis, task) -> vertx.setTimer(millis, timer -> task.run()),
+            this::request,
+            this::sendWaiting);
   }
 
   /** Number of results that no coordinator has confirmed yet. */
   int unacknowledged() {
     return unacknowledged;
+  }
+
+  /** Whether reports from a broken stream are being repeated. Other messages must wait for them. */
+  boolean isRecovering() {
+    return !broken.isEmpty();
   }
 
   void add(int partition, Command report) {
@@ -72,6 +84,9 @@ final class ReportSender {
   }
 
   private void sendWaiting() {
+    if (isRecovering()) {
+      return;
+    }
     sendScheduled = false;
     waiting.forEach(
         (partition, reports) ->
@@ -81,14 +96,22 @@ final class ReportSender {
   }
 
   private void send(ReportBatch batch) {
-    vertx
+    request(batch)
+        .onFailure(
+            failure -> {
+              if (BrokenReports.isBreak(failure)) {
+                broken.add(batch);
+              } else {
+                vertx.setTimer(RETRY_MILLIS, timer -> send(batch));
+              }
+            });
+  }
+
+  private Future<?> request(ReportBatch batch) {
+    return vertx
         .eventBus()
         .request(Addresses.coordinate(batch.partition()), batch, options)
         .onSuccess(reply -> unacknowledged -= batch.reports().size())
-        .onFailure(
-            failure -> {
-              onNotStored.run();
-              vertx.setTimer(RETRY_MILLIS, timer -> send(batch));
-            });
+        .onFailure(failure -> onNotStored.run());
   }
 }

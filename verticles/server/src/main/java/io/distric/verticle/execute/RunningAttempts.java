@@ -1,5 +1,6 @@
 package io.distric.verticle.execute;
 
+import io.distric.command.AttemptId;
 import io.distric.dsl.value.ValueBudget;
 import io.distric.protocol.Assignment;
 import io.distric.task.run.AttemptLog;
@@ -36,6 +37,9 @@ final class RunningAttempts {
   private static final int SHORT_INPUT_BYTES = 4 << 10;
 
   private final Map<UUID, Attempt> running = new HashMap<>();
+
+  /** The interrupted attempts whose threads have not returned, also those that were removed. */
+  private final Map<AttemptId, Attempt> interrupted = new HashMap<>();
 
   /** The running attempts, the earliest time limit first. */
   private final TreeSet<Attempt> byDeadline =
@@ -76,6 +80,8 @@ final class RunningAttempts {
     private boolean stuck;
     private boolean abandoned;
     private boolean reported;
+    private boolean awaited;
+    private long interruptedNanos;
 
     /**
      * Starts an attempt.
@@ -89,6 +95,15 @@ final class RunningAttempts {
 
     Assignment assignment() {
       return assignment;
+    }
+
+    AttemptId id() {
+      return new AttemptId(assignment.task(), assignment.attempt());
+    }
+
+    /** Whether the leader has asked for the end of the attempt. */
+    boolean isAwaited() {
+      return awaited;
     }
 
     /** Time of the start, by {@link System#nanoTime}. */
@@ -117,12 +132,6 @@ final class RunningAttempts {
     void runsOn(Thread runner) {
       thread = runner;
     }
-
-    private void interrupt() {
-      if (thread != null) {
-        thread.interrupt();
-      }
-    }
   }
 
   int size() {
@@ -149,10 +158,33 @@ final class RunningAttempts {
     return stuck.get();
   }
 
+  /**
+   * Returns the number of attempts of each task type that have ignored an interrupt for a while.
+   *
+   * @param nanos present time, by {@link System#nanoTime}
+   */
+  Map<String, Integer> stuckByType(long nanos) {
+    return interrupted.values().stream()
+        .filter(attempt -> nanos - attempt.interruptedNanos >= STUCK.toNanos())
+        .collect(Collectors.toMap(attempt -> attempt.assignment.type(), _ -> 1, Integer::sum));
+  }
+
   /** Whether this attempt is running already, because its assignment was sent twice. */
   boolean contains(Assignment assignment) {
-    Attempt attempt = running.get(assignment.task());
-    return attempt != null && attempt.assignment.attempt() == assignment.attempt();
+    return find(new AttemptId(assignment.task(), assignment.attempt())) != null;
+  }
+
+  /** Whether an attempt runs, and has not been interrupted. */
+  boolean isRunning(Attempt attempt) {
+    return !attempt.abandoned && attempt.equals(running.get(attempt.assignment.task()));
+  }
+
+  /** Returns an attempt whose thread has not returned. */
+  private @Nullable Attempt find(AttemptId id) {
+    Attempt attempt = running.get(id.task());
+    return attempt != null && attempt.assignment.attempt() == id.attempt()
+        ? attempt
+        : interrupted.get(id);
   }
 
   /** Adds an attempt, and interrupts an older attempt of the same task. */
@@ -166,8 +198,13 @@ final class RunningAttempts {
     byDeadline.add(attempt);
   }
 
-  /** Removes an attempt that has ended. Returns false if it was removed before. */
+  /** Removes an attempt whose thread has returned. Returns false if it was removed before. */
   boolean remove(Attempt attempt) {
+    interrupted.remove(attempt.id());
+    return removeRunning(attempt);
+  }
+
+  private boolean removeRunning(Attempt attempt) {
     boolean known = running.remove(attempt.assignment.task(), attempt);
     if (known) {
       uncount(attempt);
@@ -200,8 +237,32 @@ final class RunningAttempts {
     }
   }
 
+  /**
+   * Interrupts an attempt whose end the leader awaits, but no other attempt of its task.
+   *
+   * @return false if no thread runs the attempt
+   */
+  boolean await(AttemptId id) {
+    Attempt attempt = find(id);
+    if (attempt == null) {
+      return false;
+    }
+    attempt.awaited = true;
+    abandon(attempt);
+    return true;
+  }
+
+  private void interrupt(Attempt attempt) {
+    if (interrupted.putIfAbsent(attempt.id(), attempt) == null) {
+      attempt.interruptedNanos = System.nanoTime();
+    }
+    if (attempt.thread != null) {
+      attempt.thread.interrupt();
+    }
+  }
+
   private void abandon(Attempt attempt) {
-    attempt.interrupt();
+    interrupt(attempt);
     if (!attempt.abandoned) {
       attempt.abandoned = true;
       onAbandoned.accept(attempt);
@@ -276,8 +337,8 @@ final class RunningAttempts {
   private List<Assignment> removeIf(Predicate<Attempt> condition) {
     List<Attempt> removed = running.values().stream().filter(condition).toList();
     for (Attempt attempt : removed) {
-      attempt.interrupt();
-      remove(attempt);
+      interrupt(attempt);
+      removeRunning(attempt);
     }
     return removed.stream().map(Attempt::assignment).toList();
   }

@@ -42,7 +42,7 @@ record InstanceRoute(
     if ("result".equals(wait)) {
       new InstanceWait(call, id, () -> read(call, id), reads, waits).begin(timeoutMillis);
     } else {
-      reads.json(call, () -> read(call, id).json());
+      reads.json(call, () -> answers.liveJson(call, instances.findFor(call.client(), id)));
     }
   }
 

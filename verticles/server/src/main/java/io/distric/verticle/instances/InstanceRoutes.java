@@ -32,7 +32,9 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -48,11 +50,13 @@ public final class InstanceRoutes implements Routes {
   private final InstanceJson writer;
   private final InstanceNotes notes;
   private final FilterNames names;
+  private final BiFunction<InstanceRecord, Predicate<TaskRecord>, InstanceRecord> liveLogs;
 
   /**
    * Creates the routes.
    *
    * @param cluster returns the state of the cluster
+   * @param liveLogs adds the lines of some running tasks to their instance
    */
   InstanceRoutes(
       InstanceQueries queries,
@@ -62,7 +66,9 @@ public final class InstanceRoutes implements Routes {
       Supplier<ClusterStatus> cluster,
       InstanceJson writer,
       InstanceNotes notes,
-      FilterNames names) {
+      FilterNames names,
+      BiFunction<InstanceRecord, Predicate<TaskRecord>, InstanceRecord> liveLogs) {
+    this.liveLogs = liveLogs;
     this.names = names;
     this.notes = notes;
     this.writer = writer;
@@ -136,6 +142,11 @@ public final class InstanceRoutes implements Routes {
     return json(call, instance, state(instance));
   }
 
+  /** Returns an instance with the lines that its running tasks have logged so far. */
+  JsonText liveJson(Call call, InstanceRecord instance) throws IOException {
+    return json(call, liveLogs.apply(instance, _ -> true));
+  }
+
   private Consumer<JsonText> state(InstanceRecord instance) throws IOException {
     Optional<ShownState> state = queries.state(instance);
     return out -> state.ifPresent(it -> it.writeTo(out));
@@ -170,7 +181,8 @@ public final class InstanceRoutes implements Routes {
   }
 
   private JsonText task(UUID id, NamePatterns allowed) throws IOException {
-    InstanceRecord instance = instances.withTask(allowed, id);
+    InstanceRecord instance =
+        liveLogs.apply(instances.withTask(allowed, id), it -> it.id().equals(id));
     TaskRecord task = instance.task(id).orElseThrow();
     JsonText out = new JsonText(512);
     writer.write(

@@ -8,6 +8,7 @@ import io.distric.verticle.running.LateLogExpiry;
 import io.distric.verticle.running.RunningNamespace;
 import io.distric.verticle.running.Subject;
 import io.distric.verticle.workers.ConnectedWorkers;
+import io.distric.verticle.workers.LiveLogReader;
 import io.vertx.core.Vertx;
 import java.util.List;
 
@@ -33,7 +34,8 @@ public final class InstanceSubject implements Subject {
             new InstanceJson(client -> namespace.clients.service().state().logins().who(client)),
             new InstanceNotes(
                 namespace.queries, id -> WorkflowHeading.find(namespace.activeCatalog(), id)),
-            filterNames());
+            filterNames(),
+            new LiveLogReader(namespace)::addTo);
     new LateLogExpiry(namespace).start();
   }
 

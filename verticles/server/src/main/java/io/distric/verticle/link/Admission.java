@@ -14,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
@@ -65,7 +66,9 @@ final class Admission {
 
   /** Passes a worker on to the streams, or refuses the request. */
   void ifWorker(
-      GrpcServerRequest<WorkerMessage, CoordinatorMessage> request, WorkerStreams streams) {
+      GrpcServerRequest<WorkerMessage, CoordinatorMessage> request,
+      LongSupplier bytesRead,
+      WorkerStreams streams) {
     if (!acceptsCertificate(request)) {
       return;
     }
@@ -73,7 +76,10 @@ final class Admission {
     Problem refusal = refusal(client);
     if (refusal == null) {
       streams.accept(
-          request, new WorkerScope(Objects.requireNonNull(client)), () -> isRevoked(request));
+          request,
+          bytesRead,
+          new WorkerScope(Objects.requireNonNull(client)),
+          () -> isRevoked(request));
     } else {
       GrpcResponses.problem(request.response(), refusal);
     }

@@ -13,7 +13,6 @@ import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpVersion;
-import io.vertx.grpc.server.GrpcServer;
 import io.vertx.grpc.server.GrpcServerRequest;
 import java.io.IOException;
 import java.util.List;
@@ -38,7 +37,7 @@ final class GrpcPort {
   private final int port;
   private final @Nullable NodeTls tls;
   private final Admission admission;
-  private final GrpcServer nodes;
+  private final Handler<HttpServerRequest> nodes;
   private final ClientConnections connections;
   private @Nullable Handler<HttpServerRequest> clients;
   private volatile @Nullable HttpServer server;
@@ -56,7 +55,7 @@ final class GrpcPort {
       int port,
       @Nullable NodeTls tls,
       Admission admission,
-      GrpcServer nodes) {
+      Handler<HttpServerRequest> nodes) {
     this.vertx = vertx;
     this.config = config;
     this.port = port;

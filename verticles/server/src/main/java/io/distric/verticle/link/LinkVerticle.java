@@ -10,6 +10,7 @@ import io.distric.placement.WorkerLists;
 import io.distric.protocol.Addresses;
 import io.distric.protocol.EvaluatedBatch;
 import io.distric.protocol.JournalPart;
+import io.distric.protocol.LiveLogBatch;
 import io.distric.protocol.MemberChange;
 import io.distric.protocol.OperatorCommands;
 import io.distric.protocol.Question;
@@ -208,6 +209,7 @@ public final class LinkVerticle extends VerticleBase implements Relay {
     workerStreams = new WorkerStreams(vertx, clock, session, this::welcome, watch);
     EventBus bus = vertx.eventBus();
     bus.<WorkerHello>localConsumer(Addresses.WORKERS, message -> onHeartbeat(message.body()));
+    bus.<LiveLogBatch>localConsumer(Addresses.LIVE_LOGS, message -> onLiveLogs(message.body()));
     timer = vertx.setPeriodic(STATUS_MILLIS, id -> tick());
     if (local == null) {
       return Future.succeededFuture();
@@ -346,6 +348,12 @@ public final class LinkVerticle extends VerticleBase implements Relay {
     }
   }
 
+  private void onLiveLogs(LiveLogBatch batch) {
+    if (batch.session().equals(session)) {
+      workerClients.send(batch);
+    }
+  }
+
   private void onWork(Message<Object> message) {
     switch (message.body()) {
       case EvaluatedBatch batch -> {
@@ -427,6 +435,7 @@ public final class LinkVerticle extends VerticleBase implements Relay {
         .setLeaseMillis((int) lease.toMillis())
         .putAllCoordinators(members.addresses())
         .setResultBytesMax(local == null ? 0 : local.resultBytesMax())
+        .setLiveLogs(true)
         .build();
   }
 

@@ -8,7 +8,9 @@ import io.distric.grpc.v1.PeerRequest;
 import io.distric.grpc.v1.PeerResponse;
 import io.distric.grpc.v1.WorkerMessage;
 import io.distric.verticle.refusal.GrpcResponses;
+import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpServerRequest;
 import io.vertx.grpc.common.GrpcStatus;
 import io.vertx.grpc.server.GrpcServer;
 import io.vertx.grpc.server.GrpcServerRequest;
@@ -18,6 +20,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 
 /**
  * Passes each stream of another node to the link of its namespace. Confined to the event loop of
@@ -40,6 +43,9 @@ final class NamespaceStreams {
   private final Map<String, Receiver> guests = new HashMap<>();
   private Function<GrpcServerRequest<?, ?>, Destination> finder = NamespaceStreams::whileStarting;
 
+  /** Counts the bytes of the request that is being accepted. gRPC counts only whole messages. */
+  private LongSupplier arriving = () -> 0;
+
   /**
    * Takes the streams of one namespace.
    *
@@ -60,7 +66,15 @@ final class NamespaceStreams {
   }
 
   /** Creates the services for other nodes. */
-  GrpcServer server(Vertx vertx) {
+  Handler<HttpServerRequest> server(Vertx vertx) {
+    GrpcServer services = services(vertx);
+    return request -> {
+      arriving = request::bytesRead;
+      services.handle(request);
+    };
+  }
+
+  private GrpcServer services(Vertx vertx) {
     Admission admission = own.admission();
     return GrpcServer.server(vertx, LinkOptions.grpcServer())
         .callHandler(
@@ -105,7 +119,7 @@ final class NamespaceStreams {
 
   private void onWorker(GrpcServerRequest<WorkerMessage, CoordinatorMessage> request) {
     if (request.headers().contains(ID)) {
-      ifOpen(request, guest -> guest.admission().ifWorker(request, guest.workers()));
+      ifOpen(request, guest -> guest.admission().ifWorker(request, arriving, guest.workers()));
       return;
     }
     if (!own.admission().acceptsCertificate(request)) {
@@ -126,7 +140,7 @@ final class NamespaceStreams {
     if (named != null) {
       request.response().headers().set(NAME, named);
     }
-    receiver.admission().ifWorker(request, receiver.workers());
+    receiver.admission().ifWorker(request, arriving, receiver.workers());
   }
 
   private static void refuse(

@@ -5,8 +5,10 @@ import io.distric.grpc.v1.CoordinatorMessage;
 import io.distric.grpc.v1.Welcome;
 import io.distric.grpc.v1.WorkerMessage;
 import io.distric.protocol.Addresses;
+import io.distric.protocol.LiveLogBatch;
 import io.distric.protocol.ReportBatch;
 import io.distric.protocol.WorkerHello;
+import io.distric.verticle.link.wire.LogMessages;
 import io.distric.verticle.link.wire.StreamSignatures;
 import io.distric.verticle.link.wire.WorkerMessages;
 import io.distric.verticle.vertx.Delivery;
@@ -39,6 +41,17 @@ final class WorkerClient implements ClientStream.Listener<WorkerMessage, Coordin
   private String coordinator = "";
   private long lastId;
   private long heardAt;
+
+  /** When the first message of the present stream was received, by {@link System#nanoTime}. */
+  private long connectedAt;
+
+  /** Number of batches of reports that were sent over the present stream. */
+  private long batches;
+
+  private long reportedAt;
+
+  /** Whether reports were waiting for their acknowledgement when the last stream broke. */
+  private boolean brokeWithReports;
 
   /**
    * Opens a connection.
@@ -128,8 +141,17 @@ final class WorkerClient implements ClientStream.Listener<WorkerMessage, Coordin
         WorkerMessage.newBuilder().setReports(WorkerMessages.encode(id, batch)).build();
     if (stream.send(message)) {
       reports.put(id, request);
+      batches++;
+      reportedAt = System.nanoTime();
     } else {
       request.fail(NOT_STORED, "there is no connection to the leader");
+    }
+  }
+
+  /** Sends log lines, if the coordinator accepts them. */
+  void send(LiveLogBatch batch) {
+    if (welcome.getLiveLogs()) {
+      stream.send(WorkerMessage.newBuilder().setLiveLogs(LogMessages.encode(batch)).build());
     }
   }
 
@@ -139,6 +161,9 @@ final class WorkerClient implements ClientStream.Listener<WorkerMessage, Coordin
     switch (message.getContentCase()) {
       case WELCOME -> {
         Welcome last = welcome;
+        if (last.getCoordinator().isEmpty()) {
+          connectedAt = heardAt;
+        }
         welcome = message.getWelcome();
         coordinator = welcome.getCoordinator();
         onWelcome.accept(this, last);
@@ -177,19 +202,32 @@ final class WorkerClient implements ClientStream.Listener<WorkerMessage, Coordin
    * there.
    */
   void failReports(int partition) {
-    failReports(batch -> batch.partition() == partition, "another coordinator leads");
+    failReports(batch -> batch.partition() == partition, NOT_STORED, "another coordinator leads");
   }
 
   @Override
   public void broken() {
     welcome = Welcome.getDefaultInstance();
-    failReports(batch -> true, "the connection to the coordinator broke");
+    int code = isBrokenByReport() ? ReportBatch.BROKE_STREAM : ReportBatch.STREAM_BROKEN;
+    brokeWithReports = !reports.isEmpty();
+    batches = 0;
+    failReports(batch -> true, code, "the connection to the coordinator broke");
   }
 
-  private void failReports(Predicate<ReportBatch> condition, String reason) {
+  /**
+   * Whether the stream has worked for some time, and broke soon after its only batch. A bad network
+   * also breaks streams that have no reports, and at any time.
+   */
+  private boolean isBrokenByReport() {
+    return brokeWithReports
+        && batches == 1
+        && System.nanoTime() - reportedAt < reportedAt - connectedAt;
+  }
+
+  private void failReports(Predicate<ReportBatch> condition, int code, String reason) {
     List<Message<?>> failed = new ArrayList<>(reports.values());
     failed.removeIf(request -> !condition.test((ReportBatch) request.body()));
     reports.values().removeAll(failed);
-    failed.forEach(request -> request.fail(NOT_STORED, reason));
+    failed.forEach(request -> request.fail(code, reason));
   }
 }

@@ -4,6 +4,7 @@ import io.distric.grpc.v1.CoordinatorMessage;
 import io.distric.grpc.v1.Welcome;
 import io.distric.grpc.v1.WorkerMessage;
 import io.distric.protocol.Addresses;
+import io.distric.protocol.LiveLogBatch;
 import io.distric.protocol.ReportBatch;
 import io.distric.protocol.WorkerHello;
 import io.distric.verticle.vertx.Delivery;
@@ -209,6 +210,7 @@ final class WorkerClients {
         if (former != null && !former.equals(client)) {
           former.failReports(partition);
         }
+        vertx.eventBus().publish(Addresses.LEADER_REACHED, partition, Delivery.LOCAL);
       }
     }
   }
@@ -225,6 +227,14 @@ final class WorkerClients {
       message.fail(WorkerClient.NOT_STORED, "no leader of partition " + partition + " is known");
     } else {
       leader.report(batch, message);
+    }
+  }
+
+  /** Sends log lines to the leader of their partition. Without a leader, they are lost. */
+  void send(LiveLogBatch batch) {
+    WorkerClient leader = leader(batch.partition());
+    if (leader != null) {
+      leader.send(batch);
     }
   }
 

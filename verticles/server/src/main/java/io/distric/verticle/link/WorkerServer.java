@@ -1,9 +1,12 @@
 package io.distric.verticle.link;
 
 import io.distric.api.Problem;
+import io.distric.command.AttemptId;
+import io.distric.command.Command;
 import io.distric.grpc.v1.Acknowledgement;
 import io.distric.grpc.v1.CoordinatorMessage;
 import io.distric.grpc.v1.Hello;
+import io.distric.grpc.v1.LiveLogs;
 import io.distric.grpc.v1.Reports;
 import io.distric.grpc.v1.Scale;
 import io.distric.grpc.v1.Welcome;
@@ -11,8 +14,10 @@ import io.distric.grpc.v1.WorkerMessage;
 import io.distric.placement.SilenceWatch;
 import io.distric.protocol.Addresses;
 import io.distric.protocol.AssignmentBatch;
+import io.distric.protocol.BrokenStream;
 import io.distric.protocol.ReportBatch;
 import io.distric.protocol.WorkerHello;
+import io.distric.verticle.link.wire.LogMessages;
 import io.distric.verticle.link.wire.StreamSignatures;
 import io.distric.verticle.link.wire.WorkerMessages;
 import io.distric.verticle.vertx.Delivery;
@@ -26,13 +31,16 @@ import io.vertx.grpc.server.GrpcServerRequest;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -66,6 +74,14 @@ final class WorkerServer {
   private final StreamSignatures signatures = new StreamSignatures();
   private final WorkerSilence silence = new WorkerSilence(System.nanoTime());
   private final List<AssignmentBatch> held = new ArrayList<>();
+  private final long openedAt = System.nanoTime();
+
+  /** The attempts whose end the leaders have asked for on this stream. */
+  private final Set<AttemptId> asked = new HashSet<>();
+
+  /** Whether the last heartbeat has offered slots. A worker that stops offers none. */
+  private boolean works;
+
   private boolean silent;
   private String session = "";
   private long heardAt;
@@ -83,6 +99,7 @@ final class WorkerServer {
    * @param refusal reserves the name of the worker for this stream, or returns why the worker is
    *     refused
    * @param revoked whether the key of the worker has become invalid
+   * @param bytesRead returns the number of bytes that have arrived, also of incomplete messages
    * @param onClose is called once, when the stream ends or breaks
    */
   WorkerServer(
@@ -95,6 +112,7 @@ final class WorkerServer {
       WorkerScope scope,
       BooleanSupplier revoked,
       GrpcServerRequest<WorkerMessage, CoordinatorMessage> request,
+      LongSupplier bytesRead,
       Consumer<WorkerServer> onClose) {
     this.vertx = vertx;
     this.clock = clock;
@@ -111,6 +129,7 @@ final class WorkerServer {
             request,
             () -> {
               orders.forEach(MessageConsumer::unregister);
+              publishBreak(bytesRead.getAsLong());
               onClose.accept(this);
             });
     request.handler(this::received);
@@ -127,7 +146,17 @@ final class WorkerServer {
   }
 
   void close() {
+    works = false;
     stream.closeWithNamespace();
+  }
+
+  private void publishBreak(long bytes) {
+    if (works) {
+      Duration age = Duration.ofNanos(System.nanoTime() - openedAt);
+      vertx
+          .eventBus()
+          .publish(Addresses.BROKEN_STREAMS, new BrokenStream(session, bytes, age), Delivery.LOCAL);
+    }
   }
 
   private void received(WorkerMessage message) {
@@ -137,6 +166,7 @@ final class WorkerServer {
     switch (message.getContentCase()) {
       case HELLO -> onHello(message.getHello());
       case REPORTS -> onReports(message.getReports());
+      case LIVE_LOGS -> onLiveLogs(message.getLiveLogs());
       case SECRET_PROBLEMS -> secretChecks.answered(message.getSecretProblems());
       case CONTENT_NOT_SET -> {
         // A newer worker may send messages that this release does not know.
@@ -167,7 +197,8 @@ final class WorkerServer {
       return;
     }
     heardAt = System.nanoTime();
-    watch.heartbeat(hello.getWorker(), hello.getSlots() != 0, heardAt);
+    works = hello.getSlots() != 0;
+    watch.heartbeat(hello.getWorker(), works, heardAt);
     if (orders.isEmpty()) {
       session = WorkerMessages.session(hello);
       EventBus bus = vertx.eventBus();
@@ -231,6 +262,7 @@ final class WorkerServer {
   }
 
   private void send(AssignmentBatch batch) {
+    asked.addAll(batch.awaited());
     held.add(batch);
     if (!silent || held.size() >= HELD_MAX) {
       sendHeld();
@@ -262,15 +294,47 @@ final class WorkerServer {
     watch.reported(WorkerHello.workerOf(session), System.nanoTime());
     ReportBatch batch;
     try {
-      batch = WorkerMessages.decode(reports, session);
+      batch = withoutUnaskedEnds(WorkerMessages.decode(reports, session));
     } catch (IllegalArgumentException wrong) {
       stream.refuse(String.valueOf(wrong.getMessage()));
+      return;
+    }
+    if (batch.reports().isEmpty()) {
+      acknowledge(reports.getId(), true);
       return;
     }
     vertx
         .eventBus()
         .request(Addresses.coordinate(batch.partition()), batch, Delivery.RELAYED)
         .onComplete(stored -> acknowledge(reports.getId(), stored.succeeded()));
+  }
+
+  /**
+   * Keeps a worker from releasing the attempts of others. If the question came over an earlier
+   * stream, the leader repeats it.
+   */
+  private ReportBatch withoutUnaskedEnds(ReportBatch batch) {
+    List<Command> kept = new ArrayList<>(batch.reports().size());
+    for (Command report : batch.reports()) {
+      if (!(report instanceof Command.ConfirmEnd end)
+          || asked.remove(new AttemptId(end.task(), end.attempt()))) {
+        kept.add(report);
+      }
+    }
+    return batch.with(kept);
+  }
+
+  private void onLiveLogs(LiveLogs logs) {
+    if (orders.isEmpty()) {
+      return;
+    }
+    try {
+      vertx
+          .eventBus()
+          .publish(Addresses.LIVE_LOGS, LogMessages.decode(logs, session), Delivery.LOCAL);
+    } catch (IllegalArgumentException wrong) {
+      stream.refuse(String.valueOf(wrong.getMessage()));
+    }
   }
 
   private void acknowledge(long id, boolean stored) {

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -78,10 +79,12 @@ final class WorkerStreams {
   /**
    * Takes over a stream.
    *
+   * @param bytesRead returns the number of bytes that have arrived on the stream
    * @param revoked whether the key of the worker has become invalid
    */
   void accept(
       GrpcServerRequest<WorkerMessage, CoordinatorMessage> request,
+      LongSupplier bytesRead,
       WorkerScope scope,
       BooleanSupplier revoked) {
     open.add(
@@ -95,6 +98,7 @@ final class WorkerStreams {
             scope,
             revoked,
             request,
+            bytesRead,
             this::closed));
   }
 

@@ -1,18 +1,23 @@
 package io.distric.verticle.workers;
 
 import io.distric.api.TaskDemand;
+import io.distric.protocol.Addresses;
+import io.distric.protocol.BrokenStream;
 import io.distric.verticle.route.Routes;
 import io.distric.verticle.running.RunningNamespace;
 import io.distric.verticle.running.Subject;
+import io.vertx.core.eventbus.EventBus;
+import io.vertx.core.eventbus.MessageConsumer;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 
 /** Follows the workers of a namespace, and serves their task types and the limits of tasks. */
 public final class WorkerSubject implements Subject {
 
-  private static final Duration LABELS_CHECK = Duration.ofSeconds(2);
+  private static final Duration CHECK_INTERVAL = Duration.ofSeconds(2);
 
   private final RunningNamespace namespace;
   private final ConnectedWorkers connected;
@@ -25,7 +30,20 @@ public final class WorkerSubject implements Subject {
     limits = new Limits(namespace.gateway, namespace.queries);
     MissingLabels missing = new MissingLabels(connected, namespace.registry);
     namespace.jobs.every(
-        "missing-labels", LABELS_CHECK, () -> missing.update(specialDemands(), System.nanoTime()));
+        "missing-labels",
+        CHECK_INTERVAL,
+        () -> missing.update(specialDemands(), System.nanoTime()));
+    watchReconnects(namespace);
+  }
+
+  private static void watchReconnects(RunningNamespace namespace) {
+    Reconnects reconnects = new Reconnects(namespace.registry);
+    EventBus bus = namespace.loops.vertx().eventBus();
+    MessageConsumer<BrokenStream> breaks =
+        bus.localConsumer(
+            Addresses.BROKEN_STREAMS, broken -> reconnects.add(broken.body(), System.nanoTime()));
+    namespace.resources.add("watch of reconnects", breaks::unregister);
+    namespace.jobs.every("reconnects", CHECK_INTERVAL, () -> reconnects.update(System.nanoTime()));
   }
 
   /** Returns the numbers of ready tasks that not every worker can run. */
@@ -46,6 +64,12 @@ public final class WorkerSubject implements Subject {
   public List<Routes> routes() {
     return List.of(
         new WorkerRoutes(connected),
+        new WorkerTaskRoute(
+            IntStream.range(0, namespace.partitions.size())
+                .mapToObj(namespace.partitions::machine)
+                .toList(),
+            namespace.queries,
+            namespace.reads),
         new TaskTypeRoute(namespace.catalog.taskTypes(), namespace.reads),
         new TaskLimitRoutes(limits, namespace.reads));
   }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.protocol.Assignment;
 import io.distric.protocol.TaskReferences;
+import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
@@ -43,6 +44,20 @@ final class RunningAttemptsTest {
     assertTrue(newer.isInterrupted());
     assertEquals(1, attempts.size());
     assertEquals(1, attempts.size("slow"));
+  }
+
+  @Test
+  void shouldCountTheAttemptsThatIgnoreAnInterruptForAWhile() {
+    // given
+    var _ = add(1, 1, 100);
+    var _ = add(2, 1, 100);
+
+    // when
+    attempts.cancel(new UUID(1, 1));
+
+    // then
+    assertEquals(Map.of(), attempts.stuckByType(System.nanoTime()));
+    assertEquals(Map.of("slow", 1), attempts.stuckByType(System.nanoTime() + 6_000_000_000L));
   }
 
   /** Adds an attempt, and returns its thread, which never starts. */

@@ -59,6 +59,7 @@ public final class InstanceFixture {
         status,
         new InstanceJson(client -> client),
         new InstanceNotes(queries, _ -> Optional.empty()),
-        new FilterNames(List::of));
+        new FilterNames(List::of),
+        (instance, _) -> instance);
   }
 }

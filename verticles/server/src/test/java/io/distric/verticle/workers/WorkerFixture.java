@@ -19,6 +19,7 @@ public final class WorkerFixture {
     return List.of(
         new TaskLimitRoutes(new Limits(gateway, queries), reads),
         new WorkerRoutes(workers),
+        new WorkerTaskRoute(List.of(), queries, reads),
         new TaskTypeRoute(type -> null, reads));
   }
 }

@@ -1,14 +1,34 @@
 package io.distric.verticle.link.wire;
 
+import io.distric.command.AttemptId;
 import io.distric.command.LogLines;
+import io.distric.grpc.v1.LiveLog;
+import io.distric.grpc.v1.LiveLogs;
 import io.distric.grpc.v1.Log;
 import io.distric.grpc.v1.LogLine;
+import io.distric.protocol.LiveLogBatch;
 import io.distric.task.api.TaskLog;
+import java.util.HashMap;
+import java.util.Map;
 
 /** Converts the logs of attempts to and from Protocol Buffers. */
-final class LogMessages {
+public final class LogMessages {
 
   private LogMessages() {}
+
+  public static LiveLogs encode(LiveLogBatch batch) {
+    LiveLogs.Builder encoded = LiveLogs.newBuilder().setPartition(batch.partition());
+    batch
+        .logs()
+        .forEach(
+            (attempt, log) ->
+                encoded.addAttempts(
+                    LiveLog.newBuilder()
+                        .setTask(WorkerMessages.encode(attempt.task()))
+                        .setAttempt(attempt.attempt())
+                        .setLog(encode(log))));
+    return encoded.build();
+  }
 
   static Log encode(LogLines log) {
     Log.Builder encoded = Log.newBuilder().setDropped(log.dropped());
@@ -29,6 +49,20 @@ final class LogMessages {
       case WARN -> LogLine.Level.LEVEL_WARN;
       case ERROR -> LogLine.Level.LEVEL_ERROR;
     };
+  }
+
+  /**
+   * Decodes the new lines of running attempts.
+   *
+   * @throws IllegalArgumentException if the id of a task is invalid
+   */
+  public static LiveLogBatch decode(LiveLogs message, String session) {
+    Map<AttemptId, LogLines> logs = new HashMap<>();
+    for (LiveLog each : message.getAttemptsList()) {
+      AttemptId attempt = new AttemptId(WorkerMessages.id(each.getTask()), each.getAttempt());
+      logs.merge(attempt, decode(each.getLog()), LogLines::join);
+    }
+    return new LiveLogBatch(message.getPartition(), session, logs);
   }
 
   /** Decodes a log. If it is above the limits, cuts lines and drops the first ones. */

@@ -62,6 +62,7 @@ public final class WorkerMessages {
               .setName(slots.type())
               .setSlots(slots.capacity())
               .setRunning(slots.running())
+              .setStuck(slots.stuck())
               .setHideable(slots.hideable())
               .setSecrets(slots.features().contains(WorkerFeature.SECRETS))
               .setConnections(slots.features().contains(WorkerFeature.CONNECTIONS))

@@ -1,0 +1,135 @@
+package io.distric.verticle.coordinate;
+
+import io.distric.command.AttemptId;
+import io.distric.command.Command;
+import io.distric.command.EngineFeature;
+import io.distric.command.LogLines;
+import io.distric.protocol.Assignment;
+import io.distric.protocol.LiveLogBatch;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+
+/**
+ * The lines that running attempts have sent to the leader. They are only in its memory until the
+ * attempt ends. Confined to the partition's context.
+ */
+final class LiveLogs {
+
+  /** Maximum size of the lines of a partition. Beyond it, new lines are only counted. */
+  static final int BYTES_MAX = 16 << 20;
+
+  private final Map<UUID, Running> byTask = new HashMap<>();
+  private final List<Command> unreported = new ArrayList<>();
+  private long bytes;
+
+  private record Running(int attempt, String session, LogLines log) {}
+
+  /** An attempt was sent to its worker, perhaps not for the first time. */
+  void started(Assignment assignment) {
+    Running known = byTask.get(assignment.task());
+    if (known == null || known.attempt != assignment.attempt()) {
+      cancelled(assignment.task());
+      byTask.put(
+          assignment.task(),
+          new Running(assignment.attempt(), assignment.session(), LogLines.NONE));
+    }
+  }
+
+  /** Adds lines. Returns false if it has ignored some, because the worker does not run them. */
+  boolean add(LiveLogBatch batch) {
+    boolean all = true;
+    for (Map.Entry<AttemptId, LogLines> sent : batch.logs().entrySet()) {
+      all &= add(sent.getKey(), batch.session(), sent.getValue());
+    }
+    return all;
+  }
+
+  private boolean add(AttemptId id, String session, LogLines lines) {
+    Running known = byTask.get(id.task());
+    if (known == null || known.attempt != id.attempt() || !known.session.equals(session)) {
+      return false;
+    }
+    LogLines joined = known.log.join(lines);
+    bytes -= known.log.size();
+    LogLines kept = bytes + joined.size() > BYTES_MAX ? joined.withoutLines() : joined;
+    bytes += kept.size();
+    byTask.put(id.task(), new Running(known.attempt, session, kept));
+    return true;
+  }
+
+  /** Returns the lines of an attempt; none if it does not run. */
+  LogLines find(AttemptId id) {
+    Running known = byTask.get(id.task());
+    return known == null || known.attempt != id.attempt() ? LogLines.NONE : known.log;
+  }
+
+  /** Forgets the attempts that the reports in an applied entry have ended. */
+  void applied(List<CommandQueue.Slice> slices) {
+    for (CommandQueue.Slice slice : slices) {
+      if (slice.work() instanceof Work.Reports reports) {
+        reports.commands().subList(slice.from(), slice.to()).forEach(this::reported);
+      }
+    }
+  }
+
+  void reported(Command report) {
+    if (report instanceof Command.EndAttempt ended) {
+      end(ended.task(), ended.attempt(), ended.log().written());
+    } else if (report instanceof Command.ReleaseTask released) {
+      end(released.task(), released.attempt(), 0);
+    }
+  }
+
+  /** The engine has given up the running attempt of a task, if there is one. */
+  void cancelled(UUID task) {
+    Running known = byTask.get(task);
+    if (known != null) {
+      end(task, known.attempt, 0);
+    }
+  }
+
+  /** Worker sessions have ended, and with them their attempts. */
+  void lost(List<String> sessions) {
+    Set<String> lost = Set.copyOf(sessions);
+    byTask.entrySet().stream()
+        .filter(entry -> lost.contains(entry.getValue().session))
+        .map(Map.Entry::getKey)
+        .toList()
+        .forEach(this::cancelled);
+  }
+
+  private void end(UUID task, int attempt, long storedLines) {
+    Running known = byTask.get(task);
+    if (known == null || known.attempt != attempt) {
+      return;
+    }
+    byTask.remove(task);
+    bytes -= known.log.size();
+    if (known.log.written() > storedLines) {
+      unreported.add(new Command.KeepLog(task, attempt, known.log));
+    }
+  }
+
+  /**
+   * Returns the commands that store the lines which ended attempts have not reported.
+   *
+   * @param level engine level of the partition; older coordinators cannot read these commands
+   */
+  List<Command> takeUnreported(int level) {
+    List<Command> taken =
+        EngineFeature.KEPT_LIVE_LOGS.isIn(level) ? List.copyOf(unreported) : List.of();
+    unreported.clear();
+    return taken;
+  }
+
+  /** Forgets all attempts. Workers send their lines again to a new leader. */
+  void clear() {
+    byTask.clear();
+    unreported.clear();
+    bytes = 0;
+  }
+}
