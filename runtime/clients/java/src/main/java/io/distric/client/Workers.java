@@ -1,6 +1,7 @@
 package io.distric.client;
 
 import io.distric.client.model.SecretReport;
+import io.distric.client.model.Task;
 import io.distric.client.model.TaskLimit;
 import io.distric.client.model.TaskType;
 import io.distric.client.model.Worker;
@@ -19,6 +20,12 @@ public final class Workers {
   /** Lists the workers that are connected to the coordinator. */
   public List<Worker> list() {
     return transport.list(Request.get("/workers"), "workers", Worker::new);
+  }
+
+  /** Lists the running tasks of a worker, also those in loops and child workflows. */
+  public Listing<Task> tasks(String worker) {
+    return Listing.of(
+        transport, () -> Request.state("/workers/{}/tasks", worker), "tasks", Task::new);
   }
 
   /**

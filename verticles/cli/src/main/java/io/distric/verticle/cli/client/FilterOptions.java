@@ -124,7 +124,19 @@ final class FilterOptions {
 
   /** Returns the workflow for a command that cannot apply the other options. */
   @Nullable String onlyWorkflow(String command) throws CliException {
-    if (Stream.of(
+    if (hasMoreThanWorkflow()) {
+      throw CliException.usage("'%s' can select instances only with --workflow".formatted(command));
+    }
+    return workflow;
+  }
+
+  /** Returns whether none of the options was given. */
+  boolean isEmpty() {
+    return workflow == null && !hasMoreThanWorkflow();
+  }
+
+  private boolean hasMoreThanWorkflow() {
+    return Stream.of(
             needsAttention,
             paused,
             status,
@@ -138,10 +150,7 @@ final class FilterOptions {
             createdBefore,
             parent,
             waitingFor)
-        .anyMatch(Objects::nonNull)) {
-      throw CliException.usage("'%s' can select instances only with --workflow".formatted(command));
-    }
-    return workflow;
+        .anyMatch(Objects::nonNull);
   }
 
   @Nullable String businessKey() {

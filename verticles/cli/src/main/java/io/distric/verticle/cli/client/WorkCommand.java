@@ -3,6 +3,7 @@ package io.distric.verticle.cli.client;
 import io.distric.access.VisibleText;
 import io.distric.client.Client;
 import io.distric.client.InstanceHandle;
+import io.distric.client.Instances;
 import io.distric.client.Listing;
 import io.distric.client.Page;
 import io.distric.client.ProblemException;
@@ -39,6 +40,8 @@ import picocli.CommandLine.Parameters;
     description = {
       "Lists instances or tasks, newest first, or shows one.",
       "task show: also prints the lines that the attempts of the task have logged.",
+      "task logs: prints only these lines; with --follow, also new ones until the task has ended.",
+      "task list --worker NAME: lists the running tasks of a worker.",
       "why: shows what an instance or task waits for, and its attempts.",
       "instance cancel: stops an instance and undoes its tasks.",
       "instance retry: continues a failed instance; it can skip or complete the failed step.",
@@ -65,7 +68,8 @@ public final class WorkCommand implements CliCommand {
     signal,
     move,
     count,
-    state
+    state,
+    logs
   }
 
   @Mixin private final NodeOption node = new NodeOption();
@@ -98,6 +102,15 @@ public final class WorkCommand implements CliCommand {
 
   @Option(names = "--with-state", description = "For list: also show the state of each instance.")
   private boolean withState;
+
+  @Option(
+      names = "--worker",
+      paramLabel = "NAME",
+      description = "For task list: the running tasks of this worker.")
+  private @Nullable String worker;
+
+  @Option(names = "--follow", description = "For logs: print new lines until the task has ended.")
+  private boolean follow;
 
   @Mixin private final RepairOptions repair = new RepairOptions();
 
@@ -164,6 +177,10 @@ public final class WorkCommand implements CliCommand {
       throw CliException.usage(
           "--wait-state is only for 'instance signal', and --with-state only for 'instance list'");
     }
+    if ((follow && verb != Verb.logs) || (worker != null && (verb != Verb.list || !isTask()))) {
+      throw CliException.usage(
+          "--follow is only for 'task logs', and --worker only for 'task list'");
+    }
     if (dryRun && !all && repair.isRepair()) {
       List<MoveEffect> effects = repair.preview(instance(node.client()), data, terminal);
       MoveEffectText.print(terminal, output, effects, "repaired");
@@ -180,6 +197,7 @@ public final class WorkCommand implements CliCommand {
               terminal,
               isTask() ? node.client().instances().task(id()) : instance(node.client()).get());
       case why -> why(terminal, node.client());
+      case logs -> logs(terminal);
       case cancel -> show(terminal, cancel(instance(node.client())));
       case retry -> show(terminal, retry(terminal, node.client()));
       case state -> state(terminal, node.client());
@@ -197,6 +215,22 @@ public final class WorkCommand implements CliCommand {
   /** Returns the exit code after a signal. It fails if the command has waited in vain. */
   static int exitCode(Optional<String> waitOutcome) {
     return waitOutcome.orElse("used").equals("used") ? ExitCode.OK : ExitCode.FAILED;
+  }
+
+  private void logs(Terminal terminal) throws CliException, InterruptedException {
+    if (!isTask()) {
+      throw CliException.usage(
+          "only tasks have logs: distric task logs ID; 'distric instance show ID -o json' has the"
+              + " ids of the tasks");
+    }
+    String task = id();
+    Instances instances = node.client().instances();
+    TaskLogText text = new TaskLogText(terminal, output.json());
+    if (follow) {
+      text.follow(() -> instances.task(task));
+    } else {
+      text.print(instances.task(task));
+    }
   }
 
   private void state(Terminal terminal, Client client) throws CliException {
@@ -245,17 +279,41 @@ public final class WorkCommand implements CliCommand {
   }
 
   private void list(Terminal terminal, Client client) throws CliException {
+    if (worker != null) {
+      listOfWorker(terminal, client, worker);
+      return;
+    }
     Listing<? extends View> found =
         isTask()
             ? client.instances().tasks(filter.taskFilter())
             : client
                 .instances()
                 .list(filter.filter().where("with_state", withState ? "true" : null));
-    Page<? extends View> page = found.pageSize(limit).from(cursor).page();
     ItemList shown =
         withState
             ? new ItemList("workflow_instance_id", "workflow_id", "status", "business_key", "state")
             : columns;
+    printPage(terminal, found, shown);
+  }
+
+  private void listOfWorker(Terminal terminal, Client client, String name) throws CliException {
+    if (!filter.isEmpty()) {
+      throw CliException.usage(
+          "--worker lists all running tasks of the worker; leave out the other filters");
+    }
+    ItemList shown =
+        new ItemList(
+            "task_instance_id",
+            "workflow_instance_id",
+            "task_definition_id",
+            "task_type",
+            "attempt",
+            "started_at");
+    printPage(terminal, client.workers().tasks(name), shown);
+  }
+
+  private void printPage(Terminal terminal, Listing<? extends View> found, ItemList shown) {
+    Page<? extends View> page = found.pageSize(limit).from(cursor).page();
     shown.print(terminal, output, page.items());
     if (!output.json() && !output.names()) {
       page.next().ifPresent(next -> terminal.err().println("for more, add --cursor " + next));
@@ -358,7 +416,7 @@ public final class WorkCommand implements CliCommand {
     item.forEach(field -> table.row(field.getKey(), String.valueOf(field.getValue())));
     table.print(terminal);
     if (answer instanceof Task task) {
-      new TaskLogText(terminal).print(task);
+      new TaskLogText(terminal, false).printBelowTable(task);
     }
     if (tasks != null) {
       terminal.print("");
