@@ -3,7 +3,7 @@ import io.distric.task.api.TaskOutcome;
 import io.distric.task.api.TaskPlugin;
 import java.util.Map;
 
-/** A task for the tests of the console. It writes log lines, and fails in its first attempt. */
+/** A task for the console's tests. It logs lines, and fails its first attempt or never ends. */
 public final class Chatty implements TaskPlugin {
 
   @Override
@@ -12,7 +12,11 @@ public final class Chatty implements TaskPlugin {
   }
 
   @Override
-  public TaskOutcome execute(TaskContext context) {
+  public TaskOutcome execute(TaskContext context) throws InterruptedException {
+    for (int round = 1; context.input().containsKey("endless"); round++) {
+      context.log().info("round " + round);
+      Thread.sleep(200);
+    }
     if (context.attempt() == 1) {
       context.log().warn("the bank answers <b>busy</b>");
       return TaskOutcome.failed("busy", "the bank is busy");

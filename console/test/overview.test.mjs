@@ -50,6 +50,7 @@ test('shows 1 000 workers without scrolling, and moves between them with the arr
     node_type: 'worker',
     status: n === 1 ? 'failed' : 'active',
     current_load: n % 3,
+    resources: { cores: 0, cpu_used_millicores: 500, memory_used_bytes: 25 * 2 ** 20, memory_limit_bytes: 0 },
   }));
   await page.route('**/cluster/nodes', (route) => route.fulfill({ json: { nodes: workers } }));
 
@@ -58,6 +59,7 @@ test('shows 1 000 workers without scrolling, and moves between them with the arr
 
   await see(page, '1 failed');
   await page.locator('.facts', { hasText: /w1\s*Status\s*failed/ }).waitFor();
+  await page.locator('.facts', { hasText: /Memory\s*25 MiB/ }).waitFor();
   assert.equal(await page.locator('.workers input').count(), 1000);
   assert.ok((await page.locator('.workers').boundingBox()).height < 400);
   await picture(page, 'workers');

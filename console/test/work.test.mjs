@@ -120,6 +120,18 @@ test('shows the log lines of each attempt', async (t) => {
   await picture(page, 'log');
 });
 
+test('leads from a worker to its running task, and shows new log lines', async (t) => {
+  const id = await run('endless');
+  t.after(() => node.call('POST', `instances/${id}/cancel`));
+  const page = await open(t, '');
+
+  await page.getByRole('table', { name: 'Running tasks' }).getByRole('link', { name: 'talk' }).click();
+
+  await see(page.locator('.panel-section > .log'), 'info round 1');
+  const shown = await page.locator('.panel-section > .log li').count();
+  await see(page.locator('.panel-section > .log'), `info round ${shown + 1}`);
+});
+
 test('folds a loop, and is usable by keyboard', async (t) => {
   const page = await open(t, `instances/${await run('long_loop', { numbers: numbers(800) })}`);
   await see(step(page, 'each'), '37 of 800');

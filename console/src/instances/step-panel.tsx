@@ -13,13 +13,14 @@ import { Table, type Column } from '../ui/table.tsx';
 import { Who } from '../ui/who.tsx';
 import { RetryFrom } from './actions.tsx';
 import { Conditions } from './graph.tsx';
-import { millisOf, runsNested, type Instance, type Step } from './model.ts';
+import { millisOf, runsNested, type Instance, type Step, type Task } from './model.ts';
 import { Repairs } from './repair.tsx';
 import { durationOf } from './step-tables.tsx';
 
 const PARTS = { main: '', undo: ' (undo)', on_failure: ' (on failure)' };
 const LEVEL_TONES: Record<string, string> = { error: 'bad', warn: 'warn', warning: 'warn' };
 const STEPS_WITHOUT_WORKER = ['wait', 'fail', 'finish', 'detached', 'switch'];
+const LIVE_LOG_MILLIS = 1000;
 
 export function Failure({ of }: { of: Schema<'Failure'> | null | undefined }) {
   if (!of) return null;
@@ -77,11 +78,7 @@ export function StepPanel({ instance, step, onChange }: { instance: Instance; st
             <Json label="Result" value={task.result} />
           </Section>
         )}
-        {task?.log && (
-          <Section title="Log">
-            <Log lines={task.log} dropped={task.log_dropped} />
-          </Section>
-        )}
+        {task && (isTask && task.status === 'running' ? <LiveLog task={task} /> : <LastLog task={task} />)}
         {step.pastAttempts.length > 0 && <PastAttempts step={step} />}
       </div>
     </aside>
@@ -137,6 +134,22 @@ function Input({ instance, step }: { instance: Instance; step: Step }) {
           )
         }
       </Loaded>
+    </Section>
+  );
+}
+
+/** New lines cause no event, so the task is read again while it runs. */
+function LiveLog({ task }: { task: Task }) {
+  const id = task.task_instance_id;
+  const load = useLoad(() => api('get', '/api/v1/tasks/{id}', { path: { id } }), [id, task.attempt], LIVE_LOG_MILLIS);
+  return <LastLog task={load.data ?? task} />;
+}
+
+function LastLog({ task }: { task: Task }) {
+  if (!task.log) return null;
+  return (
+    <Section title="Log">
+      <Log lines={task.log} dropped={task.log_dropped} />
     </Section>
   );
 }

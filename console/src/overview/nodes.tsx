@@ -1,6 +1,8 @@
 import { useState } from 'preact/hooks';
-import type { Schema } from '../shell/api.ts';
-import { Empty } from '../ui/feedback.tsx';
+import { api, type Schema } from '../shell/api.ts';
+import { useLoad } from '../shell/load.ts';
+import { href } from '../shell/router.ts';
+import { Empty, Loaded } from '../ui/feedback.tsx';
 import { formatCount, Time } from '../ui/format.tsx';
 import { Card, Facts } from '../ui/page.tsx';
 import { Status, type Tone } from '../ui/status.tsx';
@@ -9,14 +11,20 @@ import { Table, type Column } from '../ui/table.tsx';
 type Node = Schema<'Node'>;
 
 const MIB = 2 ** 20;
+const TASKS_MILLIS = 2000;
+const TASKS_MAX = 100;
+
+/** A worker that does not know a limit reports 0. */
+const ofLimit = (limit: number) => (limit ? ` of ${formatCount(limit)}` : '');
 
 function processor({ resources }: Node): string {
-  return resources ? `${(resources.cpu_used_millicores / 1000).toFixed(2)} of ${resources.cores}` : '';
+  return resources ? `${(resources.cpu_used_millicores / 1000).toFixed(2)}${ofLimit(resources.cores)}` : '';
 }
 
 function memory({ resources }: Node): string {
-  const mebibytes = (bytes: number) => formatCount(Math.round(bytes / MIB));
-  return resources ? `${mebibytes(resources.memory_used_bytes)} of ${mebibytes(resources.memory_limit_bytes)} MiB` : '';
+  if (!resources) return '';
+  const used = formatCount(Math.round(resources.memory_used_bytes / MIB));
+  return `${used}${ofLimit(Math.round(resources.memory_limit_bytes / MIB))} MiB`;
 }
 
 export function Coordinators({ status, nodes }: { status: Schema<'ClusterStatus'>; nodes: readonly Node[] }) {
@@ -80,6 +88,7 @@ export function Workers({ nodes }: { nodes: readonly Node[] }) {
             ))}
           </div>
           <WorkerFacts worker={chosen} />
+          {!!chosen.current_load && <RunningTasks worker={chosen.node_id} />}
         </>
       ) : (
         <Empty title="No worker is connected">
@@ -105,4 +114,30 @@ function WorkerFacts({ worker }: { worker: Node }) {
     'Last seen': worker.status !== 'active' && <Time at={worker.last_seen} />,
   };
   return <Facts across of={facts} />;
+}
+
+const TASK_COLUMNS: Column<Schema<'Task'>>[] = [
+  { title: 'Step', cell: (it) => <a href={href(['instances', it.workflow_instance_id])}>{it.task_definition_id}</a> },
+  { title: 'Type', cell: (it) => it.task_type },
+  { title: 'Attempt', width: 80, right: true, cell: (it) => it.attempt },
+  { title: 'Started', width: 150, cell: (it) => <Time at={it.started_at} /> },
+];
+
+function RunningTasks({ worker }: { worker: string }) {
+  const request = { path: { id: worker }, query: { limit: TASKS_MAX } };
+  const load = useLoad(() => api('get', '/api/v1/workers/{id}/tasks', request), [worker], TASKS_MILLIS);
+  return (
+    <Loaded from={load}>
+      {({ tasks, next }) => (
+        <>
+          <Table label="Running tasks" columns={TASK_COLUMNS} rows={tasks} rowKey={(it) => it.task_instance_id} />
+          {next && (
+            <p class="muted small">
+              These are the newest {TASKS_MAX}. <code>distric task list --worker</code> lists all.
+            </p>
+          )}
+        </>
+      )}
+    </Loaded>
+  );
 }
