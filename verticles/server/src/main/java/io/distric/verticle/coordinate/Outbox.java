@@ -35,6 +35,7 @@ final class Outbox {
   private final EventBus bus;
   private final int partition;
   private final Workers workers;
+  private final LiveLogs liveLogs;
   private final EngineClock clock;
   private final CurrentConnections connections;
   final AwaitedEnds awaitedEnds;
@@ -44,6 +45,7 @@ final class Outbox {
       Context context,
       int partition,
       Workers workers,
+      LiveLogs liveLogs,
       EngineClock clock,
       CatalogReference catalogs) {
     this.connections = new CurrentConnections(catalogs);
@@ -51,6 +53,7 @@ final class Outbox {
     this.bus = vertx.eventBus();
     this.partition = partition;
     this.workers = workers;
+    this.liveLogs = liveLogs;
     this.clock = clock;
     this.awaitedEnds = new AwaitedEnds(bus, partition, workers);
   }
@@ -82,6 +85,7 @@ final class Outbox {
     }
     Map<String, Orders> byAddress = new LinkedHashMap<>();
     for (UUID task : applied.cancellations()) {
+      liveLogs.cancelled(task);
       String address = workers.cancelled(task);
       if (address != null) {
         byAddress.computeIfAbsent(address, a -> new Orders()).cancel.add(task);
@@ -162,6 +166,7 @@ final class Outbox {
    * @param mayWait whether it waits for the catalog if its connection is unknown
    */
   private void add(Assignment assignment, Orders orders, boolean mayWait) {
+    liveLogs.started(assignment);
     TaskReferences references = assignment.references();
     TaskReferences.Connection named = references.connection();
     if (named != null) {
