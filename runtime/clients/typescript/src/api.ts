@@ -623,6 +623,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/tasks/{id}/release": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Lets the attempts of a task that hang count for no limit any longer */
+        post: operations["releaseTask"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/catalog/items/{kind}": {
         parameters: {
             query?: never;
@@ -3998,6 +4015,14 @@ export interface components {
              */
             paused_at?: string;
         };
+        ReleasedTask: {
+            /** @description place of the change in the log */
+            position: string;
+            /** Format: uuid */
+            task_instance_id: string;
+            /** @description numbers of the released attempts */
+            attempts: number[];
+        };
         TaskLimit: {
             /** @description only in answers to commands: place of the change in the log */
             position?: string;
@@ -5743,6 +5768,30 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Task"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    releaseTask: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description task_instance_id */
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The released attempts */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ReleasedTask"];
                 };
             };
             default: components["responses"]["Problem"];

@@ -1,6 +1,5 @@
 package io.distric.protocol;
 
-import io.distric.command.AttemptId;
 import java.util.List;
 import java.util.UUID;
 

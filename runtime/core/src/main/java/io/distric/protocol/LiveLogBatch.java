@@ -1,6 +1,5 @@
 package io.distric.protocol;
 
-import io.distric.command.AttemptId;
 import io.distric.command.LogLines;
 import java.util.Map;
 

@@ -2,7 +2,6 @@ package io.distric.protocol;
 
 import io.distric.codec.WireReader;
 import io.distric.codec.WireWriter;
-import io.distric.command.AttemptId;
 import io.distric.command.LogLines;
 import java.util.List;
 import java.util.function.Function;

@@ -192,6 +192,9 @@ public final class Metrics {
   /** Gauge: tasks that a further worker could start, by tags {@link #TYPE} and {@code workers}. */
   public static final String TASKS_STARTABLE = "distric.tasks.startable";
 
+  /** Gauge: seconds since the ten oldest attempts that hang should have ended, by their task. */
+  public static final String ATTEMPTS_HANGING = "distric.attempts.hanging";
+
   /** Gauge: running task attempts. */
   public static final String TASKS_RUNNING = "distric.tasks.running";
 

@@ -1,5 +1,6 @@
 package io.distric.client;
 
+import io.distric.client.model.ReleasedTask;
 import io.distric.client.model.SecretReport;
 import io.distric.client.model.Task;
 import io.distric.client.model.TaskLimit;
@@ -34,6 +35,11 @@ public final class Workers {
   public Worker scale(String worker, int instances) {
     Request request = Request.post("/workers/{}/scale", worker).query("instances", instances);
     return transport.call(request.repeatable(), Worker::new);
+  }
+
+  /** Lets the attempts of a task that hang count for no limit any longer. Does not stop them. */
+  public ReleasedTask release(String task) {
+    return transport.call(Request.post("/tasks/{}/release", task), ReleasedTask::new);
   }
 
   /** Asks the coordinator and its workers whether they have the secrets of the catalog. */

@@ -189,6 +189,7 @@ final class ApiContractTest {
         client.namespaces().limit("n", new Namespaces.Limits(1, 2)),
         client.workers().list(),
         client.workers().scale("w", 2),
+        client.workers().release("t"),
         client.workers().limits(),
         client.workers().limit("t", "1/1s", 2),
         client.workers().removeLimit("t"),

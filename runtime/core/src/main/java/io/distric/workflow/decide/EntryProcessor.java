@@ -1,9 +1,9 @@
 package io.distric.workflow.decide;
 
-import io.distric.command.AttemptId;
 import io.distric.command.Command;
 import io.distric.command.EngineFeature;
 import io.distric.command.Entry;
+import io.distric.protocol.AttemptId;
 import io.distric.workflow.decide.draft.Decision;
 import io.distric.workflow.decide.draft.EffectRules;
 import io.distric.workflow.decide.draft.EntryBudget;

@@ -3,8 +3,8 @@ package io.distric.workflow.outcome;
 import io.distric.api.ConditionFault;
 import io.distric.api.Event;
 import io.distric.api.InstanceRecord;
-import io.distric.command.AttemptId;
 import io.distric.protocol.Assignment;
+import io.distric.protocol.AttemptId;
 import java.util.List;
 import java.util.UUID;
 

@@ -1,8 +1,8 @@
 package io.distric.workflow.fleet;
 
-import io.distric.command.AttemptId;
 import io.distric.command.Command;
 import io.distric.protocol.Assignment;
+import io.distric.protocol.AttemptId;
 import io.distric.protocol.WorkerHello;
 import io.distric.task.api.TaskSignature;
 import io.distric.workflow.EngineRig;

@@ -3,12 +3,12 @@ package io.distric.workflow.fleet;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.distric.command.AttemptId;
 import io.distric.command.Command;
 import io.distric.command.Requester;
 import io.distric.command.Retry;
 import io.distric.command.TaskLimit;
 import io.distric.protocol.Assignment;
+import io.distric.protocol.AttemptId;
 import io.distric.workflow.EngineRig;
 import io.distric.workflow.outcome.Applied;
 import java.util.List;

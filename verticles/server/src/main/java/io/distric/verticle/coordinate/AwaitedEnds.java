@@ -1,7 +1,7 @@
 package io.distric.verticle.coordinate;
 
-import io.distric.command.AttemptId;
 import io.distric.protocol.AssignmentBatch;
+import io.distric.protocol.AttemptId;
 import io.distric.verticle.vertx.Delivery;
 import io.distric.workflow.outcome.Applied;
 import io.distric.workflow.state.EngineGauges;

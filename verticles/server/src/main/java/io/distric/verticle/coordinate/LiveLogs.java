@@ -1,10 +1,10 @@
 package io.distric.verticle.coordinate;
 
-import io.distric.command.AttemptId;
 import io.distric.command.Command;
 import io.distric.command.EngineFeature;
 import io.distric.command.LogLines;
 import io.distric.protocol.Assignment;
+import io.distric.protocol.AttemptId;
 import io.distric.protocol.LiveLogBatch;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -342,13 +342,6 @@ public final class Diagnosis {
           "see 'distric webhook list' for the reason, then correct the receiver or delete the"
               + " webhook");
     }
-    long stuck = sum(reports, "distric_tasks_stuck");
-    if (stuck > 0) {
-      addProblem(
-          stuck + " task attempts still run after their time limit and occupy their workers",
-          "restart these workers, and correct the plugin: it must end when its thread is"
-              + " interrupted");
-    }
   }
 
   /** Reports the shortest time for each limit. All coordinators forget the same ids. */

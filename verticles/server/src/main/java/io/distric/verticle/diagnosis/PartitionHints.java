@@ -37,6 +37,15 @@ final class PartitionHints {
                   .formatted(rules, partitions),
               "send all messages of a business key with the same header Message-Key"));
     }
+    long keyed = report.metrics().sum("distric_catalog_concurrency_limits");
+    if (keyed > 0) {
+      hints.add(
+          new Finding(
+              false,
+              "%d items of the catalog have the option concurrency, but each of the %d partitions counts only its own tasks"
+                  .formatted(keyed, partitions),
+              "send all messages of a key with the same header Message-Key"));
+    }
     if (!types.isEmpty()) {
       hints.add(
           new Finding(

@@ -44,6 +44,28 @@ final class TaskDelivery {
     return findings;
   }
 
+  /** Names the attempts that should have ended, and still count for limits. */
+  static List<Finding> hangingAttempts(Diagnosis.Report report) {
+    return report
+        .metrics()
+        .positive("distric_attempts_hanging")
+        .map(Metrics.Sample::labels)
+        .map(
+            it ->
+                new Finding(
+                    true,
+                    "attempt %s of task %s ('%s' in workflow %s) still runs on worker '%s' after its cancellation or time limit, and counts for all its limits"
+                        .formatted(
+                            it.get("attempt"),
+                            it.get("task"),
+                            it.get("step"),
+                            it.get("workflow"),
+                            it.get("worker")),
+                    "restart the worker; or, if the attempt can do no harm, run "
+                        + report.command("task release " + it.get("task"))))
+        .toList();
+  }
+
   /**
    * Finds tasks that require labels which no worker has. A worker that only some coordinators hear
    * has another finding, so all of them must miss the labels.

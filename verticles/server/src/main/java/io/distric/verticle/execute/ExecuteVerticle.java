@@ -1,7 +1,6 @@
 package io.distric.verticle.execute;
 
 import io.distric.api.WorkerFeature;
-import io.distric.command.AttemptId;
 import io.distric.command.Command;
 import io.distric.command.LogLines;
 import io.distric.config.ExecuteConfig;
@@ -12,6 +11,7 @@ import io.distric.dsl.value.ValueBudget;
 import io.distric.protocol.Addresses;
 import io.distric.protocol.Assignment;
 import io.distric.protocol.AssignmentBatch;
+import io.distric.protocol.AttemptId;
 import io.distric.protocol.WorkerHello;
 import io.distric.task.run.TaskRegistry;
 import io.distric.task.run.TaskRunner;

@@ -1,8 +1,8 @@
 package io.distric.verticle.execute;
 
-import io.distric.command.AttemptId;
 import io.distric.command.LogLines;
 import io.distric.protocol.Addresses;
+import io.distric.protocol.AttemptId;
 import io.distric.protocol.LiveLogBatch;
 import io.distric.verticle.execute.RunningAttempts.Attempt;
 import io.distric.verticle.vertx.Delivery;

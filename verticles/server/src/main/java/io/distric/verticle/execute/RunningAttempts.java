@@ -1,8 +1,8 @@
 package io.distric.verticle.execute;
 
-import io.distric.command.AttemptId;
 import io.distric.dsl.value.ValueBudget;
 import io.distric.protocol.Assignment;
+import io.distric.protocol.AttemptId;
 import io.distric.task.run.AttemptLog;
 import io.distric.telemetry.TaskSpan;
 import io.distric.tracing.LogIds;

@@ -1,7 +1,6 @@
 package io.distric.verticle.link;
 
 import io.distric.api.Problem;
-import io.distric.command.AttemptId;
 import io.distric.command.Command;
 import io.distric.grpc.v1.Acknowledgement;
 import io.distric.grpc.v1.CoordinatorMessage;
@@ -14,6 +13,7 @@ import io.distric.grpc.v1.WorkerMessage;
 import io.distric.placement.SilenceWatch;
 import io.distric.protocol.Addresses;
 import io.distric.protocol.AssignmentBatch;
+import io.distric.protocol.AttemptId;
 import io.distric.protocol.BrokenStream;
 import io.distric.protocol.ReportBatch;
 import io.distric.protocol.WorkerHello;

@@ -10,6 +10,8 @@ import io.distric.telemetry.Metrics;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -190,12 +192,22 @@ public final class ConnectedWorkers {
    * @param nanos current time, by {@link System#nanoTime}
    */
   List<TaskDemand> withMissingLabels(Set<TaskDemand> demands, long nanos) {
-    List<WorkerHello> heard = all(nanos).stream().filter(it -> !isSilent(it.worker())).toList();
+    Map<String, List<WorkerHello>> byLabel = new HashMap<>();
+    for (WorkerHello hello : all(nanos)) {
+      for (String label :
+          isSilent(hello.worker()) ? List.<String>of() : TaskDemand.labels(hello.labels())) {
+        byLabel.computeIfAbsent(label, _ -> new ArrayList<>()).add(hello);
+      }
+    }
     return demands.stream()
         .filter(demand -> !demand.allows(Map.of()))
         .filter(
             demand ->
-                heard.stream()
+                demand.requiredLabels().stream()
+                    .map(label -> byLabel.getOrDefault(label, List.of()))
+                    .min(Comparator.comparingInt(List::size))
+                    .orElseThrow()
+                    .stream()
                     .noneMatch(it -> demand.allows(it.labels()) && offers(it, demand.type())))
         .toList();
   }

@@ -3,11 +3,8 @@ package io.distric.verticle.workers;
 import io.distric.api.TaskDemand;
 import io.distric.telemetry.Metrics;
 import io.micrometer.core.instrument.MeterRegistry;
-import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tags;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 
 /**
@@ -16,13 +13,15 @@ import java.util.Map;
  */
 final class MissingLabels {
 
+  /** Labels can be computed, so only this many get a row of their own. */
+  private static final int NAMED_MAX = 20;
+
   private final ConnectedWorkers workers;
-  private final MultiGauge gauge;
-  private volatile Map<Tags, Integer> counts = Map.of();
+  private final GaugeRows gauge;
 
   MissingLabels(ConnectedWorkers workers, MeterRegistry registry) {
     this.workers = workers;
-    this.gauge = MultiGauge.builder(Metrics.TASKS_LABELS_MISSING).register(registry);
+    this.gauge = new GaugeRows(Metrics.TASKS_LABELS_MISSING, registry);
   }
 
   /**
@@ -36,13 +35,12 @@ final class MissingLabels {
     for (TaskDemand demand : workers.withMissingLabels(waiting.keySet(), nanos)) {
       Tags tags =
           Tags.of(Metrics.TYPE, demand.type(), "locality", String.valueOf(demand.locality()));
-      found.merge(tags, waiting.getOrDefault(demand, 0), Integer::sum);
+      boolean isNamed = found.size() < NAMED_MAX || found.containsKey(tags);
+      found.merge(
+          isNamed ? tags : tags.and("locality", "other require(…) options"),
+          waiting.getOrDefault(demand, 0),
+          Integer::sum);
     }
-    counts = found;
-    List<MultiGauge.Row<?>> rows = new ArrayList<>();
-    for (Tags tags : found.keySet()) {
-      rows.add(MultiGauge.Row.of(tags, this, it -> it.counts.getOrDefault(tags, 0)));
-    }
-    gauge.register(rows);
+    gauge.set(found);
   }
 }

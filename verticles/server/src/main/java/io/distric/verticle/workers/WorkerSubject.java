@@ -1,6 +1,7 @@
 package io.distric.verticle.workers;
 
 import io.distric.api.TaskDemand;
+import io.distric.partition.PartitionMachine;
 import io.distric.protocol.Addresses;
 import io.distric.protocol.BrokenStream;
 import io.distric.verticle.route.Routes;
@@ -9,7 +10,7 @@ import io.distric.verticle.running.Subject;
 import io.vertx.core.eventbus.EventBus;
 import io.vertx.core.eventbus.MessageConsumer;
 import java.time.Duration;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -33,6 +34,14 @@ public final class WorkerSubject implements Subject {
         "missing-labels",
         CHECK_INTERVAL,
         () -> missing.update(specialDemands(), System.nanoTime()));
+    TaskGauges tasks = new TaskGauges(namespace.registry);
+    namespace.jobs.every(
+        "task-gauges",
+        CHECK_INTERVAL,
+        () ->
+            tasks.update(
+                machines().stream().map(PartitionMachine::gauges).toList(),
+                System.currentTimeMillis()));
     watchReconnects(namespace);
   }
 
@@ -46,13 +55,17 @@ public final class WorkerSubject implements Subject {
     namespace.jobs.every("reconnects", CHECK_INTERVAL, () -> reconnects.update(System.nanoTime()));
   }
 
-  /** Returns the numbers of ready tasks that not every worker can run. */
+  private List<PartitionMachine> machines() {
+    return IntStream.range(0, namespace.partitions.size())
+        .mapToObj(namespace.partitions::machine)
+        .toList();
+  }
+
+  /** Returns the numbers of ready tasks that not every worker can run, the oldest first. */
   private Map<TaskDemand, Integer> specialDemands() {
-    Map<TaskDemand, Integer> all = new HashMap<>();
-    for (int partition = 0; partition < namespace.partitions.size(); partition++) {
-      namespace
-          .partitions
-          .machine(partition)
+    Map<TaskDemand, Integer> all = new LinkedHashMap<>();
+    for (PartitionMachine machine : machines()) {
+      machine
           .gauges()
           .specialDemands()
           .forEach((demand, tasks) -> all.merge(demand, tasks, Integer::sum));
@@ -64,12 +77,8 @@ public final class WorkerSubject implements Subject {
   public List<Routes> routes() {
     return List.of(
         new WorkerRoutes(connected),
-        new WorkerTaskRoute(
-            IntStream.range(0, namespace.partitions.size())
-                .mapToObj(namespace.partitions::machine)
-                .toList(),
-            namespace.queries,
-            namespace.reads),
+        new UnendedAttemptRoute(machines(), namespace.gateway, namespace.reads),
+        new WorkerTaskRoute(machines(), namespace.queries, namespace.reads),
         new TaskTypeRoute(namespace.catalog.taskTypes(), namespace.reads),
         new TaskLimitRoutes(limits, namespace.reads));
   }

@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.distric.command.AttemptId;
 import io.distric.command.Command;
 import io.distric.command.EngineFeature;
 import io.distric.command.LogLines;
 import io.distric.protocol.Assignment;
+import io.distric.protocol.AttemptId;
 import io.distric.protocol.LiveLogBatch;
 import io.distric.protocol.TaskReferences;
 import io.distric.task.api.TaskLog;

@@ -5,12 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.distric.command.AttemptId;
 import io.distric.command.Command;
 import io.distric.config.NodeConfig;
 import io.distric.protocol.Addresses;
 import io.distric.protocol.Assignment;
 import io.distric.protocol.AssignmentBatch;
+import io.distric.protocol.AttemptId;
 import io.distric.protocol.ReportBatch;
 import io.distric.protocol.TaskReferences;
 import io.distric.protocol.WorkerHello;

@@ -2,8 +2,8 @@ package io.distric.workflow.decide.draft;
 
 import io.distric.api.Event;
 import io.distric.api.Status;
-import io.distric.command.AttemptId;
 import io.distric.command.EngineFeature;
+import io.distric.protocol.AttemptId;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.state.instance.InstanceHeader;
 import io.distric.workflow.state.instance.KeyClaims;

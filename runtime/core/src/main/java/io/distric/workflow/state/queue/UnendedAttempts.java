@@ -2,7 +2,7 @@ package io.distric.workflow.state.queue;
 
 import io.distric.codec.WireReader;
 import io.distric.codec.WireWriter;
-import io.distric.command.AttemptId;
+import io.distric.protocol.AttemptId;
 import io.distric.workflow.state.snapshot.SnapshotReader;
 import io.distric.workflow.state.snapshot.SnapshotSection;
 import io.distric.workflow.state.snapshot.StatePart;

@@ -1,6 +1,6 @@
 package io.distric.workflow.state.steps;
 
-import io.distric.command.AttemptId;
+import io.distric.protocol.AttemptId;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;

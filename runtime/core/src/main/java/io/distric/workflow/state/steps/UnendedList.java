@@ -1,6 +1,6 @@
 package io.distric.workflow.state.steps;
 
-import io.distric.command.AttemptId;
+import io.distric.protocol.AttemptId;
 import io.distric.workflow.state.collections.SortedTree;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

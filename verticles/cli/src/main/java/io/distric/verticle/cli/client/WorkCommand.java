@@ -11,6 +11,7 @@ import io.distric.client.Signal;
 import io.distric.client.json.Json;
 import io.distric.client.model.Instance;
 import io.distric.client.model.MoveEffect;
+import io.distric.client.model.ReleasedTask;
 import io.distric.client.model.Task;
 import io.distric.client.model.View;
 import io.distric.verticle.cli.session.AnswerJson;
@@ -42,6 +43,7 @@ import picocli.CommandLine.Parameters;
       "task show: also prints the lines that the attempts of the task have logged.",
       "task logs: prints only these lines; with --follow, also new ones until the task has ended.",
       "task list --worker NAME: lists the running tasks of a worker.",
+      "task release: lets an attempt that hangs count for no limit any longer.",
       "why: shows what an instance or task waits for, and its attempts.",
       "instance cancel: stops an instance and undoes its tasks.",
       "instance retry: continues a failed instance; it can skip or complete the failed step.",
@@ -69,7 +71,8 @@ public final class WorkCommand implements CliCommand {
     move,
     count,
     state,
-    logs
+    logs,
+    release
   }
 
   @Mixin private final NodeOption node = new NodeOption();
@@ -198,6 +201,7 @@ public final class WorkCommand implements CliCommand {
               isTask() ? node.client().instances().task(id()) : instance(node.client()).get());
       case why -> why(terminal, node.client());
       case logs -> logs(terminal);
+      case release -> release(terminal);
       case cancel -> show(terminal, cancel(instance(node.client())));
       case retry -> show(terminal, retry(terminal, node.client()));
       case state -> state(terminal, node.client());
@@ -231,6 +235,17 @@ public final class WorkCommand implements CliCommand {
     } else {
       text.print(instances.task(task));
     }
+  }
+
+  private void release(Terminal terminal) throws CliException {
+    if (!isTask()) {
+      throw CliException.usage("only tasks can be released: distric task release ID");
+    }
+    ReleasedTask released = node.client().workers().release(id());
+    terminal.print(
+        output.json()
+            ? AnswerJson.of(released).encode()
+            : "released task " + released.id() + "; its code can still run on its worker");
   }
 
   private void state(Terminal terminal, Client client) throws CliException {

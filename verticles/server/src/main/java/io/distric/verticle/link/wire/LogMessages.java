@@ -1,11 +1,11 @@
 package io.distric.verticle.link.wire;
 
-import io.distric.command.AttemptId;
 import io.distric.command.LogLines;
 import io.distric.grpc.v1.LiveLog;
 import io.distric.grpc.v1.LiveLogs;
 import io.distric.grpc.v1.Log;
 import io.distric.grpc.v1.LogLine;
+import io.distric.protocol.AttemptId;
 import io.distric.protocol.LiveLogBatch;
 import io.distric.task.api.TaskLog;
 import java.util.HashMap;

@@ -1,4 +1,4 @@
-package io.distric.command;
+package io.distric.protocol;
 
 import java.util.UUID;
 

@@ -1,0 +1,80 @@
+package io.distric.verticle.workers;
+
+import io.distric.telemetry.Metrics;
+import io.distric.workflow.state.EngineGauges;
+import io.distric.workflow.state.steps.UnendedAttempt;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Tags;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/**
+ * The metrics of the tasks that a further worker could start, and of the attempts that hang. They
+ * have rows only for such tasks. One thread updates them.
+ */
+final class TaskGauges {
+
+  /** An attempt hangs if it has not ended this long after the engine gave it up. */
+  private static final long HANGS_MILLIS = 5000;
+
+  /** Only the oldest attempts are named, because each gets a row. */
+  private static final int NAMED_MAX = 10;
+
+  private final GaugeRows startable;
+  private final GaugeRows hanging;
+
+  TaskGauges(MeterRegistry registry) {
+    startable = new GaugeRows(Metrics.TASKS_STARTABLE, registry);
+    hanging = new GaugeRows(Metrics.ATTEMPTS_HANGING, registry);
+  }
+
+  /**
+   * Updates both metrics.
+   *
+   * @param millis current time in milliseconds since the epoch
+   */
+  void update(List<EngineGauges> partitions, long millis) {
+    Map<Tags, Integer> tasks = new HashMap<>();
+    for (EngineGauges state : partitions) {
+      state
+          .tasksByType()
+          .keySet()
+          .forEach(type -> tasks.putIfAbsent(Tags.of(Metrics.TYPE, type, "workers", "any"), 0));
+      state
+          .demands()
+          .startable()
+          .forEach(
+              (demand, count) ->
+                  tasks.merge(
+                      Tags.of(
+                          Metrics.TYPE,
+                          demand.type(),
+                          "workers",
+                          demand.allows(Map.of()) ? "any" : "labelled"),
+                      count,
+                      Integer::sum));
+    }
+    startable.set(tasks);
+    hanging.set(
+        partitions.stream()
+            .flatMap(state -> state.unended().values().stream())
+            .filter(attempt -> !attempt.isLost() && millis - attempt.since() >= HANGS_MILLIS)
+            .sorted(
+                Comparator.comparingLong(UnendedAttempt::since).thenComparing(UnendedAttempt::id))
+            .limit(NAMED_MAX)
+            .collect(
+                Collectors.toMap(
+                    TaskGauges::tags, attempt -> (int) ((millis - attempt.since()) / 1000))));
+  }
+
+  private static Tags tags(UnendedAttempt attempt) {
+    return Tags.of("task", attempt.id().task().toString())
+        .and("attempt", Integer.toString(attempt.id().attempt()))
+        .and("workflow", attempt.workflow())
+        .and("step", attempt.step())
+        .and("worker", attempt.worker().worker());
+  }
+}
