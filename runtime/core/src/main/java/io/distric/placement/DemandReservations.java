@@ -82,10 +82,7 @@ final class DemandReservations {
               : placement.reservations(candidates, tasks, inFlight);
       for (Entry.SlotReservation reservation : chosen) {
         WorkerSession session = Objects.requireNonNull(sessions.get(reservation.session()));
-        List<String> types =
-            session.typesWithRoom(reservation.slots()).stream()
-                .filter(type -> !index.disputed().contains(type))
-                .toList();
+        List<String> types = index.undisputed(session.typesWithRoom(reservation.slots()));
         session.reserve(reservation);
         left -= reservation.slots();
         if (shared && session.room(demand.type()) == 0) {

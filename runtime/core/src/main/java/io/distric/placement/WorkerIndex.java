@@ -7,6 +7,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -59,6 +60,12 @@ public final class WorkerIndex {
   /** Returns the types whose tasks get slots by their parameters. */
   public Set<String> disputed() {
     return routesByParameters ? disputed : Set.of();
+  }
+
+  List<String> undisputed(List<String> types) {
+    return disputed().isEmpty()
+        ? types
+        : types.stream().filter(type -> !disputed.contains(type)).toList();
   }
 
   /** Returns the sessions that may meet a demand. */

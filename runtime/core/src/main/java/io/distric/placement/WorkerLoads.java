@@ -229,8 +229,7 @@ public final class WorkerLoads {
   private List<Entry.SlotReservation> reserveTrials() {
     List<Entry.SlotReservation> trials = new ArrayList<>();
     for (WorkerSession session : sessions.values()) {
-      List<String> types =
-          session.typesOnTrial().stream().filter(type -> !index.disputed().contains(type)).toList();
+      List<String> types = index.undisputed(session.typesOnTrial());
       if (!types.isEmpty()) {
         trials.add(new Entry.SlotReservation(session.worker, session.session, types, 1));
         session.reserve(trials.getLast());

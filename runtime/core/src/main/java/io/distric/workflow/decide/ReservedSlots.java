@@ -7,10 +7,11 @@ import io.distric.workflow.state.queue.ReadyQueue;
 import io.distric.workflow.state.queue.Sessions;
 import io.distric.workflow.state.steps.WorkerRef;
 import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** The worker slots that a log entry reserves for ready tasks. Used for one entry. */
@@ -29,7 +30,7 @@ final class ReservedSlots implements ReadyQueue.Slots {
    * For each {@linkplain TaskDemand#key key} the first reservation that may have a free slot. Slots
    * are never returned, so that the reservations before it need not be searched again.
    */
-  private final TreeMap<String, Integer> firstByKey = new TreeMap<>();
+  private final Map<String, Integer> firstByKey = new LinkedHashMap<>();
 
   ReservedSlots(List<Entry.SlotReservation> reservations) {
     this.reservations = reservations;
@@ -58,7 +59,7 @@ final class ReservedSlots implements ReadyQueue.Slots {
   @Override
   public @Nullable Collection<String> keys() {
     if (keys == null) {
-      keys = new TreeSet<>();
+      keys = new LinkedHashSet<>();
       for (Entry.SlotReservation reservation : reservations) {
         keys.addAll(reservation.types().isEmpty() ? List.of(ANY) : reservation.types());
       }

@@ -17,6 +17,7 @@ import io.distric.workflow.decide.values.UndoValues;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.state.instance.InstanceState;
 import io.distric.workflow.state.instance.Phase;
+import io.distric.workflow.state.steps.Scheduling;
 import io.distric.workflow.state.steps.TaskState;
 import io.distric.workflow.state.steps.WorkerRef;
 import java.util.Objects;
@@ -71,13 +72,19 @@ final class StartTaskProcessor {
         deadline(instance, node, state.mark()),
         instance.rules().key(instance, node),
         ChainDepth.addTo(input, instance, worker),
-        instance.header().policy(ordinal).exclusive(),
+        stopsWithoutLeader(instance, ordinal),
         Attempts.startsOnce(instance, ordinal),
         TraceContext.ofTasks(
             instance.header().trace(),
             instance.header().fields.text(TaggedFields.Field.CLIENT_TRACE)),
         TaskInputs.references(instance, node, input),
         instance.header().policy(ordinal).isolation());
+  }
+
+  /** Limits by a key rely on a lost worker to stop the attempt, as {@code exclusive} does. */
+  private static boolean stopsWithoutLeader(InstanceDraft instance, int ordinal) {
+    Scheduling values = instance.task(ordinal).scheduling();
+    return instance.header().policy(ordinal).exclusive() || (values != null && values.max() > 0);
   }
 
   /**

@@ -278,7 +278,7 @@ workflow pay {
           count(it -> it.get("key").equals(run.get("key"))) <= Long.parseLong(run.get("max")),
           where);
     }
-    if (task.exclusive()) {
+    if (task.type().equals("limited")) {
       assertEquals(1, count(it -> it.get("alone").equals(run.get("alone"))), where);
     }
     if (!run.get("after").isEmpty()) {

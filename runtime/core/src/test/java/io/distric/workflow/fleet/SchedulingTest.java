@@ -213,6 +213,7 @@ workflow patch { task patch: p }
     assertEquals(
         "its turn: the limit of 1 running tasks with its concurrency key is reached", reason);
     assertEquals(waiting, fleet.last().instance());
+    assertTrue(fleet.last().exclusive());
     assertTrue(fleet.error().startsWith("option_invalid: the option 'concurrency'"), fleet::error);
   }
 

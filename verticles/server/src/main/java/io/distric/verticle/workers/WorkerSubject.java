@@ -1,6 +1,7 @@
 package io.distric.verticle.workers;
 
 import io.distric.api.TaskDemand;
+import io.distric.job.NextRound;
 import io.distric.partition.PartitionMachine;
 import io.distric.protocol.Addresses;
 import io.distric.protocol.BrokenStream;
@@ -20,6 +21,9 @@ public final class WorkerSubject implements Subject {
 
   private static final Duration CHECK_INTERVAL = Duration.ofSeconds(2);
 
+  private static final Duration PAUSE_MAX = Duration.ofSeconds(20);
+  private static final int PAUSE_FACTOR = 50;
+
   private final RunningNamespace namespace;
   private final ConnectedWorkers connected;
   private final Limits limits;
@@ -30,18 +34,8 @@ public final class WorkerSubject implements Subject {
     connected.register(namespace.registry);
     limits = new Limits(namespace.gateway, namespace.queries);
     MissingLabels missing = new MissingLabels(connected, namespace.registry);
-    namespace.jobs.every(
-        "missing-labels",
-        CHECK_INTERVAL,
-        () -> missing.update(specialDemands(), System.nanoTime()));
     TaskGauges tasks = new TaskGauges(namespace.registry);
-    namespace.jobs.every(
-        "task-gauges",
-        CHECK_INTERVAL,
-        () ->
-            tasks.update(
-                machines().stream().map(PartitionMachine::gauges).toList(),
-                System.currentTimeMillis()));
+    var _ = namespace.jobs.start("task-gauges", () -> updateGauges(missing, tasks));
     watchReconnects(namespace);
   }
 
@@ -53,6 +47,19 @@ public final class WorkerSubject implements Subject {
             Addresses.BROKEN_STREAMS, broken -> reconnects.add(broken.body(), System.nanoTime()));
     namespace.resources.add("watch of reconnects", breaks::unregister);
     namespace.jobs.every("reconnects", CHECK_INTERVAL, () -> reconnects.update(System.nanoTime()));
+  }
+
+  /**
+   * The work grows with the different labels of the waiting tasks, and so does the pause after it.
+   */
+  private NextRound updateGauges(MissingLabels missing, TaskGauges tasks) {
+    long began = System.nanoTime();
+    missing.update(specialDemands(), began);
+    tasks.update(
+        machines().stream().map(PartitionMachine::gauges).toList(), System.currentTimeMillis());
+    long pause = PAUSE_FACTOR * (System.nanoTime() - began);
+    return NextRound.after(
+        Duration.ofNanos(Math.clamp(pause, CHECK_INTERVAL.toNanos(), PAUSE_MAX.toNanos())));
   }
 
   private List<PartitionMachine> machines() {

@@ -14,7 +14,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.PriorityQueue;
 import java.util.Set;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,7 +48,7 @@ public final class ReadyQueue {
   private final Map<TaskLane.Id, TaskLane> lanes = new LinkedHashMap<>();
 
   /** For each priority: the lanes by each of their {@link TaskLane#keys}. */
-  private final List<TreeMap<String, Set<TaskLane>>> byPriority = new ArrayList<>();
+  private final List<Map<String, Set<TaskLane>>> byPriority = new ArrayList<>();
 
   /** The lanes whose rows in {@link #demands} are outdated. */
   private final Set<TaskLane> changed = new LinkedHashSet<>();
@@ -73,7 +72,7 @@ public final class ReadyQueue {
     /** Returns whether a slot is free for the tasks with a {@linkplain TaskDemand#key key}. */
     boolean accepts(String key);
 
-    /** Returns all keys that it may accept, in their order; null: any. */
+    /** Returns all keys that it may accept; null: any. */
     @Nullable Collection<String> keys();
   }
 
@@ -82,7 +81,7 @@ public final class ReadyQueue {
     this.instances = instances;
     this.limits = limits;
     for (int i = 0; i < TaskPolicy.PRIORITIES; i++) {
-      byPriority.add(new TreeMap<>());
+      byPriority.add(new LinkedHashMap<>());
     }
   }
 
@@ -227,7 +226,7 @@ public final class ReadyQueue {
    */
   public @Nullable WaitingTask poll(Slots slots, long now) {
     for (int priority = TaskPolicy.PRIORITIES - 1; priority >= 0; priority--) {
-      TreeMap<String, Set<TaskLane>> byKey = byPriority.get(priority);
+      Map<String, Set<TaskLane>> byKey = byPriority.get(priority);
       Head first = byKey.isEmpty() ? null : first(byKey, slots, now);
       if (first != null) {
         // withdraw() will count the entry, although it is removed here.
@@ -257,29 +256,30 @@ public final class ReadyQueue {
 
   /**
    * Finds the next task of each type, and returns the oldest of them. Clients share the slots of a
-   * type, but types do not compete, because each has its own slots. The keys of a type are
-   * adjacent, because they begin with the type.
+   * type, but types do not compete, because each has its own slots. The order of the keys does not
+   * matter.
    */
-  private @Nullable Head first(TreeMap<String, Set<TaskLane>> byKey, Slots slots, long now) {
-    Head oldest = null;
-    Head nextOfType = null;
+  private @Nullable Head first(Map<String, Set<TaskLane>> byKey, Slots slots, long now) {
+    Map<String, Head> nextOfType = new LinkedHashMap<>(2);
     Collection<String> reserved = byKey.size() > FEW_KEYS ? slots.keys() : null;
     for (String key : reserved == null ? byKey.keySet() : reserved) {
-      for (TaskLane lane :
-          slots.accepts(key) ? byKey.getOrDefault(key, Set.of()) : Set.<TaskLane>of()) {
+      Set<TaskLane> candidates = byKey.get(key);
+      if (candidates == null || !slots.accepts(key)) {
+        continue;
+      }
+      for (TaskLane lane : candidates) {
         Head head = lane.tasks > 0 && isWithinLimits(lane.id, now) ? head(lane) : null;
-        if (head == null) {
-          continue;
-        }
-        if (nextOfType == null || !nextOfType.client.type.equals(head.client.type)) {
-          oldest = older(oldest, nextOfType);
-          nextOfType = head;
-        } else if (head.precedes(nextOfType)) {
-          nextOfType = head;
+        if (head != null) {
+          nextOfType.merge(
+              head.client.type, head, (one, other) -> other.precedes(one) ? other : one);
         }
       }
     }
-    return older(oldest, nextOfType);
+    Head oldest = null;
+    for (Head head : nextOfType.values()) {
+      oldest = oldest == null || head.isOlderThan(oldest) ? head : oldest;
+    }
+    return oldest;
   }
 
   private boolean isWithinLimits(TaskLane.Id lane, long now) {
@@ -287,13 +287,6 @@ public final class ReadyQueue {
     return limits.room(type, attempts(type), now) > 0
         && connectionLimits.room(lane.connection(), connections.running(lane.connection()), now)
             > 0;
-  }
-
-  private static @Nullable Head older(@Nullable Head one, @Nullable Head other) {
-    if (one == null || other == null) {
-      return one == null ? other : one;
-    }
-    return other.isOlderThan(one) ? other : one;
   }
 
   /** Returns the next task of a lane, or null. Removes withdrawn tasks before it. */

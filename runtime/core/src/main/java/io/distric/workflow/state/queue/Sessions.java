@@ -15,6 +15,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Knows the instances with running tasks in each worker session. A session is one run of a worker
@@ -24,7 +25,9 @@ public final class Sessions {
 
   private final TreeMap<String, Running> bySession = new TreeMap<>();
   private int running;
-  private SortedSet<String> names = new TreeSet<>();
+
+  /** The result of {@link #names}; null: it must be computed again. */
+  private @Nullable SortedSet<String> names;
 
   private static final class Running {
     final WorkerRef worker;
@@ -44,6 +47,9 @@ public final class Sessions {
 
   /** Returns the sessions with running tasks. The set is replaced, not changed. */
   public SortedSet<String> names() {
+    if (names == null) {
+      names = new TreeSet<>(bySession.navigableKeySet());
+    }
     return names;
   }
 
@@ -71,7 +77,7 @@ public final class Sessions {
     if (at == null) {
       at = new Running(worker);
       bySession.put(worker.session(), at);
-      names = new TreeSet<>(bySession.keySet());
+      names = null;
     }
     at.tasks.merge(new UUID(instance.high, instance.low), 1, Integer::sum);
     running++;
@@ -88,7 +94,7 @@ public final class Sessions {
         new UUID(instance.high, instance.low), (_, count) -> count == 1 ? null : count - 1);
     if (at.tasks.isEmpty()) {
       bySession.remove(worker.session());
-      names = new TreeSet<>(bySession.keySet());
+      names = null;
     }
   }
 }
