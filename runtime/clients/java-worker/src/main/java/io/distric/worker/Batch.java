@@ -30,6 +30,7 @@ final class Batch {
   private boolean suspect;
   private @Nullable StreamUsage lastStruck;
   private int strikes;
+  private boolean needsOwnStream;
 
   /**
    * Creates a batch that is not sent yet.
@@ -90,17 +91,25 @@ final class Batch {
     if (used == null || !used.hasEnded()) {
       return false;
     }
-    if (suspect
-        && isOneLargeReport()
-        && used.wasReset()
-        && used.payloads() == 1
-        && used.endedAt() - sentAt < STRIKE_NANOS) {
+    boolean resetSoon = used.wasReset() && used.endedAt() - sentAt < STRIKE_NANOS;
+    needsOwnStream = resetSoon && (lastStruck == null || used.follows(lastStruck));
+    if (suspect && isOneLargeReport() && resetSoon && used.payloads() == 1) {
       strikes = strikesBefore(used) + 1;
       lastStruck = used;
+    } else {
+      lastStruck = null;
     }
     stream = null;
     suspect = true;
     return true;
+  }
+
+  /**
+   * Whether the last break can begin or continue a series of strikes. Other reports on the next
+   * stream would end the series.
+   */
+  boolean needsOwnStream() {
+    return needsOwnStream;
   }
 
   boolean isTooLarge() {

@@ -98,9 +98,15 @@ final class Outbox {
           "Task %s fails: %s"
               .formatted(Attempt.text(failure.getTask()), failure.getFailed().getMessage()));
       addBatch(partition, List.of(failure), true);
-      // The reports that have arrived meanwhile must not wait for the next large one.
-      waiting.forEach((number, queue) -> pack(number, Integer.MAX_VALUE, true));
+      admitWaiting();
+    } else if (broken.isOneLargeReport() && !broken.needsOwnStream()) {
+      admitWaiting();
     }
+  }
+
+  /** Lets the reports that have arrived meanwhile take their turns before a large suspect. */
+  private void admitWaiting() {
+    waiting.forEach((number, queue) -> pack(number, Integer.MAX_VALUE, true));
   }
 
   private List<Batch> nextSuspect(Collection<Integer> partitions, StreamUsage stream, long now) {

@@ -110,6 +110,31 @@ final class OutboxTest {
   }
 
   @ParameterizedTest
+  @ValueSource(strings = {"connection", "leader", "reset"})
+  void shouldDeliverSmallReportsWhileALargeOneBreaksEachStream(String fault) {
+    // given
+    add(0, 2 * MIB);
+
+    // when
+    for (int i = 0; i < 100; i++) {
+      List<Reports> sent = flush();
+      if (stream.bytes() > MIB) {
+        replaceStream(
+            fault.equals("connection") ? Status.UNAVAILABLE : Status.INTERNAL,
+            fault.equals("leader") ? "a:" + stream.number() % 2 : "a:1",
+            1);
+      } else {
+        acknowledge(sent, true);
+      }
+      add(0, 100);
+    }
+
+    // then
+    assertTrue(stored.size() > 90, "stored: " + stored.size());
+    assertEquals(fault.equals("reset"), stored.stream().anyMatch(Report::hasFailed));
+  }
+
+  @ParameterizedTest
   @ValueSource(strings = {"connection", "leader", "restart", "small"})
   void shouldKeepAResultThatMeetsOtherFaults(String fault) {
     // given
