@@ -136,6 +136,20 @@ def test_should_send_lines_masked_and_once_and_again_on_a_new_stream(monkeypatch
         assert leader.lines[-1].log.dropped == 0
 
 
+def test_should_send_all_lines_again_after_a_complete_list_and_in_a_new_term():
+    start = [assignment(1, "chatter", lines=1, text="a")]
+    with Coordinator().running(chatter) as leader:
+        leader.order(start=start)
+        wait_until(lambda: len(leader.lines) == 1)
+
+        leader.order(start=start, complete=True)
+        wait_until(lambda: len(leader.lines) == 2)
+        leader.order(term=1)
+        wait_until(lambda: len(leader.lines) == 3)
+
+        assert [texts(each.log) for each in leader.lines] == [["1 a"]] * 3
+
+
 def test_should_number_live_lines_and_limit_them_to_the_kept_ones():
     def bursts(context: distric.Context) -> None:
         for number in range(1, 5004):

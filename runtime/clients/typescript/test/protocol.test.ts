@@ -110,6 +110,21 @@ test("lines arrive masked and once, and again on a new stream", async (t) => {
   assert.equal(leader.lines.at(-1)?.log.dropped, 0);
 });
 
+test("all lines arrive again after a complete list and in a new term", async (t) => {
+  const leader = await new Coordinator().start(t, chatter);
+  const start = [assignment(1, "chatter", { lines: 1, text: "a" })];
+  leader.order({ start });
+  await leader.until(() => leader.lines.length === 1);
+
+  leader.order({ start, complete: true });
+  await leader.until(() => leader.lines.length === 2);
+  leader.order({ term: 1 });
+  await leader.until(() => leader.lines.length === 3);
+
+  const all = leader.lines.flatMap(({ log }) => texts(log));
+  assert.deepEqual(all, ["1 a", "1 a", "1 a"]);
+});
+
 test("live lines are numbered, and limited to the kept ones", async (t) => {
   const leader = await new Coordinator().start(t, chatter);
 

@@ -41,6 +41,11 @@ export class LiveLogs {
     for (const feed of this.#feeds.values()) if (feed.sentTo === connection) feed.sentTo = undefined;
   }
 
+  /** Sends all lines of a partition again, because its leader may lack them. */
+  repeat(partition: number): void {
+    for (const [attempt, feed] of this.#feeds) if (attempt.partition === partition) feed.sentTo = undefined;
+  }
+
   /** Sends one round of lines if it is due. Call it several times a second. */
   send(time: number): void {
     if (time < this.#dueAt) return;

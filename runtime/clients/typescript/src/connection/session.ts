@@ -151,7 +151,9 @@ export class Session implements Listener {
 
   #assigned(assignments: Assignments): void {
     const term = toNumber(assignments.term);
-    if (term < (this.#partitions.get(assignments.partition)?.term ?? 0)) return;
+    const known = this.#partitions.get(assignments.partition)?.term ?? 0;
+    if (term < known) return;
+    if (assignments.complete || term > known) this.#liveLogs.repeat(assignments.partition);
     this.#heard(assignments.partition).term = term;
     this.#attempts.assigned(assignments);
   }

@@ -88,8 +88,11 @@ class Attempts:
     def assign(self, orders: protocol.Assignments) -> bool:
         """Follows the orders of a leader. Returns false if they come from a former one."""
         partition = orders.partition
-        if orders.term < self._terms.get(partition, 0):
+        term = self._terms.get(partition, 0)
+        if orders.term < term:
             return False
+        if orders.complete or orders.term > term:
+            self.live_logs.repeat(partition)
         self._terms[partition] = orders.term
         for task in orders.cancel:
             if task in self.running:

@@ -43,6 +43,12 @@ class LiveLogs:
     def remove(self, key: Key) -> None:
         self._feeds.pop(key, None)
 
+    def repeat(self, partition: int) -> None:
+        """Sends all lines of a partition again, because its leader may lack them."""
+        for feed in self._feeds.values():
+            if feed.partition == partition:
+                feed.route = None
+
     def send(self, now: float) -> None:
         """Sends one round of lines. Call it ten times a second."""
         partitions = {feed.partition for feed in self._feeds.values()}
