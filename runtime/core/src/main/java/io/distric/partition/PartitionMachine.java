@@ -298,6 +298,11 @@ public final class PartitionMachine implements LogMachine {
     later.execute(() -> receiver.accept(running));
   }
 
+  /** See {@link PartitionEngine#runningIds}. Blocks, so that event loops must not call it. */
+  public synchronized List<UUID> runningIds(Set<String> sessions) {
+    return engine.runningIds(sessions);
+  }
+
   /** See {@link PartitionEngine#sessionOf}. Can read the disk, so event loops must not call it. */
   public synchronized Optional<String> sessionOf(UUID task) {
     return engine.sessionOf(task);

@@ -243,6 +243,11 @@ public final class PartitionEngine {
         : withMeaning(() -> dryRuns().assignments(sessions));
   }
 
+  /** Returns the ids of the tasks that run in some worker sessions. Computes no inputs. */
+  public List<UUID> runningIds(Set<String> sessions) {
+    return state.sessions.tasksAt(sessions, state.instances);
+  }
+
   /**
    * Returns the session of the last attempt of a task, if its instance is open or a dead letter.
    */

@@ -164,7 +164,11 @@ workflow pay {
       // The orders of the last entry are lost with the old leader.
       loads = new WorkerLoads(StandardStrategies.LEAST_LOADED);
       workers.forEach(this::offer);
-      rig.engine.running(rig.engine.gauges().runningSessions()).forEach(this::deliver);
+      Set<String> sessions = rig.engine.gauges().runningSessions();
+      List<Assignment> running = rig.engine.running(sessions);
+      assertEquals(
+          running.stream().map(Assignment::task).toList(), rig.engine.runningIds(sessions));
+      running.forEach(this::deliver);
     } else {
       applied.cancellations().forEach(loads::cancelled);
       applied.assignments().forEach(this::deliver);

@@ -67,8 +67,7 @@ record WorkerTaskRoute(
           machine.gauges().runningSessions().stream()
               .filter(session -> WorkerHello.workerOf(session).equals(worker))
               .collect(Collectors.toSet());
-      machine.running(
-          sessions, Runnable::run, Runnable::run, all -> all.forEach(it -> tasks.add(it.task())));
+      tasks.addAll(machine.runningIds(sessions));
     }
     return tasks;
   }

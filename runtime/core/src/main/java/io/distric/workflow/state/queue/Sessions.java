@@ -3,8 +3,10 @@ package io.distric.workflow.state.queue;
 import io.distric.command.Entry;
 import io.distric.workflow.state.instance.InstanceHeader;
 import io.distric.workflow.state.instance.InstanceState;
+import io.distric.workflow.state.steps.TaskState;
 import io.distric.workflow.state.steps.WorkerRef;
 import io.distric.workflow.state.tables.InstanceTable;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -64,6 +66,22 @@ public final class Sessions {
         .filter(Objects::nonNull)
         .sorted(Comparator.comparingLong(instance -> instance.header.sequence))
         .toList();
+  }
+
+  /** Returns the ids of the tasks that run in some sessions. */
+  public List<UUID> tasksAt(Collection<String> sessions, InstanceTable instances) {
+    List<UUID> ids = new ArrayList<>();
+    for (InstanceState instance : instancesAt(sessions, instances)) {
+      for (int ordinal = 0; ordinal < instance.tasks.length; ordinal++) {
+        TaskState task = instance.tasks[ordinal];
+        WorkerRef worker =
+            task != null && task.stage() == TaskState.Stage.RUNNING ? task.worker() : null;
+        if (worker != null && sessions.contains(worker.session())) {
+          ids.add(instance.header.taskId(ordinal));
+        }
+      }
+    }
+    return ids;
   }
 
   public void started(WorkerRef worker, InstanceHeader instance) {
