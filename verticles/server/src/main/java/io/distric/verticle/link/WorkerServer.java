@@ -306,7 +306,17 @@ final class WorkerServer {
     vertx
         .eventBus()
         .request(Addresses.coordinate(batch.partition()), batch, Delivery.RELAYED)
+        .onSuccess(reply -> forgetQuestions(batch))
         .onComplete(stored -> acknowledge(reports.getId(), stored.succeeded()));
+  }
+
+  /** The leader can repeat a question while it stores the answer. */
+  private void forgetQuestions(ReportBatch stored) {
+    for (Command report : stored.reports()) {
+      if (report instanceof Command.ConfirmEnd end) {
+        asked.remove(new AttemptId(end.task(), end.attempt()));
+      }
+    }
   }
 
   /**
