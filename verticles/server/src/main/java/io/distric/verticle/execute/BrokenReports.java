@@ -6,7 +6,9 @@ import io.distric.protocol.ReportBatch;
 import io.vertx.core.Future;
 import io.vertx.core.eventbus.ReplyException;
 import java.util.ArrayDeque;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,10 +39,13 @@ final class BrokenReports {
 
   private final Timer timer;
   private final Function<ReportBatch, Future<?>> send;
-  private final Runnable onEmpty;
+  private final Runnable onProgress;
 
   /** The first part is on its way, or waits for a timer. */
   private final ArrayDeque<ReportBatch> parts = new ArrayDeque<>();
+
+  /** The partitions whose last part has failed without a break, for example without a leader. */
+  private final Set<Integer> unavailable = new HashSet<>();
 
   /** How often a stream broke with the first part. */
   private int breaks;
@@ -57,12 +62,12 @@ final class BrokenReports {
    * Creates an empty queue.
    *
    * @param send succeeds when a batch is stored
-   * @param onEmpty is run each time that the queue becomes empty
+   * @param onProgress is run each time that a part leaves the queue
    */
-  BrokenReports(Timer timer, Function<ReportBatch, Future<?>> send, Runnable onEmpty) {
+  BrokenReports(Timer timer, Function<ReportBatch, Future<?>> send, Runnable onProgress) {
     this.timer = timer;
     this.send = send;
-    this.onEmpty = onEmpty;
+    this.onProgress = onProgress;
   }
 
   /** Whether a batch has failed because its stream broke. */
@@ -75,27 +80,45 @@ final class BrokenReports {
     return failure instanceof ReplyException reply && reply.failureCode() == code;
   }
 
-  boolean isEmpty() {
-    return parts.isEmpty();
+  /**
+   * Whether a part needs its stream for itself. Other messages on it would hide the cause of a
+   * break.
+   */
+  boolean needsStream() {
+    return parts.stream().anyMatch(part -> !unavailable.contains(part.partition()));
+  }
+
+  /** Whether the new reports of a partition must wait. */
+  boolean holdsBack(int partition) {
+    return needsStream() || parts.stream().anyMatch(part -> part.partition() == partition);
   }
 
   /** Takes over a batch whose stream broke. */
   void add(ReportBatch batch) {
+    unavailable.remove(batch.partition());
+    halves(batch).forEach(this::enqueue);
+  }
+
+  private void enqueue(ReportBatch part) {
     if (parts.isEmpty()) {
       timer.after(ReportSender.RETRY_MILLIS, this::sendFirst);
     }
-    parts.addAll(halves(batch));
+    parts.add(part);
   }
 
   private void sendFirst() {
-    send.apply(parts.getFirst()).onSuccess(stored -> sendNext()).onFailure(this::onFailure);
+    send.apply(parts.getFirst()).onSuccess(stored -> onStored()).onFailure(this::onFailure);
+  }
+
+  private void onStored() {
+    unavailable.remove(parts.getFirst().partition());
+    sendNext();
   }
 
   private void sendNext() {
     removeFirst();
-    if (parts.isEmpty()) {
-      onEmpty.run();
-    } else {
+    onProgress.run();
+    if (!parts.isEmpty()) {
       sendFirst();
     }
   }
@@ -108,9 +131,14 @@ final class BrokenReports {
 
   private void onFailure(Throwable failure) {
     ReportBatch part = parts.getFirst();
+    if (isBreak(failure)) {
+      unavailable.remove(part.partition());
+    } else {
+      unavailable.add(part.partition());
+    }
     if (!isBreak(failure) || breaks == BREAKS_MAX) {
       // For example, its partition has no leader. That must not delay the other partitions.
-      timer.after(ReportSender.RETRY_MILLIS, () -> add(part));
+      timer.after(ReportSender.RETRY_MILLIS, () -> enqueue(part));
       sendNext();
       return;
     }

@@ -3,13 +3,16 @@ package io.distric.verticle.execute;
 import io.distric.command.Command;
 import io.distric.protocol.Addresses;
 import io.distric.protocol.Assignment;
+import io.distric.protocol.AttemptId;
 import io.distric.protocol.ReportBatch;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.DeliveryOptions;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -32,6 +35,9 @@ final class ReportSender {
 
   /** Results to send next, by partition. */
   private final Map<Integer, List<Command>> waiting = new TreeMap<>();
+
+  /** The attempts whose confirmed end is not stored yet. The leader keeps asking for them. */
+  private final Set<AttemptId> unstoredEnds = new HashSet<>();
 
   /** Why the waiting batches return tasks; empty if they return none. */
   private String releaseReason = "";
@@ -65,10 +71,14 @@ final class ReportSender {
 
   /** Whether reports from a broken stream are being repeated. Other messages must wait for them. */
   boolean isRecovering() {
-    return !broken.isEmpty();
+    return broken.needsStream();
   }
 
   void add(int partition, Command report) {
+    if (report instanceof Command.ConfirmEnd end
+        && !unstoredEnds.add(new AttemptId(end.task(), end.attempt()))) {
+      return;
+    }
     waiting.computeIfAbsent(partition, p -> new ArrayList<>()).add(report);
     unacknowledged++;
     if (!sendScheduled) {
@@ -84,15 +94,16 @@ final class ReportSender {
   }
 
   private void sendWaiting() {
-    if (isRecovering()) {
-      return;
-    }
     sendScheduled = false;
-    waiting.forEach(
-        (partition, reports) ->
-            send(new ReportBatch(partition, worker, session, reports, releaseReason)));
-    waiting.clear();
-    releaseReason = "";
+    for (int partition : List.copyOf(waiting.keySet())) {
+      List<Command> reports = broken.holdsBack(partition) ? null : waiting.remove(partition);
+      if (reports != null) {
+        send(new ReportBatch(partition, worker, session, reports, releaseReason));
+      }
+    }
+    if (waiting.isEmpty()) {
+      releaseReason = "";
+    }
   }
 
   private void send(ReportBatch batch) {
@@ -111,7 +122,16 @@ final class ReportSender {
     return vertx
         .eventBus()
         .request(Addresses.coordinate(batch.partition()), batch, options)
-        .onSuccess(reply -> unacknowledged -= batch.reports().size())
+        .onSuccess(reply -> onStored(batch))
         .onFailure(failure -> onNotStored.run());
+  }
+
+  private void onStored(ReportBatch batch) {
+    unacknowledged -= batch.reports().size();
+    for (Command report : batch.reports()) {
+      if (report instanceof Command.ConfirmEnd end) {
+        unstoredEnds.remove(new AttemptId(end.task(), end.attempt()));
+      }
+    }
   }
 }

@@ -262,7 +262,10 @@ final class RunningAttempts {
   }
 
   private void abandon(Attempt attempt) {
-    interrupt(attempt);
+    // A second interrupt would abort the cleanup of the task.
+    if (!interrupted.containsKey(attempt.id())) {
+      interrupt(attempt);
+    }
     if (!attempt.abandoned) {
       attempt.abandoned = true;
       onAbandoned.accept(attempt);
@@ -290,6 +293,7 @@ final class RunningAttempts {
       if (attempt.deadlineNanos - nanos > 0) {
         return;
       }
+      interrupt(attempt);
       abandon(attempt);
       if (!attempt.stuck && nanos - attempt.deadlineNanos >= STUCK.toNanos()) {
         warnOfStuck(attempt);

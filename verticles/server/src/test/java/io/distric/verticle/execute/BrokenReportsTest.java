@@ -43,7 +43,7 @@ final class BrokenReportsTest {
 
     // then
     assertEquals(batch.reports(), stored);
-    assertTrue(broken.isEmpty());
+    assertFalse(broken.holdsBack(0));
   }
 
   @Test
@@ -111,6 +111,40 @@ final class BrokenReportsTest {
 
     // then
     assertEquals(batch.reports().reversed(), stored);
+  }
+
+  @Test
+  void shouldNotSplitAPartWhosePartitionHasNoLeader() {
+    // given
+    List<Integer> sizes = new ArrayList<>();
+    answer =
+        part -> {
+          sizes.add(part.reports().size());
+          return sizes.size() < 20 ? NO_LEADER : STORED;
+        };
+
+    // when
+    repeat(batch(16, 1));
+
+    // then
+    assertEquals(List.of(8), sizes.stream().distinct().toList());
+    assertEquals(16, stored.size());
+  }
+
+  @Test
+  void shouldHoldBackOnlyItsOwnPartitionWhileAPartHasNoLeader() {
+    // given
+    answer = _ -> NO_LEADER;
+    broken.add(batch(1, 1));
+    assertTrue(broken.holdsBack(1));
+
+    // when: the part fails, and enters the queue again
+    timers.remove().run();
+    timers.remove().run();
+
+    // then
+    assertTrue(broken.holdsBack(0));
+    assertFalse(broken.holdsBack(1));
   }
 
   private void repeat(ReportBatch batch) {

@@ -23,6 +23,7 @@ import io.distric.verticle.vertx.Delivery;
 import io.distric.verticle.vertx.LocalCodec;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.vertx.core.Vertx;
+import io.vertx.core.eventbus.Message;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Objects;
@@ -47,6 +48,8 @@ final class ConfirmedEndsTest {
   private final BlockingQueue<WorkerHello> heartbeats = new LinkedBlockingQueue<>();
   private final BlockingQueue<String> events = new LinkedBlockingQueue<>();
   private final List<CountDownLatch> mayEnd = List.of(new CountDownLatch(1), new CountDownLatch(1));
+  private final BlockingQueue<Message<?>> unanswered = new LinkedBlockingQueue<>();
+  private volatile boolean stores = true;
 
   /** Ignores interrupts until the test lets its attempt end. */
   private final class Stubborn implements HideableTask {
@@ -78,8 +81,12 @@ final class ConfirmedEndsTest {
         .<ReportBatch>localConsumer(
             Addresses.coordinate(0),
             batch -> {
+              if (stores) {
+                batch.reply(null);
+              } else {
+                unanswered.add(batch);
+              }
               reports.addAll(batch.body().reports());
-              batch.reply(null);
             });
     TaskRegistry tasks = TaskRegistry.of(List.of(new Stubborn()));
     vertx
@@ -132,7 +139,6 @@ final class ConfirmedEndsTest {
     ask(TASK, 1);
 
     // then
-    assertEquals("interrupted 1", next(events));
     assertNoReport();
     mayEnd.getFirst().countDown();
     assertEquals(new Command.ConfirmEnd(TASK, 1), next(reports));
@@ -169,6 +175,21 @@ final class ConfirmedEndsTest {
     ask(TASK, 1);
     assertEquals(new Command.ConfirmEnd(TASK, 1), next(reports));
     assertNull(events.peek());
+  }
+
+  @Test
+  void shouldNotConfirmAnEndAgainBeforeTheFirstAnswerIsStored() throws Exception {
+    // given
+    stores = false;
+    ask(TASK, 1);
+    assertEquals(new Command.ConfirmEnd(TASK, 1), next(reports));
+
+    // when
+    ask(TASK, 1);
+
+    // then
+    assertNoReport();
+    unanswered.forEach(batch -> batch.reply(null));
   }
 
   /** The worker answers in order, so the answer for an unknown task must be the next report. */

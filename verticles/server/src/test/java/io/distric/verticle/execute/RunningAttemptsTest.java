@@ -5,9 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.protocol.Assignment;
+import io.distric.protocol.AttemptId;
 import io.distric.protocol.TaskReferences;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 final class RunningAttemptsTest {
@@ -60,30 +62,57 @@ final class RunningAttemptsTest {
     assertEquals(Map.of("slow", 1), attempts.stuckByType(System.nanoTime() + 6_000_000_000L));
   }
 
+  @Test
+  void shouldInterruptACancelledAttemptAgainOnlyAtItsTimeLimit() {
+    // given
+    AtomicInteger interrupts = new AtomicInteger();
+    RunningAttempts.Attempt attempt = new RunningAttempts.Attempt(assignment(1, 1), 100);
+    attempt.runsOn(
+        new Thread(() -> {}) {
+          @Override
+          public void interrupt() {
+            interrupts.incrementAndGet();
+          }
+        });
+    attempts.add(attempt);
+    attempts.cancel(new UUID(1, 1));
+
+    // when
+    assertTrue(attempts.await(new AttemptId(new UUID(1, 1), 1)));
+
+    // then
+    assertEquals(1, interrupts.get());
+    attempts.interruptOverdue(100);
+    assertEquals(2, interrupts.get());
+  }
+
   /** Adds an attempt, and returns its thread, which never starts. */
   private Thread add(long task, int number, long deadline) {
-    Assignment assignment =
-        new Assignment(
-            0,
-            new UUID(1, task),
-            new UUID(1, 0),
-            "s",
-            "slow",
-            number,
-            "w",
-            "s",
-            0,
-            "",
-            new byte[0],
-            false,
-            false,
-            null,
-            TaskReferences.NONE,
-            null);
-    RunningAttempts.Attempt attempt = new RunningAttempts.Attempt(assignment, deadline);
+    RunningAttempts.Attempt attempt =
+        new RunningAttempts.Attempt(assignment(task, number), deadline);
     Thread thread = Thread.ofPlatform().unstarted(() -> {});
     attempt.runsOn(thread);
     attempts.add(attempt);
     return thread;
+  }
+
+  static Assignment assignment(long task, int number) {
+    return new Assignment(
+        0,
+        new UUID(1, task),
+        new UUID(1, 0),
+        "s",
+        "slow",
+        number,
+        "w",
+        "s",
+        0,
+        "",
+        new byte[0],
+        false,
+        false,
+        null,
+        TaskReferences.NONE,
+        null);
   }
 }
