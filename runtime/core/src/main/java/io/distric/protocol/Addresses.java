@@ -59,6 +59,9 @@ public final class Addresses {
    */
   public static final String LEADER_REACHED = "distric.reached";
 
+  /** Publishes a {@link LiveLogBatch} that was not sent, because its stream was congested. */
+  public static final String SKIPPED_LOGS = "distric.skipped";
+
   /** Publishes a message when the worker of this node has to take no more tasks. */
   public static final String DRAIN = "distric.drain";
 

@@ -12,6 +12,7 @@ import io.distric.protocol.Addresses;
 import io.distric.protocol.Assignment;
 import io.distric.protocol.AssignmentBatch;
 import io.distric.protocol.AttemptId;
+import io.distric.protocol.LiveLogBatch;
 import io.distric.protocol.WorkerHello;
 import io.distric.task.run.TaskRegistry;
 import io.distric.task.run.TaskRunner;
@@ -136,7 +137,8 @@ public final class ExecuteVerticle extends VerticleBase {
     bus.<JsonArray>localConsumer(Addresses.secrets(address), this::checkSecrets);
     bus.<Integer>localConsumer(Addresses.ISOLATED, message -> onIsolated(message.body()));
     bus.<Integer>localConsumer(Addresses.LEASE_ENDED, message -> onLeaseEnded(message.body()));
-    bus.<Integer>localConsumer(Addresses.LEADER_REACHED, it -> liveLogs.repeat(it.body()));
+    bus.<Integer>localConsumer(Addresses.LEADER_REACHED, it -> liveLogs.reached(it.body()));
+    bus.<LiveLogBatch>localConsumer(Addresses.SKIPPED_LOGS, it -> liveLogs.skipped(it.body()));
     bus.localConsumer(Addresses.DRAIN, message -> drain());
     vertx.setPeriodic(0, config.execute().heartbeat().toMillis(), timer -> sendHeartbeat());
 

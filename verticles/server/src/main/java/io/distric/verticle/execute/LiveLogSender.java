@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -25,6 +26,14 @@ final class LiveLogSender {
   /** Limits the lines of one interval, so that they leave room for reports. */
   private static final int BYTES_MAX = 256 << 10;
 
+  /** Each new stream gets all lines again. At full speed, they could break each one at once. */
+  private static final int BYTES_MAX_AFTER_BREAKS = 8 << 10;
+
+  /** Breaks are frequent from this number of streams in a row that were not stable. */
+  private static final int STREAMS_MIN = 3;
+
+  private static final long STABLE_NANOS = TimeUnit.MINUTES.toNanos(1);
+
   private final Vertx vertx;
   private final Context context;
   private final String session;
@@ -33,6 +42,15 @@ final class LiveLogSender {
 
   /** The attempts that have logged, with the number of sent lines. The last sender is the last. */
   private final LinkedHashMap<Attempt, Long> sent = new LinkedHashMap<>();
+
+  private final Map<Integer, Streams> streamsByPartition = new HashMap<>();
+
+  /** A series of streams to the leader of a partition, and when the last one was opened. */
+  private record Streams(int count, long openedAt) {
+    boolean isRecent(long nanos) {
+      return nanos - openedAt < STABLE_NANOS;
+    }
+  }
 
   LiveLogSender(
       Vertx vertx,
@@ -64,6 +82,25 @@ final class LiveLogSender {
     sent.replaceAll((attempt, lines) -> attempt.assignment().partition() == partition ? 0L : lines);
   }
 
+  /** Handles a new stream to the leader of a partition. */
+  void reached(int partition) {
+    long now = System.nanoTime();
+    Streams last = streamsByPartition.get(partition);
+    int count = last != null && last.isRecent(now) ? last.count + 1 : 1;
+    streamsByPartition.put(partition, new Streams(count, now));
+    repeat(partition);
+  }
+
+  /** Takes back lines that the stream has not accepted. Their attempts have the next turn. */
+  void skipped(LiveLogBatch batch) {
+    for (Attempt attempt : List.copyOf(sent.keySet()).reversed()) {
+      LogLines lines = batch.logs().get(attempt.id());
+      if (lines != null) {
+        sent.putFirst(attempt, Math.min(sent.getOrDefault(attempt, 0L), lines.dropped()));
+      }
+    }
+  }
+
   private void schedule() {
     vertx.setTimer(
         INTERVAL_MILLIS,
@@ -79,11 +116,12 @@ final class LiveLogSender {
   }
 
   private Map<Integer, Map<AttemptId, LogLines>> takeNewLines() {
-    Map<Integer, Map<AttemptId, LogLines>> byPartition = new HashMap<>();
+    Map<Integer, Map<AttemptId, LogLines>> byPartition = new LinkedHashMap<>();
+    int bytesMax = breaksAreFrequent() ? BYTES_MAX_AFTER_BREAKS : BYTES_MAX;
     int bytes = 0;
     for (Attempt attempt : List.copyOf(sent.keySet())) {
       long before = sent.getOrDefault(attempt, 0L);
-      if (bytes < BYTES_MAX && attempt.log().written() > before) {
+      if (bytes < bytesMax && attempt.log().written() > before) {
         LogLines lines = attempt.log().lines().after(before);
         bytes += lines.size();
         sent.putLast(attempt, lines.written());
@@ -93,6 +131,12 @@ final class LiveLogSender {
       }
     }
     return byPartition;
+  }
+
+  private boolean breaksAreFrequent() {
+    long now = System.nanoTime();
+    return streamsByPartition.values().stream()
+        .anyMatch(streams -> streams.count >= STREAMS_MIN && streams.isRecent(now));
   }
 
   private void send(int partition, Map<AttemptId, LogLines> logs) {

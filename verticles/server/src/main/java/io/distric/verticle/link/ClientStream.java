@@ -265,6 +265,12 @@ final class ClientStream<Q, A> {
     return true;
   }
 
+  /** Whether earlier messages wait for the network. */
+  boolean isCongested() {
+    GrpcClientRequest<Q, A> open = request;
+    return open != null && open.writeQueueFull();
+  }
+
   /** Closes the connection if nothing has arrived for too long. Call it several times a second. */
   void check() {
     long now = System.nanoTime();

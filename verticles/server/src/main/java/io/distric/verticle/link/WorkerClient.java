@@ -148,9 +148,14 @@ final class WorkerClient implements ClientStream.Listener<WorkerMessage, Coordin
     }
   }
 
-  /** Sends log lines, if the coordinator accepts them. */
+  /** Sends log lines, if the coordinator accepts them and they would not delay reports. */
   void send(LiveLogBatch batch) {
-    if (welcome.getLiveLogs()) {
+    if (!welcome.getLiveLogs()) {
+      return;
+    }
+    if (stream.isCongested()) {
+      bus.publish(Addresses.SKIPPED_LOGS, batch, Delivery.LOCAL);
+    } else {
       stream.send(WorkerMessage.newBuilder().setLiveLogs(LogMessages.encode(batch)).build());
     }
   }

@@ -3,9 +3,15 @@ package io.distric.verticle.link;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 
+import io.distric.command.LogLines;
 import io.distric.grpc.v1.CoordinatorMessage;
 import io.distric.grpc.v1.Welcome;
+import io.distric.protocol.Addresses;
+import io.distric.protocol.AttemptId;
+import io.distric.protocol.LiveLogBatch;
 import io.distric.protocol.WorkerHello;
+import io.distric.task.api.TaskLog.Level;
+import io.distric.verticle.vertx.LocalCodec;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import io.vertx.core.net.NetClient;
@@ -13,8 +19,10 @@ import io.vertx.core.net.NetSocket;
 import io.vertx.core.net.SocketAddress;
 import io.vertx.grpc.server.GrpcServer;
 import java.time.InstantSource;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -101,6 +109,28 @@ final class ClientStreamTest {
     assertEquals(true, connected.poll(60, TimeUnit.SECONDS));
   }
 
+  @Test
+  void shouldReturnLogLinesWhileTheStreamIsCongested() throws Exception {
+    // given
+    LocalCodec.register(vertx.eventBus());
+    BlockingQueue<Object> skipped = new LinkedBlockingQueue<>();
+    vertx.eventBus().localConsumer(Addresses.SKIPPED_LOGS, message -> skipped.add(message.body()));
+    LogLines lines = new LogLines.Builder().add(0, Level.INFO, "x".repeat(4000)).build();
+    LiveLogBatch batch =
+        new LiveLogBatch(0, "w/1", Map.of(new AttemptId(new UUID(1, 1), 1), lines));
+    int port = proxy(coordinator());
+
+    // when
+    vertx.runOnContext(
+        event -> {
+          WorkerClient stream = open(port);
+          vertx.setPeriodic(10, timer -> Collections.nCopies(50, batch).forEach(stream::send));
+        });
+
+    // then
+    assertEquals(batch, skipped.poll(20, TimeUnit.SECONDS));
+  }
+
   /** Greets each worker once. */
   private int coordinator() {
     GrpcServer grpc =
@@ -114,7 +144,10 @@ final class ClientStreamTest {
                                 .response()
                                 .write(
                                     CoordinatorMessage.newBuilder()
-                                        .setWelcome(Welcome.newBuilder().setCoordinator("c"))
+                                        .setWelcome(
+                                            Welcome.newBuilder()
+                                                .setCoordinator("c")
+                                                .setLiveLogs(true))
                                         .build())));
     return vertx
         .createHttpServer()
