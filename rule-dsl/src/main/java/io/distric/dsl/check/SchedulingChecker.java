@@ -3,6 +3,7 @@ package io.distric.dsl.check;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Locality;
 import io.distric.dsl.ast.Options;
+import io.distric.dsl.ast.Step;
 import io.distric.dsl.expand.SchedulingOptions;
 import io.distric.dsl.print.ExpressionPrinter;
 import io.distric.dsl.source.DiagnosticCode;
@@ -28,6 +29,26 @@ record SchedulingChecker(ExpressionChecker expressions, ItemDiagnostics diagnost
     }
   }
 
+  /** Warns if a task runs on a computed host, and its undo on any. */
+  void checkUndo(Step.Task task, Options defaults) {
+    Expr own = task.options().find(Locality.OPTION).orElse(null);
+    Step.Undo undo = task.undo().orElseThrow();
+    if (own != null
+        && Locality.isRequired(own)
+        && SchedulingOptions.isComputed(new Expr.Entry(Locality.OPTION, own))
+        && undo.options()
+            .find(Locality.OPTION)
+            .or(() -> defaults.find(Locality.OPTION))
+            .isEmpty()) {
+      diagnostics.warning(
+          DiagnosticCode.WITHOUT_EFFECT,
+          own.span(),
+          "this option has no effect on the undo '%s', which can run on any worker"
+              .formatted(undo.id()),
+          "give the undo the same locality, or move it to the defaults of the workflow");
+    }
+  }
+
   private void checkLocality(Expr value) {
     if (value instanceof Expr.Call call && Locality.WORDS.contains(call.function())) {
       // There are no functions with these names, so only the arguments are checked.
@@ -41,7 +62,7 @@ record SchedulingChecker(ExpressionChecker expressions, ItemDiagnostics diagnost
           value.span(),
           "the option 'locality' has no effect, because its value is not require(…) or prefer(…)"
               + " with labels",
-          "write require(host: input.host) or prefer(zone: \"eu-1a\")");
+          "write require(host: input.host); in YAML, {expr: 'require(host: input.host)'}");
     }
   }
 

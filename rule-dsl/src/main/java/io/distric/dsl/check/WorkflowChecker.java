@@ -209,6 +209,7 @@ final class WorkflowChecker {
       options.check(undo.options(), undo.type(), task.span());
       SqlStatements.check(undo.type(), undo.params(), diagnostics);
       checkUndoRuns(task);
+      new SchedulingChecker(expressions, diagnostics).checkUndo(task, workflow.taskDefaults());
       checkDeadline(undo.id(), undo.options(), task.span());
       checkUndoParameters(task.id(), undo);
     }

@@ -198,7 +198,7 @@ public final class Metrics {
   /** Gauge: running task attempts. */
   public static final String TASKS_RUNNING = "distric.tasks.running";
 
-  /** Gauge: task attempts that still run after their time limit. */
+  /** Gauge: task attempts in this process that still run after their time limit. */
   public static final String TASKS_STUCK = "distric.tasks.stuck";
 
   /** Gauge: waiting and running tasks, by tags {@link #PARTITION} and {@link #TYPE}. */

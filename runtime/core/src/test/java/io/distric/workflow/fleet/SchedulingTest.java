@@ -53,6 +53,7 @@ final class SchedulingTest {
     // when
     fleet.send("{'host':'web3','hosts':[{'name':'web3'}]}");
     fleet.send("{'hosts':[{}]}");
+    fleet.send("{'host':'','hosts':[{'name':''}]}");
 
     // then
     assertEquals(List.of("t require(env: \"prod\",host: \"web3\")"), fleet.demands());

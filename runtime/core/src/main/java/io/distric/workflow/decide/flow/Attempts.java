@@ -97,12 +97,15 @@ public final class Attempts {
   static void notStarted(InstanceDraft instance, int ordinal) {
     TaskState task = instance.task(ordinal);
     Locality labels = instance.header().demand(ordinal, task, false).locality();
+    Scheduling values = Objects.requireNonNull(task.scheduling());
     String message =
-        "the task did not start within its start_timeout, so this attempt has had no effect; it"
-            + " waited for a limit, or for a free worker for '"
+        "the task did not start within its start_timeout, so this attempt has had no effect. It"
+            + " needed a free worker for '"
             + instance.node(ordinal).task().type()
             + "'"
-            + (labels != null && labels.required() ? " with the labels of " + labels : "");
+            + (labels != null && labels.required() ? " with the labels of " + labels : "")
+            + (values.max() > 0 ? ", and a turn for its concurrency key" : "")
+            + "; 'distric doctor' names missing workers and attempts that hang";
     Event.Failure cause = new Event.Failure(NOT_STARTED, message);
     if (instance.header().policy(ordinal).retries(NOT_STARTED, NOT_STARTED, true)
         && hasAttemptsLeft(instance, ordinal)) {

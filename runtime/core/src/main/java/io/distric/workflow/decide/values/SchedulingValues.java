@@ -120,16 +120,12 @@ public final class SchedulingValues {
     for (Expr.Entry label : Locality.labelsOf(option.written)) {
       Value value = field(option.value, label.key());
       String text = KeyText.of(value);
-      if (text != null && text.length() <= LABEL_CHARS_MAX) {
+      if (text != null && !text.isEmpty() && text.length() <= LABEL_CHARS_MAX) {
         labels.put(label.key(), text);
       } else if (isRequired) {
         refuse(
             Locality.OPTION,
-            "a text of at most "
-                + LABEL_CHARS_MAX
-                + " characters for the label '"
-                + label.key()
-                + "'",
+            "a text of 1 to " + LABEL_CHARS_MAX + " characters for the label '" + label.key() + "'",
             value);
       }
     }
