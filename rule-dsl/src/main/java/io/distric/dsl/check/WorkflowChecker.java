@@ -9,11 +9,11 @@ import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.expand.Calls;
 import io.distric.dsl.expand.ReadPaths;
 import io.distric.dsl.expand.ResultReads;
-import io.distric.dsl.expand.SchedulingOptions;
 import io.distric.dsl.print.ExpressionPrinter;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.Span;
 import io.distric.dsl.source.Suggestion;
+import io.distric.dsl.task.SchedulingOptions;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -209,7 +209,7 @@ final class WorkflowChecker {
       options.check(undo.options(), undo.type(), task.span());
       SqlStatements.check(undo.type(), undo.params(), diagnostics);
       checkUndoRuns(task);
-      new SchedulingChecker(expressions, diagnostics).checkUndo(task, workflow.taskDefaults());
+      options.checkUndo(task, workflow.taskDefaults());
       checkDeadline(undo.id(), undo.options(), task.span());
       checkUndoParameters(task.id(), undo);
     }

@@ -5,7 +5,7 @@ import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Workflow;
-import io.distric.dsl.expand.SchedulingOptions;
+import io.distric.dsl.task.SchedulingOptions;
 import io.distric.dsl.value.Value;
 import java.util.HashMap;
 import java.util.List;

@@ -72,6 +72,7 @@ final class OpenApiAnswersTest {
       200 POST /api/v1/workflows/greet/move?dry_run=true
       200 GET /api/v1/tasks
       200 GET /api/v1/tasks/TASK
+      404 POST /api/v1/tasks/TASK/release
       200 GET /api/v1/messages/m1/explain
       200 GET /api/v1/windows/per_kind?key=a
       404 GET /api/v1/windows/none?key=a

@@ -1,6 +1,5 @@
 package io.distric.client;
 
-import io.distric.client.model.ReleasedTask;
 import io.distric.client.model.SecretReport;
 import io.distric.client.model.Task;
 import io.distric.client.model.TaskLimit;
@@ -38,8 +37,8 @@ public final class Workers {
   }
 
   /** Lets the attempts of a task that hang count for no limit any longer. Does not stop them. */
-  public ReleasedTask release(String task) {
-    return transport.call(Request.post("/tasks/{}/release", task), ReleasedTask::new);
+  public Task.Released release(String task) {
+    return transport.call(Request.post("/tasks/{}/release", task), Task.Released::new);
   }
 
   /** Asks the coordinator and its workers whether they have the secrets of the catalog. */

@@ -5,7 +5,7 @@ import io.distric.dsl.ast.ComputedTimes;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Options;
 import io.distric.dsl.compile.CompiledExpression;
-import io.distric.dsl.expand.SchedulingOptions;
+import io.distric.dsl.task.SchedulingOptions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -6,7 +6,7 @@ import io.distric.dsl.ast.Isolation;
 import io.distric.dsl.ast.Locality;
 import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.TaskError;
-import io.distric.dsl.expand.SchedulingOptions;
+import io.distric.dsl.task.SchedulingOptions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

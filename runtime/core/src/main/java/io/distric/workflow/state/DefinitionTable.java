@@ -4,7 +4,7 @@ import io.distric.codec.WireReader;
 import io.distric.command.ChildWorkflows;
 import io.distric.command.EngineFeature;
 import io.distric.command.Entry;
-import io.distric.dsl.expand.SchedulingOptions;
+import io.distric.dsl.task.SchedulingOptions;
 import io.distric.workflow.plan.PlanBuilder;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.plan.WorkflowLanguage;

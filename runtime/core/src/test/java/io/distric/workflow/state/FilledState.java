@@ -67,6 +67,11 @@ public final class FilledState {
         new Command.MoveInstance(open, next.version(), List.of(next)),
         new Command.MoveInstance(failed, next.version(), List.of(next)));
     var _ = startAndFail();
+    if (EngineFeature.CONFIRMED_ENDS.isIn(rig.engine.gauges().level())) {
+      rig.reservations = List.of(EngineRig.WORKER.withLease(10_000));
+      rig.apply(new Command.CancelInstance(EngineRig.instance(rig.start("f", "{}")), "hangs"));
+      rig.reservations = List.of(EngineRig.WORKER);
+    }
     if (EngineFeature.TASK_LOGS.isIn(rig.engine.gauges().level())) {
       LogLines.Builder lines = new LogLines.Builder();
       lines.add(rig.now, TaskLog.Level.WARN, "after the end of the instance");

@@ -5,6 +5,7 @@ import io.distric.workflow.state.EngineGauges;
 import io.distric.workflow.state.steps.UnendedAttempt;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
+import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -25,18 +26,16 @@ final class TaskGauges {
 
   private final GaugeRows startable;
   private final GaugeRows hanging;
+  private final InstantSource clock;
 
-  TaskGauges(MeterRegistry registry) {
+  TaskGauges(MeterRegistry registry, InstantSource clock) {
+    this.clock = clock;
     startable = new GaugeRows(Metrics.TASKS_STARTABLE, registry);
     hanging = new GaugeRows(Metrics.ATTEMPTS_HANGING, registry);
   }
 
-  /**
-   * Updates both metrics.
-   *
-   * @param millis current time in milliseconds since the epoch
-   */
-  void update(List<EngineGauges> partitions, long millis) {
+  void update(List<EngineGauges> partitions) {
+    long millis = clock.millis();
     Map<Tags, Integer> tasks = new HashMap<>();
     for (EngineGauges state : partitions) {
       state

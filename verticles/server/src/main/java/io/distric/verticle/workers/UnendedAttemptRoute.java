@@ -1,29 +1,18 @@
 package io.distric.verticle.workers;
 
-import io.distric.api.ProblemCode;
 import io.distric.codec.JsonText;
-import io.distric.command.Command;
-import io.distric.partition.PartitionMachine;
-import io.distric.verticle.gateway.PartitionGateway;
+import io.distric.verticle.gateway.Changed;
 import io.distric.verticle.refusal.RefusedException;
 import io.distric.verticle.route.BlockingReads;
 import io.distric.verticle.route.Call;
 import io.distric.verticle.route.Handlers;
 import io.distric.verticle.route.PositionJson;
 import io.distric.verticle.route.Routes;
-import io.distric.workflow.state.steps.UnendedAttempt;
 import java.util.List;
 import java.util.UUID;
 
-/**
- * The route with which an operator releases the attempts of a task that hang, so that they do not
- * count for limits any longer.
- *
- * @param machines the state of each partition
- */
-record UnendedAttemptRoute(
-    List<PartitionMachine> machines, PartitionGateway gateway, BlockingReads threads)
-    implements Routes {
+/** The route with which an operator releases the attempts of a task that hang. */
+record UnendedAttemptRoute(HangingAttempts attempts, BlockingReads threads) implements Routes {
 
   @Override
   public void bind(Handlers handlers) {
@@ -32,7 +21,7 @@ record UnendedAttemptRoute(
 
   private void release(Call call) {
     UUID task = task(call.pathParam("id"));
-    threads.json(call, () -> gateway.confirmed(() -> release(task)));
+    threads.json(call, () -> json(task, attempts.release(task)));
   }
 
   private static UUID task(String id) {
@@ -44,32 +33,10 @@ record UnendedAttemptRoute(
     }
   }
 
-  private JsonText release(UUID task) {
-    JsonText out =
-        new JsonText(256)
-            .object()
-            .name("task_instance_id")
-            .text(task.toString())
-            .name("attempts")
-            .list();
-    String position = null;
-    for (int partition = 0; partition < machines.size(); partition++) {
-      for (UnendedAttempt attempt : machines.get(partition).gauges().unended().values()) {
-        if (attempt.id().task().equals(task)) {
-          position =
-              gateway.submit(partition, new Command.ConfirmEnd(task, attempt.id().attempt()));
-          out.number(attempt.id().attempt());
-        }
-      }
-    }
-    if (position == null) {
-      throw new RefusedException(
-          ProblemCode.PATH_NOT_FOUND.problem(
-              "task "
-                  + task
-                  + " has no attempt that should have ended and still counts; to stop a running"
-                  + " task, cancel its instance"));
-    }
-    return PositionJson.add(out.endList().endObject(), position);
+  private static JsonText json(UUID task, Changed<List<Integer>> released) {
+    JsonText out = new JsonText(256).object().name("task_instance_id").text(task.toString());
+    out.name("attempts").list();
+    released.value().forEach(attempt -> out.number(attempt));
+    return PositionJson.add(out.endList().endObject(), released.position());
   }
 }

@@ -11,6 +11,7 @@ import io.distric.verticle.running.Subject;
 import io.vertx.core.eventbus.EventBus;
 import io.vertx.core.eventbus.MessageConsumer;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +35,7 @@ public final class WorkerSubject implements Subject {
     connected.register(namespace.registry);
     limits = new Limits(namespace.gateway, namespace.queries);
     MissingLabels missing = new MissingLabels(connected, namespace.registry);
-    TaskGauges tasks = new TaskGauges(namespace.registry);
+    TaskGauges tasks = new TaskGauges(namespace.registry, InstantSource.system());
     var _ = namespace.jobs.start("task-gauges", () -> updateGauges(missing, tasks));
     watchReconnects(namespace);
   }
@@ -55,8 +56,7 @@ public final class WorkerSubject implements Subject {
   private NextRound updateGauges(MissingLabels missing, TaskGauges tasks) {
     long began = System.nanoTime();
     missing.update(specialDemands(), began);
-    tasks.update(
-        machines().stream().map(PartitionMachine::gauges).toList(), System.currentTimeMillis());
+    tasks.update(machines().stream().map(PartitionMachine::gauges).toList());
     long pause = PAUSE_FACTOR * (System.nanoTime() - began);
     return NextRound.after(
         Duration.ofNanos(Math.clamp(pause, CHECK_INTERVAL.toNanos(), PAUSE_MAX.toNanos())));
@@ -84,7 +84,8 @@ public final class WorkerSubject implements Subject {
   public List<Routes> routes() {
     return List.of(
         new WorkerRoutes(connected),
-        new UnendedAttemptRoute(machines(), namespace.gateway, namespace.reads),
+        new UnendedAttemptRoute(
+            new HangingAttempts(machines(), namespace.gateway), namespace.reads),
         new WorkerTaskRoute(machines(), namespace.queries, namespace.reads),
         new TaskTypeRoute(namespace.catalog.taskTypes(), namespace.reads),
         new TaskLimitRoutes(limits, namespace.reads));

@@ -91,4 +91,22 @@ public record Task(JsonMap json) implements View {
   public List<Attempt> pastAttempts() {
     return json.objects("past_attempts", Attempt::new);
   }
+
+  /**
+   * A task whose hanging attempts count for no limit any longer.
+   *
+   * @param json the object as the node sent it
+   */
+  public record Released(JsonMap json) implements View {
+
+    /** The id of the task. */
+    public String id() {
+      return json.text("task_instance_id");
+    }
+
+    /** The position that reads at other coordinators can wait for. */
+    public String position() {
+      return json.text("position");
+    }
+  }
 }

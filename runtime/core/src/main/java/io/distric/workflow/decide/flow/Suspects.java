@@ -4,6 +4,7 @@ import io.distric.workflow.plan.Mix;
 import io.distric.workflow.state.steps.Scheduling;
 import io.distric.workflow.state.steps.SuspectTurn;
 import io.distric.workflow.state.steps.TaskState;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -25,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 public final class Suspects {
 
   /** Judges as older engine levels do: each lost task counts its losses by itself. */
-  public static final Suspects UNDIVIDED = new Suspects(Map.of(), false, false);
+  public static final Suspects UNDIVIDED = new Suspects(Collections.emptySortedMap(), false, false);
 
   private static final long WATCH_MILLIS_MIN = 1000;
 
@@ -64,7 +65,7 @@ public final class Suspects {
             .filter(id -> Objects.requireNonNull(lost.get(id)).redeliveries() > 0)
             .toList();
     if (suspects.isEmpty()) {
-      return new Suspects(Map.of(), true, lost.size() == 1);
+      return new Suspects(Collections.emptySortedMap(), true, lost.size() == 1);
     }
     List<UUID> inTurn =
         suspects.stream()

@@ -6,7 +6,7 @@ import io.distric.command.KeyText;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Locality;
 import io.distric.dsl.ast.Options;
-import io.distric.dsl.expand.SchedulingOptions;
+import io.distric.dsl.task.SchedulingOptions;
 import io.distric.dsl.value.Functions;
 import io.distric.dsl.value.Value;
 import io.distric.workflow.decide.draft.InstanceDraft;

@@ -2,6 +2,7 @@ package io.distric.workflow.state.queue;
 
 import io.distric.workflow.state.collections.SortedTree;
 import io.distric.workflow.state.instance.KeyClaims;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -82,7 +83,7 @@ final class ClaimGate {
       claims = claims.with(key, count == 0 ? null : count);
     }
     for (Long key : keys) {
-      byKey.getOrDefault(key, Set.of()).forEach(this::balance);
+      byKey.getOrDefault(key, Collections.emptySortedSet()).forEach(this::balance);
     }
   }
 

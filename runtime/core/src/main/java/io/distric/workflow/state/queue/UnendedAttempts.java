@@ -10,6 +10,7 @@ import io.distric.workflow.state.steps.UnendedAttempt;
 import io.distric.workflow.state.steps.UnendedList;
 import io.distric.workflow.state.steps.WorkerRef;
 import java.io.IOException;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -90,7 +91,8 @@ public final class UnendedAttempts implements StatePart<UnendedAttempts.Change> 
   }
 
   private void lose(String session, long stoppedAt) {
-    for (AttemptId id : List.copyOf(bySession.getOrDefault(session, Set.of()))) {
+    for (AttemptId id :
+        List.copyOf(bySession.getOrDefault(session, Collections.emptySortedSet()))) {
       UnendedAttempt attempt = Objects.requireNonNull(all.get(id));
       remove(attempt);
       add(attempt.stoppingAt(stoppedAt));

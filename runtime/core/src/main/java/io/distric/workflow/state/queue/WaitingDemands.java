@@ -27,7 +27,11 @@ import org.jspecify.annotations.Nullable;
 public final class WaitingDemands {
 
   public static final WaitingDemands NONE =
-      new WaitingDemands(Node.EMPTY, new SortedTree<>(), Map.of(), Map.of());
+      new WaitingDemands(
+          Node.EMPTY,
+          new SortedTree<>(),
+          Collections.emptySortedMap(),
+          Collections.emptySortedMap());
 
   /** Number of demands with the same type and required labels that one entry can get slots for. */
   private static final int ROWS_MAX = 256;
@@ -127,7 +131,7 @@ public final class WaitingDemands {
   public SequencedMap<TaskDemand, Integer> special() {
     List<Row> rows = new ArrayList<>();
     special.collect(null, SortedTree::values, rows);
-    return sums(rows, Set.of());
+    return sums(rows, Collections.emptySortedSet());
   }
 
   /**

@@ -11,7 +11,6 @@ import io.distric.client.Signal;
 import io.distric.client.json.Json;
 import io.distric.client.model.Instance;
 import io.distric.client.model.MoveEffect;
-import io.distric.client.model.ReleasedTask;
 import io.distric.client.model.Task;
 import io.distric.client.model.View;
 import io.distric.verticle.cli.session.AnswerJson;
@@ -241,7 +240,7 @@ public final class WorkCommand implements CliCommand {
     if (!isTask()) {
       throw CliException.usage("only tasks can be released: distric task release ID");
     }
-    ReleasedTask released = node.client().workers().release(id());
+    Task.Released released = node.client().workers().release(id());
     terminal.print(
         output.json()
             ? AnswerJson.of(released).encode()

@@ -1,4 +1,4 @@
-package io.distric.dsl.expand;
+package io.distric.dsl.task;
 
 import io.distric.dsl.ast.Effect;
 import io.distric.dsl.ast.Expr;
