@@ -60,7 +60,7 @@ record ThreadRules(String root) {
           Set.of("DeepStack", "EventLoops"));
 
   /** Code that does not run in a node, and {@code Jobs} itself. */
-  private static final Set<String> FREE = Set.of("job", "client", "verticle.cli", "qa");
+  private static final Set<String> FREE = Set.of("job", "client", "worker", "verticle.cli", "qa");
 
   private static final Set<String> FACTORIES =
       Set.of("ofPlatform", "ofVirtual", "startVirtualThread");
