@@ -378,10 +378,6 @@ public final class Diagnosis {
     return figures;
   }
 
-  private static long sum(List<Report> reports, String metric) {
-    return reports.stream().mapToLong(report -> report.metrics().sum(metric)).sum();
-  }
-
   private void checkCertificate(Report report) {
     double seconds = report.metrics().min("distric_certificate_expires").orElse(Double.MAX_VALUE);
     long days = (long) Math.floor(seconds / SECONDS_PER_DAY);
