@@ -190,9 +190,13 @@ final class OpenApiAnswersTest {
       200 DELETE /api/v1/namespaces/team?confirm=team&report=true
       """;
 
-  /** Operations that need keys: {@code AccessTest} compares their responses. */
-  private static final List<String> WITH_KEYS =
+  /**
+   * {@code HangingAttemptsTest} compares the response of the first one, and {@code AccessTest}
+   * those of the others, which need keys.
+   */
+  private static final List<String> CHECKED_ELSEWHERE =
       List.of(
+          "post /api/v1/tasks/{id}/release",
           "get /api/v1/proposals/{id}",
           "post /api/v1/proposals/{id}/reject",
           "post /api/v1/proposals/{id}/withdraw",
@@ -257,7 +261,7 @@ final class OpenApiAnswersTest {
 
     // then
     assertEquals("", String.join("\n", errors));
-    assertEquals(WITH_KEYS, schemas.unused());
+    assertEquals(CHECKED_ELSEWHERE, schemas.unused());
   }
 
   private static String withActualIds(String text) {

@@ -5,13 +5,20 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.client.Client;
 import io.distric.client.InstanceHandle;
+import io.distric.qa.fixtures.AnswerSchemas;
 import io.distric.qa.fixtures.LocalCluster;
 import io.distric.qa.fixtures.LocalWorker;
 import io.distric.qa.fixtures.PluginJar;
 import io.distric.verticle.cli.Console;
 import io.distric.verticle.cli.session.ExitCode;
+import io.distric.verticle.route.Handlers;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -76,7 +83,7 @@ public final class Stubborn implements TaskPlugin {
           "doctor names the attempt",
           () -> output("doctor" + url).contains("task release " + task));
       String why = output("instance why " + slow.id() + url);
-      String released = output("task release " + task + url);
+      String released = output("task release " + task + " -o json" + url);
       LocalCluster.await(
           "the next task has timed out",
           () ->
@@ -86,7 +93,8 @@ public final class Stubborn implements TaskPlugin {
 
       // then
       assertTrue(why.contains("attempt 1 of task " + task), why);
-      assertTrue(released.startsWith("released task " + task), released);
+      assertEquals(List.of(), schemas().errors("ReleasedTask", released));
+      assertEquals(List.of(1), new JsonObject(released).getJsonArray("attempts").getList());
       LocalCluster.await("the last task has run", () -> last.get().completedAt().isPresent());
       assertEquals(ExitCode.NOT_FOUND, new Console().run("task release " + task + url));
       Files.createFile(dir.resolve("first"));
@@ -102,5 +110,11 @@ public final class Stubborn implements TaskPlugin {
     Console console = new Console();
     var _ = console.run(command);
     return console.out();
+  }
+
+  private static AnswerSchemas schemas() throws IOException {
+    try (InputStream in = Handlers.class.getResourceAsStream("openapi.json")) {
+      return new AnswerSchemas(new JsonObject(Buffer.buffer(in.readAllBytes())));
+    }
   }
 }
