@@ -19,7 +19,10 @@ workflow quick {
 }
 workflow pinned { task a: fleet.quick with { locality: require(host: input.host) } }
 workflow keyed {
-  task a: core.sleep { duration: "1h" } with { timeout: 2h, concurrency: { key: input.key, max: 1 } }
+  task a: core.sleep { duration: "1h" } with {
+    timeout: 2h,
+    concurrency: { key: input.key, max: 1 }
+  }
 }
 """
 WAITING = 100_000
