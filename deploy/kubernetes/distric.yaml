@@ -225,6 +225,7 @@ metadata:
     app.kubernetes.io/version: "2.0.0-SNAPSHOT"
 spec:
   replicas: 2
+  minReadySeconds: 10
   selector:
     matchLabels:
       app.kubernetes.io/name: distric
@@ -345,6 +346,7 @@ spec:
   replicas: 3
   # A new cluster needs all coordinators, and a stopped one a majority: one after the other would never become ready.
   podManagementPolicy: Parallel
+  minReadySeconds: 60
   selector:
     matchLabels:
       app.kubernetes.io/name: distric

@@ -34,7 +34,8 @@ backup:
   # For S3: the URL of a store other than Amazon's, and the region of the bucket.
   endpoint: ""
   region: ""
-  # For S3: secret with `access-key` and `secret-key`. Empty: the AWS variables in coordinators.env, or the role of the machine.
+  # For S3: secret with `access-key` and `secret-key`. Empty: the AWS variables in coordinators.env, or the role of the
+  # pod or machine.
   accessSecret: ""
   # For a folder: a claim with the mode ReadWriteMany, which all coordinators mount at /backups.
   claim: ""
@@ -46,6 +47,11 @@ config: {}
 coordinators:
   # 3 or 5. Before you reduce the number, run `distric cluster remove` for those that will be missing.
   replicas: 3
+  # Seconds that an upgrade waits after a coordinator is ready: it reaches its full speed only after a minute. Kubernetes
+  # 1.34 ignores this for coordinators; see docs/operate/kubernetes.md.
+  minReadySeconds: 60
+  # An existing service account, for example with a role for backups to S3. Empty: the default of the namespace.
+  serviceAccountName: ""
   config: {}
   javaOptions: -XX:MaxRAMPercentage=60
   resources:
@@ -67,6 +73,10 @@ coordinators:
 workers:
   # Has no effect if autoscaling is enabled.
   replicas: 2
+  # Seconds for which a new worker must be ready before an upgrade stops an old one.
+  minReadySeconds: 10
+  # An existing service account, for example with a role that plugins need. Empty: the default of the namespace.
+  serviceAccountName: ""
   config:
     execute:
       # Tasks of each type that a worker runs at once.
@@ -108,7 +118,7 @@ networkPolicy:
   # Who may read metrics, and administer coordinators. These ports take no messages.
   admin:
     - podSelector: {}
-  # Who may send messages over gRPC, in addition to coordinators and workers.
+  # Who may connect over gRPC, in addition to the pods of the chart: clients, and workers that use a library.
   grpc: []
   # Who may send messages over TCP.
   tcp: []

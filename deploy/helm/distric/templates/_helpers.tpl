@@ -77,6 +77,9 @@ backup:
 # Variables such as DISTRIC_PORT, which Kubernetes would add for a service named distric, are unknown settings.
 enableServiceLinks: false
 automountServiceAccountToken: false
+{{- with $values.serviceAccountName }}
+serviceAccountName: {{ . | quote }}
+{{- end }}
 securityContext:
   runAsNonRoot: true
   runAsUser: 65532

@@ -13,6 +13,9 @@ spec:
   replicas: {{ $values.replicas }}
   # A new cluster needs all coordinators, and a stopped one a majority: one after the other would never become ready.
   podManagementPolicy: Parallel
+  {{- with $values.minReadySeconds }}
+  minReadySeconds: {{ int . }}
+  {{- end }}
   selector:
     matchLabels: {{- include "distric.selector" $part | nindent 6 }}
   template:
