@@ -13,7 +13,7 @@
 
   <artifactId>distric-qa-faults</artifactId>
   <name>DistriC fault tests</name>
-  <description>Kills, pauses and floods processes, and checks that nothing is lost. Tests the alerts and the chart.</description>
+  <description>Kills, pauses and floods processes, and checks that nothing is lost. Tests alerts, chart and installation.</description>
 
   <properties>
     <skipTests>${faults.skip}</skipTests>
@@ -133,6 +133,22 @@
                 <configuration>
                   <executable>${maven.multiModuleProjectDirectory}/scripts/chart-test</executable>
                   <workingDirectory>${maven.multiModuleProjectDirectory}</workingDirectory>
+                </configuration>
+              </execution>
+              <execution>
+                <!-- It measures times, so it runs after the other tests. It needs root. -->
+                <id>hosts</id>
+                <phase>post-integration-test</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <executable>${maven.multiModuleProjectDirectory}/scripts/hosts-test</executable>
+                  <workingDirectory>${maven.multiModuleProjectDirectory}</workingDirectory>
+                  <arguments>
+                    <argument>--jar</argument>
+                    <argument>${distric.jar}</argument>
+                  </arguments>
                 </configuration>
               </execution>
             </executions>

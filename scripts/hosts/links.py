@@ -1,0 +1,108 @@
+"""Faults of links between coordinators: clients go on, doctor names the link, drain is safe."""
+
+import re
+import time
+from collections.abc import Callable
+from contextlib import suppress
+from dataclasses import dataclass
+from functools import partial
+
+from hosts import HostsError, cluster, network, say, wait_until
+from hosts.cluster import Roles
+from hosts.host import COORDINATORS, Host
+from hosts.load import WAIT_SECONDS_MAX, Load
+
+GRPC = 9090
+RAFT = 7600
+DOCTOR_SECONDS_MAX = 15
+_FINDING = re.compile(r"(n\d)\S* cannot reach (n\d)\S* on port (\d+)")
+
+Link = tuple[str, str, int]
+
+
+@dataclass(frozen=True)
+class Cut:
+    """Drops the packets from one coordinator to another: those to a port, or all."""
+
+    source: Host
+    target: Host
+    port: int | None = None
+
+    def links(self) -> set[Link]:
+        """Returns the connections that fail. Without a port, the answers are dropped too."""
+        if self.port:
+            return {(self.source.name, self.target.name, self.port)}
+        ends = self.source.name, self.target.name
+        return {(*pair, port) for pair in (ends, (ends[1], ends[0])) for port in (GRPC, RAFT)}
+
+
+Cuts = Callable[[Roles], list[Cut]]
+
+
+def check_link(load: Load, cuts: Cuts) -> None:
+    began, broken = _apply(cuts(cluster.roles()))
+    problems = []
+    # A stalled message needs this time to exceed the limit.
+    load.await_messages(began + WAIT_SECONDS_MAX)
+    for check in (partial(load.check_waits, began), partial(_check_doctor, began, broken)):
+        try:
+            say(check())
+        except HostsError as error:
+            problems.append(str(error))
+    if problems:
+        raise HostsError("\n".join(problems))
+
+
+def check_drain(load: Load, cuts: Cuts, restarted: Callable[[Roles], Host]) -> None:
+    """The operator restarts a coordinator by the manual, without knowing of the fault."""
+    roles = cluster.roles()
+    host = restarted(roles)
+    began, _ = _apply(cuts(roles))
+    load.await_messages(began + WAIT_SECONDS_MAX)
+    answer = cluster.request(host, "POST", f"/api/v1/cluster/nodes/{host}/drain")
+    if answer.status == 200:
+        say(f"drain allows the restart of {host}")
+        host.run("systemctl stop distric")
+        load.await_messages(time.monotonic() + 2)
+        say(f"without {host}, {load.check_waits(began)}")
+        return
+    if answer.status != 503:
+        raise HostsError(f"drain of {host} answers {answer.status}: {answer.text}")
+    say(f"drain refuses the restart of {host}: {answer.json['detail']}")
+    say(load.check_waits(began))
+
+
+def _apply(cuts: list[Cut]) -> tuple[float, set[Link]]:
+    say(f"the leaders are {cluster.leaders(COORDINATORS[0])}")
+    began = time.monotonic()
+    for cut in cuts:
+        say(f"dropping packets from {cut.source} to {cut.target}, port {cut.port or 'any'}")
+        network.drop(cut.source, cut.target, cut.port)
+    return began, {link for cut in cuts for link in cut.links()}
+
+
+def _check_doctor(began: float, broken: set[Link]) -> str:
+    """Each coordinator names exactly the broken links, and all agree on what they survive."""
+    said: dict[str, list[str]] = {}
+    survives: dict[str, int] = {}
+
+    def agree() -> bool:
+        for host in COORDINATORS:
+            said[host.name] = cluster.findings(host)
+            survives[host.name] = cluster.status(host)["survives_failures"]
+        named = all(_named(findings) == broken for findings in said.values())
+        return named and len(set(survives.values())) == 1
+
+    with suppress(HostsError):
+        wait_until("", agree, max(1, began + DOCTOR_SECONDS_MAX - time.monotonic()))
+        return f"each doctor names the {len(broken)} broken links; survives_failures: {survives}"
+    raise HostsError(
+        f"after {DOCTOR_SECONDS_MAX} s, each coordinator must name the links {sorted(broken)}, and"
+        f" have the same survives_failures.\nsurvives_failures: {survives}\n"
+        + "\n".join(f"doctor on {name}: {findings}" for name, findings in said.items())
+    )
+
+
+def _named(findings: list[str]) -> set[Link]:
+    found = _FINDING.findall("\n".join(findings))
+    return {(source, target, int(port)) for source, target, port in found}
