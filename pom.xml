@@ -63,6 +63,7 @@
     <antlr.version>4.13.2</antlr.version>
     <archunit.version>1.5.0</archunit.version>
     <aws-sdk.version>2.59.7</aws-sdk.version>
+    <bouncycastle.version>1.84</bouncycastle.version>
     <error-prone.version>2.52.0</error-prone.version>
     <google-java-format.version>1.37.0</google-java-format.version>
     <hazelcast.version>5.3.8</hazelcast.version>
@@ -442,6 +443,11 @@
         <groupId>info.picocli</groupId>
         <artifactId>picocli</artifactId>
         <version>${picocli.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.bouncycastle</groupId>
+        <artifactId>bcprov-jdk18on</artifactId>
+        <version>${bouncycastle.version}</version>
       </dependency>
       <dependency>
         <groupId>org.hdrhistogram</groupId>

@@ -42,6 +42,7 @@ import io.distric.verticle.cli.evaluate.ExplainCommand;
 import io.distric.verticle.cli.evaluate.ReplayCommand;
 import io.distric.verticle.cli.evaluate.TableCommand;
 import io.distric.verticle.cli.evaluate.WindowCommand;
+import io.distric.verticle.cli.hosts.HostCommands;
 import io.distric.verticle.cli.load.EchoCommand;
 import io.distric.verticle.cli.load.LoadCommand;
 import io.distric.verticle.cli.local.LocalClusterCommand;
@@ -107,7 +108,7 @@ enum CommandName {
   SCHEDULE("Work", "list schedules, or run one now", ScheduleCommand::new),
   DEAD_LETTER("Work", "retry or discard failed workflow instances", DeadLetterCommand::new),
   DOCTOR("Cluster", "find problems of a node or cluster", DoctorCommand::new),
-  CLUSTER("Cluster", "show the cluster's state and nodes", ClusterCommand::new),
+  CLUSTER("Cluster", "set up a cluster, show and change its nodes", CommandName::cluster),
   NAMESPACE("Cluster", "create, place and delete namespaces", NamespaceCommand::new),
   EVENT("Cluster", "print events of the cluster as they happen", EventCommand::new),
   WEBHOOK("Cluster", "create, list and delete webhooks for events", WebhookCommand::new),
@@ -158,6 +159,10 @@ enum CommandName {
     }
     line.setCommandName("distric " + word());
     return line;
+  }
+
+  private static CommandLine cluster() {
+    return HostCommands.addTo(new CommandLine(new ClusterCommand()));
   }
 
   static Optional<CommandName> find(String word) {

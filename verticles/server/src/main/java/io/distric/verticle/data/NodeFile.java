@@ -1,6 +1,7 @@
 package io.distric.verticle.data;
 
 import io.distric.codec.JsonText;
+import io.distric.config.HostPort;
 import io.distric.config.NodeConfig;
 import io.distric.membership.MemberRole;
 import io.distric.verticle.gossip.MemberEventJson;
@@ -12,6 +13,8 @@ import java.util.Set;
 
 /** Writes the content of {@code node.json}, by which other programs find a running node. */
 public final class NodeFile {
+
+  private static final Set<String> ANY = Set.of("0.0.0.0", "::");
 
   private final JsonText text = new JsonText(512);
 
@@ -46,6 +49,29 @@ public final class NodeFile {
   /** Ends the file with the data folder. */
   public byte[] json(Path data) {
     text.endObject();
+    return end(data);
+  }
+
+  /**
+   * Ends the file of a coordinator. If it serves HTTPS, commands on its machine need a name that is
+   * in the certificate, and the authorities.
+   *
+   * @param http {@code host:port} to which the port for HTTP clients is bound
+   */
+  public byte[] json(Path data, NodeConfig config, String http) {
+    text.endObject();
+    String name = config.replica().advertise();
+    String bound = config.http().host();
+    if (config.http().tls() && !name.isBlank() && (ANY.contains(bound) || bound.equals(name))) {
+      int port = Integer.parseInt(http.substring(http.lastIndexOf(':') + 1));
+      text.name("url").text("https://" + HostPort.join(name, port));
+      text.name("authorities")
+          .text(Path.of(config.tls().authoritiesFile()).toAbsolutePath().toString());
+    }
+    return end(data);
+  }
+
+  private byte[] end(Path data) {
     text.name("data").text(data.toString());
     text.endObject();
     return text.newline().toBytes();

@@ -337,7 +337,7 @@ public final class Node implements RunningNode {
             .listen("tcp", ports.tcpAddress())
             .listen("raft", replicas.address())
             .listen("gossip", gossip)
-            .json(folder.dir()));
+            .json(folder.dir(), config, ports.httpAddress()));
   }
 
   private void awaitReady(Readiness readiness, Consumer<RunningNode> onWaiting)

@@ -107,7 +107,8 @@ public final class WorkerNode implements RunningMember {
               "cluster.coordinators",
               "must list the gRPC addresses of all coordinators, e.g. node1:9090,node2:9090"));
     }
-    if (config.http().key().isEmpty() && !config.http().insecure()) {
+    // With TLS, tls.clients of the coordinators can give the role to the certificate.
+    if (config.http().key().isEmpty() && !config.http().insecure() && !config.tls().enabled()) {
       faults.add(
           missing(
               "http.key",

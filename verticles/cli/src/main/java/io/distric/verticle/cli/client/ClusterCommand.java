@@ -67,8 +67,8 @@ public final class ClusterCommand implements CliCommand {
   @Mixin private final NodeOption node = new NodeOption();
   @Mixin private final OutputOption output = new OutputOption();
 
-  @Parameters(index = "0", description = "${COMPLETION-CANDIDATES}")
-  private Verb verb = Verb.status;
+  @Parameters(index = "0", arity = "0..1", description = "${COMPLETION-CANDIDATES}")
+  private @Nullable Verb verb;
 
   @Parameters(
       index = "1",
@@ -95,6 +95,10 @@ public final class ClusterCommand implements CliCommand {
   @Override
   public int run(Session session) throws Exception {
     Terminal terminal = session.terminal();
+    if (verb == null) {
+      throw CliException.usage(
+          "distric cluster needs a command, such as status or init; see distric cluster --help");
+    }
     if (verb == Verb.recover && node.hasNamespaceOption()) {
       throw CliException.usage(
           "cluster recover changes the whole data folder, with all its namespaces; leave out"

@@ -8,6 +8,7 @@ import io.distric.verticle.cli.session.CliException;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -20,6 +21,9 @@ import picocli.CommandLine.Spec;
 public final class NodeOption {
 
   private static final char DELETE = 0x7f;
+
+  /** System property with the data folder of the service. The launcher of the packages sets it. */
+  private static final String SERVICE_DATA = "distric.service.data";
 
   @Option(
       names = "--url",
@@ -47,7 +51,7 @@ public final class NodeOption {
   @Option(
       names = "--data",
       paramLabel = "DIR",
-      description = "Data folder of the node; default: data.")
+      description = "Data folder of the node; default: data, or that of the installed service.")
   private @Nullable Path data;
 
   @Option(
@@ -94,17 +98,22 @@ public final class NodeOption {
    * @param protocol name of the port of the local node, as in {@code node.json}
    */
   public ClientBuilder builder(String protocol) throws CliException {
+    JsonObject local = url == null || url.isBlank() ? nodeFile() : null;
     ClientBuilder builder =
         Client.builder()
-            .url(url == null || url.isBlank() ? localUrl(protocol) : url)
+            .url(local == null ? String.valueOf(url) : localUrl(local, protocol))
             .key(key())
             .namespace(namespace)
             .retryFor(Duration.ZERO);
-    if (authorities == null || authorities.toString().isBlank()) {
+    String trusted = authorities == null ? "" : authorities.toString();
+    if (trusted.isBlank() && local != null && protocol.equals("http")) {
+      trusted = local.getString("authorities", "");
+    }
+    if (trusted.isBlank()) {
       return builder;
     }
     try {
-      return builder.tls(ClientTls.trusting("--authorities", authorities));
+      return builder.tls(ClientTls.trusting("--authorities", Path.of(trusted)));
     } catch (IOException e) {
       throw CliException.usage(String.valueOf(e.getMessage()));
     }
@@ -122,34 +131,57 @@ public final class NodeOption {
     return key;
   }
 
-  private String localUrl(String protocol) throws CliException {
-    Path file = data().resolve("node.json");
-    JsonObject listen;
+  /**
+   * Returns the folder with the address and the key of the local node. The key of the service is
+   * never sent to a node that the user has named.
+   */
+  private Path localData() {
+    String service = System.getProperty(SERVICE_DATA);
+    boolean ofService =
+        service != null
+            && !isNamed()
+            && Files.notExists(data())
+            // Also true if the user may not look into the folder.
+            && !Files.notExists(Path.of(service));
+    return ofService ? Path.of(service) : data();
+  }
+
+  private JsonObject nodeFile() throws CliException {
+    Path file = localData().resolve("node.json");
     try {
-      listen = new JsonObject(Files.readString(file)).getJsonObject("listen", new JsonObject());
+      return new JsonObject(Files.readString(file));
+    } catch (AccessDeniedException e) {
+      throw CliException.of(
+          ProblemCode.UNREACHABLE,
+          "no permission to read %s; run the command with sudo, or give --url and --key"
+              .formatted(file));
     } catch (IOException | DecodeException e) {
       throw CliException.of(
           ProblemCode.UNREACHABLE,
           "found no local node, because %s is missing or unreadable; give --url or --data"
               .formatted(file));
     }
+  }
+
+  private String localUrl(JsonObject node, String protocol) throws CliException {
+    JsonObject listen = node.getJsonObject("listen", new JsonObject());
     String secure = protocol.equals("http") ? listen.getString("https") : null;
     if (secure != null) {
-      return "https://" + secure;
+      return node.getString("url", "https://" + secure);
     }
     String address = listen.getString(protocol);
     if (address == null) {
       throw CliException.of(
           ProblemCode.UNREACHABLE,
           "the node with the data folder %s has no port for %s; give the --url of another node"
-              .formatted(data(), protocol));
+              .formatted(localData(), protocol));
     }
     return "http://" + address;
   }
 
   private @Nullable String storedKey() {
     try {
-      return Files.readString(data().resolve("key")).strip();
+      return Files.readString(localData().resolve("key")).strip();
     } catch (IOException e) {
       // A node with --insecure has no key.
       return null;

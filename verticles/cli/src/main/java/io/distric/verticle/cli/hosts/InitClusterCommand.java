@@ -1,0 +1,77 @@
+package io.distric.verticle.cli.hosts;
+
+import io.distric.verticle.cli.session.CliCommand;
+import io.distric.verticle.cli.session.CliException;
+import io.distric.verticle.cli.session.ExitCode;
+import io.distric.verticle.cli.session.Session;
+import io.distric.verticle.cli.session.Terminal;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** {@code distric cluster init}. */
+@Command(
+    description =
+        "Writes the keys and certificates of a new cluster, and a folder to install on each host.",
+    sortOptions = false)
+final class InitClusterCommand implements CliCommand {
+
+  private static final int COORDINATORS_FOR_A_FAILURE = 3;
+
+  @Option(
+      names = "--coordinators",
+      required = true,
+      split = ",",
+      paramLabel = "HOSTS",
+      description = "Names or IPv4 addresses of the coordinators, usually three or five.")
+  private List<String> coordinators = new ArrayList<>();
+
+  @Option(
+      names = "--workers",
+      split = ",",
+      paramLabel = "HOSTS",
+      description = "Names or IPv4 addresses of the workers; default: none.")
+  private List<String> workers = new ArrayList<>();
+
+  @Option(names = "--out", paramLabel = "DIR", description = "Folder to create; default: cluster.")
+  private Path out = Path.of("cluster");
+
+  @Mixin private final DaysOption days = new DaysOption();
+  @Spec private @Nullable CommandSpec spec;
+
+  @Override
+  public int run(Session session) throws Exception {
+    HostCommands.requireFirst(spec);
+    if (coordinators.isEmpty()) {
+      throw CliException.usage("--coordinators has no host; give one, three or five");
+    }
+    List<Host> hosts = new ArrayList<>();
+    for (String name : coordinators) {
+      hosts.add(Host.parse(name, Host.Kind.COORDINATOR));
+    }
+    for (String name : workers) {
+      hosts.add(Host.parse(name, Host.Kind.WORKER));
+    }
+    // Later commands read the hosts in this order, so all hosts get the same list.
+    hosts.sort(Comparator.comparing(Host::name));
+    ClusterFolder.create(out, hosts, InstantSource.system().instant(), days.validity());
+
+    Terminal terminal = session.terminal();
+    HostCommands.printFolders(terminal, out, hosts, hosts);
+    if (coordinators.size() < COORDINATORS_FOR_A_FAILURE) {
+      terminal.print("The cluster stops if a coordinator fails. Three would survive one failure.");
+    }
+    terminal.print("Keep %s secret, and back it up: it has all keys.".formatted(out));
+    terminal.print("Copy and install the folder of each host, for example:");
+    HostCommands.printSteps(terminal, out, hosts.getFirst(), HostCommands.PACKAGE);
+    return ExitCode.OK;
+  }
+}
