@@ -31,6 +31,10 @@ jobs:
           persist-credentials: false
       - uses: ./.github/actions/tools
       - run: scripts/lane ${{ matrix.lane }}
+        if: matrix.lane != 'faults'
+      - name: Run the lane faults as root, who can create the test hosts
+        run: sudo --preserve-env env "PATH=$PATH" scripts/lane faults
+        if: matrix.lane == 'faults'
       - name: Keep the log, the times and the reports of the tests
         if: ${{ !cancelled() }}
         uses: actions/upload-artifact@v6

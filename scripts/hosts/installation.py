@@ -66,7 +66,7 @@ def _allow_ssh() -> None:
             "ssh-keygen -q -t ed25519 -N '' -f /etc/ssh/ssh_host_ed25519_key\n"
             "id sshd || useradd --system sshd\n"
             "mkdir -p /run/sshd\n"
-            "systemd-run --service-type=forking /usr/sbin/sshd"
+            "systemd-run --service-type=notify /usr/sbin/sshd -D"
         )
 
 
