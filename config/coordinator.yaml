@@ -1,4 +1,5 @@
 # Node 1 of three coordinators. The other two have their own node.id, and their own names in "advertise".
+# `distric cluster init` writes such a file for each host, with keys and certificates.
 # All keys, with their meaning: reference.yaml.
 #
 #   DISTRIC_HTTP_KEY_FILE=/etc/distric/key ./distric coordinator --config config/coordinator.yaml

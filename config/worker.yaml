@@ -1,5 +1,6 @@
 # A worker for the coordinators of coordinator.yaml. Any number of machines can use this file. Two
 # workers on one machine need different ports.
+# `distric cluster init` writes such a file for each host, with keys and certificates.
 # All keys, with their meaning: reference.yaml.
 #
 #   DISTRIC_HTTP_KEY_FILE=/etc/distric/key ./distric worker --config config/worker.yaml

@@ -1,5 +1,5 @@
 # Configuration of the service distric. All keys, with their meaning: /usr/lib/distric/config/reference.yaml.
-# For a cluster, see /usr/lib/distric/config/coordinator.yaml.
+# For a cluster, `distric cluster init` writes this file; see /usr/lib/distric/docs/operate/deployment.md.
 node:
   data: /var/lib/distric/data
 http:
