@@ -131,24 +131,18 @@
                   </excludes>
                 </filter>
                 <filter>
-                  <!-- Only the encoding of certificates, which is a tenth of the library. -->
+                  <!-- Only the encoding of certificates, which is a tenth of the library.
+                       Netty would load its security provider at each start with TLS. -->
                   <artifact>org.bouncycastle:bcprov-jdk18on</artifact>
                   <includes>
                     <include>org/bouncycastle/LICENSE.class</include>
                     <include>org/bouncycastle/asn1/**</include>
+                    <include>org/bouncycastle/crypto/Digest.class</include>
                     <include>org/bouncycastle/internal/asn1/**</include>
                     <include>org/bouncycastle/util/**</include>
                   </includes>
                 </filter>
               </filters>
-              <relocations>
-                <!-- A plugin with its own Bouncy Castle would otherwise get a part of its classes from this jar.
-                     A list of includes here would make the build several times slower. -->
-                <relocation>
-                  <pattern>org.bouncycastle</pattern>
-                  <shadedPattern>io.distric.shaded.bouncycastle</shadedPattern>
-                </relocation>
-              </relocations>
               <transformers>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ApacheNoticeResourceTransformer">

@@ -42,7 +42,9 @@ public final class PluginFiles {
   public static <P> List<P> services(Path jar, Class<P> type) throws IOException {
     URLClassLoader loader =
         new URLClassLoader(
-            jar.getFileName().toString(), new URL[] {url(jar)}, TaskPlugin.class.getClassLoader());
+            jar.getFileName().toString(),
+            new URL[] {url(jar)},
+            new NodeClasses(TaskPlugin.class.getClassLoader()));
     List<P> services = new ArrayList<>();
     for (P service : ServiceLoader.load(type, loader)) {
       // The service loader also finds plugins on the class path of the node.
