@@ -71,8 +71,23 @@ final class JsonPrinter {
 
   private void text(String text) {
     out.append('"');
-    text.codePoints().forEach(this::character);
+    if (isPlain(text)) {
+      // A copy is many times faster, which matters for results of megabytes.
+      out.append(text);
+    } else {
+      text.codePoints().forEach(this::character);
+    }
     out.append('"');
+  }
+
+  private static boolean isPlain(String text) {
+    for (int i = 0; i < text.length(); i++) {
+      char c = text.charAt(i);
+      if (c < ' ' || c == '"' || c == '\\' || Character.isSurrogate(c)) {
+        return false;
+      }
+    }
+    return true;
   }
 
   private void character(int c) {
