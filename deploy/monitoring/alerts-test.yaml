@@ -26,6 +26,16 @@ tests:
             exp_annotations: {summary: "replicated log tasks-0 has no leader, so that it accepts nothing"}
   - interval: 1m
     input_series:
+      - {series: 'distric_links_broken{instance="a"}', values: '0 2 2 2'}
+      - {series: 'distric_links_broken{instance="b"}', values: '0 0 0 1'}
+    alert_rule_test:
+      - eval_time: 3m
+        alertname: DistricLinkBroken
+        exp_alerts:
+          - exp_labels: {instance: a, severity: warning}
+            exp_annotations: {summary: "a cannot reach another coordinator that runs"}
+  - interval: 1m
+    input_series:
       - {series: 'distric_log_term{group="catalog",instance="a"}', values: '1 2 3 4 5 6 7 8 9 10 11'}
       - {series: 'distric_log_term{group="tasks-0",instance="a"}', values: '1 1 1 1 2 2 2 2 2 2 2'}
     alert_rule_test:

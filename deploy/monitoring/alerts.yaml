@@ -21,6 +21,12 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "replicated log {{ $labels.group }} has no leader, so that it accepts nothing"
+      - alert: DistricLinkBroken
+        expr: distric_links_broken > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} cannot reach another coordinator that runs"
       - alert: DistricManyElections
         expr: changes(distric_log_term[10m]) > 3
         for: 0m

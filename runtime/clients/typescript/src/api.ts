@@ -4053,6 +4053,8 @@ export interface components {
             not_voting?: string[];
             /** @description node ids of the members that are drained, or cannot write */
             drained?: string[];
+            /** @description the links between running members that do not work */
+            broken_links?: components["schemas"]["BrokenLink"][];
             /** @description whether the cluster was restored from a backup, and starts nothing until it is released */
             held?: boolean;
             /** @description the placement of all namespaces; only for administrators of the cluster, in the namespace default */
@@ -4140,6 +4142,25 @@ export interface components {
             running: boolean;
             /** @description why the log does not run; empty if it does */
             detail: string;
+        };
+        /** @description a port of a running coordinator that another coordinator cannot reach */
+        BrokenLink: {
+            /** @description node id of the coordinator that connects */
+            from: string;
+            /** @description node id of the coordinator that has the port */
+            to: string;
+            /**
+             * @description grpc carries messages for the leader, raft the replicated logs
+             * @enum {string}
+             */
+            protocol: "grpc" | "raft";
+            /** @description host and port; empty if they are unknown */
+            address: string;
+            /**
+             * Format: int32
+             * @description 0 if it is unknown
+             */
+            port: number;
         };
         NodeCounts: {
             /** Format: int64 */

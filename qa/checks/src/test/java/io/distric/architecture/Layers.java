@@ -49,7 +49,7 @@ record Layers(String parent, List<Set<String>> layers) {
             Set.of("entrance", "login"),
             Set.of("authoring", "cluster", "diagnosis", "gateway", "route"),
             Set.of("majority", "rows"),
-            Set.of("data", "http"),
+            Set.of("data", "http", "reach"),
             Set.of("coordinate", "evaluate", "execute", "gossip", "link"),
             Set.of("process"),
             Set.of("refusal", "vertx"),

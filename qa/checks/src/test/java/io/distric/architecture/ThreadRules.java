@@ -53,7 +53,7 @@ record ThreadRules(String root) {
               "NamespaceFolders",
               "NamespaceHost"),
           "calls to Ratis can block for long",
-          Set.of("Replicas", "OpenLogs", "LeaderTransfer", "SilentMembers"),
+          Set.of("Replicas", "OpenLogs", "LeaderTransfer"),
           "output blocks while its reader is stopped",
           Set.of("LogQueue", "EventLines"),
           "the thread needs a larger stack, or is an event loop",

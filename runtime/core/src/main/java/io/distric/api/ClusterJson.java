@@ -6,6 +6,7 @@ import io.distric.codec.JsonText;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +37,7 @@ public final class ClusterJson {
     counts(out, status);
     margin(out, status.margin());
     out.name("drained").texts(status.margin().drained());
+    brokenLinks(out, status.margin().brokenLinks());
     ClusterStatus.EngineLevel level = status.engineLevel();
     out.name("engine_level").object();
     out.name("used").number(level.used());
@@ -73,6 +75,20 @@ public final class ClusterJson {
   private static void margin(JsonText out, ClusterStatus.Margin margin) {
     out.name("survives_failures").number(margin.failures());
     out.name("not_voting").texts(margin.notVoting());
+  }
+
+  private static void brokenLinks(JsonText out, List<ClusterStatus.Link> links) {
+    out.name("broken_links").list();
+    for (ClusterStatus.Link link : links) {
+      out.object();
+      out.name("from").text(link.from());
+      out.name("to").text(link.to());
+      out.name("protocol").text(link.protocol().name().toLowerCase(Locale.ROOT));
+      out.name("address").text(link.address());
+      out.name("port").number(link.port());
+      out.endObject();
+    }
+    out.endList();
   }
 
   /** Writes the field {@code namespaces}. */

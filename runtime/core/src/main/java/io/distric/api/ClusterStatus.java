@@ -102,15 +102,48 @@ public record ClusterStatus(
    * @param failures number of further coordinators that can fail; -1: a log has no majority
    * @param notVoting node ids of the members that do not answer, or cannot vote
    * @param drained node ids of the members that are drained, or cannot write
+   * @param brokenLinks the links between running members that do not work
    */
-  public record Margin(int failures, List<String> notVoting, List<String> drained) {
+  public record Margin(
+      int failures, List<String> notVoting, List<String> drained, List<Link> brokenLinks) {
 
     /** The margin until the reports of the coordinators are added. */
-    public static final Margin UNKNOWN = new Margin(0, List.of(), List.of());
+    public static final Margin UNKNOWN = new Margin(0, List.of(), List.of(), List.of());
 
     public Margin {
       notVoting = List.copyOf(notVoting);
       drained = List.copyOf(drained);
+      brokenLinks = List.copyOf(brokenLinks);
+    }
+  }
+
+  /**
+   * The way from one coordinator to a port of another one.
+   *
+   * @param from node id of the coordinator that connects
+   * @param to node id of the other one
+   * @param address {@code host:port} of the other one; empty if it is unknown
+   */
+  public record Link(String from, String to, Protocol protocol, String address) {
+
+    /** What a link carries. */
+    public enum Protocol {
+      /** Messages for the leader, commands and the status. */
+      GRPC,
+      /** Log entries and votes. */
+      RAFT
+    }
+
+    /** The port of the address; 0 if it is unknown. */
+    public int port() {
+      String digits = address.substring(address.lastIndexOf(':') + 1);
+      return digits.matches("[0-9]{1,5}") ? Integer.parseInt(digits) : 0;
+    }
+
+    /** Says that the link does not work. */
+    public String failure() {
+      return "%s cannot reach %s on %s"
+          .formatted(from, to, port() == 0 ? "its gRPC port" : "port " + port());
     }
   }
 

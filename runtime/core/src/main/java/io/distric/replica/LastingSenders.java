@@ -1,11 +1,15 @@
 package io.distric.replica;
 
+import io.distric.replica.ping.Backlog;
+import io.distric.replica.ping.Backlogs;
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.grpc.GrpcFactory;
 import org.apache.ratis.grpc.server.GrpcLogAppender;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.TransferLeadershipRequest;
 import org.apache.ratis.rpc.RpcFactory;
@@ -14,6 +18,9 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppender;
+import org.apache.ratis.server.raftlog.RaftLogIOException;
+import org.apache.ratis.statemachine.SnapshotInfo;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,6 +32,10 @@ import org.slf4j.LoggerFactory;
 final class LastingSenders implements RpcType {
 
   private static final Logger LOGGER = LoggerFactory.getLogger(LastingSenders.class);
+
+  /** The parameter of the server that has the {@link Backlogs}, which the senders fill. */
+  static final String BACKLOGS = "distric.backlogs";
+
   private static final long PAUSE_MILLIS = 100;
 
   /** After this number of failures without progress, the leader steps down. */
@@ -39,11 +50,12 @@ final class LastingSenders implements RpcType {
 
   @Override
   public RpcFactory newFactory(Parameters parameters) {
+    Backlogs backlogs = Objects.requireNonNull(parameters.get(BACKLOGS, Backlogs.class));
     return new GrpcFactory(parameters) {
       @Override
       public LogAppender newLogAppender(
           RaftServer.Division log, LeaderState leader, FollowerInfo member) {
-        return new Sender(log, leader, member);
+        return new Sender(log, leader, member, backlogs);
       }
     };
   }
@@ -51,15 +63,45 @@ final class LastingSenders implements RpcType {
   /** Sends entries and snapshots to one member, on a thread of its own. */
   private static final class Sender extends GrpcLogAppender {
 
+    private final Backlogs backlogs;
+    private final Backlog backlog;
     private long stored;
     private int failures;
 
-    Sender(RaftServer.Division log, LeaderState leader, FollowerInfo member) {
+    Sender(RaftServer.Division log, LeaderState leader, FollowerInfo member, Backlogs backlogs) {
       super(log, leader, member);
+      this.backlogs = backlogs;
+      this.backlog = new Backlog(member.getId().toString(), member::getMatchIndex);
     }
 
     @Override
     public void run() throws IOException {
+      backlogs.add(backlog);
+      try {
+        send();
+      } finally {
+        backlogs.remove(backlog);
+      }
+    }
+
+    @Override
+    public @Nullable AppendEntriesRequestProto newAppendEntriesRequest(
+        long callId, boolean heartbeat) throws RaftLogIOException {
+      AppendEntriesRequestProto request = super.newAppendEntriesRequest(callId, heartbeat);
+      if (request != null) {
+        backlog.add(request);
+      }
+      return request;
+    }
+
+    @Override
+    public @Nullable SnapshotInfo shouldInstallSnapshot() {
+      SnapshotInfo snapshot = super.shouldInstallSnapshot();
+      backlog.setSendsSnapshot(snapshot != null);
+      return snapshot;
+    }
+
+    private void send() throws IOException {
       while (true) {
         try {
           super.run();

@@ -2,13 +2,15 @@ package io.distric.replica;
 
 import io.distric.config.HostPort;
 import io.distric.config.ReplicaConfig;
+import io.distric.replica.ping.Backlogs;
+import io.distric.replica.ping.MemberConnections;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Collection;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -21,6 +23,7 @@ import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.GroupManagementRequest;
 import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.storage.RaftStorage;
@@ -38,7 +41,7 @@ final class LogServer {
   private final RaftProperties properties;
   private final RaftServer server;
   private final PeerGuard guard = new PeerGuard();
-  private final SilentMembers silentMembers;
+  private final MemberConnections connections;
   private final ClientId client = ClientId.randomId();
 
   /** The groups that have opened and were not removed. */
@@ -78,6 +81,8 @@ final class LogServer {
     requireFree(port);
     properties = RatisSettings.of(config, port, local.dir(), 0, local.alone());
     Parameters parameters = new Parameters();
+    Backlogs backlogs = new Backlogs();
+    parameters.put(LastingSenders.BACKLOGS, backlogs, Backlogs.class);
     GrpcConfigKeys.Server.setServicesCustomizer(
         parameters, new PeersOnly(local.alone(), local.tls(), guard));
     if (local.tls() != null) {
@@ -91,7 +96,7 @@ final class LogServer {
             .setOption(RaftStorage.StartupOption.RECOVER)
             .setStateMachineRegistry(this::machine)
             .build();
-    silentMembers = new SilentMembers(server);
+    connections = new MemberConnections(server, backlogs, RatisSettings.pingTimeout(config));
   }
 
   /** Another process may have the port. */
@@ -186,8 +191,13 @@ final class LogServer {
     return server.getServerRpc().getInetSocketAddress().getPort();
   }
 
-  /** Replaces dead connections. All sets share them, so an answer to any group counts. */
-  synchronized void reconnect(Collection<String> running, Duration silenceMax) {
-    silentMembers.reconnect(groups.values(), running, silenceMax);
+  /** See {@link Replicas#checkConnections}. All sets of logs share the connections. */
+  Map<String, Duration> checkConnections() {
+    Map<String, RaftPeer> others = new HashMap<>();
+    for (RatisGroup group : groups.values()) {
+      group.members().list().forEach(member -> others.put(member.nodeId(), member.peer()));
+    }
+    others.remove(server.getId().toString());
+    return connections.check(others);
   }
 }

@@ -11,7 +11,7 @@ public interface Peers extends Relay {
     return Map.of();
   }
 
-  /** Whether a node is another coordinator of this cluster, and answers. */
+  /** Whether a node is another coordinator of this cluster, and answers or has just answered. */
   default boolean isConnected(String node) {
     return false;
   }

@@ -2,6 +2,7 @@ package io.distric.replica;
 
 import io.distric.security.NodeTls;
 import java.util.EnumSet;
+import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLSession;
 import org.apache.ratis.grpc.server.GrpcServices;
 import org.apache.ratis.thirdparty.io.grpc.Grpc;
@@ -21,6 +22,8 @@ import org.jspecify.annotations.Nullable;
 final class PeersOnly implements GrpcServices.Customizer, ServerInterceptor {
 
   private static final String PEER_SERVICE = "ratis.grpc.RaftServerProtocolService";
+
+  private static final long KEEP_ALIVE_SECONDS = 60;
 
   private final boolean alone;
   private final @Nullable NodeTls tls;
@@ -42,7 +45,11 @@ final class PeersOnly implements GrpcServices.Customizer, ServerInterceptor {
   @Override
   public NettyServerBuilder customize(
       NettyServerBuilder builder, EnumSet<GrpcServices.Type> types) {
-    return builder.intercept(this);
+    // Otherwise this side would keep a connection for ever that a firewall has forgotten.
+    return builder
+        .keepAliveTime(KEEP_ALIVE_SECONDS, TimeUnit.SECONDS)
+        .keepAliveTimeout(KEEP_ALIVE_SECONDS, TimeUnit.SECONDS)
+        .intercept(this);
   }
 
   @Override

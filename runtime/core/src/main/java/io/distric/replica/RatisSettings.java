@@ -5,6 +5,7 @@ import io.distric.security.NodeTls;
 import java.io.File;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.RaftConfigKeys;
@@ -53,6 +54,8 @@ final class RatisSettings {
    * the connection needs 0.5 Mbit/s. The follower answers the last piece when all are on disk.
    */
   private static final TimeDuration SNAPSHOT_PIECE_MAX = TimeDuration.valueOf(4, TimeUnit.SECONDS);
+
+  private static final Duration PING_TIMEOUT_MIN = Duration.ofMillis(1500);
 
   /** More than the bytes that Ratis adds to an entry. */
   private static final int FRAME_BYTES = 1 << 12;
@@ -192,6 +195,12 @@ final class RatisSettings {
     Log.Appender.setRetryPolicy(properties, "1ms,10, 1s,1000000000");
     GrpcConfigKeys.setFlowControlWindow(properties, SizeInBytes.valueOf("4MB"));
     GrpcConfigKeys.setMessageSizeMax(properties, RPC_BYTES_MAX);
+  }
+
+  /** Time after which an idle connection without an answer is dead: the mean election time-out. */
+  static Duration pingTimeout(ReplicaConfig config) {
+    Duration mean = config.electionTimeoutMin().plus(config.electionTimeoutMax()).dividedBy(2);
+    return Collections.max(List.of(mean, PING_TIMEOUT_MIN));
   }
 
   /** TLS for connections from and to other members. */

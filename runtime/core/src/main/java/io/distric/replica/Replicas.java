@@ -9,7 +9,6 @@ import io.distric.job.RunsOn;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -276,17 +275,13 @@ public final class Replicas implements AutoCloseable {
   }
 
   /**
-   * Opens the connections to members again that run, but have not answered for some time. Their old
-   * address may be dead. Call this regularly.
+   * Pings the other members, and replaces dead connections. Call it about ten times a second.
    *
-   * @param running node ids of members that certainly run
-   * @param silenceMax time without an answer
+   * @return for how long each other member has not answered; empty while the logs are closed
    */
-  public void reconnect(Collection<String> running, Duration silenceMax) {
+  public Map<String, Duration> checkConnections() {
     OpenLogs logs = supervisor.logs();
-    if (logs != null) {
-      logs.server().reconnect(running, silenceMax);
-    }
+    return logs == null ? Map.of() : logs.server().checkConnections();
   }
 
   /** The reason why the logs have stopped within the last ten minutes; empty if they have not. */

@@ -33,6 +33,11 @@ public final class Health {
     return run(checks);
   }
 
+  /** Runs one check. It succeeds if there is none with this name. */
+  public Result check(String name) {
+    return run(checks.getOrDefault(name, Result::ok));
+  }
+
   /** Runs only the checks for liveness. */
   public Report vitalReport() {
     return run(vital);

@@ -15,6 +15,9 @@ public final class Metrics {
   /** Gauge: 1 while a replicated log has a leader, else 0, by tag {@link #GROUP}. */
   public static final String LOG_LEADER = "distric.log.leader";
 
+  /** Gauge: number of ports of other running coordinators that this one cannot reach. */
+  public static final String LINKS_BROKEN = "distric.links.broken";
+
   /** Gauge: term of a replicated log, by tag {@link #GROUP}; rises with each election. */
   public static final String LOG_TERM = "distric.log.term";
 

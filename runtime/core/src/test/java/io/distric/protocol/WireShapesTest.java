@@ -255,7 +255,13 @@ final class WireShapesTest {
             List.of(),
             false,
             List.of(),
-            new ClusterStatus.Margin(-1, List.of("n3"), List.of("n1")));
+            new ClusterStatus.Margin(
+                -1,
+                List.of("n3"),
+                List.of("n1"),
+                List.of(
+                    new ClusterStatus.Link(
+                        "n1", "n2", ClusterStatus.Link.Protocol.RAFT, "b:7600"))));
     JsonText out = new JsonText(64);
 
     // when
@@ -270,6 +276,8 @@ final class WireShapesTest {
             + "\"running\":false,\"detail\":\"disk\"}],"
             + "\"nodes\":{\"active\":1,\"suspected\":0,\"failed\":1},"
             + "\"survives_failures\":-1,\"not_voting\":[\"n3\"],\"drained\":[\"n1\"],"
+            + "\"broken_links\":[{\"from\":\"n1\",\"to\":\"n2\",\"protocol\":\"raft\","
+            + "\"address\":\"b:7600\",\"port\":7600}],"
             + "\"engine_level\":{\"used\":3,\"newest\":4,\"older\":[\"n2\"],"
             + "\"unreachable\":[\"n3\"]},\"held\":false,\"missing_workers\":{}}\n"
             + "{\"nodes\":[{\"node_id\":\"n1\",\"node_type\":\"coordinator\",\"address\":\"h:1\","

@@ -6,6 +6,9 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * An address that forwards connections to a port, like a host name that leads to a machine. After a
@@ -21,6 +24,8 @@ final class MovingAddress implements AutoCloseable {
       new ServerSocket(0, BACKLOG, InetAddress.getLoopbackAddress());
   private final List<Socket> sockets = new CopyOnWriteArrayList<>();
   private volatile int target;
+  private final AtomicInteger generation = new AtomicInteger();
+  private volatile int bytesPerSecond = Integer.MAX_VALUE;
 
   MovingAddress(int port) throws IOException {
     target = port;
@@ -33,6 +38,20 @@ final class MovingAddress implements AutoCloseable {
 
   void moveTo(int port) {
     target = port;
+    forget();
+  }
+
+  /** Drops all bytes of the present connections, as a firewall does that has lost its table. */
+  void forget() {
+    generation.incrementAndGet();
+  }
+
+  void limit(int rate) {
+    bytesPerSecond = rate;
+  }
+
+  int connections() {
+    return sockets.size() / 2;
   }
 
   private void accept() {
@@ -50,22 +69,24 @@ final class MovingAddress implements AutoCloseable {
     try {
       Socket far = new Socket(InetAddress.getLoopbackAddress(), port);
       sockets.add(far);
-      Thread.ofVirtual().start(() -> copy(near, far, port));
-      Thread.ofVirtual().start(() -> copy(far, near, port));
+      int born = generation.get();
+      Thread.ofVirtual().start(() -> copy(near, far, born));
+      Thread.ofVirtual().start(() -> copy(far, near, born));
     } catch (IOException refused) {
       near.close();
     }
   }
 
-  private void copy(Socket from, Socket to, int port) {
+  private void copy(Socket from, Socket to, int born) {
     byte[] buffer = new byte[BUFFER_BYTES];
     try {
       int length = from.getInputStream().read(buffer);
-      while (length >= 0 && port == target) {
+      while (length >= 0 && born == generation.get()) {
         to.getOutputStream().write(buffer, 0, length);
+        LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(length) / bytesPerSecond);
         length = from.getInputStream().read(buffer);
       }
-      if (port == target) {
+      if (born == generation.get()) {
         to.close();
       }
     } catch (IOException closed) {

@@ -23,6 +23,8 @@ import io.distric.verticle.link.Hosting;
 import io.distric.verticle.link.LinkVerticle;
 import io.distric.verticle.link.PeerStatus;
 import io.distric.verticle.majority.Majorities;
+import io.distric.verticle.reach.LinkWatch;
+import io.distric.verticle.reach.WayToLeaders;
 import io.distric.verticle.vertx.EventLoops;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.vertx.core.Handler;
@@ -106,7 +108,7 @@ public final class Cluster {
             InstantSource.system(),
             member);
     member.follow(link::peers);
-    this.others = new OtherReplicas(folder, link::peers, link);
+    this.others = new OtherReplicas(folder, link::coordinators, link);
     this.deployed = loops.deploy(link);
     this.missingEvents = new MissingEvents(new OtherJournals(link, folder), member::avoidsWriting);
   }
@@ -143,7 +145,7 @@ public final class Cluster {
             session,
             member);
     member.follow(link::peers);
-    this.others = new OtherReplicas(folder, link::peers, link);
+    this.others = new OtherReplicas(folder, link::coordinators, link);
     this.missingEvents = new MissingEvents(new OtherJournals(link, folder), member::avoidsWriting);
     missingEvents.follow(
         member::hasStarted,
@@ -219,8 +221,19 @@ public final class Cluster {
             config.cluster().addresses().size(), folder, view(replicas), member, catalog, others);
     if (config.cluster().enabled()) {
       watch.start(health, jobs);
+      watchLinks(replicas, health, registry, jobs);
     } else {
       ReplicaComparison.registerAlone(health, folder.identity().nodeId(), member::replicaReport);
+    }
+  }
+
+  private void watchLinks(Replicas replicas, Health health, MeterRegistry registry, Jobs jobs) {
+    String node = folder.identity().nodeId();
+    WayToLeaders.register(node, replicas, link, health);
+    if (host == null) {
+      LinkWatch links = new LinkWatch(node, link);
+      member.reportLinks(links::contacts);
+      links.start(replicas, registry, jobs);
     }
   }
 

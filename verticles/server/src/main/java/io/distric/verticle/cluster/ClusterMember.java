@@ -5,13 +5,13 @@ import io.distric.config.NodeConfig;
 import io.distric.facts.FactsMachine;
 import io.distric.protocol.JournalPart;
 import io.distric.protocol.MemberChange;
-import io.distric.replica.Member;
 import io.distric.replica.RelayedEntry;
 import io.distric.replica.ReplicaGroup;
 import io.distric.replica.Replicas;
 import io.distric.replica.SupervisedGroup;
 import io.distric.verticle.data.DataFolder;
 import io.distric.verticle.data.Partitions;
+import io.distric.verticle.link.Contacts;
 import io.distric.verticle.link.Hosting;
 import io.distric.verticle.link.LocalCoordinator;
 import io.distric.verticle.link.LogSeat;
@@ -23,7 +23,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -76,6 +75,7 @@ final class ClusterMember implements LocalCoordinator {
   private volatile @Nullable ClusterMember host;
 
   private volatile Supplier<Hosting> hosting = () -> Hosting.NONE;
+  private volatile Supplier<Contacts> contacts = () -> Contacts.NONE;
   private volatile boolean leaving;
   private volatile boolean draining;
   private volatile boolean joinsFacts;
@@ -147,6 +147,11 @@ final class ClusterMember implements LocalCoordinator {
     hosting = state;
   }
 
+  /** Sets a function that returns what this node reports about its links. It must not block. */
+  void reportLinks(Supplier<Contacts> links) {
+    contacts = links;
+  }
+
   Hosting hosting() {
     return hosting.get();
   }
@@ -211,13 +216,14 @@ final class ClusterMember implements LocalCoordinator {
   public PeerStatus status() {
     DataFolder.Identity identity = folder.identity();
     Replicas open = replicas;
+    List<LogSeat> seats = seats();
     return new PeerStatus(
         identity.nodeId(),
         (open != null || hadLogs) && identity.membership().hasData() ? identity.clusterId() : "",
         identity.clusterId(),
         open == null ? "" : open.address(),
         identity.membership().hasData() ? joiningLater(open) : joining(open),
-        open == null ? Map.of() : led(open),
+        LogSeat.led(seats),
         avoidsLeading(),
         Objects.requireNonNullElse(host, this).address,
         engineLevelMax,
@@ -227,7 +233,8 @@ final class ClusterMember implements LocalCoordinator {
         resources.sample(),
         replicaReport(),
         startup(),
-        hosting().with(seats()));
+        hosting().with(seats),
+        Objects.requireNonNullElse(host, this).contacts.get());
   }
 
   List<LogSeat> seats() {
@@ -315,17 +322,6 @@ final class ClusterMember implements LocalCoordinator {
                 .filter(log -> log.status().running() && log.members().isEmpty())
                 .isPresent();
     return waits ? List.of(FactsMachine.LOG) : List.of();
-  }
-
-  /** The members of the logs that this node leads. */
-  private static Map<String, List<String>> led(Replicas open) {
-    Map<String, List<String>> led = new LinkedHashMap<>();
-    for (SupervisedGroup group : open.groups()) {
-      if (group.status().leads()) {
-        led.put(group.name(), group.members().stream().map(Member::nodeId).toList());
-      }
-    }
-    return led;
   }
 
   @Override

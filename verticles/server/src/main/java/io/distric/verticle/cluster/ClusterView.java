@@ -6,6 +6,7 @@ import io.distric.replica.Replicas;
 import io.distric.verticle.link.LinkVerticle;
 import io.distric.verticle.link.PeerStatus;
 import io.distric.verticle.majority.Majorities;
+import io.distric.verticle.reach.LeaderChoice;
 import java.util.Collection;
 import java.util.List;
 import java.util.stream.Stream;
@@ -44,11 +45,18 @@ record ClusterView(String node, Replicas replicas, LinkVerticle link) {
     PeerStatus own = self.status();
     Placement placement = self.placement();
     Stream<PeerStatus> others =
-        link.peers().stream().filter(peer -> peer.proposedCluster().equals(own.proposedCluster()));
+        link.coordinators().running().stream()
+            .filter(peer -> peer.proposedCluster().equals(own.proposedCluster()));
     return new Majorities(
         placement == null ? NamespaceInfo.DEFAULT : placement.info().name(),
         replicas.group("catalog").status().members(),
         Stream.concat(Stream.of(own), others).toList());
+  }
+
+  /** Returns which members can lead instead of this node, as far as the links matter. */
+  LeaderChoice leaderChoice(ClusterMember self) {
+    Majorities reported = majorities(self);
+    return LeaderChoice.of(node, reported.members(), reported.reports());
   }
 
   /** Returns the members of a replicated log. */

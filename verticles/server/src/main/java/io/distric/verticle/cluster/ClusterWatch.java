@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Does the regular work of a coordinator in a cluster: notices when the cluster has accepted or
- * removed this node, adds members, transfers leaderships, replaces stopped leaders and dead
- * connections, loads the newest catalog, and checks the clock and the replicas.
+ * removed this node, adds members, transfers leaderships, replaces stopped leaders, loads the
+ * newest catalog, and checks the clock and the replicas.
  */
 final class ClusterWatch {
 
@@ -24,12 +24,6 @@ final class ClusterWatch {
   private static final String REMOVED =
       "the other coordinators have removed this node from the cluster; stop it, or restart it to"
           + " join again as a new member";
-
-  /**
-   * Time without an answer after which the connections of the replicated logs are replaced. A
-   * member needs some seconds to write a received snapshot to disk.
-   */
-  private static final Duration SILENCE_MAX = Duration.ofSeconds(30);
 
   private final int configured;
   private final @Nullable Placement placement;
@@ -135,7 +129,7 @@ final class ClusterWatch {
     }
     leaderships.check();
     clocks.compare(cluster.link().peers(), System.currentTimeMillis());
-    cluster.replicas().reconnect(cluster.others(), SILENCE_MAX);
+
     removedMember.check();
     comparison.check();
     DataFolder.Identity identity = folder.identity();

@@ -6,6 +6,8 @@ import io.distric.replica.SupervisedGroup;
 import io.distric.verticle.data.Partitions;
 import io.distric.verticle.link.PeerStatus;
 import io.distric.verticle.link.Startup;
+import io.distric.verticle.reach.LeaderChoice;
+import io.distric.verticle.reach.Links;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -18,8 +20,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Transfers leaderships of replicated logs to other members: all of them while this node should not
- * lead, those of partitions while another member has more workers, and one at a time until they are
- * distributed evenly, see {@link LeaderShares}. Confined to one thread.
+ * lead or members are cut off from it, those of partitions while another member has more workers,
+ * and one at a time until they are distributed evenly, see {@link LeaderShares}. Confined to one
+ * thread.
  */
 final class Leaderships {
 
@@ -37,6 +40,7 @@ final class Leaderships {
 
   private List<String> leaders = List.of();
   private long steadySince;
+  private LeaderChoice choice;
 
   /**
    * The coordinators of a new namespace in their order, until its logs have their first leaders.
@@ -47,6 +51,7 @@ final class Leaderships {
     this.cluster = cluster;
     this.self = self;
     this.leaseNanos = self.lease().toNanos();
+    this.choice = new LeaderChoice(cluster.node(), Links.NONE, Links.NONE);
     Placement placement = self.placement();
     if (placement != null && placement.info().state() == NamespaceInfo.State.CREATING) {
       firstLeaders = placement.wanted();
@@ -68,21 +73,51 @@ final class Leaderships {
     if (!leaders.contains(cluster.node()) || !transfer.isDone()) {
       return;
     }
+    choice = cluster.leaderChoice(self);
     WorkerLists workers = cluster.link().workers();
     Predicate<String> hasWorkers = other -> workers.leftBehind(cluster.node(), other).isEmpty();
     if (self.avoidsLeading()) {
-      List<String> successors = fastestFirst();
-      List<SupervisedGroup> catalogLast = cluster.replicas().groups().reversed();
-      if (!transferOne(catalogLast, successors, hasWorkers)) {
-        transferOne(catalogLast, successors, other -> true);
+      List<String> successors = fastestFirst().stream().sorted(choice.bestFirst()).toList();
+      if (!transferOne(catalogLast(), successors, hasWorkers)) {
+        transferOne(catalogLast(), successors, other -> true);
       }
-    } else if (!followWorkers(workers) && steady) {
+    } else if (!followLinks(hasWorkers) && !followWorkers(workers) && steady) {
       if (!followOrder(hasWorkers)) {
         // The catalog is the first log, and no message waits for its transfer.
         transferOne(cluster.replicas().groups(), shares().receivers(), hasWorkers);
       }
       steadySince = System.nanoTime();
     }
+  }
+
+  private List<SupervisedGroup> catalogLast() {
+    return cluster.replicas().groups().reversed();
+  }
+
+  /**
+   * Transfers a log if fewer members are cut off from another leader. Workers are only left behind
+   * if no other member can work with this node.
+   *
+   * @return whether a transfer has begun
+   */
+  private boolean followLinks(Predicate<String> hasWorkers) {
+    List<String> cutOff = choice.cutOff();
+    if (cutOff.isEmpty()) {
+      return false;
+    }
+    List<String> better =
+        shares().successors().stream().filter(choice::isBetter).sorted(choice.bestFirst()).toList();
+    boolean begun =
+        transferOne(catalogLast(), better, hasWorkers)
+            || (cutOff.containsAll(cluster.others())
+                && transferOne(catalogLast(), better, other -> true));
+    if (begun) {
+      LOG.warn(
+          "Another coordinator takes over, because the links to {} are broken; see 'distric"
+              + " doctor'",
+          cutOff);
+    }
+    return begun;
   }
 
   /**
@@ -150,9 +185,9 @@ final class Leaderships {
         .toList();
   }
 
-  /** The shares of the members that have caught up since their start. */
+  /** The shares of the members that have caught up since their start, and have working links. */
   private LeaderShares shares() {
-    return shares(peer -> peer.startup() != Startup.LOADING);
+    return shares(peer -> peer.startup() != Startup.LOADING && choice.isAsGood(peer.node()));
   }
 
   private LeaderShares shares(Predicate<PeerStatus> wanted) {

@@ -4,8 +4,10 @@ import io.distric.replica.Peers;
 import io.distric.replica.Relay;
 import io.distric.replica.RelayedEntry;
 import io.distric.verticle.data.DataFolder;
+import io.distric.verticle.link.LinkVerticle;
 import io.distric.verticle.link.PeerStatus;
 import io.distric.verticle.link.ReplicaReport;
+import io.distric.verticle.reach.WayToLeaders;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -22,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 final class OtherReplicas implements Peers {
 
   private final DataFolder folder;
-  private final Supplier<List<PeerStatus>> peers;
+  private final Supplier<LinkVerticle.Coordinators> coordinators;
   private final Relay relay;
 
   /** Includes members that do not answer, because they have to store the entries later. */
@@ -33,22 +35,26 @@ final class OtherReplicas implements Peers {
 
   private volatile @Nullable Path oldCopy;
 
-  OtherReplicas(DataFolder folder, Supplier<List<PeerStatus>> peers, Relay relay) {
+  OtherReplicas(DataFolder folder, Supplier<LinkVerticle.Coordinators> coordinators, Relay relay) {
     this.folder = folder;
-    this.peers = peers;
+    this.coordinators = coordinators;
     this.relay = relay;
   }
 
   /** The coordinators that have data of the cluster of this node. */
   List<PeerStatus> members() {
     String cluster = folder.identity().clusterId();
-    return peers.get().stream().filter(peer -> peer.cluster().equals(cluster)).toList();
+    return coordinators.get().peers().stream()
+        .filter(peer -> peer.cluster().equals(cluster))
+        .toList();
   }
 
   /** The coordinators that have data of the cluster of this node, or want to join it. */
   List<PeerStatus> membersAndJoining() {
     String cluster = folder.identity().clusterId();
-    return peers.get().stream().filter(peer -> peer.proposedCluster().equals(cluster)).toList();
+    return coordinators.get().peers().stream()
+        .filter(peer -> peer.proposedCluster().equals(cluster))
+        .toList();
   }
 
   /**
@@ -87,7 +93,7 @@ final class OtherReplicas implements Peers {
 
   /** Notes the limits that the coordinators report. Call it regularly. */
   void noteLimits() {
-    for (PeerStatus peer : peers.get()) {
+    for (PeerStatus peer : coordinators.get().peers()) {
       String limit = peer.replicas().settings().get(SharedSettings.ENTRY_BYTES_MAX);
       if (limit == null) {
         entryLimits.remove(peer.node());
@@ -102,9 +108,18 @@ final class OtherReplicas implements Peers {
     return entryLimits;
   }
 
+  /**
+   * A coordinator whose connection has gone silent counts for a moment longer. So requests wait,
+   * and all coordinators stay ready, while connections that a firewall has forgotten are replaced.
+   */
   @Override
   public boolean isConnected(String node) {
-    return members().stream().anyMatch(peer -> peer.node().equals(node));
+    LinkVerticle.Coordinators others = coordinators.get();
+    if (others.peers().stream().anyMatch(peer -> peer.node().equals(node))) {
+      return members().stream().anyMatch(peer -> peer.node().equals(node));
+    }
+    return !others.stopped().contains(node)
+        && WayToLeaders.hasJustAnswered(node, others, System.nanoTime());
   }
 
   /** A candidate without a committed entry only wins if a voter has lost this entry. */

@@ -176,7 +176,7 @@ public final class Diagnosis {
           "replicated logs without a leader: " + String.join(", ", leaderless),
           "a majority of the coordinators %s must run and reach each other; start the missing"
                   .formatted(members)
-              + " ones"
+              + " ones, or repair their links"
               + (report.isOfDefault()
                   ? ""
                   : ". If they have lost their data, an admin of the cluster runs 'distric"

@@ -133,11 +133,9 @@ public final class LinkVerticle extends VerticleBase implements Relay {
     this.local = local;
     this.guest = guest;
     this.admission = new Admission(key, tls);
-    List<String> addresses = addresses();
-    this.peerStreams = new PeerStreams(node, addresses);
+    this.peerStreams = new PeerStreams(node, addresses());
     this.clusterWorkers = new ClusterWorkers(node, lease);
-    this.coordinators =
-        new Coordinators(List.of(), addresses, Set.of(), addresses.size(), addresses.size());
+    this.coordinators = peerStreams.unconnected();
   }
 
   /**
@@ -193,13 +191,17 @@ public final class LinkVerticle extends VerticleBase implements Relay {
    * @param stopped node ids of those whose process has stopped: their machine refuses connections
    * @param addresses number of addresses that have or have not answered
    * @param awaited number of addresses that have neither answered nor refused the connection
+   * @param running status of those that are connected to this node, or to one of {@code peers}
+   * @param answeredAt when each last answered on a connection of this node, in nanoseconds
    */
   public record Coordinators(
       List<PeerStatus> peers,
       List<String> unanswered,
       Set<String> stopped,
       int addresses,
-      int awaited) {}
+      int awaited,
+      List<PeerStatus> running,
+      Map<String, Long> answeredAt) {}
 
   @Override
   public Future<?> start() {
@@ -478,7 +480,7 @@ public final class LinkVerticle extends VerticleBase implements Relay {
 
   private void exchangeStatus(LocalCoordinator coordinator) {
     PeerStatus own = coordinator.status();
-    peerStreams.sendStatus(own.encode());
+    peerStreams.sendStatus(own);
     peerStreams.closeOwn(coordinator);
     peerStreams.noteAddresses();
     coordinators = peerStreams.coordinators();

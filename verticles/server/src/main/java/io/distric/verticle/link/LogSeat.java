@@ -5,6 +5,8 @@ import io.distric.replica.Member;
 import io.distric.replica.Replicas;
 import io.distric.replica.SupervisedGroup;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
  * The part that a coordinator has in an open replicated log.
@@ -22,6 +24,13 @@ public record LogSeat(String log, List<String> members, boolean votes, boolean l
   /** Returns the seats of this node. */
   public static List<LogSeat> of(Replicas logs) {
     return logs.groups().stream().map(LogSeat::of).toList();
+  }
+
+  /** Returns the members of the logs that a coordinator leads, by the name of the log. */
+  public static Map<String, List<String>> led(List<LogSeat> seats) {
+    return seats.stream()
+        .filter(LogSeat::leads)
+        .collect(Collectors.toMap(LogSeat::log, LogSeat::members));
   }
 
   private static LogSeat of(SupervisedGroup log) {

@@ -73,6 +73,7 @@ final class PeerClient implements ClientStream.Listener<PeerRequest, PeerRespons
   private @Nullable Set<String> sentWorkers;
   private long readingId;
   private long lastId;
+  private long answeredAt;
 
   /**
    * Opens a connection.
@@ -118,6 +119,13 @@ final class PeerClient implements ClientStream.Listener<PeerRequest, PeerRespons
   /** Whether the coordinator has neither answered nor refused the connection. */
   boolean isAwaited() {
     return status() == null && !stream.isRefused();
+  }
+
+  /** Adds when the coordinator last answered, by {@link System#nanoTime}, if it ever has. */
+  void addLastAnswer(Map<String, Long> byNode) {
+    if (status != null) {
+      byNode.merge(status.node(), answeredAt, (one, other) -> one - other > 0 ? one : other);
+    }
   }
 
   /** The coordinator whose process has stopped since it was connected, or an empty text. */
@@ -258,6 +266,7 @@ final class PeerClient implements ClientStream.Listener<PeerRequest, PeerRespons
 
   @Override
   public void received(PeerResponse response) {
+    answeredAt = System.nanoTime();
     switch (response.getContentCase()) {
       case STATUS -> status = PeerStatus.decode(response.getStatus());
       case REPLIES -> onReplies(response.getId(), response.getReplies());

@@ -32,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  * @param replicas its settings and replicas
  * @param startup how far it has come since its start
  * @param hosting its namespaces, and its ports for their clients
+ * @param contacts which other coordinators it reaches
  */
 public record PeerStatus(
     String node,
@@ -49,7 +50,8 @@ public record PeerStatus(
     @Nullable NodeResources resources,
     ReplicaReport replicas,
     Startup startup,
-    Hosting hosting) {
+    Hosting hosting,
+    Contacts contacts) {
 
   public PeerStatus {
     joining = List.copyOf(joining);
@@ -88,7 +90,8 @@ public record PeerStatus(
         null,
         ReplicaReport.NONE,
         Startup.DONE,
-        Hosting.NONE);
+        Hosting.NONE,
+        Contacts.NONE);
   }
 
   /** Whether this coordinator leads a log of which a node is not a member. */
@@ -106,6 +109,7 @@ public record PeerStatus(
       status.setResources(WorkerMessages.encode(resources));
     }
     hosting.encode(status);
+    contacts.encode(status);
     return status
         .setProtocol(WorkerMessages.PROTOCOL)
         .setNode(node)
@@ -143,7 +147,8 @@ public record PeerStatus(
         status.hasResources() ? WorkerMessages.decode(status.getResources()) : null,
         ReplicaReport.decode(status.getReplicas()),
         startup(status),
-        Hosting.decode(status));
+        Hosting.decode(status),
+        Contacts.decode(status));
   }
 
   private static Startup startup(io.distric.grpc.v1.Status status) {

@@ -99,7 +99,18 @@ final class PeerStreams {
     return clients.values().stream().allMatch(peer -> peer.status() != null);
   }
 
-  void sendStatus(Status status) {
+  /** Sends the status of this node. It passes on the status of those that another one misses. */
+  void sendStatus(PeerStatus own) {
+    Status.Builder builder = own.encode().toBuilder();
+    List<PeerStatus> peers = collectPeers();
+    for (PeerStatus peer : peers) {
+      builder.addHeard(peer.node());
+      if (peers.stream()
+          .anyMatch(it -> !it.node().equals(peer.node()) && it.contacts().misses(peer.node()))) {
+        builder.addRelayed(peer.encode());
+      }
+    }
+    Status status = builder.build();
     clients.values().forEach(peer -> peer.sendStatus(status));
     servers().forEach(peer -> peer.sendStatus(status));
   }
@@ -143,20 +154,41 @@ final class PeerStreams {
     }
   }
 
+  /** The other coordinators before this node has tried to connect. */
+  LinkVerticle.Coordinators unconnected() {
+    return new LinkVerticle.Coordinators(
+        List.of(), listed, Set.of(), listed.size(), listed.size(), List.of(), Map.of());
+  }
+
   /** The other coordinators at this time. */
   LinkVerticle.Coordinators coordinators() {
     List<PeerStatus> peers = collectPeers();
-    // A connected coordinator runs, even if its own port refuses connections.
-    Set<String> connected = peers.stream().map(PeerStatus::node).collect(Collectors.toSet());
+    List<PeerStatus> running = withRelayed(peers);
+    // A coordinator that sends its status runs, even if its own port refuses connections.
+    Set<String> heard = running.stream().map(PeerStatus::node).collect(Collectors.toSet());
+    Map<String, Long> answeredAt = new HashMap<>();
+    clients.values().forEach(peer -> peer.addLastAnswer(answeredAt));
     return new LinkVerticle.Coordinators(
         peers,
         listed.stream().filter(this::isUnanswered).toList(),
         clients.values().stream()
             .map(PeerClient::stopped)
-            .filter(stopped -> !stopped.isEmpty() && !connected.contains(stopped))
+            .filter(stopped -> !stopped.isEmpty() && !heard.contains(stopped))
             .collect(Collectors.toUnmodifiableSet()),
         listed.size(),
-        (int) clients.values().stream().filter(PeerClient::isAwaited).count());
+        (int) clients.values().stream().filter(PeerClient::isAwaited).count(),
+        running,
+        Map.copyOf(answeredAt));
+  }
+
+  private List<PeerStatus> withRelayed(List<PeerStatus> peers) {
+    Map<String, PeerStatus> byNode = new LinkedHashMap<>();
+    peers.forEach(peer -> byNode.put(peer.node(), peer));
+    peers.stream()
+        .flatMap(peer -> peer.contacts().relayed().stream())
+        .forEach(status -> byNode.putIfAbsent(status.node(), status));
+    byNode.remove(node);
+    return List.copyOf(byNode.values());
   }
 
   private boolean isUnanswered(String address) {

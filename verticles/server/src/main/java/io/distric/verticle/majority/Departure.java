@@ -63,7 +63,7 @@ public record Departure(
                     "namespace '%s' would have no majority without '%s', because %s"
                         .formatted(it.name(), node, weakness(it)))
             .collect(Collectors.joining("; "))
-        + "; start or restart them, or accept the outage with "
+        + "; start or restart them, repair their links, or accept the outage with "
         + confirmation(endangered.stream().map(Survival::name).toList());
   }
 

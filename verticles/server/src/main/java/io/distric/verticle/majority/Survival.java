@@ -6,29 +6,35 @@ import io.distric.verticle.link.Hosting;
 import io.distric.verticle.link.LogSeat;
 import io.distric.verticle.link.PeerStatus;
 import io.distric.verticle.link.Startup;
+import io.distric.verticle.reach.Links;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Which coordinators a namespace can lose, so that each of its logs keeps a majority. A member
- * counts only if it reports that it votes. Immutable.
+ * counts only if it reports that it votes, and a majority only if its members all reach each other.
+ * Immutable.
  */
 public final class Survival {
 
   private final String name;
   private final List<Log> logs;
   private final List<Copy> copies;
+  private final Links broken;
+  private final Links silent;
 
   /** The members of a log, and those of them that vote. */
   private record Log(List<String> members, Set<String> voters) {
 
-    int failures(Predicate<String> counts) {
-      long voting = members.stream().filter(voters::contains).filter(counts).count();
-      return (int) voting - (members.size() / 2 + 1);
+    int failures(Predicate<String> counts, Links links) {
+      Set<String> voting =
+          members.stream().filter(voters::contains).filter(counts).collect(Collectors.toSet());
+      return links.failuresSurvived(voting, members.size() / 2 + 1);
     }
   }
 
@@ -61,18 +67,22 @@ public final class Survival {
     }
   }
 
-  private Survival(String name, List<Log> logs, List<Copy> copies) {
+  private Survival(String name, List<Log> logs, List<Copy> copies, Links broken, Links silent) {
     this.name = name;
     this.logs = List.copyOf(logs);
     this.copies = List.copyOf(copies);
+    this.broken = broken;
+    this.silent = silent;
   }
 
   /**
    * Evaluates the reports of the coordinators that answer.
    *
    * @param placed the members, if no report names them
+   * @param silent the broken links, and those that may turn out to be broken
    */
-  static Survival of(String name, List<String> placed, List<Copy> copies) {
+  static Survival of(
+      String name, List<String> placed, List<Copy> copies, Links broken, Links silent) {
     List<LogSeat> voting =
         copies.stream().flatMap(copy -> copy.seats().stream()).filter(LogSeat::votes).toList();
     Set<String> led =
@@ -87,7 +97,7 @@ public final class Survival {
     if (logs.isEmpty()) {
       logs.add(new Log(placed, nodes(copies, copy -> copy.seats().isEmpty() && copy.works())));
     }
-    return new Survival(name, logs, copies);
+    return new Survival(name, logs, copies, broken, silent);
   }
 
   private static Set<String> nodes(List<Copy> copies, Predicate<Copy> condition) {
@@ -101,7 +111,8 @@ public final class Survival {
 
   /** The number of further coordinators that can fail, whichever they are; -1: no majority. */
   public int failures() {
-    return Math.max(-1, logs.stream().mapToInt(log -> log.failures(_ -> true)).min().orElse(-1));
+    return Math.max(
+        -1, logs.stream().mapToInt(log -> log.failures(_ -> true, broken)).min().orElse(-1));
   }
 
   public boolean hasMajority() {
@@ -137,14 +148,15 @@ public final class Survival {
     Set<String> steady = nodes(copies, copy -> copy.works() && !copy.draining());
     return logs.stream()
         .filter(log -> log.members().contains(node) && log.voters().contains(node))
-        .allMatch(log -> log.failures(it -> !it.equals(node) && steady.contains(it)) >= 0);
+        .allMatch(log -> log.failures(it -> !it.equals(node) && steady.contains(it), silent) >= 0);
   }
 
-  /** Says which other members keep a coordinator from stopping, and why. */
+  /** Says which other members and links keep a coordinator from stopping, and why. */
   List<String> unsteadyBesides(String node) {
-    return members().stream()
-        .filter(it -> !it.equals(node))
-        .flatMap(it -> weakness(it).map(why -> it + " " + why).stream())
+    List<String> others = members().stream().filter(it -> !it.equals(node)).toList();
+    return Stream.concat(
+            others.stream().flatMap(it -> weakness(it).map(why -> it + " " + why).stream()),
+            silent.among(others).failed().stream().map(ClusterStatus.Link::failure))
         .toList();
   }
 
@@ -171,12 +183,15 @@ public final class Survival {
                     new Log(
                         log.members().stream().filter(it -> !it.equals(node)).toList(),
                         log.voters()))
-            .allMatch(rest -> rest.failures(_ -> true) >= 0);
+            .allMatch(rest -> rest.failures(_ -> true, silent) >= 0);
   }
 
   public ClusterStatus.Margin margin() {
     Set<String> draining = nodes(copies, Copy::draining);
     return new ClusterStatus.Margin(
-        failures(), notVoting(), members().stream().filter(draining::contains).toList());
+        failures(),
+        notVoting(),
+        members().stream().filter(draining::contains).toList(),
+        broken.among(members()).failed());
   }
 }

@@ -79,16 +79,27 @@ public record MonitoringRoutes(
   }
 
   void ready(Call call) {
-    Health.Report report = health.report();
+    List<Health.Check> checks = new ArrayList<>(health.report().checks());
     String wanted = call.request().getParam("namespaces");
-    if (wanted == null || wanted.equals("false") || namespaces.haveOpened()) {
-      send(call, report);
-      return;
+    if (wanted != null && !wanted.equals("false")) {
+      checks.addAll(failedChecksOfNamespaces());
     }
-    List<Health.Check> checks = new ArrayList<>(report.checks());
-    String detail = "this node has not caught up with all its namespaces since its start";
-    checks.add(new Health.Check("namespaces-open", Health.Result.down(detail)));
     send(call, new Health.Report(checks));
+  }
+
+  /** The details have no names of namespaces, because everyone can read them. */
+  private List<Health.Check> failedChecksOfNamespaces() {
+    List<Health.Check> failed = new ArrayList<>();
+    if (!namespaces.haveOpened()) {
+      String detail = "this node has not caught up with all its namespaces since its start";
+      failed.add(new Health.Check("namespaces-open", Health.Result.down(detail)));
+    }
+    long cutOff = namespaces.cutOff();
+    if (cutOff > 0) {
+      String detail = "this node cannot reach a leader in %d of its namespaces".formatted(cutOff);
+      failed.add(new Health.Check("namespaces-leaders", Health.Result.down(detail)));
+    }
+    return failed;
   }
 
   public JsonText readiness() {

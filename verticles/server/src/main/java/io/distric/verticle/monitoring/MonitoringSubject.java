@@ -48,10 +48,7 @@ public final class MonitoringSubject implements Subject {
   /** Adds the metrics of the namespace to those that {@code default} shows. */
   public void showInDefault() {
     String id = namespace.config.scope().id();
-    others.add(
-        id,
-        new NamespaceMetrics.Open(
-            namespace.registry, () -> namespace.health.report().up(), this::isFull));
+    others.add(id, new NamespaceMetrics.Open(namespace.registry, namespace.health, this::isFull));
     namespace.resources.add("metrics", () -> others.remove(id));
   }
 

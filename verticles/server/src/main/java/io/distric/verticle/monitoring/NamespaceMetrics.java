@@ -1,9 +1,11 @@
 package io.distric.verticle.monitoring;
 
 import io.distric.access.NamespaceInfo;
+import io.distric.telemetry.Health;
 import io.distric.telemetry.MeterDescriptions;
 import io.distric.telemetry.Metrics;
 import io.distric.verticle.diagnosis.Finding;
+import io.distric.verticle.reach.WayToLeaders;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
@@ -42,8 +44,7 @@ public final class NamespaceMetrics {
    *
    * @param isFull returns whether its open instances or kept dead letters have reached their limit
    */
-  public record Open(
-      PrometheusMeterRegistry registry, BooleanSupplier isReady, BooleanSupplier isFull) {}
+  public record Open(PrometheusMeterRegistry registry, Health health, BooleanSupplier isFull) {}
 
   private record Change(String id, List<String> coordinators) {
 
@@ -79,6 +80,11 @@ public final class NamespaceMetrics {
 
   public void markOpened() {
     opened = true;
+  }
+
+  /** The number of namespaces on this node in which it cannot pass a message to a leader. */
+  long cutOff() {
+    return open.values().stream().filter(it -> !it.health.check(WayToLeaders.CHECK).up()).count();
   }
 
   public void add(String id, Open namespace) {
@@ -165,8 +171,7 @@ public final class NamespaceMetrics {
         since == null ? 0 : Duration.ofNanos(nanos.getAsLong() - since).toSeconds());
     if (namespace.coordinators().contains(node)) {
       Open running = open.get(namespace.id());
-      states.put(
-          Metrics.NAMESPACE_READY, running != null && running.isReady.getAsBoolean() ? 1L : 0);
+      states.put(Metrics.NAMESPACE_READY, running != null && running.health.report().up() ? 1L : 0);
       states.put(Metrics.NAMESPACE_FULL, running != null && running.isFull.getAsBoolean() ? 1L : 0);
     }
     return states;

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.access.NamespaceInfo;
 import io.distric.access.NamespaceList;
+import io.distric.verticle.link.Contacts;
 import io.distric.verticle.link.Hosting;
 import io.distric.verticle.link.PeerStatus;
 import io.distric.verticle.link.ReplicaReport;
@@ -58,6 +59,7 @@ final class PlacementTest {
         null,
         ReplicaReport.NONE,
         Startup.DONE,
-        new Hosting(0, 0, Map.of(), lacksHistory));
+        new Hosting(0, 0, Map.of(), lacksHistory),
+        Contacts.NONE);
   }
 }

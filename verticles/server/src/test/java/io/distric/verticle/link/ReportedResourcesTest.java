@@ -48,7 +48,8 @@ final class ReportedResourcesTest {
                             7,
                             List.of(new LogSeat("catalog", List.of("n1"), true, false)))),
                     true)
-                .with(List.of(new LogSeat("facts", List.of("n1", "n2"), false, true))));
+                .with(List.of(new LogSeat("facts", List.of("n1", "n2"), false, true))),
+            Contacts.NONE);
 
     // when, then
     assertEquals(status, PeerStatus.decode(status.encode()));

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.access.NamespaceInfo;
+import io.distric.verticle.link.Contacts;
 import io.distric.verticle.link.Hosting;
 import io.distric.verticle.link.LogSeat;
 import io.distric.verticle.link.PeerStatus;
@@ -70,6 +71,7 @@ final class DepartureTest {
         null,
         ReplicaReport.NONE,
         Startup.DONE,
-        hosting);
+        hosting,
+        Contacts.NONE);
   }
 }

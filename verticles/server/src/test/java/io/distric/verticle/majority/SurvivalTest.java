@@ -8,6 +8,7 @@ import io.distric.access.NamespaceInfo;
 import io.distric.api.Problem;
 import io.distric.verticle.link.LogSeat;
 import io.distric.verticle.majority.Survival.Copy;
+import io.distric.verticle.reach.Links;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -125,7 +126,7 @@ class SurvivalTest {
   }
 
   private static Survival of(Copy... copies) {
-    return Survival.of("pay", THREE, List.of(copies));
+    return Survival.of("pay", THREE, List.of(copies), Links.NONE, Links.NONE);
   }
 
   private static Copy voter(String node) {

@@ -61,4 +61,42 @@ public record ClusterStatus(JsonMap json) implements View {
   public List<String> drained() {
     return json.texts("drained");
   }
+
+  /** The links between running coordinators that do not work. */
+  public List<BrokenLink> brokenLinks() {
+    return json.objects("broken_links", BrokenLink::new);
+  }
+
+  /**
+   * A port of a running coordinator that another coordinator cannot reach.
+   *
+   * @param json the object as the node sent it
+   */
+  public record BrokenLink(JsonMap json) implements View {
+
+    /** The node id of the coordinator that connects. */
+    public String from() {
+      return json.text("from");
+    }
+
+    /** The node id of the coordinator that has the port. */
+    public String to() {
+      return json.text("to");
+    }
+
+    /** What the port is for: {@code grpc} or {@code raft}. */
+    public String protocol() {
+      return json.text("protocol");
+    }
+
+    /** The host and the port; empty if they are unknown. */
+    public String address() {
+      return json.text("address");
+    }
+
+    /** The number of the port; 0 if it is unknown. */
+    public long port() {
+      return json.number("port");
+    }
+  }
 }

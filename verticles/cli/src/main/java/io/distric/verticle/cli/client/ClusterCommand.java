@@ -240,6 +240,11 @@ public final class ClusterCommand implements CliCommand {
     return (failures < 0 ? "; no majority" : "; survives further failures: " + failures)
         + listed("not voting", status.notVoting())
         + listed("drained or unable to write", status.drained())
+        + listed(
+            "broken links",
+            status.brokenLinks().stream()
+                .map(it -> "%s to %s on port %d".formatted(it.from(), it.to(), it.port()))
+                .toList())
         + listed("namespaces without a majority", stopped);
   }
 

@@ -3,18 +3,16 @@ package io.distric.replica;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-final class SilentMembersTest {
-
-  private static final Duration SILENCE_MAX = Duration.ofSeconds(2);
+final class DeadConnectionsTest {
 
   private final int[] ports = TestReplicas.freePorts(4);
   private final List<Replicas> running = new ArrayList<>();
@@ -49,14 +47,75 @@ final class SilentMembersTest {
       start("n2", ports[3], LocalMember.Start.JOIN, moved);
 
       // then
-      Waiting.until(
-          "n2 has the entry",
-          () -> {
-            first.reconnect(List.of("n2"), SILENCE_MAX);
-            second.reconnect(List.of("n2"), SILENCE_MAX);
-            return moved.texts().contains("missed");
-          });
+      pingUntil("n2 has the entry", () -> moved.texts().contains("missed"));
     }
+  }
+
+  @Test
+  void shouldElectALeaderAfterTheIdleConnectionsWereForgotten() throws IOException {
+    // given
+    try (MovingAddress second = new MovingAddress(ports[1]);
+        MovingAddress third = new MovingAddress(ports[2])) {
+      Replicas leader = startThree(second, third);
+      pingUntil(
+          "the followers ping each other",
+          () -> second.connections() >= 4 && third.connections() >= 4);
+
+      // when
+      running.remove(leader);
+      leader.close();
+      second.forget();
+      third.forget();
+
+      // then
+      pingUntil(
+          "a new leader",
+          () -> running.stream().anyMatch(it -> it.group("ledger").status().leads()));
+    }
+  }
+
+  @Test
+  void shouldKeepAConnectionWhosePingsWaitBehindALargeEntry() throws IOException {
+    // given
+    try (MovingAddress second = new MovingAddress(ports[1]);
+        MovingAddress third = new MovingAddress(ports[2])) {
+      Replicas leader = startThree(second, third);
+      third.limit(128 << 10);
+
+      // when: the entry needs four times as long as a ping may take on an idle connection
+      TestReplicas.apply(leader, "x".repeat(768 << 10));
+
+      // then
+      SupervisedGroup slow = running.getLast().group("ledger");
+      long entry = leader.group("ledger").lastEntry();
+      pingUntil("the slow member has the entry", () -> slow.lastEntry() >= entry);
+    }
+  }
+
+  /** Starts three members, two of them behind an address. Returns the first one, which leads. */
+  private Replicas startThree(MovingAddress second, MovingAddress third) throws IOException {
+    Replicas first = start("n0", ports[0], LocalMember.Start.FOUNDER, new LedgerMachine());
+    start("n1", ports[1], LocalMember.Start.JOIN, new LedgerMachine());
+    start("n2", ports[2], LocalMember.Start.JOIN, new LedgerMachine());
+    List<Member> members =
+        List.of(
+            new Member("n0", first.address()),
+            new Member("n1", second.address()),
+            new Member("n2", third.address()));
+    onLeader(log -> log.setMembers(members.subList(0, 2)));
+    onLeader(log -> log.setMembers(members));
+    onLeader(log -> log.transferLeadership("n0"));
+    Waiting.untilLeads(first.group("ledger"));
+    return first;
+  }
+
+  private void pingUntil(String what, BooleanSupplier condition) {
+    Waiting.until(
+        what,
+        () -> {
+          running.forEach(Replicas::checkConnections);
+          return condition.getAsBoolean();
+        });
   }
 
   /** Repeats a request until a leader has carried it out. */

@@ -1,0 +1,100 @@
+package io.distric.replica.ping;
+
+import java.time.Duration;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.server.RaftServer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Pings both connections to each other member, and replaces dead ones. Thread-safe. */
+public final class MemberConnections {
+
+  private static final Logger LOG = LoggerFactory.getLogger(MemberConnections.class);
+
+  /** A longer time between two checks means that this process was paused. */
+  private static final long PAUSE_NANOS = Duration.ofMillis(500).toNanos();
+
+  private final RaftServer server;
+  private final Backlogs backlogs;
+  private final Patience patience;
+  private final Map<String, Watched> watched = new HashMap<>();
+  private long checkedAt = System.nanoTime();
+
+  /** The pings of one member. */
+  private static final class Watched {
+    private final Pings entries;
+    private final Pings heartbeats;
+    private int replacements;
+
+    Watched(long now) {
+      entries = new Pings(now);
+      heartbeats = new Pings(now);
+    }
+  }
+
+  /**
+   * Creates an object that has sent no pings yet.
+   *
+   * @param answerMax time after which an idle connection without an answer is dead
+   */
+  public MemberConnections(RaftServer server, Backlogs backlogs, Duration answerMax) {
+    this.server = server;
+    this.backlogs = backlogs;
+    this.patience = new Patience(answerMax);
+  }
+
+  /**
+   * Sends the pings that are due. Call it about ten times a second.
+   *
+   * @param members the other members of all logs, by node id
+   * @return for how long each member has not answered on one of its connections
+   */
+  public synchronized Map<String, Duration> check(Map<String, RaftPeer> members) {
+    long now = System.nanoTime();
+    long pause = now - checkedAt > PAUSE_NANOS ? now - checkedAt : 0;
+    checkedAt = now;
+    watched.keySet().retainAll(members.keySet());
+    Map<String, Duration> silence = new HashMap<>();
+    members.forEach(
+        (node, member) -> {
+          Watched state = watched.computeIfAbsent(node, _ -> new Watched(now));
+          state.entries.extend(pause);
+          state.heartbeats.extend(pause);
+          RatisChannels.of(server, member).ifPresent(it -> check(member, it, state, now));
+          silence.put(
+              node,
+              Collections.max(List.of(state.entries.silence(now), state.heartbeats.silence(now))));
+        });
+    return silence;
+  }
+
+  private void check(RaftPeer member, RatisChannels channels, Watched state, long now) {
+    state.entries.collect(now);
+    if (state.heartbeats.collect(now)) {
+      state.replacements = 0;
+    }
+    if (state.entries.isLate(now) || state.heartbeats.isLate(now)) {
+      if (state.replacements++ == 0) {
+        LOG.info(
+            "Coordinator {} does not answer at {}. This node opens the connections of the"
+                + " replicated logs again",
+            member.getId(),
+            member.getAddress());
+      }
+      channels.replace(server, member);
+      state.entries.forget();
+      state.heartbeats.forget();
+      return;
+    }
+    Duration limit = patience.after(state.replacements);
+    long ahead = backlogs.bytesTo(member.getId().toString());
+    state.entries.send(
+        now, limit, Patience.behind(ahead), () -> RatisChannels.ping(channels.entries()));
+    state.heartbeats.send(
+        now, limit, Duration.ZERO, () -> RatisChannels.ping(channels.heartbeats()));
+  }
+}

@@ -1,0 +1,46 @@
+package io.distric.verticle.reach;
+
+import io.distric.verticle.link.PeerStatus;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * Which members can lead instead of this node, as far as the links matter. A leadership never moves
+ * to a member from which more others are cut off, so it cannot move back and forth. Immutable.
+ *
+ * @param broken the broken links between the members
+ * @param silent these, and the links that may turn out to be broken
+ */
+public record LeaderChoice(String node, Links broken, Links silent) {
+
+  /** Evaluates the reports of this coordinator and of the others that run. */
+  public static LeaderChoice of(String node, Collection<String> members, List<PeerStatus> reports) {
+    return new LeaderChoice(
+        node, Links.broken(reports).among(members), Links.silent(reports).among(members));
+  }
+
+  /** The members that cannot work with this node as their leader. */
+  public List<String> cutOff() {
+    return broken.cutOffFrom(node);
+  }
+
+  /** Whether a member would serve more members than this node. */
+  public boolean isBetter(String other) {
+    return cost(other) < cutOff().size();
+  }
+
+  /** Whether a member would serve at least as many members as this node. */
+  public boolean isAsGood(String other) {
+    return cost(other) <= cutOff().size();
+  }
+
+  /** Orders the members that would serve the most others first. */
+  public Comparator<String> bestFirst() {
+    return Comparator.comparingInt(this::cost);
+  }
+
+  private int cost(String other) {
+    return silent.allowTransfer(node, other) ? silent.cutOffFrom(other).size() : Integer.MAX_VALUE;
+  }
+}
