@@ -14,10 +14,10 @@ import java.util.stream.Stream;
 /** The links between coordinators that do not work. Immutable. */
 public record Links(List<Link> failed) {
 
-  public static final Links NONE = new Links(List.of());
-
   private static final Comparator<Link> ORDER =
       Comparator.comparing(Link::from).thenComparing(Link::to).thenComparing(Link::protocol);
+
+  public static final Links NONE = new Links(List.of());
 
   public Links {
     failed = failed.stream().sorted(ORDER).toList();
