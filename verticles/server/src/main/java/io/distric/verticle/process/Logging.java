@@ -32,6 +32,11 @@ public final class Logging {
   private static final java.util.logging.Logger GRPC_OF_RATIS =
       java.util.logging.Logger.getLogger("org.apache.ratis.thirdparty.io.grpc");
 
+  /** Warns with a stack trace if a member stops or connects again while an answer is on its way. */
+  private static final java.util.logging.Logger RAFT_PORT =
+      java.util.logging.Logger.getLogger(
+          "org.apache.ratis.thirdparty.io.grpc.netty.NettyServerHandler");
+
   private static volatile LogQueue queue = STANDARD_ERROR;
 
   private Logging() {}
@@ -77,6 +82,7 @@ public final class Logging {
     // Warns when a node that stops has to end a stream to another member by force.
     context.getLogger("org.apache.ratis.grpc.GrpcUtil").setLevel(Level.ERROR);
     GRPC_OF_RATIS.setLevel(java.util.logging.Level.WARNING);
+    RAFT_PORT.setLevel(java.util.logging.Level.SEVERE);
     context.getLogger("io.netty").setLevel(Level.WARN);
     context.getLogger("io.vertx").setLevel(Level.WARN);
     // The source reports the errors of this client, whose debug output contains passwords.
