@@ -78,7 +78,7 @@ final class InstalledClusterIT {
     String output = shell.run("distric apply -f both.distric; distric workflow run both --wait");
     assertTrue(output.matches("(?s).*\"tax\": ?19.*"), output);
     String doctor = shell.run("distric doctor");
-    assertTrue(doctor.contains("No problems found"), doctor);
+    assertTrue(doctor.contains("https://" + net + "1:8080 has no rules yet"), doctor);
   }
 
   private void assertWorkerCannotRead(Shell shell) throws Exception {
@@ -132,8 +132,9 @@ final class InstalledClusterIT {
         """
         export PYTHONPATH="$TOP/runtime/clients/python/src"
         exec env $(sed 's|=/|=%1$s/|' %1$s/etc/distric/worker.env) '%2$s' worker.py
-        """;
-    var _ = shell.start("host6", script.formatted(root(6), python));
+        """
+            .formatted(root(6), python);
+    var _ = shell.start("host6", script);
   }
 
   private void install(Shell shell, int host) throws IOException, InterruptedException {

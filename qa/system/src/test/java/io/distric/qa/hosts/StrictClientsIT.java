@@ -102,7 +102,8 @@ final class StrictClientsIT {
         done
         python3 handshake.py %1$s %2$s %3$s %4$s
         node handshake.cjs %1$s %2$s %3$s %4$s
-        """;
-    assertEquals("python\nnode\n", shell.run(script.formatted(authority, certificate, key, name)));
+        """
+            .formatted(authority, certificate, key, name);
+    assertEquals("python\nnode\n", shell.run(script));
   }
 }
