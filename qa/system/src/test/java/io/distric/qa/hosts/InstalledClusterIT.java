@@ -67,6 +67,7 @@ final class InstalledClusterIT {
       }
       assertWorkflowRuns(shell);
       assertWorkerCannotRead(shell);
+      assertNamedNodeGetsNoKeyOfTheService(shell);
       assertRenewalIsUsed(shell);
       assertCoordinatorJoins(shell);
     }
@@ -91,6 +92,14 @@ final class InstalledClusterIT {
             """
                 .formatted(net));
     assertTrue(answer.contains("HTTP/1.1 403"), answer);
+  }
+
+  private void assertNamedNodeGetsNoKeyOfTheService(Shell shell) throws Exception {
+    String refusal =
+        shell.run(
+            "! distric cluster status --url https://%s1:8080 --authorities cluster/authorities.pem"
+                .formatted(net));
+    assertTrue(refusal.contains("no valid key"), refusal);
   }
 
   private void assertRenewalIsUsed(Shell shell) throws Exception {
