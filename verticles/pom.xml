@@ -131,8 +131,7 @@
                   </excludes>
                 </filter>
                 <filter>
-                  <!-- Only the encoding of certificates, which is a tenth of the library.
-                       Netty would load its security provider at each start with TLS. -->
+                  <!-- Only the encoding of certificates, which is a tenth of the library. -->
                   <artifact>org.bouncycastle:bcprov-jdk18on</artifact>
                   <includes>
                     <include>org/bouncycastle/LICENSE.class</include>
