@@ -122,8 +122,7 @@ final class HostCommandsTest {
         "add-worker w2 --dir DIR/n1.a.test | has no file authority.key",
         "renew n1.a.test w9 --dir DIR | has no host 'w9'",
         "renew --days 0 --dir DIR | must be 1 to 3650",
-        "--url http://n1 renew --dir DIR | calls no node",
-        "drain renew --dir DIR | write -- before the id"
+        "--url http://n1 renew --dir DIR | 'renew'"
       })
   void shouldChangeNothingAfterARefusal(String command, String error) throws IOException {
     // given
@@ -141,6 +140,16 @@ final class HostCommandsTest {
     assertEquals(2, code, console.err());
     assertTrue(console.err().contains(error), console.err());
     assertEquals(before, files());
+  }
+
+  @Test
+  void shouldKeepTheNamesOfSubcommandsValidAsNodeIds() {
+    // when
+    int code = run("drain", "--data", dir.toString(), "renew");
+
+    // then: the command has looked for the node
+    assertEquals(7, code, console.err());
+    assertTrue(console.err().contains("node.json"), console.err());
   }
 
   @Test

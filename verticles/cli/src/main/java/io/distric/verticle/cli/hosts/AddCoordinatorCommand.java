@@ -6,12 +6,9 @@ import io.distric.verticle.cli.session.Session;
 import io.distric.verticle.cli.session.Terminal;
 import java.nio.file.Path;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code distric cluster add-coordinator}. */
 @Command(
@@ -24,11 +21,10 @@ final class AddCoordinatorCommand implements CliCommand {
 
   @Mixin private final FolderOption folder = new FolderOption();
   @Mixin private final DaysOption days = new DaysOption();
-  @Spec private @Nullable CommandSpec spec;
 
   @Override
   public int run(Session session) throws Exception {
-    HostCommands.requireFirst(spec);
+
     Host host = Host.parse(name, Host.Kind.COORDINATOR);
     ClusterFolder cluster = folder.open();
     List<Path> missed = cluster.add(host, days.validity());

@@ -5,13 +5,10 @@ import io.distric.verticle.cli.session.ExitCode;
 import io.distric.verticle.cli.session.Session;
 import io.distric.verticle.cli.session.Terminal;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code distric cluster add-worker}. */
 @Command(description = "Writes the folder of a further worker.")
@@ -29,11 +26,10 @@ final class AddWorkerCommand implements CliCommand {
 
   @Mixin private final FolderOption folder = new FolderOption();
   @Mixin private final DaysOption days = new DaysOption();
-  @Spec private @Nullable CommandSpec spec;
 
   @Override
   public int run(Session session) throws Exception {
-    HostCommands.requireFirst(spec);
+
     Host host = Host.parse(name, library ? Host.Kind.LIBRARY : Host.Kind.WORKER);
     ClusterFolder cluster = folder.open();
     var _ = cluster.add(host, days.validity());

@@ -1,13 +1,10 @@
 package io.distric.verticle.cli.hosts;
 
-import io.distric.verticle.cli.session.CliException;
 import io.distric.verticle.cli.session.Terminal;
 import java.nio.file.Path;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParseResult;
 
 /** The subcommands of {@code distric cluster} that write the folders of hosts. */
 public final class HostCommands {
@@ -18,6 +15,9 @@ public final class HostCommands {
 
   /** Adds them to the command {@code cluster}. */
   public static CommandLine addTo(CommandLine cluster) {
+    cluster
+        .getCommandSpec()
+        .preprocessor((arguments, spec, _, _) -> keepAsNodeIds(arguments, spec));
     return cluster
         .addSubcommand("init", new InitClusterCommand())
         .addSubcommand("add-coordinator", new AddCoordinatorCommand())
@@ -25,18 +25,15 @@ public final class HostCommands {
         .addSubcommand("renew", new RenewCommand());
   }
 
-  /** Refuses arguments before the name of a subcommand, which would have no effect. */
-  static void requireFirst(@Nullable CommandSpec command) throws CliException {
-    if (command == null) {
-      return;
+  /** The name of a subcommand counts only as the first word, because it can also be a node id. */
+  private static boolean keepAsNodeIds(List<String> lastFirst, CommandSpec cluster) {
+    if (!lastFirst.isEmpty() && !cluster.subcommands().containsKey(lastFirst.getLast())) {
+      lastFirst.stream()
+          .filter(cluster.subcommands()::containsKey)
+          .distinct()
+          .forEach(cluster::removeSubcommand);
     }
-    ParseResult before = command.parent().commandLine().getParseResult();
-    if (!before.matchedArgs().isEmpty()) {
-      throw CliException.usage(
-          ("'distric cluster %s' writes files and calls no node; leave out the arguments before"
-                  + " '%1$s'. For a coordinator with this node id, write -- before the id")
-              .formatted(command.name()));
-    }
+    return false;
   }
 
   /** Lists the folders of hosts, with the role and the node id of each. */

@@ -10,12 +10,9 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code distric cluster init}. */
 @Command(
@@ -45,11 +42,10 @@ final class InitClusterCommand implements CliCommand {
   private Path out = Path.of("cluster");
 
   @Mixin private final DaysOption days = new DaysOption();
-  @Spec private @Nullable CommandSpec spec;
 
   @Override
   public int run(Session session) throws Exception {
-    HostCommands.requireFirst(spec);
+
     if (coordinators.isEmpty()) {
       throw CliException.usage("--coordinators has no host; give one, three or five");
     }

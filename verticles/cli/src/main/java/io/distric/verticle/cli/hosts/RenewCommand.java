@@ -9,12 +9,9 @@ import io.distric.verticle.cli.session.Terminal;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code distric cluster renew}. */
 @Command(description = "Writes new certificates to the folders of hosts. All keys stay the same.")
@@ -25,11 +22,10 @@ final class RenewCommand implements CliCommand {
 
   @Mixin private final FolderOption folder = new FolderOption();
   @Mixin private final DaysOption days = new DaysOption();
-  @Spec private @Nullable CommandSpec spec;
 
   @Override
   public int run(Session session) throws Exception {
-    HostCommands.requireFirst(spec);
+
     ClusterFolder cluster = folder.open();
     List<Host> hosts = chosen(cluster.hosts());
     Instant end = cluster.renew(hosts, days.validity());
