@@ -71,7 +71,7 @@ final class LastingSenders implements RpcType {
     Sender(RaftServer.Division log, LeaderState leader, FollowerInfo member, Backlogs backlogs) {
       super(log, leader, member);
       this.backlogs = backlogs;
-      this.backlog = new Backlog(member.getId().toString(), member::getMatchIndex);
+      this.backlog = new Backlog(member);
     }
 
     @Override

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
@@ -192,12 +193,12 @@ final class LogServer {
   }
 
   /** See {@link Replicas#checkConnections}. All sets of logs share the connections. */
-  Map<String, Duration> checkConnections() {
+  Map<String, Duration> checkConnections(Set<String> running) {
     Map<String, RaftPeer> others = new HashMap<>();
     for (RatisGroup group : groups.values()) {
       group.members().list().forEach(member -> others.put(member.nodeId(), member.peer()));
     }
     others.remove(server.getId().toString());
-    return connections.check(others);
+    return connections.check(others, running);
   }
 }

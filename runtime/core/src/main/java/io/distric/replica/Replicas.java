@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -277,11 +278,12 @@ public final class Replicas implements AutoCloseable {
   /**
    * Pings the other members, and replaces dead connections. Call it about ten times a second.
    *
+   * @param running node ids of the members that are known to run
    * @return for how long each other member has not answered; empty while the logs are closed
    */
-  public Map<String, Duration> checkConnections() {
+  public Map<String, Duration> checkConnections(Set<String> running) {
     OpenLogs logs = supervisor.logs();
-    return logs == null ? Map.of() : logs.server().checkConnections();
+    return logs == null ? Map.of() : logs.server().checkConnections(running);
   }
 
   /** The reason why the logs have stopped within the last ten minutes; empty if they have not. */

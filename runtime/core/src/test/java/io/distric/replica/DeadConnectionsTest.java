@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -113,7 +114,7 @@ final class DeadConnectionsTest {
     Waiting.until(
         what,
         () -> {
-          running.forEach(Replicas::checkConnections);
+          running.forEach(it -> it.checkConnections(Set.of()));
           return condition.getAsBoolean();
         });
   }

@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.server.RaftServer;
 import org.slf4j.Logger;
@@ -18,6 +19,8 @@ public final class MemberConnections {
   /** A longer time between two checks means that this process was paused. */
   private static final long PAUSE_NANOS = Duration.ofMillis(500).toNanos();
 
+  private static final long LARGE_TRANSFER_BYTES = 256 << 10;
+
   private final RaftServer server;
   private final Backlogs backlogs;
   private final Patience patience;
@@ -29,6 +32,8 @@ public final class MemberConnections {
     private final Pings entries;
     private final Pings heartbeats;
     private int replacements;
+    private boolean wasRunning = true;
+    private boolean hasReturned;
 
     Watched(long now) {
       entries = new Pings(now);
@@ -51,9 +56,11 @@ public final class MemberConnections {
    * Sends the pings that are due. Call it about ten times a second.
    *
    * @param members the other members of all logs, by node id
+   * @param running node ids of those that are known to run
    * @return for how long each member has not answered on one of its connections
    */
-  public synchronized Map<String, Duration> check(Map<String, RaftPeer> members) {
+  public synchronized Map<String, Duration> check(
+      Map<String, RaftPeer> members, Set<String> running) {
     long now = System.nanoTime();
     long pause = now - checkedAt > PAUSE_NANOS ? now - checkedAt : 0;
     checkedAt = now;
@@ -64,6 +71,8 @@ public final class MemberConnections {
           Watched state = watched.computeIfAbsent(node, _ -> new Watched(now));
           state.entries.extend(pause);
           state.heartbeats.extend(pause);
+          state.hasReturned = running.contains(node) && !state.wasRunning;
+          state.wasRunning = running.contains(node);
           RatisChannels.of(server, member).ifPresent(it -> check(member, it, state, now));
           silence.put(
               node,
@@ -74,8 +83,17 @@ public final class MemberConnections {
 
   private void check(RaftPeer member, RatisChannels channels, Watched state, long now) {
     state.entries.collect(now);
-    if (state.heartbeats.collect(now)) {
+    state.heartbeats.collect(now);
+    long ahead = backlogs.bytesTo(member.getId().toString());
+    // A large transfer can delay both connections. Its next attempt keeps the longer limit.
+    if (state.entries.works() && state.heartbeats.works() && ahead < LARGE_TRANSFER_BYTES) {
       state.replacements = 0;
+    }
+    if (state.hasReturned && state.replacements > 1) {
+      // The attempts to connect have become rare while the member was away.
+      state.replacements = 1;
+      replace(member, channels, state);
+      return;
     }
     if (state.entries.isLate(now) || state.heartbeats.isLate(now)) {
       if (state.replacements++ == 0) {
@@ -85,16 +103,20 @@ public final class MemberConnections {
             member.getId(),
             member.getAddress());
       }
-      channels.replace(server, member);
-      state.entries.forget();
-      state.heartbeats.forget();
+      replace(member, channels, state);
       return;
     }
     Duration limit = patience.after(state.replacements);
-    long ahead = backlogs.bytesTo(member.getId().toString());
+
     state.entries.send(
         now, limit, Patience.behind(ahead), () -> RatisChannels.ping(channels.entries()));
     state.heartbeats.send(
         now, limit, Duration.ZERO, () -> RatisChannels.ping(channels.heartbeats()));
+  }
+
+  private void replace(RaftPeer member, RatisChannels channels, Watched state) {
+    channels.replace(server, member);
+    state.entries.forget();
+    state.heartbeats.forget();
   }
 }

@@ -15,6 +15,7 @@ final class Pings {
   private long answeredAt;
   private long limitNanos;
   private long queuedNanos;
+  private boolean answered;
 
   /** Creates the pings of a connection that counts as working until the first one is late. */
   Pings(long now) {
@@ -22,17 +23,19 @@ final class Pings {
     answeredAt = now;
   }
 
-  /** Notes an answer, and returns whether there was one. */
-  boolean collect(long now) {
+  /** Notes the answer to the open ping, if it has come. */
+  void collect(long now) {
     CompletableFuture<Boolean> last = open;
-    if (last == null || !last.isDone()) {
-      return false;
+    if (last != null && last.isDone()) {
+      open = null;
+      answered = last.join();
+      answeredAt = answered ? now : answeredAt;
     }
-    open = null;
-    if (last.join()) {
-      answeredAt = now;
-    }
-    return last.join();
+  }
+
+  /** Whether the last ping on the present connection had an answer. */
+  boolean works() {
+    return answered;
   }
 
   /**
@@ -58,6 +61,7 @@ final class Pings {
   /** Drops the open ping, because its connection was replaced. */
   void forget() {
     open = null;
+    answered = false;
   }
 
   boolean isLate(long now) {

@@ -37,8 +37,9 @@ final class PingsTest {
   void shouldStaySilentButKeepAConnectionThatFailsByItself() {
     pings.send(0, LIMIT, Duration.ZERO, () -> answer);
     answer.complete(false);
+    pings.collect(seconds(1));
 
-    assertFalse(pings.collect(seconds(1)));
+    assertFalse(pings.works());
     assertFalse(pings.isLate(seconds(9)));
     assertEquals(Duration.ofSeconds(9), pings.silence(seconds(9)));
   }

@@ -16,7 +16,6 @@ import io.distric.verticle.majority.Survival;
 import io.distric.verticle.node.FailureText;
 import java.time.Duration;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -114,9 +113,9 @@ record ClusterCommands(
       Survival survival = majorities().own();
       return ProblemCode.MEMBER_CHANGE_REFUSED.problem(
           ("a majority of the members of each replicated log must be reachable before and after"
-               + " '%s' is removed. The members are %s, of which %s do not answer or cannot vote."
-               + " Start or add others first")
-              .formatted(node, survival.members(), survival.notVoting()));
+               + " '%s' is removed. The members are %s, of which %s do not answer or cannot vote%s."
+               + " Start or add others first, or repair the links")
+              .formatted(node, survival.members(), survival.notVoting(), survival.describeLinks()));
     }
     for (String group : groupsOf(node)) {
       Problem problem =
@@ -150,7 +149,11 @@ record ClusterCommands(
     List<String> connected = cluster.connected();
     return cluster.members(group).stream()
         .filter(member -> !member.equals(leader) && connected.contains(member))
-        .min(Comparator.comparingInt(it -> cluster.link().workers().leftBehind(leader, it).size()))
+        .min(
+            cluster
+                .leaderChoice(leader, self)
+                .bestFirst()
+                .thenComparingInt(it -> cluster.link().workers().leftBehind(leader, it).size()))
         .orElse("");
   }
 

@@ -53,10 +53,10 @@ record ClusterView(String node, Replicas replicas, LinkVerticle link) {
         Stream.concat(Stream.of(own), others).toList());
   }
 
-  /** Returns which members can lead instead of this node, as far as the links matter. */
-  LeaderChoice leaderChoice(ClusterMember self) {
+  /** Returns which members can replace a leader, as far as the links matter. */
+  LeaderChoice leaderChoice(String leader, ClusterMember self) {
     Majorities reported = majorities(self);
-    return LeaderChoice.of(node, reported.members(), reported.reports());
+    return LeaderChoice.of(leader, reported.members(), reported.reports());
   }
 
   /** Returns the members of a replicated log. */

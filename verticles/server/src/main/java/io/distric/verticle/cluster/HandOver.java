@@ -89,7 +89,8 @@ final class HandOver {
     others(group).stream()
         .filter(peer -> Leaderships.canLead(peer) && group.upToDate().contains(peer.node()))
         .min(
-            Comparator.comparing(PeerStatus::node, cluster.leaderChoice(self).bestFirst())
+            Comparator.comparing(
+                    PeerStatus::node, cluster.leaderChoice(cluster.node(), self).bestFirst())
                 .thenComparingInt(peer -> workersMissing(group, peer))
                 .thenComparing(PeerStatus::startup)
                 .thenComparingInt(peer -> received.getOrDefault(peer.node(), 0))

@@ -8,8 +8,11 @@ import io.distric.verticle.link.PeerStatus;
 import io.distric.verticle.link.Startup;
 import io.distric.verticle.reach.LeaderChoice;
 import io.distric.verticle.reach.Links;
+import java.time.Duration;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -31,6 +34,8 @@ final class Leaderships {
   /** Time between a transfer that failed and the next one. */
   private static final int RETRY_SECONDS = 5;
 
+  private static final Duration ISOLATION_PAUSE = Duration.ofMinutes(1);
+
   private final ClusterView cluster;
   private final ClusterMember self;
   private final long leaseNanos;
@@ -40,6 +45,10 @@ final class Leaderships {
 
   private List<String> leaders = List.of();
   private long steadySince;
+
+  /** When {@link #leaveIsolation} last transferred each log. */
+  private final Map<String, Long> leftAt = new HashMap<>();
+
   private LeaderChoice choice;
 
   /**
@@ -73,7 +82,7 @@ final class Leaderships {
     if (!leaders.contains(cluster.node()) || !transfer.isDone()) {
       return;
     }
-    choice = cluster.leaderChoice(self);
+    choice = cluster.leaderChoice(cluster.node(), self);
     WorkerLists workers = cluster.link().workers();
     Predicate<String> hasWorkers = other -> workers.leftBehind(cluster.node(), other).isEmpty();
     if (self.avoidsLeading()) {
@@ -81,6 +90,8 @@ final class Leaderships {
       if (!transferOne(catalogLast(), successors, hasWorkers)) {
         transferOne(catalogLast(), successors, other -> true);
       }
+    } else if (cluster.others().isEmpty()) {
+      leaveIsolation();
     } else if (!followLinks(hasWorkers) && !followWorkers(workers) && steady) {
       if (!followOrder(hasWorkers)) {
         // The catalog is the first log, and no message waits for its transfer.
@@ -118,6 +129,23 @@ final class Leaderships {
           cutOff);
     }
     return begun;
+  }
+
+  /**
+   * Transfers a log although no member can say that it would be a better leader: all gRPC
+   * connections of this node are dead, and only the logs work. Each log is transferred at most once
+   * a minute, because the others may be in the same state.
+   */
+  private void leaveIsolation() {
+    List<String> running = choice.unreached();
+    long now = System.nanoTime();
+    leftAt.values().removeIf(at -> now - at > ISOLATION_PAUSE.toNanos());
+    for (SupervisedGroup group : catalogLast()) {
+      if (!leftAt.containsKey(group.name()) && transfer(group, running)) {
+        leftAt.put(group.name(), now);
+        return;
+      }
+    }
   }
 
   /**

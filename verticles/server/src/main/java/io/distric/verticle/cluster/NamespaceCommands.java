@@ -335,6 +335,12 @@ public final class NamespaceCommands {
     if (!ClusterCommands.await(
         () -> survival(info).hasMajority(), ClusterCommands.REPORT_TIMEOUT)) {
       Survival survival = survival(info);
+      if (survival.notVoting().isEmpty()) {
+        throw refused(
+            info.name(),
+            "cannot be moved, because no majority of its coordinators reach each other"
+                + survival.describeLinks());
+      }
       throw refused(
           info.name(),
           ("cannot be moved, because it has no majority: of its coordinators %s, %s do not answer"

@@ -88,7 +88,8 @@ public final class Diagnosis {
 
     /** Returns the advice if a namespace other than {@code default} has no majority. */
     Optional<String> recovery() {
-      return isOfDefault() || cluster.getInteger("survives_failures", 0) >= 0
+      boolean allVote = new JsonArray().equals(cluster.getJsonArray("not_voting"));
+      return isOfDefault() || allVote || cluster.getInteger("survives_failures", 0) >= 0
           ? Optional.empty()
           : Optional.of(
               ("the namespace has no majority. Start its stopped coordinators. If half of all or"

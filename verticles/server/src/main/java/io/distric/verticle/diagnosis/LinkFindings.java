@@ -17,6 +17,15 @@ final class LinkFindings {
         .toList();
   }
 
+  /** Returns the finding for a namespace whose coordinators all vote, but have no majority. */
+  static Finding withoutMajority(String namespace) {
+    return new Finding(
+        true,
+        "namespace '%s' has no majority of coordinators that all reach each other"
+            .formatted(namespace),
+        "repair the broken links; its data is not lost");
+  }
+
   private static Finding finding(JsonObject json) {
     boolean raft = "raft".equals(json.getString("protocol"));
     Link link =

@@ -76,7 +76,9 @@ final class NamespaceFindings {
     List<?> silent = namespace.getJsonArray("not_voting", new JsonArray(missing)).getList();
     int failures =
         namespace.getInteger("survives_failures", (wanted.size() - 1) / 2 - missing.size());
-    if (state.equals("ready") && failures < 0) {
+    if (state.equals("ready") && failures < 0 && silent.isEmpty()) {
+      findings.add(LinkFindings.withoutMajority(name));
+    } else if (state.equals("ready") && failures < 0) {
       findings.add(
           new Finding(
               true,

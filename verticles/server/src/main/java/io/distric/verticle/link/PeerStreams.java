@@ -20,6 +20,10 @@ final class PeerStreams {
   private final String node;
   private final Map<String, PeerClient> clients = new LinkedHashMap<>();
   private final Set<PeerServer> servers = new LinkedHashSet<>();
+
+  /** When each coordinator last answered, also if its stream was removed since. */
+  private final Map<String, Long> answeredAt = new HashMap<>();
+
   private List<String> listed;
   private volatile Map<String, String> addresses = Map.of();
 
@@ -166,7 +170,7 @@ final class PeerStreams {
     List<PeerStatus> running = withRelayed(peers);
     // A coordinator that sends its status runs, even if its own port refuses connections.
     Set<String> heard = running.stream().map(PeerStatus::node).collect(Collectors.toSet());
-    Map<String, Long> answeredAt = new HashMap<>();
+
     clients.values().forEach(peer -> peer.addLastAnswer(answeredAt));
     return new LinkVerticle.Coordinators(
         peers,

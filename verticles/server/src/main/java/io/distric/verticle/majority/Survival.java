@@ -134,6 +134,13 @@ public final class Survival {
         .toList();
   }
 
+  /** Returns a sentence for each link that does not work, to append to a message. */
+  public String describeLinks() {
+    return silent.among(members()).failed().stream()
+        .map(it -> ". Coordinator " + it.failure())
+        .collect(Collectors.joining());
+  }
+
   /** Whether a coordinator is a member of all logs, and votes in them. */
   public boolean votes(String node) {
     return logs.stream()

@@ -1,14 +1,17 @@
 package io.distric.verticle.reach;
 
+import io.distric.api.ClusterStatus.Link;
 import io.distric.verticle.link.PeerStatus;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 
 /**
- * Which members can lead instead of this node, as far as the links matter. A leadership never moves
- * to a member from which more others are cut off, so it cannot move back and forth. Immutable.
+ * Which members can lead instead of the leader, as far as the links matter. A leadership never
+ * moves to a member from which more others are cut off, so it cannot move back and forth.
+ * Immutable.
  *
+ * @param node id of the leader
  * @param broken the broken links between the members
  * @param silent these, and the links that may turn out to be broken
  */
@@ -20,17 +23,25 @@ public record LeaderChoice(String node, Links broken, Links silent) {
         node, Links.broken(reports).among(members), Links.silent(reports).among(members));
   }
 
-  /** The members that cannot work with this node as their leader. */
+  /** The members that cannot work with the leader. */
   public List<String> cutOff() {
     return broken.cutOffFrom(node);
   }
 
-  /** Whether a member would serve more members than this node. */
+  /** The members that run, but whose gRPC port the leader cannot reach. */
+  public List<String> unreached() {
+    return broken.failed().stream()
+        .filter(it -> it.from().equals(node) && it.protocol() == Link.Protocol.GRPC)
+        .map(Link::to)
+        .toList();
+  }
+
+  /** Whether a member would serve more members than the leader. */
   public boolean isBetter(String other) {
     return cost(other) < cutOff().size();
   }
 
-  /** Whether a member would serve at least as many members as this node. */
+  /** Whether a member would serve at least as many members as the leader. */
   public boolean isAsGood(String other) {
     return cost(other) <= cutOff().size();
   }

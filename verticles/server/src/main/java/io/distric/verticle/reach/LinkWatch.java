@@ -9,10 +9,13 @@ import io.distric.verticle.link.Contacts;
 import io.distric.verticle.link.LinkVerticle;
 import io.distric.verticle.link.LogSeat;
 import io.distric.verticle.link.PeerStatus;
+import io.distric.verticle.link.Startup;
+import io.distric.verticle.reach.OwnLinks.Life;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.slf4j.Logger;
@@ -28,6 +31,8 @@ public final class LinkWatch {
   private static final Duration PAUSE = Duration.ofMillis(100);
   private static final Duration NEVER_ANSWERED = Duration.ofDays(1);
 
+  private static final Duration PING_GAP_MAX = Duration.ofSeconds(1);
+
   private final String node;
   private final LinkVerticle link;
   private final OwnLinks own = new OwnLinks();
@@ -41,8 +46,7 @@ public final class LinkWatch {
   /** Starts the checks, which also replace dead connections of the replicated logs. */
   public void start(Replicas replicas, MeterRegistry registry, Jobs jobs) {
     Gauge.builder(Metrics.LINKS_BROKEN, () -> contacts.broken().size()).register(registry);
-    jobs.every(
-        "link-watch", RunsOn.PLATFORM_THREAD, PAUSE, () -> check(replicas.checkConnections()));
+    jobs.every("link-watch", RunsOn.PLATFORM_THREAD, PAUSE, () -> check(replicas));
   }
 
   /** What this node reports about its links. */
@@ -50,20 +54,37 @@ public final class LinkWatch {
     return contacts;
   }
 
-  private void check(Map<String, Duration> raftSilence) {
+  private void check(Replicas replicas) {
     LinkVerticle.Coordinators others = link.coordinators();
+    Map<String, PeerStatus> running = new HashMap<>();
+    others.running().forEach(peer -> running.put(peer.node(), peer));
     long now = System.nanoTime();
     List<OwnLinks.Observed> observed = new ArrayList<>();
-    for (PeerStatus peer : others.running()) {
-      Duration raft = raftSilence.get(peer.node());
-      if (raft != null && hasOpenLogs(peer)) {
-        Long answeredAt = others.answeredAt().get(peer.node());
-        Duration grpc = answeredAt == null ? NEVER_ANSWERED : Duration.ofNanos(now - answeredAt);
-        String address = link.peerAddresses().getOrDefault(peer.node(), peer.address());
-        observed.add(observe(peer, Link.Protocol.GRPC, address, grpc));
-        observed.add(observe(peer, Link.Protocol.RAFT, peer.raftAddress(), raft));
-      }
-    }
+    replicas
+        .checkConnections(running.keySet())
+        .forEach(
+            (member, raft) -> {
+              PeerStatus peer = running.get(member);
+              Long answeredAt = others.answeredAt().get(member);
+              Duration grpc =
+                  answeredAt == null ? NEVER_ANSWERED : Duration.ofNanos(now - answeredAt);
+              if (peer != null && hasOpenLogs(peer)) {
+                Life life = new Life(peer.millis(), peer.startup() == Startup.LOADING);
+                observed.add(new OwnLinks.Observed(grpcLink(member, peer.address()), grpc, life));
+                observed.add(
+                    new OwnLinks.Observed(
+                        new Link(node, member, Link.Protocol.RAFT, peer.raftAddress()),
+                        raft,
+                        life));
+              } else if (peer == null
+                  && raft.compareTo(PING_GAP_MAX) < 0
+                  && !others.stopped().contains(member)) {
+                // No status arrives, but the answers on the Raft port show that the member runs.
+                observed.add(
+                    new OwnLinks.Observed(
+                        grpcLink(member, ""), grpc, new Life(now, answeredAt == null)));
+              }
+            });
     Contacts last = contacts;
     contacts = own.update(observed, now);
     logChanges(last.broken(), observed);
@@ -76,10 +97,9 @@ public final class LinkWatch {
         && (seats.isEmpty() || seats.stream().anyMatch(LogSeat::votes));
   }
 
-  private OwnLinks.Observed observe(
-      PeerStatus peer, Link.Protocol protocol, String address, Duration silence) {
-    return new OwnLinks.Observed(
-        new Link(node, peer.node(), protocol, address), silence, peer.millis());
+  private Link grpcLink(String member, String reported) {
+    return new Link(
+        node, member, Link.Protocol.GRPC, link.peerAddresses().getOrDefault(member, reported));
   }
 
   private void logChanges(List<Link> brokenBefore, List<OwnLinks.Observed> observed) {

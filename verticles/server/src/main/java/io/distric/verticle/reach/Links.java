@@ -1,13 +1,11 @@
 package io.distric.verticle.reach;
 
 import io.distric.api.ClusterStatus.Link;
-import io.distric.verticle.link.Contacts;
 import io.distric.verticle.link.PeerStatus;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -25,17 +23,20 @@ public record Links(List<Link> failed) {
 
   /** Returns the broken links in the reports of the running coordinators. */
   public static Links broken(List<PeerStatus> reports) {
-    return of(reports, Contacts::broken);
+    return new Links(reports.stream().flatMap(it -> it.contacts().broken().stream()).toList());
   }
 
-  /** Returns the links that are broken or silent. */
+  /** Returns the broken links, and the silent ones to coordinators that have sent a report. */
   public static Links silent(List<PeerStatus> reports) {
-    return of(reports, Contacts::silent);
-  }
-
-  private static Links of(List<PeerStatus> reports, Function<Contacts, List<Link>> kind) {
-    return new Links(reports.stream().flatMap(it -> kind.apply(it.contacts()).stream()).toList())
-        .among(reports.stream().map(PeerStatus::node).toList());
+    List<String> running = reports.stream().map(PeerStatus::node).toList();
+    return new Links(
+        reports.stream()
+            .map(PeerStatus::contacts)
+            .flatMap(
+                it ->
+                    it.silent().stream()
+                        .filter(link -> running.contains(link.to()) || it.broken().contains(link)))
+            .toList());
   }
 
   /** Returns only the links between some nodes. */
@@ -64,8 +65,12 @@ public record Links(List<Link> failed) {
 
   /** Whether a leader can transfer its leadership to a node. */
   public boolean allowTransfer(String leader, String successor) {
-    return among(List.of(leader, successor)).failed.stream()
-        .noneMatch(link -> link.protocol() == Link.Protocol.RAFT);
+    return failed.stream()
+        .noneMatch(
+            it ->
+                it.protocol() == Link.Protocol.RAFT
+                    && it.from().equals(leader)
+                    && it.to().equals(successor));
   }
 
   /**

@@ -20,8 +20,11 @@ final class OwnLinks {
   /** A connection that a firewall has forgotten is replaced before this time. */
   static final Duration BROKEN_AFTER = Duration.ofSeconds(4);
 
-  /** Time for this node to connect to a coordinator that has started, or that was paused. */
+  /** Time for this node to connect to a coordinator that was paused or cut off. */
   static final Duration ALIVE_MIN = Duration.ofSeconds(2);
+
+  /** The first TLS handshakes of a process can take seconds on a busy machine. */
+  static final Duration ALIVE_AFTER_START_MIN = Duration.ofSeconds(10);
 
   /** Without a new status for this time, a coordinator may have stopped. */
   private static final Duration STATUS_GAP_MAX = Duration.ofSeconds(1);
@@ -30,21 +33,27 @@ final class OwnLinks {
   private List<Link> broken = List.of();
 
   /**
-   * A link to a member that is reported as running.
+   * A link to a member that seems to run.
    *
    * @param silence time since the last answer
-   * @param statusMillis time in the last status of the member, by its own clock
    */
-  record Observed(Link link, Duration silence, long statusMillis) {}
+  record Observed(Link link, Duration silence, Life life) {}
 
-  /** A time in which a coordinator has sent one status after the other. */
-  private record Alive(long since, long until, long statusMillis) {
+  /**
+   * The last sign of life of a member.
+   *
+   * @param mark differs for each sign, such as the time in a status
+   * @param starts whether the member or this node may still be starting
+   */
+  record Life(long mark, boolean starts) {}
 
-    Alive next(long millis, long now) {
-      if (millis == statusMillis) {
+  /** A time in which a member has given one sign of life after the other. */
+  private record Alive(long since, long until, long mark) {
+    Alive next(long latest, long now) {
+      if (latest == mark) {
         return this;
       }
-      return new Alive(now - until > STATUS_GAP_MAX.toNanos() ? now : since, now, millis);
+      return new Alive(now - until > STATUS_GAP_MAX.toNanos() ? now : since, now, latest);
     }
   }
 
@@ -52,8 +61,8 @@ final class OwnLinks {
   Contacts update(List<Observed> links, long now) {
     Map<String, Alive> next = new HashMap<>();
     for (Observed it : links) {
-      Alive last = alive.getOrDefault(it.link().to(), new Alive(now, now, it.statusMillis()));
-      next.put(it.link().to(), last.next(it.statusMillis(), now));
+      Alive last = alive.getOrDefault(it.link().to(), new Alive(now, now, it.life().mark()));
+      next.put(it.link().to(), last.next(it.life().mark(), now));
     }
     alive = next;
     List<Observed> silent =
@@ -66,10 +75,13 @@ final class OwnLinks {
     return Contacts.of(silent.stream().map(Observed::link).toList(), broken);
   }
 
-  /** Only the silence up to the last status counts, so that a dead machine is no broken link. */
+  /**
+   * Only the silence up to the last sign of life counts, so that a dead machine is no broken link.
+   */
   private boolean isBroken(Observed observed, long now) {
     Alive target = Objects.requireNonNull(alive.get(observed.link().to()));
-    return target.until() - target.since() >= ALIVE_MIN.toNanos()
+    Duration needed = observed.life().starts() ? ALIVE_AFTER_START_MIN : ALIVE_MIN;
+    return target.until() - target.since() >= needed.toNanos()
         && observed.silence().minusNanos(now - target.until()).compareTo(BROKEN_AFTER) >= 0;
   }
 }

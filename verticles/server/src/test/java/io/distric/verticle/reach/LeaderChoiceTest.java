@@ -46,6 +46,15 @@ final class LeaderChoiceTest {
   }
 
   @Test
+  void shouldHandOverIfBothPortsOfTheLeaderAreBlocked() {
+    Links links =
+        new Links(List.of(grpc("n2", "n1"), grpc("n3", "n1"), raft("n2", "n1"), raft("n3", "n1")));
+
+    assertTrue(new LeaderChoice("n1", links, links).isBetter("n2"));
+    assertFalse(new LeaderChoice("n2", links, links).isAsGood("n1"));
+  }
+
+  @Test
   void shouldNotChooseAMemberWhoseLinkIsAboutToBreak() {
     Links broken = new Links(List.of(grpc("n2", "n1")));
     Links silent = new Links(List.of(grpc("n2", "n1"), grpc("n1", "n2")));

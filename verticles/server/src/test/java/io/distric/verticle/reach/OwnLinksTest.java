@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 final class OwnLinksTest {
   private static final Link LINK = new Link("n1", "n2", Link.Protocol.GRPC, "b:9090");
   private final OwnLinks links = new OwnLinks();
+  private boolean starts;
 
   @Test
   void shouldReportALinkAsSilentAtOnceAndAsBrokenAfterFourSeconds() {
@@ -29,11 +30,19 @@ final class OwnLinksTest {
   }
 
   @Test
-  void shouldLeaveTimeToConnectToACoordinatorThatHasStartedOrWasPaused() {
+  void shouldLeaveTimeToConnectToACoordinatorThatWasPaused() {
     assertEquals(List.of(), run(0, 1900, _ -> 60_000, now -> now).broken());
     run(2000, 8000, _ -> 60_000, _ -> 1900);
     assertEquals(List.of(), run(8100, 10_000, _ -> 60_000, now -> now).broken());
     assertEquals(List.of(LINK), run(10_100, 10_100, _ -> 60_000, now -> now).broken());
+  }
+
+  @Test
+  void shouldLeaveMoreTimeAfterAStart() {
+    starts = true;
+
+    assertEquals(List.of(), run(0, 9900, _ -> 60_000, now -> now).broken());
+    assertEquals(List.of(LINK), run(10_000, 10_000, _ -> 60_000, now -> now).broken());
   }
 
   @Test
@@ -51,7 +60,9 @@ final class OwnLinksTest {
     for (long now = from; now <= to; now += 100) {
       var observed =
           new OwnLinks.Observed(
-              LINK, Duration.ofMillis(silence.applyAsLong(now)), statusTime.applyAsLong(now));
+              LINK,
+              Duration.ofMillis(silence.applyAsLong(now)),
+              new OwnLinks.Life(statusTime.applyAsLong(now), starts));
       last = links.update(List.of(observed), Duration.ofMillis(now).toNanos());
     }
     return last;

@@ -247,7 +247,11 @@ public final class ClusterCommand implements CliCommand {
         + listed(
             "broken links",
             status.brokenLinks().stream()
-                .map(it -> "%s to %s on port %d".formatted(it.from(), it.to(), it.port()))
+                .map(
+                    it ->
+                        "%s to %s on port %s"
+                            .formatted(
+                                it.from(), it.to(), it.port() == 0 ? "ports.grpc" : it.port()))
                 .toList())
         + listed("namespaces without a majority", stopped);
   }
