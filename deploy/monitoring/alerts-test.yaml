@@ -106,6 +106,16 @@ tests:
             exp_annotations: {summary: "the TLS certificate of a expires within 10d 0h 0m 0s"}
   - interval: 1m
     input_series:
+      - {series: 'distric_workers_certificate_expires{instance="a"}', values: '864000x70'}
+      - {series: 'distric_workers_certificate_expires{instance="b"}', values: '8640000x70'}
+    alert_rule_test:
+      - eval_time: 65m
+        alertname: DistricWorkerCertificateExpires
+        exp_alerts:
+          - exp_labels: {severity: warning}
+            exp_annotations: {summary: "the TLS certificate of a worker expires within 10d 0h 0m 0s"}
+  - interval: 1m
+    input_series:
       - {series: 'distric_backup_age{instance="a"}', values: '0+60x50'}
       - {series: 'distric_backup_interval{instance="a"}', values: '900x50'}
       - {series: 'distric_backup_failing{instance="a"}', values: '0x15 1x35'}

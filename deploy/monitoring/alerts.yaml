@@ -94,6 +94,12 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "the TLS certificate of {{ $labels.instance }} expires within {{ $value | humanizeDuration }}"
+      - alert: DistricWorkerCertificateExpires
+        expr: min by (namespace) (distric_workers_certificate_expires < 14 * 86400)
+        for: 1h
+        labels: {severity: warning}
+        annotations:
+          summary: "the TLS certificate of a worker expires within {{ $value | humanizeDuration }}"
       - alert: DistricBackupTooOld
         expr: distric_backup_age > 2 * distric_backup_interval + 600
         for: 1m

@@ -37,6 +37,7 @@ export function Coordinators({ status, nodes }: { status: Schema<'ClusterStatus'
   const leads = (id: string) => status.groups.flatMap((group) => (group.leader === id ? group.id : [])).join(', ');
   const columns: Column<string>[] = [
     { title: 'Node', cell: (id) => id },
+    { title: 'Host', cell: (id) => status.host_names?.[id] ?? '' },
     { title: 'Status', width: 130, cell: (id) => <Status of={byId.get(id)?.status ?? 'unreachable'} /> },
     { title: 'Leads', cell: (id) => leads(id) || '–' },
     { title: 'Version', width: 150, cell: ofNode((node) => node.version) },
@@ -102,6 +103,7 @@ export function Workers({ nodes }: { nodes: readonly Node[] }) {
 function WorkerFacts({ worker }: { worker: Node }) {
   const facts = {
     Worker: worker.node_id,
+    Host: worker.host_name,
     Status: <Status of={worker.status} />,
     'Running tasks': worker.current_load,
     Slots: worker.capacity,

@@ -3,6 +3,7 @@ import protobuf from "protobufjs";
 import { isAddress, listOf, needsEcho } from "../settings.js";
 import { now, type WorkerSettings } from "../threads.js";
 import { Breaks, breaksWarning } from "./breaks.js";
+import { explainTlsFailure } from "./certificate.js";
 import { descriptor } from "./descriptor.js";
 import type { CoordinatorMessage, Hello, Welcome, WorkerMessage } from "./protocol.js";
 
@@ -55,6 +56,7 @@ export class Connection {
   readonly breaks = new Breaks();
 
   readonly #namespace: string | undefined;
+  readonly #tls: WorkerSettings["tls"];
   readonly #credentials: grpc.ChannelCredentials;
   readonly #metadata = new grpc.Metadata();
   readonly #listener: Listener;
@@ -69,6 +71,7 @@ export class Connection {
     this.address = address;
     this.#namespace = namespace;
     this.#listener = listener;
+    this.#tls = tls;
     this.#credentials = tls
       ? grpc.credentials.createSsl(pem(tls.authorities), pem(tls.key), pem(tls.certificate))
       : grpc.credentials.createInsecure();
@@ -161,6 +164,11 @@ export class Connection {
     this.#retry = setTimeout(this.open.bind(this), elsewhere ? ELSEWHERE_RETRY_MILLIS : RETRY_MILLIS);
   }
 
+  #explain(code: grpc.status, reason: string, elsewhere: boolean): string {
+    const unanswered = code === grpc.status.UNAVAILABLE && !this.welcome && !elsewhere;
+    return this.#tls && unanswered ? explainTlsFailure(this.#tls.certificate, reason) : reason;
+  }
+
   #logEnd(code: grpc.status, reason: string, elsewhere: boolean): void {
     if (this.welcome && !elsewhere) {
       const warned = this.breaks.areFrequent(now());
@@ -170,10 +178,10 @@ export class Connection {
         return;
       }
     }
-    const kind = `${code} ${this.stopped} ${elsewhere}`;
+    const kind = `${code} ${this.stopped} ${elsewhere} ${this.welcome === undefined}`;
     if (this.#logged === kind) return;
     this.#logged = kind;
-    const why = this.stopped ? "nothing listens there; check that it runs, and that this is its gRPC port" : reason;
+    const why = this.stopped ? "nothing listens there; check that it runs, and that this is its gRPC port" : this.#explain(code, reason, elsewhere);
     const text = `No connection to the coordinator at ${this.address}: ${why}. Trying again`;
     this.#listener.log(elsewhere ? "info" : "warn", text);
   }

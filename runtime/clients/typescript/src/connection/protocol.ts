@@ -39,6 +39,7 @@ export interface Resources {
   cpuUsedMillicores: number;
   memoryLimitBytes: number;
   memoryUsedBytes: number;
+  hostName: string;
 }
 
 export const SHAPE = { any: 0, text: 1, number: 2, boolean: 3, list: 4, map: 5 } as const;

@@ -1,4 +1,4 @@
-import { availableParallelism } from "node:os";
+import { availableParallelism, hostname } from "node:os";
 import { now } from "../threads.js";
 import type { Resources } from "./protocol.js";
 
@@ -9,6 +9,7 @@ export class ResourceSampler {
   /** Of the thread that runs the tasks. Only that thread can measure it. */
   heap = { limit: 0, used: 0 };
   readonly #cores = availableParallelism();
+  readonly #hostName = hostname();
   #sampledAt = now();
   #cpuMicros = cpuMicros();
   #millicores = 0;
@@ -23,7 +24,7 @@ export class ResourceSampler {
       this.#cpuMicros = micros;
     }
     const { limit, used } = this.heap;
-    return { cores: this.#cores, cpuUsedMillicores: this.#millicores, memoryLimitBytes: limit, memoryUsedBytes: used };
+    return { cores: this.#cores, cpuUsedMillicores: this.#millicores, memoryLimitBytes: limit, memoryUsedBytes: used, hostName: this.#hostName };
   }
 }
 

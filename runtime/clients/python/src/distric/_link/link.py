@@ -11,7 +11,7 @@ import uuid
 
 from .. import _pipe
 from .._version import __version__
-from . import protocol
+from . import certificate, protocol
 from .attempts import Attempts
 from .coordinators import Coordinators
 from .parent import Parent
@@ -22,6 +22,8 @@ _HEARTBEAT_SECONDS = 0.5
 _LAST_REPORTS_SECONDS = 5
 _PARENT_END_SECONDS = 5
 _READ_BYTES = 1 << 20
+# Protocol Buffers refuse a name that is not valid UTF-8.
+_HOST_NAME = socket.gethostname().encode(errors="replace").decode()
 
 
 class Link:
@@ -33,7 +35,7 @@ class Link:
         self._outbox: list[_pipe.ToWorker] = []
         self._boot = uuid.uuid4().hex
         self._parent = Parent()
-        self._resources: protocol.Resources | None = None
+        self._resources = protocol.Resources(host_name=_HOST_NAME)
         self._heartbeat_due = 0.0
         self._grace_end = math.inf
         self._signalled = False
@@ -147,7 +149,7 @@ class Link:
         attempts.live_logs.send(now)
         if now >= self._heartbeat_due:
             self._heartbeat_due = now + min(_HEARTBEAT_SECONDS, self._coordinators.lease / 5)
-            self._resources = self._parent.resources(now)
+            self._resources = self._machine(now)
             self._heartbeat()
         if attempts.draining and not attempts.running:
             self._grace_end = min(self._grace_end, now)
@@ -186,6 +188,13 @@ class Link:
             confirms_ends=True,
         )
         return protocol.WorkerMessage(hello=hello)
+
+    def _machine(self, now: float) -> protocol.Resources:
+        resources = self._parent.resources(now) or protocol.Resources()
+        resources.host_name = _HOST_NAME
+        if self._settings.authorities and (valid := certificate.dates(self._settings.certificate)):
+            resources.certificate_end_millis = max(0, int(valid[1].timestamp() * 1000))
+        return resources
 
     def _heartbeat(self) -> None:
         hello = self._hello()

@@ -12,7 +12,7 @@ import grpc
 
 from .. import _settings
 from .._pipe import Settings
-from . import breaks, protocol
+from . import breaks, certificate, protocol
 
 _SILENCE_SECONDS_MAX = 3
 _QUEUED_MAX = 10_000
@@ -201,6 +201,11 @@ class Stream:
             self.denial = None
         if self.refused:
             return "nothing listens there; start a node, or correct DISTRIC_COORDINATORS"
+        unanswered = self.welcome is None and code == grpc.StatusCode.UNAVAILABLE
+        if self._settings.authorities and unanswered:
+            cause = certificate.explain(self._settings.certificate, details)
+            if cause:
+                return cause
         if details.startswith("failed to connect"):
             return f"{details}; check that this is its gRPC port, and that both or neither use TLS"
         return details

@@ -16,7 +16,12 @@ public final class ClusterJson {
 
   /** Writes the response of {@code /api/v1/cluster/status}. */
   public static void status(JsonText out, ClusterStatus status) {
-    out.object();
+    statusFields(out.object(), status);
+    out.endObject();
+  }
+
+  /** Adds the state of the cluster to an open object. */
+  public static void statusFields(JsonText out, ClusterStatus status) {
     out.name("cluster_id").text(status.clusterId());
     out.name("catalog_version").number(status.catalogVersion());
     out.name("groups").list();
@@ -54,7 +59,6 @@ public final class ClusterJson {
     if (!status.namespaces().isEmpty()) {
       namespaces(out, status.namespaces());
     }
-    out.endObject();
   }
 
   private static void counts(JsonText out, ClusterStatus status) {
@@ -112,6 +116,8 @@ public final class ClusterJson {
       out.name("node_id").text(node.id());
       out.name("node_type").text(node.type());
       out.name("address").text(node.address());
+      out.name("host_name").text(node.hostName());
+      out.name("certificate_expires_at").timeOrNothing(node.certificateEnd());
       out.name("status").text(node.status());
       out.name("last_seen").time(node.lastSeen());
       out.name("capacity").number(node.capacity());
@@ -138,7 +144,7 @@ public final class ClusterJson {
   }
 
   private static void resources(JsonText out, @Nullable NodeResources resources) {
-    if (resources == null) {
+    if (resources == null || !resources.isMeasured()) {
       out.nothing();
       return;
     }

@@ -205,6 +205,9 @@ public record ClusterStatus(
    *     member
    * @param labels labels by which tasks choose workers
    * @param resources CPU and memory; null: unknown
+   * @param hostName name of its machine; empty: unknown
+   * @param certificateEnd when its TLS certificate expires, in milliseconds since the epoch; 0:
+   *     unknown
    */
   public record Node(
       String id,
@@ -218,10 +221,43 @@ public record ClusterStatus(
       String version,
       long incarnation,
       Map<String, String> labels,
-      @Nullable NodeResources resources) {
+      @Nullable NodeResources resources,
+      String hostName,
+      long certificateEnd) {
 
     public Node {
       labels = Collections.unmodifiableMap(new TreeMap<>(labels));
+    }
+
+    /** Creates a node whose machine is unknown. */
+    public Node(
+        String id,
+        String type,
+        String address,
+        String status,
+        long lastSeen,
+        int capacity,
+        int load,
+        String zone,
+        String version,
+        long incarnation,
+        Map<String, String> labels,
+        @Nullable NodeResources resources) {
+      this(
+          id,
+          type,
+          address,
+          status,
+          lastSeen,
+          capacity,
+          load,
+          zone,
+          version,
+          incarnation,
+          labels,
+          resources,
+          "",
+          0);
     }
 
     /** Returns the same node with the load, labels and resources in a heartbeat of its worker. */
@@ -239,7 +275,28 @@ public record ClusterStatus(
           version,
           incarnation,
           workerLabels,
-          workerResources);
+          workerResources,
+          hostName,
+          certificateEnd);
+    }
+
+    /** Returns the same node with a host name and the end of a certificate, if they are known. */
+    public Node on(String host, long end) {
+      return new Node(
+          id,
+          type,
+          address,
+          status,
+          lastSeen,
+          capacity,
+          load,
+          zone,
+          version,
+          incarnation,
+          labels,
+          resources,
+          host.isEmpty() ? hostName : host,
+          end == 0 ? certificateEnd : end);
     }
 
     /** Returns the node as it is shown while its worker is silent. */
@@ -259,26 +316,33 @@ public record ClusterStatus(
           version,
           incarnation,
           labels,
-          resources);
+          resources,
+          hostName,
+          certificateEnd);
     }
 
     /** Returns the same node with the role and the resources of a coordinator. */
     public Node with(Coordinator coordinator) {
       // Without gossip, only heartbeats have described the node. It answers, so it is active.
       boolean byHeartbeats = type.equals("worker");
-      return new Node(
-          id,
-          byHeartbeats ? "coordinator,worker" : type,
-          address,
-          byHeartbeats ? "active" : status,
-          lastSeen,
-          capacity,
-          load,
-          zone,
-          version,
-          incarnation,
-          labels,
-          coordinator.resources());
+      NodeResources reported = coordinator.resources();
+      Node node =
+          new Node(
+              id,
+              byHeartbeats ? "coordinator,worker" : type,
+              address,
+              byHeartbeats ? "active" : status,
+              lastSeen,
+              capacity,
+              load,
+              zone,
+              version,
+              incarnation,
+              labels,
+              reported,
+              hostName,
+              certificateEnd);
+      return reported == null ? node : node.on(reported.hostName(), reported.certificateEnd());
     }
   }
 }

@@ -33,6 +33,9 @@ public record MemberProfile(
 
   public static final int ENDPOINTS_MAX = 8;
 
+  /** The endpoint with the name of the member's machine. Older releases ignore it. */
+  public static final String HOST = "host";
+
   // Limits in UTF-8 bytes. A profile that does not fit into a datagram would block all news behind
   // it.
   static final int ENDPOINTS_BYTES_MAX = 255;
@@ -63,15 +66,18 @@ public record MemberProfile(
     copy.addAll(roles);
     roles = Collections.unmodifiableSet(copy);
     endpoints = Collections.unmodifiableMap(new TreeMap<>(endpoints));
-    int bytes = 0;
-    for (Map.Entry<String, String> endpoint : endpoints.entrySet()) {
-      bytes += bytes(endpoint.getKey()) + bytes(endpoint.getValue());
-    }
+    int bytes = bytes(endpoints);
     if (bytes > ENDPOINTS_BYTES_MAX) {
       throw new IllegalArgumentException(
           "the endpoints of member '%s' have %d bytes, but at most %d are allowed"
               .formatted(id, bytes, ENDPOINTS_BYTES_MAX));
     }
+  }
+
+  private static int bytes(Map<String, String> endpoints) {
+    return endpoints.entrySet().stream()
+        .mapToInt(it -> bytes(it.getKey()) + bytes(it.getValue()))
+        .sum();
   }
 
   private static int bytes(String text) {
@@ -81,6 +87,15 @@ public record MemberProfile(
   /** Whether the member is a coordinator, which stores the replicated logs. */
   public boolean coordinator() {
     return roles.contains(MemberRole.COORDINATOR);
+  }
+
+  /** Adds the name of the member's machine, unless the endpoints have no room for it. */
+  public MemberProfile withHostName(String name) {
+    Map<String, String> all = new TreeMap<>(endpoints);
+    all.put(HOST, name);
+    return all.size() > ENDPOINTS_MAX || bytes(all) > ENDPOINTS_BYTES_MAX
+        ? this
+        : new MemberProfile(id, boot, roles, address, all, zone, capacity, version, protocols);
   }
 
   public MemberProfile withCapacity(int tasks) {

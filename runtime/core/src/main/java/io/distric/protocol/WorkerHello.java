@@ -61,11 +61,28 @@ public record WorkerHello(
    *
    * @param host IP address from which the worker has connected
    * @param version version of the worker's software, as it reports it
+   * @param certificateEnd when the certificate of the connection expires, in milliseconds since the
+   *     epoch; 0: it has no TLS
    */
-  public record Origin(String host, String version) {
+  public record Origin(String host, String version, long certificateEnd) {
 
     /** Has neither a host nor a version. */
-    public static final Origin UNKNOWN = new Origin("", "");
+    public static final Origin UNKNOWN = new Origin("", "", 0);
+  }
+
+  /** Returns the name of the worker's machine, or else its address; empty if neither is known. */
+  public String hostName() {
+    return resources == null || resources.hostName().isEmpty() ? origin.host : resources.hostName();
+  }
+
+  /**
+   * Returns when the worker's certificate expires, in milliseconds since the epoch; 0: unknown. Its
+   * report counts first, because a connection keeps its certificate after a renewal.
+   */
+  public long certificateEnd() {
+    return resources == null || resources.certificateEnd() == 0
+        ? origin.certificateEnd
+        : resources.certificateEnd();
   }
 
   /** Adds the zone to the labels of a worker, unless it is empty. */

@@ -1,5 +1,7 @@
 package io.distric.replica;
 
+import io.distric.replica.tls.NamedHandshakes;
+import io.distric.security.NodePort;
 import io.distric.security.NodeTls;
 import java.util.EnumSet;
 import javax.net.ssl.SSLSession;
@@ -42,6 +44,9 @@ final class PeersOnly implements GrpcServices.Customizer, ServerInterceptor {
   @Override
   public NettyServerBuilder customize(
       NettyServerBuilder builder, EnumSet<GrpcServices.Type> types) {
+    if (tls != null) {
+      builder.protocolNegotiator(new NamedHandshakes(RatisSettings.tls(tls), tls.refusals()));
+    }
     return builder.intercept(this);
   }
 
@@ -53,6 +58,8 @@ final class PeersOnly implements GrpcServices.Customizer, ServerInterceptor {
     }
     SSLSession session = call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION);
     if (tls != null && !tls.isCoordinator(session)) {
+      String peer = NamedHandshakes.host(call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR));
+      tls.refuseRole(peer, NodePort.RAFT, session);
       return refuse(
           call,
           "the certificate of %s is not in tls.coordinators".formatted(NodeTls.names(session)));

@@ -1,6 +1,7 @@
 package io.distric.replica;
 
 import io.distric.config.ReplicaConfig;
+import io.distric.security.NodePort;
 import io.distric.security.NodeTls;
 import java.io.File;
 import java.nio.file.Path;
@@ -199,7 +200,7 @@ final class RatisSettings {
     GrpcTlsConfig.Builder config = GrpcTlsConfig.newBuilder();
     config
         .setKeyManager(tls.keyManager())
-        .setTrustManager(tls.trustManager())
+        .setTrustManager(tls.trustManager(NodePort.RAFT))
         .setMutualTls(true)
         // The default is a native library, which does not exist for all platforms.
         .setSslProvider(SslProvider.JDK);

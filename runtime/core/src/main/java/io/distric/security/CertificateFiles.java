@@ -12,6 +12,7 @@ import java.security.Signature;
 import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.KeyManagerFactory;
@@ -33,7 +34,7 @@ final class CertificateFiles {
   private static final char[] NO_PASSWORD = {};
 
   private final TlsConfig config;
-  private Content content;
+  private volatile Content content;
   private String version;
   private long checkedAt = System.nanoTime();
 
@@ -74,6 +75,16 @@ final class CertificateFiles {
       }
     }
     return content;
+  }
+
+  /** The content that was read last. Does not look at the files. */
+  Content known() {
+    return content;
+  }
+
+  /** Returns the earliest end of the certificates in a chain. */
+  static Instant end(List<X509Certificate> chain) {
+    return Collections.min(chain.stream().map(each -> each.getNotAfter().toInstant()).toList());
   }
 
   /** Returns a text that changes when one of the files does. */

@@ -5,12 +5,12 @@ import io.distric.access.GrantedRole;
 import io.distric.access.Role;
 import io.distric.config.NodeConfig;
 import io.distric.config.TlsConfig;
+import io.distric.job.Jobs;
 import io.distric.telemetry.Metrics;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 import javax.net.ssl.X509ExtendedKeyManager;
@@ -36,10 +37,13 @@ public final class NodeTls {
 
   private static final Logger LOG = LoggerFactory.getLogger(NodeTls.class);
 
+  private static final Duration RENEWAL_PAUSE = Duration.ofSeconds(2);
+
   private final TlsConfig config;
   private final CertificateFiles files;
 
   private final List<ClientRole> clients;
+  private final Refusals refusals = new Refusals(InstantSource.system());
 
   /** Clients with a name that matches the pattern have the role. */
   private record ClientRole(GrantedRole role, String pattern) {}
@@ -131,6 +135,29 @@ public final class NodeTls {
         .register(registry);
   }
 
+  /** Starts a job that reads renewed files, also while no connection is opened. */
+  public void followRenewals(Jobs jobs) {
+    jobs.every("certificate", RENEWAL_PAUSE, files::content);
+  }
+
+  /** When the certificate of this node expires, in milliseconds since the epoch. Never blocks. */
+  public long certificateEnd() {
+    return files.known().end().toEpochMilli();
+  }
+
+  /** The certificates that this node has refused on the ports for nodes. */
+  public Refusals refusals() {
+    return refusals;
+  }
+
+  /** Reports that the names in the certificate of the other side do not allow its request. */
+  public void refuseRole(@Nullable String peer, NodePort port, @Nullable SSLSession session) {
+    List<X509Certificate> chain = chain(session);
+    if (!chain.isEmpty()) {
+      refusals.add(peer, port, chain, CertificateFault.WRONG_ROLE);
+    }
+  }
+
   /** Provides the certificate of this node. */
   public X509ExtendedKeyManager keyManager() {
     return new RenewedKeys(files);
@@ -139,6 +166,11 @@ public final class NodeTls {
   /** Checks the certificates of other nodes. */
   public X509ExtendedTrustManager trustManager() {
     return new RenewedTrust(files);
+  }
+
+  /** Checks the certificates of other nodes, and adds refused ones to {@link #refusals}. */
+  public X509ExtendedTrustManager trustManager(NodePort port) {
+    return new ReportingTrust(trustManager(), port, refusals);
   }
 
   /**
@@ -200,14 +232,25 @@ public final class NodeTls {
 
   /** The names in the certificate of the other side. */
   public static List<String> names(@Nullable SSLSession session) {
+    List<X509Certificate> chain = chain(session);
+    return chain.isEmpty() ? List.of() : CertificateNames.of(chain.getFirst());
+  }
+
+  /**
+   * When the certificate of the other side expires, in milliseconds since the epoch; 0 if it has
+   * none.
+   */
+  public static long peerCertificateEnd(@Nullable SSLSession session) {
+    List<X509Certificate> chain = chain(session);
+    return chain.isEmpty() ? 0 : chain.getFirst().getNotAfter().toInstant().toEpochMilli();
+  }
+
+  private static List<X509Certificate> chain(@Nullable SSLSession session) {
     if (session == null) {
       return List.of();
     }
     try {
-      Certificate[] chain = session.getPeerCertificates();
-      return chain[0] instanceof X509Certificate certificate
-          ? CertificateNames.of(certificate)
-          : List.of();
+      return Stream.of(session.getPeerCertificates()).map(X509Certificate.class::cast).toList();
     } catch (SSLPeerUnverifiedException anonymous) {
       return List.of();
     }

@@ -35,7 +35,8 @@ final class RenewedKeys extends X509ExtendedKeyManager {
   @Override
   public @Nullable String chooseEngineClientAlias(
       String[] types, Principal @Nullable [] issuers, @Nullable SSLEngine engine) {
-    return keys().chooseEngineClientAlias(types, issuers, engine);
+    // Also sent to a node that does not know the authority, so that it can report the certificate.
+    return keys().chooseEngineClientAlias(types, null, engine);
   }
 
   @Override

@@ -336,6 +336,9 @@ public final class Metrics {
   /** Gauge: seconds until the TLS certificate of this node expires; below 0, it has expired. */
   public static final String CERTIFICATE_EXPIRES = "distric.certificate.expires";
 
+  /** Gauge: seconds until the first TLS certificate of a connected worker expires. */
+  public static final String WORKERS_CERTIFICATE_EXPIRES = "distric.workers.certificate.expires";
+
   /** Gauge: seconds since the last good scheduled backup began, or since they were turned on. */
   public static final String BACKUP_AGE = "distric.backup.age";
 

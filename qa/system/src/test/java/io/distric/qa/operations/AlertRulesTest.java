@@ -37,6 +37,7 @@ final class AlertRulesTest {
           "distric_backup_failing",
           "distric_history_lag",
           "distric_certificate_expires",
+          "distric_workers_certificate_expires",
           "distric_source_failing",
           "distric_source_lag",
           "distric_source_dropped_total",

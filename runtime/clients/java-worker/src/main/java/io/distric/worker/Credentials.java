@@ -5,7 +5,15 @@ import io.grpc.InsecureChannelCredentials;
 import io.grpc.Metadata;
 import io.grpc.TlsChannelCredentials;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The access key, the namespace and the TLS files of a worker. Immutable. */
@@ -16,6 +24,9 @@ final class Credentials {
 
   private static final Metadata.Key<String> NAMESPACE =
       Metadata.Key.of("namespace", Metadata.ASCII_STRING_MARSHALLER);
+
+  /** With TLS 1.3, a refusal arrives after the handshake, and often only as a closed connection. */
+  private static final Pattern REFUSAL = Pattern.compile("(?i)alert|closed|reset|broken pipe");
 
   private final String key;
 
@@ -70,6 +81,44 @@ final class Credentials {
     return namespace.isEmpty()
         || namespace.equals("default")
         || namespace.equals(answer.get(NAMESPACE));
+  }
+
+  /** When the certificate in the file expires, in milliseconds since the epoch; 0: unknown. */
+  long certificateEnd() {
+    return read().map(it -> it.getNotAfter().toInstant().toEpochMilli()).orElse(0L);
+  }
+
+  /** Adds the probable cause to the error of a connection over which nothing has arrived. */
+  String explain(String reason, Instant now) {
+    X509Certificate own = read().orElse(null);
+    if (own != null && now.isAfter(own.getNotAfter().toInstant())) {
+      return "the worker's certificate '%s' expired at %s; renew it"
+          .formatted(certificate, own.getNotAfter().toInstant());
+    }
+    if (own != null && now.isBefore(own.getNotBefore().toInstant())) {
+      return "the worker's certificate '%s' is not valid before %s; check the clock of this machine"
+          .formatted(certificate, own.getNotBefore().toInstant());
+    }
+    if ((authorities == null && certificate == null) || !REFUSAL.matcher(reason).find()) {
+      return reason;
+    }
+    return certificate == null
+        ? reason + "; it probably requires a certificate, so set DISTRIC_TLS_CERTIFICATE_FILE"
+        : "%s; it has probably refused the worker's certificate '%s'; check that an authority of the cluster has signed it"
+            .formatted(reason, certificate);
+  }
+
+  private Optional<X509Certificate> read() {
+    if (certificate == null) {
+      return Optional.empty();
+    }
+    try (InputStream file = Files.newInputStream(certificate)) {
+      return Optional.of(
+          (X509Certificate) CertificateFactory.getInstance("X.509").generateCertificate(file));
+    } catch (IOException | CertificateException unreadable) {
+      // The next connection reports this.
+      return Optional.empty();
+    }
   }
 
   /** Reads the files. Each new connection does this, so that it uses a renewed certificate. */

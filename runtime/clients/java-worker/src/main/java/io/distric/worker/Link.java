@@ -19,6 +19,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.lang.System.Logger.Level;
 import java.net.ConnectException;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -263,6 +264,9 @@ final class Link {
     String reason =
         status.getDescription() == null ? status.getCode().name() : status.getDescription();
     reason = stopped ? "nothing listens there" : reason + (cause == null ? "" : " (" + cause + ")");
+    if (!wasConnected && !stopped && deniedSince == null) {
+      reason = credentials.explain(reason, Instant.now());
+    }
     if (wasConnected) {
       reconnects.broken(used, reason).ifPresent(warning -> LOG.log(Level.WARNING, warning));
       if (keepsBreaking()) {

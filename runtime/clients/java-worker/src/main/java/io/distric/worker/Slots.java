@@ -24,11 +24,13 @@ final class Slots {
   private final Map<String, Offer<?>> offers;
   private final String boot = UUID.randomUUID().toString();
   private final Map<String, Integer> used = new HashMap<>();
+  private final String hostName = HostName.local();
   private int instances = 1;
   private boolean draining;
   private long sampledAt = System.nanoTime();
   private long cpuNanos = cpuNanos();
   private int millicores;
+  private long certificateEnd;
 
   Slots(Settings settings, Map<String, Offer<?>> offers) {
     this.settings = settings;
@@ -114,6 +116,7 @@ final class Slots {
       millicores = (int) Math.max(0, (total - cpuNanos) * 1000 / elapsed);
       cpuNanos = total;
       sampledAt += elapsed;
+      certificateEnd = settings.credentials().certificateEnd();
     }
     Runtime jvm = Runtime.getRuntime();
     return Resources.newBuilder()
@@ -121,6 +124,8 @@ final class Slots {
         .setCpuUsedMillicores(millicores)
         .setMemoryLimitBytes(jvm.maxMemory())
         .setMemoryUsedBytes(jvm.totalMemory() - jvm.freeMemory())
+        .setHostName(hostName)
+        .setCertificateEndMillis(certificateEnd)
         .build();
   }
 

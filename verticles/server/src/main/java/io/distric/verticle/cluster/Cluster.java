@@ -198,6 +198,9 @@ public final class Cluster {
    */
   public void watch(
       Replicas replicas, CatalogService catalog, Health health, MeterRegistry registry, Jobs jobs) {
+    if (tls != null) {
+      member.resources().reportCertificate(tls::certificateEnd);
+    }
     if (host == null) {
       directory = new NamespaceDirectory(link, catalog.access());
       RollCall answering = new RollCall(view(replicas), folder, catalog.access(), bus);
@@ -207,6 +210,7 @@ public final class Cluster {
     }
     if (host == null && tls != null) {
       tls.register(registry, InstantSource.system());
+      tls.followRenewals(jobs);
     }
     if (host == null && config.cluster().addresses().size() <= 1) {
       // The configuration lists no other coordinators, but theirs can list this node.
@@ -250,7 +254,7 @@ public final class Cluster {
   public ClusterStatus addReports(ClusterStatus status) {
     Map<String, String> paused = new TreeMap<>(member.pausedWorkers());
     List<ClusterStatus.Coordinator> coordinators = new ArrayList<>();
-    coordinators.add(report(folder.identity().nodeId(), member.resources()));
+    coordinators.add(report(folder.identity().nodeId(), member.resources().sample()));
     for (PeerStatus peer : link.peers()) {
       paused.putAll(peer.pausedWorkers());
       coordinators.add(report(peer.node(), peer.resources()));
@@ -277,6 +281,16 @@ public final class Cluster {
   /** Returns the names of the other coordinators that answer. */
   public List<String> connected() {
     return link.peers().stream().map(PeerStatus::node).toList();
+  }
+
+  /** Returns the host names of this coordinator and of those that answer, by node id. */
+  public Map<String, String> hostNames() {
+    Map<String, String> names = new TreeMap<>();
+    for (PeerStatus peer : link.peers()) {
+      names.put(peer.node(), peer.resources() == null ? "" : peer.resources().hostName());
+    }
+    names.put(folder.identity().nodeId(), member.resources().sample().hostName());
+    return names;
   }
 
   /** Carries out commands that change the members. */

@@ -1,6 +1,5 @@
 package io.distric.verticle.cluster;
 
-import io.distric.api.NodeResources;
 import io.distric.config.NodeConfig;
 import io.distric.facts.FactsMachine;
 import io.distric.protocol.JournalPart;
@@ -253,8 +252,8 @@ final class ClusterMember implements LocalCoordinator {
   }
 
   /** CPU and memory of this coordinator. */
-  NodeResources resources() {
-    return resources.sample();
+  ResourceSampler resources() {
+    return resources;
   }
 
   /** The clocks of the other coordinators. */

@@ -112,7 +112,9 @@ public final class NodeStatus implements Supplier<ClusterStatus> {
         member.version(),
         row.incarnation(),
         Map.of(),
-        null);
+        null,
+        MemberEventJson.hostName(member),
+        0);
   }
 
   /** Describes this node. Without gossip, its load is unknown. */

@@ -3,6 +3,7 @@ package io.distric.verticle.diagnosis;
 import io.distric.access.NamespaceInfo;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -19,11 +20,6 @@ public final class Diagnosis {
 
   /** Seconds that the history database can be behind without a finding. */
   private static final int HISTORY_LAG_MAX = 60;
-
-  /** A certificate that is valid for less than this many days is a finding. */
-  private static final int CERTIFICATE_DAYS_MIN = 14;
-
-  private static final double SECONDS_PER_DAY = 86_400;
 
   private final List<Finding> findings = new ArrayList<>();
 
@@ -124,7 +120,7 @@ public final class Diagnosis {
     diagnosis.findings.addAll(NamespaceFindings.of(reports));
     diagnosis.findings.addAll(StoredExcess.findings(reports));
     reports.forEach(report -> diagnosis.findings.addAll(RetentionFindings.of(report)));
-    reports.forEach(diagnosis::checkCertificate);
+    diagnosis.findings.addAll(CertificateFindings.of(reports, InstantSource.system().instant()));
     reports.forEach(diagnosis::checkNode);
     return diagnosis.findings.stream()
         .sorted(Comparator.comparing(finding -> !finding.problem()))
@@ -376,21 +372,6 @@ public final class Diagnosis {
         .flatMap(report -> report.metrics().positive(metric))
         .forEach(sample -> figures.merge(sample.labels(), Math.round(sample.value()), Math::max));
     return figures;
-  }
-
-  private void checkCertificate(Report report) {
-    double seconds = report.metrics().min("distric_certificate_expires").orElse(Double.MAX_VALUE);
-    long days = (long) Math.floor(seconds / SECONDS_PER_DAY);
-    String advice =
-        "replace the files that the section tls of its configuration names; the node reads them"
-            + " without a restart";
-    if (seconds <= 0) {
-      addProblem("the TLS certificate of " + report.name() + " has expired", advice);
-    } else if (days < CERTIFICATE_DAYS_MIN) {
-      addHint(
-          "the TLS certificate of %s expires within %d days".formatted(report.name(), days + 1),
-          advice);
-    }
   }
 
   /** Says what to do about a limit, see the label of {@code distric_messages_shed_total}. */

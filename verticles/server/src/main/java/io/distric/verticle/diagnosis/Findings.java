@@ -87,6 +87,10 @@ public final class Findings {
     all.addAll(BackupFindings.of(reports));
     all.addAll(ReconnectFindings.of(reports));
     all.addAll(found);
-    return all.stream().distinct().sorted(Comparator.comparing(it -> !it.problem())).toList();
+    return all.stream()
+        .map(new HostNames(reports)::addTo)
+        .distinct()
+        .sorted(Comparator.comparing(it -> !it.problem()))
+        .toList();
   }
 }

@@ -64,6 +64,7 @@ record DoctorRoute(
     JsonText out = new JsonText(1 << 16).object();
     out.name("health").raw(monitoring.readiness().toBytes());
     out.name("metrics").text(monitoring.metrics());
+    members.refusedCertificates(out);
     out.name("namespace_faults").raw(json(monitoring.namespaceFaults()).toBytes());
     return out.name("endpoints").raw(endpointReport.toBytes()).endObject().toBytes();
   }
@@ -109,7 +110,7 @@ record DoctorRoute(
                   new Diagnosis.Report(
                       name(node),
                       health,
-                      cluster,
+                      asSeenBy(node, answer, cluster),
                       nodes,
                       offers,
                       metrics,
@@ -127,6 +128,14 @@ record DoctorRoute(
     findings.addPauses(Json.parseObject(pauses.list(Findings.PAUSES_MAX).toString()));
     addBackups(cluster, answers, findings);
     return findings.list();
+  }
+
+  /** Returns the status with the fields that differ between coordinators. */
+  private static JsonObject asSeenBy(String node, JsonMap answer, JsonObject cluster) {
+    String field = "refused_certificates";
+    // The answer of an older release does not have the field.
+    String refused = answer.containsKey(field) ? Json.write(answer.get(field)) : "[]";
+    return cluster.copy().put("node_id", node).put(field, new JsonArray(refused));
   }
 
   private void addBackups(JsonObject cluster, Coordinators.Answers answers, Findings findings) {

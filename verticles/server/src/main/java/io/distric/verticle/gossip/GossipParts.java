@@ -7,6 +7,7 @@ import io.distric.membership.MemberProfile;
 import io.distric.membership.MemberProfile.ProtocolRange;
 import io.distric.membership.MemberRole;
 import io.distric.membership.packet.KeyRing;
+import io.distric.verticle.node.HostName;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.InstantSource;
 import java.util.Map;
@@ -47,6 +48,7 @@ public record GossipParts(
    * @param zone zone or data centre, may be empty
    * @param capacity maximum number of running tasks
    * @param version version of its software
+   * @param hostName name of its machine
    */
   public record Who(
       String id,
@@ -54,11 +56,23 @@ public record GossipParts(
       Map<String, String> endpoints,
       String zone,
       int capacity,
-      String version) {
+      String version,
+      String hostName) {
 
     public Who {
       roles = Set.copyOf(roles);
       endpoints = Map.copyOf(endpoints);
+    }
+
+    /** Describes a member on this machine. Blocks. */
+    public Who(
+        String id,
+        Set<MemberRole> roles,
+        Map<String, String> endpoints,
+        String zone,
+        int capacity,
+        String version) {
+      this(id, roles, endpoints, zone, capacity, version, HostName.local());
     }
 
     /**
@@ -68,7 +82,8 @@ public record GossipParts(
      */
     public MemberProfile profile(long boot, Address address) {
       return new MemberProfile(
-          id, boot, roles, address, endpoints, zone, capacity, version, ProtocolRange.OURS);
+              id, boot, roles, address, endpoints, zone, capacity, version, ProtocolRange.OURS)
+          .withHostName(hostName);
     }
   }
 

@@ -4,6 +4,7 @@ import io.distric.codec.JsonText;
 import io.distric.membership.MemberEvent;
 import io.distric.membership.MemberProfile;
 import io.distric.membership.MemberRole;
+import io.distric.verticle.node.HostName;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
@@ -69,10 +70,16 @@ public final class MemberEventJson {
     return member.endpoints().getOrDefault("http", member.address().toString());
   }
 
+  /** Returns the name of a member's machine; empty if it has not sent one. */
+  public static String hostName(MemberProfile member) {
+    return HostName.limit(member.endpoints().getOrDefault(MemberProfile.HOST, ""));
+  }
+
   public static void member(JsonText out, MemberProfile member) {
     out.name("node_id").text(member.id());
     out.name("node_type").text(roles(member));
     out.name("address").text(address(member));
+    out.name("host_name").text(hostName(member));
     out.name("gossip").text(member.address().toString());
     out.name("zone").text(member.zone());
     out.name("version").text(member.version());

@@ -6,6 +6,7 @@ import io.distric.config.LoadedConfig;
 import io.distric.config.NodeConfig;
 import io.distric.config.Origin;
 import io.distric.config.TracingConfig;
+import io.distric.job.Jobs;
 import io.distric.membership.MemberRole;
 import io.distric.protocol.Addresses;
 import io.distric.protocol.WorkerHello;
@@ -149,6 +150,9 @@ public final class WorkerNode implements RunningMember {
     resources.add("trace collector", tracing);
     String session = WorkerHello.session(id, UUID.randomUUID().toString());
     NodeTls tls = NodeTls.open(config).orElse(null);
+    if (tls != null) {
+      tls.followRenewals(new Jobs(resources::add));
+    }
     LinkVerticle link = link(config, id, session, tls);
     SharedFile file = new SharedFile(loaded);
     String http = "";

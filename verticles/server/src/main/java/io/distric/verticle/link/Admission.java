@@ -6,6 +6,7 @@ import io.distric.api.Problem;
 import io.distric.api.ProblemCode;
 import io.distric.grpc.v1.CoordinatorMessage;
 import io.distric.grpc.v1.WorkerMessage;
+import io.distric.security.NodePort;
 import io.distric.security.NodeTls;
 import io.distric.verticle.refusal.GrpcResponses;
 import io.vertx.grpc.common.GrpcStatus;
@@ -120,8 +121,10 @@ final class Admission {
     return !Client.isStillValid(worker(request));
   }
 
-  private static void refuse(
+  private void refuse(
       GrpcServerRequest<?, ?> request, @Nullable SSLSession session, String setting) {
+    String peer = request.connection().remoteAddress().hostAddress();
+    Objects.requireNonNull(tls).refuseRole(peer, NodePort.GRPC, session);
     GrpcResponses.end(
         request.response(),
         GrpcStatus.PERMISSION_DENIED,

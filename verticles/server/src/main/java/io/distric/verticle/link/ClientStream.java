@@ -146,6 +146,11 @@ final class ClientStream<Q, A> {
     return denial;
   }
 
+  /** When the certificate for the next connection expires; 0 without TLS. */
+  long certificateEnd() {
+    return tls == null ? 0 : tls.certificateEnd();
+  }
+
   /** The coordinators that the last attempt was told to use instead; usually none. */
   List<String> elsewhere() {
     return elsewhere;

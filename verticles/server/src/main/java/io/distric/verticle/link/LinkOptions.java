@@ -1,5 +1,6 @@
 package io.distric.verticle.link;
 
+import io.distric.security.NodePort;
 import io.distric.security.NodeTls;
 import io.distric.verticle.vertx.Http2Limits;
 import io.distric.verticle.vertx.ServerTls;
@@ -45,7 +46,7 @@ final class LinkOptions {
           .setSsl(true)
           .setUseAlpn(true)
           .setKeyCertOptions(KeyCertOptions.wrap(tls.keyManager()))
-          .setTrustOptions(TrustOptions.wrap(tls.trustManager()));
+          .setTrustOptions(TrustOptions.wrap(tls.trustManager(NodePort.GRPC)));
     }
     return GrpcClient.client(
         vertx, new GrpcClientOptions().setMaxMessageSize(MESSAGE_BYTES_MAX), options);
@@ -65,6 +66,7 @@ final class LinkOptions {
         .setInitialSettings(new Http2Settings().setMaxConcurrentStreams(Http2Limits.CALLS_MAX));
     if (tls != null) {
       ServerTls.use(options.setUseAlpn(true), tls, ClientAuth.REQUIRED);
+      options.setTrustOptions(TrustOptions.wrap(tls.trustManager(NodePort.GRPC)));
     }
     return options;
   }

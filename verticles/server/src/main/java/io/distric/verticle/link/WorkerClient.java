@@ -131,7 +131,13 @@ final class WorkerClient implements ClientStream.Listener<WorkerMessage, Coordin
 
   void heartbeat(WorkerHello latest) {
     hello = latest;
-    stream.send(WorkerMessage.newBuilder().setHello(WorkerMessages.encode(hello)).build());
+    WorkerMessage.Builder message =
+        WorkerMessage.newBuilder().setHello(WorkerMessages.encode(hello));
+    message
+        .getHelloBuilder()
+        .getResourcesBuilder()
+        .setCertificateEndMillis(stream.certificateEnd());
+    stream.send(message.build());
   }
 
   /** Sends reports to the coordinator. It replies when they are stored. */

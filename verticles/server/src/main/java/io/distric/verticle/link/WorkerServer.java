@@ -17,6 +17,7 @@ import io.distric.protocol.AttemptId;
 import io.distric.protocol.BrokenStream;
 import io.distric.protocol.ReportBatch;
 import io.distric.protocol.WorkerHello;
+import io.distric.security.NodeTls;
 import io.distric.verticle.link.wire.LogMessages;
 import io.distric.verticle.link.wire.StreamSignatures;
 import io.distric.verticle.link.wire.WorkerMessages;
@@ -69,6 +70,7 @@ final class WorkerServer {
   private final BooleanSupplier revoked;
   private final ServerStream<WorkerMessage, CoordinatorMessage> stream;
   private final String host;
+  private final long certificateEnd;
   private final String connection = UUID.randomUUID().toString();
   private final SecretChecks secretChecks = new SecretChecks();
   private final StreamSignatures signatures = new StreamSignatures();
@@ -124,6 +126,7 @@ final class WorkerServer {
     this.revoked = revoked;
     SocketAddress remote = request.connection().remoteAddress();
     this.host = remote == null ? "" : Objects.requireNonNullElse(remote.hostAddress(), "");
+    this.certificateEnd = NodeTls.peerCertificateEnd(request.connection().sslSession());
     this.stream =
         new ServerStream<>(
             request,
@@ -215,7 +218,7 @@ final class WorkerServer {
         .eventBus()
         .publish(
             Addresses.WORKERS,
-            WorkerMessages.decode(hello, address(), host, signatures),
+            WorkerMessages.decode(hello, address(), host, certificateEnd, signatures),
             Delivery.LOCAL);
   }
 

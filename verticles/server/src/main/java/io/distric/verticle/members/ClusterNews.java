@@ -36,6 +36,7 @@ final class ClusterNews {
   private final RunningNamespace namespace;
   private final ClusterTable table;
   private final NodeNews nodes;
+  private final CoordinatorHosts hosts;
 
   /**
    * Term and leader of each log at the last check. Both may not match during an election, so they
@@ -43,10 +44,11 @@ final class ClusterNews {
    */
   private Map<String, String> lastLeaders = Map.of();
 
-  ClusterNews(RunningNamespace namespace, NodeNews nodes) {
+  ClusterNews(RunningNamespace namespace, NodeNews nodes, CoordinatorHosts hosts) {
     this.namespace = namespace;
     this.table = namespace.table;
     this.nodes = nodes;
+    this.hosts = hosts;
   }
 
   /** Publishes the changes that were not published yet, if this node leads the first partition. */
@@ -54,6 +56,9 @@ final class ClusterNews {
     boolean leads = table.leads();
     SortedMap<String, byte[]> known = table.values();
     ClusterStatus now = namespace.status.get();
+    hosts.update(
+        namespace.cluster.hostNames(),
+        now.groups().stream().flatMap(group -> group.members().stream()).toList());
     // Other coordinators look at the nodes too, because they can become the leader.
     List<SetValue> changes =
         new ArrayList<>(
@@ -144,10 +149,11 @@ final class ClusterNews {
     lastLeaders = leaders;
   }
 
-  private static byte[] data(ClusterStatus.Group group, @Nullable String before) {
+  private byte[] data(ClusterStatus.Group group, @Nullable String before) {
     JsonText out = new JsonText(128).object();
     out.name("group").text(group.id());
     out.name("leader").text(group.leader());
+    out.name("leader_host_name").text(hosts.of(group.leader()));
     out.name("term").number(group.term());
     out.name("previous_leader").text(before == null ? null : before.replaceFirst("\\d+ ", ""));
     return out.endObject().toBytes();

@@ -1,9 +1,6 @@
 package io.distric.verticle.members;
 
-import io.distric.api.ClusterJson;
-import io.distric.api.ClusterStatus;
 import io.distric.api.Problem;
-import io.distric.codec.JsonText;
 import io.distric.protocol.MemberChange.Action;
 import io.distric.verticle.cluster.MemberCommands;
 import io.distric.verticle.cluster.Upgrade;
@@ -12,10 +9,8 @@ import io.distric.verticle.route.BlockingReads;
 import io.distric.verticle.route.Call;
 import io.distric.verticle.route.Handlers;
 import io.distric.verticle.route.Routes;
-import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +22,7 @@ final class MemberRoutes implements Routes {
 
   private final MemberCommands commands;
   private final Upgrade upgrade;
-  private final Supplier<ClusterStatus> cluster;
+  private final NodeRoutes cluster;
   private final BlockingReads threads = new BlockingReads(INFLIGHT_MAX);
 
   /**
@@ -35,7 +30,7 @@ final class MemberRoutes implements Routes {
    *
    * @param cluster returns the state of the cluster
    */
-  MemberRoutes(MemberCommands commands, Upgrade upgrade, Supplier<ClusterStatus> cluster) {
+  MemberRoutes(MemberCommands commands, Upgrade upgrade, NodeRoutes cluster) {
     this.commands = commands;
     this.upgrade = upgrade;
     this.cluster = cluster;
@@ -66,11 +61,7 @@ final class MemberRoutes implements Routes {
         call,
         () -> {
           RefusedException.ifPresent(change.call());
-          JsonText out = new JsonText(1024);
-          ClusterStatus status = cluster.get();
-          ClusterJson.status(
-              out, call.client().administersCluster() ? status : status.withNamespaces(List.of()));
-          return out;
+          return cluster.status(call.client().administersCluster());
         });
   }
 }

@@ -5,6 +5,7 @@ import io.distric.config.NodeConfig;
 import io.distric.placement.SilentWorkers;
 import io.distric.protocol.Addresses;
 import io.distric.protocol.WorkerHello;
+import io.distric.security.NodeTls;
 import io.distric.verticle.cluster.MemberCommands;
 import io.distric.verticle.route.Routes;
 import io.distric.verticle.running.RunningNamespace;
@@ -22,18 +23,25 @@ public final class MemberSubject implements Subject {
   private final RunningNamespace namespace;
   private final NodeRoutes nodes;
   private final NodeNews nodeNews;
+  private final CoordinatorHosts hosts = new CoordinatorHosts();
 
   public MemberSubject(RunningNamespace namespace, ConnectedWorkers workers) {
     this.namespace = namespace;
     NodeConfig config = namespace.config;
-    nodes = new NodeRoutes(namespace::reportedStatus, namespace.reads, workers);
-    nodeNews = new NodeNews(config.coordinate().leaseDuration(), config.execute().silenceMax());
+    // The ports belong to the node, so that other namespaces must not see who connects to them.
+    NodeTls tls = config.scope().isDefault() ? namespace.cluster.tls() : null;
+    MachineReport machines =
+        new MachineReport(
+            namespace.identity.nodeId(), hosts, tls == null ? List::of : tls.refusals()::list);
+    nodes = new NodeRoutes(namespace::reportedStatus, namespace.reads, workers, machines);
+    nodeNews =
+        new NodeNews(config.coordinate().leaseDuration(), config.execute().silenceMax(), hosts);
   }
 
   @Override
   public List<Routes> routes() {
     MemberCommands commands = namespace.cluster.commands(namespace.replicas);
-    return List.of(nodes, new MemberRoutes(commands, namespace.upgrade, nodes::complete));
+    return List.of(nodes, new MemberRoutes(commands, namespace.upgrade, nodes));
   }
 
   /** Returns the state of the cluster, as its route does. */
@@ -44,6 +52,11 @@ public final class MemberSubject implements Subject {
   /** Returns the list of nodes, as its route does. */
   public JsonText nodes() {
     return nodes.members();
+  }
+
+  /** Adds the certificates that this coordinator has refused to an open object. */
+  public void refusedCertificates(JsonText out) {
+    nodes.machines().refusedCertificates(out);
   }
 
   /** Creates the listener that turns the findings of gossip into events. */
@@ -59,6 +72,6 @@ public final class MemberSubject implements Subject {
         Addresses.WORKERS, hello -> nodeNews.onHeartbeat(hello.body(), System.nanoTime()));
     bus.<SilentWorkers>localConsumer(
         Addresses.SILENT_WORKERS, silent -> nodeNews.setSilent(silent.body()));
-    namespace.jobs.every("cluster-news", PAUSE, new ClusterNews(namespace, nodeNews)::check);
+    namespace.jobs.every("cluster-news", PAUSE, new ClusterNews(namespace, nodeNews, hosts)::check);
   }
 }

@@ -54,6 +54,7 @@ final class NodeNews {
   /** Each node, with the time when it was last present. */
   private final Map<String, Timed<Node>> lastPresent = new HashMap<>();
 
+  private final CoordinatorHosts hosts;
   private final long silenceNanos;
   private final long failedSilenceNanos;
   private volatile SilentWorkers silent = SilentWorkers.NONE;
@@ -70,7 +71,8 @@ final class NodeNews {
    * @param silence after this time without a sign of life, a node has failed
    * @param failedSilence the same for a worker that has failed or left according to gossip
    */
-  NodeNews(Duration silence, Duration failedSilence) {
+  NodeNews(Duration silence, Duration failedSilence, CoordinatorHosts hosts) {
+    this.hosts = hosts;
     this.silenceNanos = silence.toNanos();
     this.failedSilenceNanos = failedSilence.toNanos();
   }
@@ -170,10 +172,11 @@ final class NodeNews {
             // A coordinator can send heartbeats too. It keeps its type if its connection breaks.
             Timed<Node> before = lastPresent.get(id);
             String type = before == null ? "worker" : before.value.type();
-            present.put(id, node(id, type, zone, last.value.origin()));
+            present.put(id, node(id, type, zone, last.value.origin()).on(last.value.hostName(), 0));
           }
         });
-    connected.forEach(id -> present.put(id, node(id, "coordinator", "", Origin.UNKNOWN)));
+    connected.forEach(
+        id -> present.put(id, node(id, "coordinator", "", Origin.UNKNOWN).on(hosts.of(id), 0)));
     for (Node member : members) {
       // A failed member is present while its heartbeats count. It keeps its address of gossip.
       if (!member.status().equals("failed") || present.containsKey(member.id())) {
@@ -253,6 +256,7 @@ final class NodeNews {
       out.name("node_id").text(id);
       out.name("node_type").text(node.type());
       out.name("address").text(node.address());
+      out.name("host_name").text(node.hostName().isEmpty() ? hosts.of(id) : node.hostName());
       out.name("zone").text(node.zone());
       out.name("version").text(node.version());
     }

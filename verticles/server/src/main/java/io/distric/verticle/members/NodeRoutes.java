@@ -12,7 +12,11 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /** Routes for the state of the cluster. */
-record NodeRoutes(Supplier<ClusterStatus> cluster, BlockingReads reads, ConnectedWorkers workers)
+record NodeRoutes(
+    Supplier<ClusterStatus> cluster,
+    BlockingReads reads,
+    ConnectedWorkers workers,
+    MachineReport machines)
     implements Routes {
 
   @Override
@@ -24,16 +28,17 @@ record NodeRoutes(Supplier<ClusterStatus> cluster, BlockingReads reads, Connecte
   }
 
   /** Returns the state of the cluster, also with the nodes that gossip does not know. */
-  ClusterStatus complete() {
+  private ClusterStatus complete() {
     ClusterStatus status = cluster.get();
     return status.withNodes(allNodes(status));
   }
 
   JsonText status(boolean withNamespaces) {
     ClusterStatus status = complete();
-    JsonText out = new JsonText(1024);
-    ClusterJson.status(out, withNamespaces ? status : status.withNamespaces(List.of()));
-    return out;
+    JsonText out = new JsonText(1024).object();
+    ClusterJson.statusFields(out, withNamespaces ? status : status.withNamespaces(List.of()));
+    machines.fields(out, status);
+    return out.endObject();
   }
 
   JsonText members() {

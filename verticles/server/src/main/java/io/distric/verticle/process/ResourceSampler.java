@@ -2,21 +2,24 @@ package io.distric.verticle.process;
 
 import com.sun.management.OperatingSystemMXBean;
 import io.distric.api.NodeResources;
+import io.distric.verticle.node.HostName;
 import java.lang.management.ManagementFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Measures the CPU and heap of this process, at most once a second. Thread-safe. In a container,
- * the constructor reads files of the cgroup; {@link #sample} reads none and does not block.
+ * Measures the CPU and heap of this process, at most once a second. Thread-safe. The constructor
+ * reads files of the system; {@link #sample} reads none and does not block.
  */
 public final class ResourceSampler {
 
   private static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private final int cores = Runtime.getRuntime().availableProcessors();
+  private final String hostName = HostName.local();
   private final LongSupplier clock;
   private final LongSupplier cpuTime;
+  private volatile LongSupplier certificateEnd = () -> 0;
   private volatile Sample last;
 
   private record Sample(long nanos, long cpuNanos, NodeResources resources) {}
@@ -37,7 +40,12 @@ public final class ResourceSampler {
   ResourceSampler(LongSupplier clock, LongSupplier cpuTime) {
     this.clock = clock;
     this.cpuTime = cpuTime;
-    this.last = new Sample(clock.getAsLong(), cpuTime.getAsLong(), resources(cores, 0));
+    this.last = new Sample(clock.getAsLong(), cpuTime.getAsLong(), resources(0));
+  }
+
+  /** Adds the end of the node's certificate to the following measurements. */
+  public void reportCertificate(LongSupplier end) {
+    certificateEnd = end;
   }
 
   /** Returns the last measurement. Its CPU use is the average since the previous measurement. */
@@ -50,15 +58,16 @@ public final class ResourceSampler {
     }
     long cpuNanos = cpuTime.getAsLong();
     int millicores = (int) (1000.0 * (cpuNanos - previous.cpuNanos) / elapsed);
-    NodeResources resources = resources(cores, millicores);
+    NodeResources resources = resources(millicores);
     last = new Sample(nanos, cpuNanos, resources);
     return resources;
   }
 
-  private static NodeResources resources(int cores, int millicores) {
+  private NodeResources resources(int millicores) {
     Runtime runtime = Runtime.getRuntime();
     // The heap can grow between the two calls.
     long used = Math.max(0, runtime.totalMemory() - runtime.freeMemory());
-    return new NodeResources(cores, millicores, runtime.maxMemory(), used);
+    return new NodeResources(
+        cores, millicores, runtime.maxMemory(), used, hostName, certificateEnd.getAsLong());
   }
 }

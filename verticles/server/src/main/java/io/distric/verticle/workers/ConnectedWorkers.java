@@ -9,6 +9,7 @@ import io.distric.protocol.WorkerHello;
 import io.distric.telemetry.Metrics;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -44,6 +45,21 @@ public final class ConnectedWorkers {
     registry.gauge(Metrics.WORKERS_SLOTS, this, it -> it.sum(WorkerHello::capacity));
     registry.gauge(Metrics.WORKERS_RUNNING, this, it -> it.sum(WorkerHello::running));
     registry.gauge(Metrics.WORKERS_STUCK, this, it -> it.sum(hello -> (int) hello.stuck()));
+  }
+
+  /** Adds a gauge with the time until the first certificate of a connected worker expires. */
+  void registerCertificates(MeterRegistry registry, InstantSource clock) {
+    registry.gauge(
+        Metrics.WORKERS_CERTIFICATE_EXPIRES,
+        this,
+        it ->
+            it.all(System.nanoTime()).stream()
+                .filter(hello -> hello.certificateEnd() != 0)
+                .mapToDouble(
+                    hello ->
+                        TimeUnit.MILLISECONDS.toSeconds(hello.certificateEnd() - clock.millis()))
+                .min()
+                .orElse(Double.NaN));
   }
 
   /**
@@ -242,8 +258,10 @@ public final class ConnectedWorkers {
       nodes.add(
           heard == null
               ? member
-              : member.withHeartbeat(
-                  heard.hello.running(), heard.hello.labels(), heard.hello.resources()));
+              : member
+                  .withHeartbeat(
+                      heard.hello.running(), heard.hello.labels(), heard.hello.resources())
+                  .on(heard.hello.hostName(), heard.hello.certificateEnd()));
     }
     others
         .values()
@@ -269,6 +287,8 @@ public final class ConnectedWorkers {
         "",
         0,
         hello.labels(),
-        hello.resources());
+        hello.resources(),
+        hello.hostName(),
+        hello.certificateEnd());
   }
 }

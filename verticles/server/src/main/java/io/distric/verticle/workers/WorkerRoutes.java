@@ -116,6 +116,7 @@ record WorkerRoutes(ConnectedWorkers workers) implements Routes {
   private void write(JsonText out, WorkerHello worker) {
     out.object();
     out.name("worker").text(worker.worker());
+    out.name("host_name").text(worker.hostName());
     out.name("instances");
     if (worker.instances() == null) {
       out.nothing();

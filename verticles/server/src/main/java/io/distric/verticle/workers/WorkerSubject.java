@@ -33,6 +33,9 @@ public final class WorkerSubject implements Subject {
     this.namespace = namespace;
     connected = new ConnectedWorkers(namespace.config.coordinate().leaseDuration());
     connected.register(namespace.registry);
+    if (namespace.cluster.tls() != null) {
+      connected.registerCertificates(namespace.registry, InstantSource.system());
+    }
     limits = new Limits(namespace.gateway, namespace.queries);
     MissingLabels missing = new MissingLabels(connected, namespace.registry);
     TaskGauges tasks = new TaskGauges(namespace.registry, InstantSource.system());

@@ -9,6 +9,7 @@ import io.distric.grpc.v1.Resources;
 import io.distric.grpc.v1.Status;
 import io.distric.verticle.link.wire.StreamSignatures;
 import io.distric.verticle.link.wire.WorkerMessages;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -19,7 +20,8 @@ final class ReportedResourcesTest {
   @Test
   void shouldKeepEachNumber() {
     // given
-    NodeResources resources = new NodeResources(4, 350, 8L << 30, 5L << 30);
+    NodeResources resources =
+        new NodeResources(4, 350, 8L << 30, 5L << 30, "n1.example.com", 1_900_000_000_000L);
     PeerStatus status =
         new PeerStatus(
             "n1",
@@ -58,9 +60,26 @@ final class ReportedResourcesTest {
   void shouldHaveNoValueIfANodeLeavesThemOut() {
     // when, then
     assertNull(
-        WorkerMessages.decode(Hello.getDefaultInstance(), "address", "", new StreamSignatures())
+        WorkerMessages.decode(Hello.getDefaultInstance(), "address", "", 0, new StreamSignatures())
             .resources());
     assertNull(PeerStatus.decode(Status.getDefaultInstance()).resources());
+  }
+
+  @Test
+  void shouldLimitWhatANodeSaysAboutItsMachine() {
+    // given
+    Resources sent =
+        Resources.newBuilder()
+            .setHostName("a\n<b> " + "c".repeat(1000))
+            .setCertificateEndMillis(Long.MAX_VALUE)
+            .build();
+
+    // when
+    NodeResources kept = WorkerMessages.decode(sent);
+
+    // then
+    assertEquals("a??b??" + "c".repeat(247), kept.hostName());
+    assertEquals("9999-12-31T23:59:59Z", Instant.ofEpochMilli(kept.certificateEnd()).toString());
   }
 
   @Test
@@ -69,6 +88,6 @@ final class ReportedResourcesTest {
     Resources unlimited = Resources.newBuilder().setCores(-1).setMemoryLimitBytes(-1).build();
 
     // when, then
-    assertEquals(new NodeResources(0, 0, 0, 0), WorkerMessages.decode(unlimited));
+    assertEquals(new NodeResources(0, 0, 0, 0, "", 0), WorkerMessages.decode(unlimited));
   }
 }

@@ -14,8 +14,9 @@ public final class MemberFixture {
 
   public static List<Routes> routes(
       BlockingReads reads, ConnectedWorkers workers, Supplier<ClusterStatus> status) {
-    return List.of(
-        new NodeRoutes(status, reads, workers),
-        new MemberRoutes((_, _, _) -> null, () -> null, status));
+    NodeRoutes nodes =
+        new NodeRoutes(
+            status, reads, workers, new MachineReport("n1", new CoordinatorHosts(), List::of));
+    return List.of(nodes, new MemberRoutes((_, _, _) -> null, () -> null, nodes));
   }
 }

@@ -25,7 +25,8 @@ import org.junit.jupiter.api.Test;
 
 final class NodeNewsTest {
 
-  private final NodeNews news = new NodeNews(Duration.ofSeconds(10), Duration.ofSeconds(2));
+  private final NodeNews news =
+      new NodeNews(Duration.ofSeconds(10), Duration.ofSeconds(2), new CoordinatorHosts());
   private final Map<String, byte[]> stored = new HashMap<>();
 
   @Test
@@ -123,7 +124,8 @@ final class NodeNewsTest {
 
     // when: the next leader has not found the silence yet
     news.setSilent(SilentWorkers.NONE);
-    NodeNews restarted = new NodeNews(Duration.ofSeconds(10), Duration.ofSeconds(2));
+    NodeNews restarted =
+        new NodeNews(Duration.ofSeconds(10), Duration.ofSeconds(2), new CoordinatorHosts());
 
     // then
     assertEquals(List.of(), store(news, 4));

@@ -1,8 +1,11 @@
 package io.distric.client.model;
 
 import io.distric.client.json.JsonMap;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
+import java.util.TreeMap;
 
 /**
  * The state of the replicated logs of a cluster.
@@ -60,5 +63,50 @@ public record ClusterStatus(JsonMap json) implements View {
   /** The node ids of the members that are drained, or cannot write. */
   public List<String> drained() {
     return json.texts("drained");
+  }
+
+  /** The host names of the coordinators by node id, sorted; only those that are known. */
+  public Map<String, String> hostNames() {
+    Map<String, String> names = new TreeMap<>();
+    json.findObject("host_names")
+        .ifPresent(all -> all.keySet().forEach(id -> names.put(id, all.text(id))));
+    return names;
+  }
+
+  /** The certificates that the coordinator has refused in the last ten minutes. */
+  public List<RefusedCertificate> refusedCertificates() {
+    return json.objects("refused_certificates", RefusedCertificate::new);
+  }
+
+  /**
+   * A certificate that a coordinator has refused on a port for nodes.
+   *
+   * @param json the object as the node sent it
+   */
+  public record RefusedCertificate(JsonMap json) implements View {
+
+    /** The address of the other side. */
+    public String peer() {
+      return json.text("peer");
+    }
+
+    /** {@code grpc} or {@code raft}. */
+    public String port() {
+      return json.text("port");
+    }
+
+    /** The names in the certificate, separated by commas. */
+    public String name() {
+      return json.text("name");
+    }
+
+    /** For example {@code expired} or {@code unknown_authority}. */
+    public String reason() {
+      return json.text("reason");
+    }
+
+    public Instant expiresAt() {
+      return json.time("expires_at");
+    }
   }
 }

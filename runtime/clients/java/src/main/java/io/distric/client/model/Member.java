@@ -2,6 +2,7 @@ package io.distric.client.model;
 
 import io.distric.client.json.JsonMap;
 import java.time.Instant;
+import java.util.Optional;
 
 /**
  * A member of a cluster.
@@ -20,6 +21,16 @@ public record Member(JsonMap json) implements View {
 
   public String address() {
     return json.text("address");
+  }
+
+  /** The name of its machine, or else its address; empty if the coordinator knows neither. */
+  public Optional<String> hostName() {
+    return json.findText("host_name").filter(name -> !name.isEmpty());
+  }
+
+  /** When its TLS certificate expires; empty without TLS, or if it is not connected. */
+  public Optional<Instant> certificateExpiresAt() {
+    return json.findTime("certificate_expires_at");
   }
 
   /** {@code active}, {@code suspected} or {@code failed}. */

@@ -3,6 +3,7 @@ package io.distric.client.model;
 import io.distric.client.json.JsonMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 
@@ -15,6 +16,11 @@ public record Worker(JsonMap json) implements View {
 
   public String name() {
     return json.text("worker");
+  }
+
+  /** The name of its machine, or else its address; empty if the coordinator knows neither. */
+  public Optional<String> hostName() {
+    return json.findText("host_name").filter(name -> !name.isEmpty());
   }
 
   /** The number of instances; empty if the worker cannot be scaled. */

@@ -150,7 +150,9 @@ public final class ClusterCommand implements CliCommand {
             "labels",
             "paused",
             "cpu",
-            "memory")
+            "memory",
+            "host_name",
+            "certificate_expires_at")
         .print(terminal, output, ResourceColumns.addTo(AnswerJson.ofAll(members.members())));
     return ExitCode.OK;
   }
@@ -196,6 +198,11 @@ public final class ClusterCommand implements CliCommand {
     }
     new ItemList("id", "leader", "term", "commit", "applied", "members")
         .print(terminal, output, logs);
+    if (!status.hostNames().isEmpty() && !output.names()) {
+      List<String> hosts = new ArrayList<>();
+      status.hostNames().forEach((id, host) -> hosts.add(id + " on " + host));
+      terminal.print("Coordinators: " + names(hosts));
+    }
     // A cluster without further namespaces has nothing to add, and -o name lists only the logs.
     if (status.namespaces().size() > 1 && !output.names()) {
       terminal.print("");

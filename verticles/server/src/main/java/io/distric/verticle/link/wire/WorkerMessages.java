@@ -22,8 +22,10 @@ import io.distric.protocol.AssignmentBatch;
 import io.distric.protocol.AttemptId;
 import io.distric.protocol.ReportBatch;
 import io.distric.protocol.WorkerHello;
+import io.distric.verticle.node.HostName;
 import io.distric.verticle.node.ProductVersion;
 import java.nio.ByteBuffer;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -35,6 +37,10 @@ public final class WorkerMessages {
 
   private static final int ID_BYTES = 16;
   private static final int VERSION_CHARS_MAX = 64;
+
+  /** The last time that a certificate can have. */
+  private static final long CERTIFICATE_END_MAX =
+      Instant.parse("9999-12-31T23:59:59Z").toEpochMilli();
 
   private WorkerMessages() {}
 
@@ -81,10 +87,11 @@ public final class WorkerMessages {
    *
    * @param address event-bus address that takes the orders for the worker
    * @param host IP address from which the worker has connected
+   * @param certificateEnd when the certificate of the connection expires; 0: it has no TLS
    * @param signatures of the stream on which the heartbeat has arrived
    */
   public static WorkerHello decode(
-      Hello hello, String address, String host, StreamSignatures signatures) {
+      Hello hello, String address, String host, long certificateEnd, StreamSignatures signatures) {
     signatures.update(hello);
     List<WorkerHello.Slots> slots = new ArrayList<>(hello.getTaskTypesCount());
     for (TaskType type : hello.getTaskTypesList()) {
@@ -108,7 +115,7 @@ public final class WorkerMessages {
         hello.hasInstances() ? hello.getInstances() : null,
         WorkerHello.withZone(hello.getLabelsMap(), hello.getZone()),
         hello.hasResources() ? decode(hello.getResources()) : null,
-        new WorkerHello.Origin(host, version(hello)));
+        new WorkerHello.Origin(host, version(hello), certificateEnd));
   }
 
   /** The version goes into log entries and events, so a worker must not decide their size. */
@@ -131,6 +138,8 @@ public final class WorkerMessages {
         .setCpuUsedMillicores(resources.cpuUsedMillicores())
         .setMemoryLimitBytes(resources.memoryLimitBytes())
         .setMemoryUsedBytes(resources.memoryUsedBytes())
+        .setHostName(resources.hostName())
+        .setCertificateEndMillis(resources.certificateEnd())
         .build();
   }
 
@@ -140,7 +149,9 @@ public final class WorkerMessages {
         Math.max(0, resources.getCores()),
         Math.max(0, resources.getCpuUsedMillicores()),
         Math.max(0, resources.getMemoryLimitBytes()),
-        Math.max(0, resources.getMemoryUsedBytes()));
+        Math.max(0, resources.getMemoryUsedBytes()),
+        HostName.limit(resources.getHostName()),
+        Math.clamp(resources.getCertificateEndMillis(), 0, CERTIFICATE_END_MAX));
   }
 
   /**

@@ -21,6 +21,8 @@ final class WorkerMessagesTest {
 
   private static String decodedVersion(String version) {
     Hello hello = Hello.newBuilder().setVersion(version).build();
-    return WorkerMessages.decode(hello, "address", "", new StreamSignatures()).origin().version();
+    return WorkerMessages.decode(hello, "address", "", 0, new StreamSignatures())
+        .origin()
+        .version();
   }
 }
