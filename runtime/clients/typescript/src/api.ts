@@ -3892,6 +3892,8 @@ export interface components {
         Worker: {
             /** @description node id */
             worker: string;
+            /** @description name of its machine, or else the address from which it has connected */
+            host_name?: string;
             /** @description null if the worker cannot be scaled */
             instances: number | null;
             /** @description tasks of each type that the worker runs at once */
@@ -4044,6 +4046,14 @@ export interface components {
             groups: components["schemas"]["Group"][];
             nodes: components["schemas"]["NodeCounts"];
             engine_level: components["schemas"]["EngineLevel"];
+            /** @description the coordinator that answers */
+            node_id?: string;
+            /** @description names of the machines of the coordinators, by node id */
+            host_names?: {
+                [key: string]: string;
+            };
+            /** @description at most 50 certificates that this coordinator has refused in the last ten minutes; empty in other namespaces than default */
+            refused_certificates?: components["schemas"]["RefusedCertificate"][];
             /**
              * Format: int32
              * @description number of further coordinators that can fail; -1: a log has no majority
@@ -4152,10 +4162,36 @@ export interface components {
         NodeList: {
             nodes: components["schemas"]["Node"][];
         };
+        RefusedCertificate: {
+            /** @description address from which the other side has connected, or the host to which this coordinator has connected */
+            peer: string;
+            /** @enum {string} */
+            port: "grpc" | "raft";
+            /** @description the names in the certificate, separated by commas */
+            name: string;
+            /** @enum {string} */
+            reason: "expired" | "not_yet_valid" | "unknown_authority" | "wrong_name" | "wrong_role" | "unusable";
+            /** Format: date-time */
+            valid_from: string;
+            /** Format: date-time */
+            expires_at: string;
+            /**
+             * Format: date-time
+             * @description time of the last refusal
+             */
+            refused_at: string;
+        };
         Node: {
             node_id: string;
             node_type: string;
             address: string;
+            /** @description name of its machine, or else the address from which a worker has connected; empty if unknown */
+            host_name?: string;
+            /**
+             * Format: date-time
+             * @description end of its TLS certificate; null without TLS, or if it does not report to this node
+             */
+            certificate_expires_at?: string | null;
             /** @enum {string} */
             status: "active" | "suspected" | "failed";
             /** Format: date-time */

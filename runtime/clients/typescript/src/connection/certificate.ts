@@ -10,7 +10,9 @@ const REFUSAL = /alert|ECONNRESET|EPIPE|connection dropped|session closed|discon
  */
 export function explainTlsFailure(certificate: string | undefined, reason: string): string {
   if (certificate === undefined) {
-    return REFUSAL.test(reason) ? `${reason}; it probably requires a certificate, so set DISTRIC_TLS_CERTIFICATE_FILE` : reason;
+    return REFUSAL.test(reason)
+      ? `${reason}; it probably requires a certificate, so set DISTRIC_TLS_CERTIFICATE_FILE`
+      : reason;
   }
   const { validFrom, validTo } = new X509Certificate(certificate);
   const [start, end] = [new Date(validFrom), new Date(validTo)];
@@ -20,5 +22,7 @@ export function explainTlsFailure(certificate: string | undefined, reason: strin
   if (start.getTime() > Date.now()) {
     return `the worker's certificate is not valid before ${start.toISOString()}; check the clock of this machine`;
   }
-  return REFUSAL.test(reason) ? `${reason}; it has probably refused the worker's certificate, and 'distric doctor' says why` : reason;
+  return REFUSAL.test(reason)
+    ? `${reason}; it has probably refused the worker's certificate, and 'distric doctor' says why`
+    : reason;
 }

@@ -181,7 +181,9 @@ export class Connection {
     const kind = `${code} ${this.stopped} ${elsewhere} ${this.welcome === undefined}`;
     if (this.#logged === kind) return;
     this.#logged = kind;
-    const why = this.stopped ? "nothing listens there; check that it runs, and that this is its gRPC port" : this.#explain(code, reason, elsewhere);
+    const why = this.stopped
+      ? "nothing listens there; check that it runs, and that this is its gRPC port"
+      : this.#explain(code, reason, elsewhere);
     const text = `No connection to the coordinator at ${this.address}: ${why}. Trying again`;
     this.#listener.log(elsewhere ? "info" : "warn", text);
   }

@@ -133,6 +133,14 @@ export const descriptor: object = {
         "memoryUsedBytes": {
          "type": "uint64",
          "id": 4
+        },
+        "hostName": {
+         "type": "string",
+         "id": 5
+        },
+        "certificateEndMillis": {
+         "type": "uint64",
+         "id": 6
         }
        }
       },

@@ -24,7 +24,13 @@ export class ResourceSampler {
       this.#cpuMicros = micros;
     }
     const { limit, used } = this.heap;
-    return { cores: this.#cores, cpuUsedMillicores: this.#millicores, memoryLimitBytes: limit, memoryUsedBytes: used, hostName: this.#hostName };
+    return {
+      cores: this.#cores,
+      cpuUsedMillicores: this.#millicores,
+      memoryLimitBytes: limit,
+      memoryUsedBytes: used,
+      hostName: this.#hostName,
+    };
   }
 }
 

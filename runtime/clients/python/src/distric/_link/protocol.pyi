@@ -53,16 +53,20 @@ class Hello(_message.Message):
     def __init__(self, protocol: _Optional[int] = ..., worker: _Optional[str] = ..., boot: _Optional[str] = ..., task_types: _Optional[_Iterable[_Union[TaskType, _Mapping]]] = ..., slots: _Optional[int] = ..., zone: _Optional[str] = ..., version: _Optional[str] = ..., labels: _Optional[_Mapping[str, str]] = ..., instances: _Optional[int] = ..., resources: _Optional[_Union[Resources, _Mapping]] = ..., confirms_ends: _Optional[bool] = ...) -> None: ...
 
 class Resources(_message.Message):
-    __slots__ = ("cores", "cpu_used_millicores", "memory_limit_bytes", "memory_used_bytes")
+    __slots__ = ("cores", "cpu_used_millicores", "memory_limit_bytes", "memory_used_bytes", "host_name", "certificate_end_millis")
     CORES_FIELD_NUMBER: _ClassVar[int]
     CPU_USED_MILLICORES_FIELD_NUMBER: _ClassVar[int]
     MEMORY_LIMIT_BYTES_FIELD_NUMBER: _ClassVar[int]
     MEMORY_USED_BYTES_FIELD_NUMBER: _ClassVar[int]
+    HOST_NAME_FIELD_NUMBER: _ClassVar[int]
+    CERTIFICATE_END_MILLIS_FIELD_NUMBER: _ClassVar[int]
     cores: int
     cpu_used_millicores: int
     memory_limit_bytes: int
     memory_used_bytes: int
-    def __init__(self, cores: _Optional[int] = ..., cpu_used_millicores: _Optional[int] = ..., memory_limit_bytes: _Optional[int] = ..., memory_used_bytes: _Optional[int] = ...) -> None: ...
+    host_name: str
+    certificate_end_millis: int
+    def __init__(self, cores: _Optional[int] = ..., cpu_used_millicores: _Optional[int] = ..., memory_limit_bytes: _Optional[int] = ..., memory_used_bytes: _Optional[int] = ..., host_name: _Optional[str] = ..., certificate_end_millis: _Optional[int] = ...) -> None: ...
 
 class TaskType(_message.Message):
     __slots__ = ("name", "slots", "running", "hideable", "secrets", "connections", "signature", "isolates", "isolated_slots", "stuck")

@@ -23,6 +23,11 @@ final class ProcessCases {
               ProcessCases::stubborn),
           new Case("tls", "the worker connects with its certificate", ProcessCases::tls),
           new Case("tls-untrusted", "an unknown authority is refused", ProcessCases::untrusted),
+          new Case(
+              "tls-expired",
+              "the worker says that its certificate has expired",
+              ProcessCases::expired),
+          new Case("host-name", "the worker names its machine", ProcessCases::hostName),
           new Case("wrong-key", "a wrong key ends the worker", ProcessCases::wrongKey),
           new Case("revoked-key", "a revoked key ends the worker", ProcessCases::revokedKey));
 
@@ -89,6 +94,18 @@ final class ProcessCases {
             .noneMatch(it -> it.name().equals(name)),
         "that the worker does not connect",
         name);
+  }
+
+  private static void expired(Trial trial) {
+    SecureNode node = trial.suite().secureNode();
+    AccessKey key = node.coordinator().createWorkerKey(trial.lane().name() + "-expired");
+    ChildProcess worker = trial.startWorker(node.expiredVariables(key.secret().orElseThrow()));
+    trial.await("the worker prints 'expired at'", () -> worker.output().contains("expired at"));
+  }
+
+  private static void hostName(Trial trial) {
+    trial.worker();
+    trial.hello("with a host name", hello -> !hello.getResources().getHostName().isEmpty());
   }
 
   private static void wrongKey(Trial trial) {

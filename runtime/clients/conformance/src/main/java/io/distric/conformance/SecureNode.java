@@ -8,6 +8,7 @@ import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -28,6 +29,7 @@ final class SecureNode implements AutoCloseable {
       create("stranger", "-ext", "bc:c");
       create("node", "-signer", "authority", "-ext", "san=dns:node,ip:127.0.0.1");
       create("worker", "-signer", "authority", "-ext", "san=dns:worker");
+      create("expired", "-signer", "authority", "-startdate", "-9d", "-validity", "1");
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     } catch (GeneralSecurityException e) {
@@ -62,6 +64,14 @@ final class SecureNode implements AutoCloseable {
         "DISTRIC_AUTHORITIES", file(trusting ? "authority.pem" : "stranger.pem"),
         "DISTRIC_TLS_CERTIFICATE_FILE", file("worker.pem"),
         "DISTRIC_TLS_KEY_FILE", file("worker.key"));
+  }
+
+  /** Returns the variables of a worker whose certificate has expired. */
+  Map<String, String> expiredVariables(String key) {
+    Map<String, String> variables = new HashMap<>(variables(key, true));
+    variables.put("DISTRIC_TLS_CERTIFICATE_FILE", file("expired.pem"));
+    variables.put("DISTRIC_TLS_KEY_FILE", file("expired.key"));
+    return variables;
   }
 
   private String file(String name) {
