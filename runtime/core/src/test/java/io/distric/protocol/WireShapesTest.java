@@ -273,6 +273,7 @@ final class WireShapesTest {
             + "\"engine_level\":{\"used\":3,\"newest\":4,\"older\":[\"n2\"],"
             + "\"unreachable\":[\"n3\"]},\"held\":false,\"missing_workers\":{}}\n"
             + "{\"nodes\":[{\"node_id\":\"n1\",\"node_type\":\"coordinator\",\"address\":\"h:1\","
+            + "\"host_name\":\"\",\"certificate_expires_at\":null,"
             + "\"status\":\"active\",\"last_seen\":\"1970-01-01T00:00:00.000Z\",\"capacity\":4,"
             + "\"current_load\":1,\"zone\":\"\",\"version\":\"2\",\"incarnation\":0,"
             + "\"labels\":{},\"paused\":\"3 of 4 tasks failed\",\"resources\":null}]}",

@@ -8,11 +8,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.distric.config.ConfigLoader;
 import io.distric.qa.fixtures.EventLog;
 import io.distric.qa.fixtures.LocalCluster;
-import io.distric.qa.fixtures.LocalWorker;
 import io.distric.qa.fixtures.TestAuthority;
 import io.distric.security.NodePort;
 import io.distric.security.NodeTls;
 import io.distric.verticle.cli.Console;
+import io.distric.verticle.launch.WorkerNode;
 import io.distric.verticle.node.HostName;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -84,9 +84,18 @@ final class PeerCertificatesTest {
   @Test
   void shouldWarnOfTheCertificateOfAWorkerUntilItIsRenewed() throws Exception {
     // given
-    String[] files = pairs(authority.sign("w1", "dns:w1.example.com", 0, 3));
+    Map<String, String> settings = settings(authority.sign("w1", "dns:w1.example.com", 0, 3));
+    settings.putAll(
+        Map.of(
+            "node.id",
+            "w1",
+            "cluster.coordinators",
+            cluster.coordinators(3),
+            "http.insecure",
+            "true"));
     String warning = "certificate of worker w1 expires within 3 days (host of w1: " + HOST + ")";
-    try (LocalWorker _ = LocalWorker.start("w1", cluster.coordinators(3), files)) {
+    WorkerNode worker = WorkerNode.start(ConfigLoader.load(null, Map.of(), settings), List.of());
+    try {
       await(warning, () -> run("doctor").contains(warning));
       assertEquals(3, workerDaysLeft());
       assertTrue(
@@ -105,6 +114,8 @@ final class PeerCertificatesTest {
 
       // then
       await("the end of the warning", () -> !run("doctor").contains("of worker w1"));
+    } finally {
+      worker.stop();
     }
   }
 

@@ -11,7 +11,6 @@ import org.apache.ratis.thirdparty.io.grpc.netty.InternalProtocolNegotiators;
 import org.apache.ratis.thirdparty.io.netty.channel.ChannelHandler;
 import org.apache.ratis.thirdparty.io.netty.channel.ChannelHandlerContext;
 import org.apache.ratis.thirdparty.io.netty.channel.ChannelInboundHandlerAdapter;
-import org.apache.ratis.thirdparty.io.netty.channel.ChannelPipeline;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslHandler;
 import org.apache.ratis.thirdparty.io.netty.util.AsciiString;
 import org.jspecify.annotations.Nullable;
@@ -40,11 +39,10 @@ public final class NamedHandshakes implements ProtocolNegotiator {
     return new ChannelInboundHandlerAdapter() {
       @Override
       public void handlerAdded(ChannelHandlerContext context) {
-        ChannelPipeline pipeline = context.pipeline();
-        // The standard handler adds the SslHandler at once.
-        pipeline.addAfter(context.name(), null, standard.newHandler(connection)).remove(this);
-        refusals.introduce(
-            pipeline.get(SslHandler.class).engine(), host(context.channel().remoteAddress()));
+        context
+            .pipeline()
+            .addFirst(new Introduction())
+            .replace(this, null, standard.newHandler(connection));
       }
     };
   }
@@ -57,5 +55,19 @@ public final class NamedHandshakes implements ProtocolNegotiator {
   @Override
   public void close() {
     standard.close();
+  }
+
+  /** Passes the address on when the first bytes arrive. The connection has its engine by then. */
+  private final class Introduction extends ChannelInboundHandlerAdapter {
+
+    @Override
+    public void channelRead(ChannelHandlerContext context, Object bytes) {
+      SslHandler tls = context.pipeline().get(SslHandler.class);
+      if (tls != null) {
+        refusals.introduce(tls.engine(), host(context.channel().remoteAddress()));
+      }
+      context.pipeline().remove(this);
+      context.fireChannelRead(bytes);
+    }
   }
 }
