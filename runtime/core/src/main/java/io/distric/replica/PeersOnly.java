@@ -45,7 +45,7 @@ final class PeersOnly implements GrpcServices.Customizer, ServerInterceptor {
   public NettyServerBuilder customize(
       NettyServerBuilder builder, EnumSet<GrpcServices.Type> types) {
     if (tls != null) {
-      builder.protocolNegotiator(new NamedHandshakes(RatisSettings.tls(tls), tls.refusals()));
+      builder.protocolNegotiator(new NamedHandshakes(RatisSettings.tls(tls)));
     }
     return builder.intercept(this);
   }

@@ -5,14 +5,12 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SequencedMap;
-import java.util.WeakHashMap;
 import javax.net.ssl.SSLEngine;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -34,23 +32,24 @@ public final class Refusals {
 
   private static final Logger LOG = LoggerFactory.getLogger(Refusals.class);
   private static final int TEXT_CHARS_MAX = 253;
+  private static final String PEER = "io.distric.peer";
 
   private final InstantSource clock;
   private final SequencedMap<RefusedCertificate, Instant> refusedAt = new LinkedHashMap<>();
   private final Map<RefusedCertificate, Instant> loggedAt = new HashMap<>();
-  private final Map<SSLEngine, String> peers = Collections.synchronizedMap(new WeakHashMap<>());
 
   Refusals(InstantSource clock) {
     this.clock = clock;
   }
 
   /** Names the other side of a handshake, for a server whose engines do not know it. */
-  public void introduce(SSLEngine engine, String peer) {
-    peers.put(engine, peer);
+  public static void introduce(SSLEngine engine, String peer) {
+    // Netty wraps the engine, but both return the same first session.
+    engine.getSession().putValue(PEER, peer);
   }
 
-  @Nullable String peer(SSLEngine engine) {
-    return peers.getOrDefault(engine, engine.getPeerHost());
+  static @Nullable String peer(SSLEngine engine) {
+    return engine.getSession().getValue(PEER) instanceof String peer ? peer : engine.getPeerHost();
   }
 
   /** Returns the refused certificates, the most recent one first. */

@@ -29,10 +29,10 @@ final class ReportingTrust extends X509ExtendedTrustManager {
     try {
       trust.checkClientTrusted(chain, type, engine);
     } catch (CertificateException refused) {
-      refusals.add(refusals.peer(engine), port, List.of(chain), CertificateFault.of(refused));
+      refusals.add(Refusals.peer(engine), port, List.of(chain), CertificateFault.of(refused));
       throw refused;
     }
-    refusals.accepted(refusals.peer(engine), chain[0]);
+    refusals.accepted(Refusals.peer(engine), chain[0]);
   }
 
   @Override
@@ -41,10 +41,10 @@ final class ReportingTrust extends X509ExtendedTrustManager {
     try {
       trust.checkServerTrusted(chain, type, engine);
     } catch (CertificateException refused) {
-      refusals.add(refusals.peer(engine), port, List.of(chain), faultOfServer(chain, type));
+      refusals.add(Refusals.peer(engine), port, List.of(chain), faultOfServer(chain, type));
       throw refused;
     }
-    refusals.accepted(refusals.peer(engine), chain[0]);
+    refusals.accepted(Refusals.peer(engine), chain[0]);
   }
 
   /** A wrong name has no error type of its own. Without an engine, names are not compared. */

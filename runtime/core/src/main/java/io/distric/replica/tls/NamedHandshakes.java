@@ -22,11 +22,9 @@ import org.jspecify.annotations.Nullable;
 public final class NamedHandshakes implements ProtocolNegotiator {
 
   private final ProtocolNegotiator standard;
-  private final Refusals refusals;
 
-  public NamedHandshakes(GrpcTlsConfig config, Refusals refusals) {
+  public NamedHandshakes(GrpcTlsConfig config) {
     standard = InternalProtocolNegotiators.serverTls(GrpcUtil.buildSslContextForServer(config));
-    this.refusals = refusals;
   }
 
   /** Returns an IP address without its port. */
@@ -58,13 +56,13 @@ public final class NamedHandshakes implements ProtocolNegotiator {
   }
 
   /** Passes the address on when the first bytes arrive. The connection has its engine by then. */
-  private final class Introduction extends ChannelInboundHandlerAdapter {
+  private static final class Introduction extends ChannelInboundHandlerAdapter {
 
     @Override
     public void channelRead(ChannelHandlerContext context, Object bytes) {
       SslHandler tls = context.pipeline().get(SslHandler.class);
       if (tls != null) {
-        refusals.introduce(tls.engine(), host(context.channel().remoteAddress()));
+        Refusals.introduce(tls.engine(), host(context.channel().remoteAddress()));
       }
       context.pipeline().remove(this);
       context.fireChannelRead(bytes);
