@@ -32,7 +32,7 @@ public final class Refusals {
 
   private static final Logger LOG = LoggerFactory.getLogger(Refusals.class);
   private static final int TEXT_CHARS_MAX = 253;
-  private static final String PEER = "io.distric.peer";
+  private static final ScopedValue<String> PEER = ScopedValue.newInstance();
 
   private final InstantSource clock;
   private final SequencedMap<RefusedCertificate, Instant> refusedAt = new LinkedHashMap<>();
@@ -42,14 +42,13 @@ public final class Refusals {
     this.clock = clock;
   }
 
-  /** Names the other side of a handshake, for a server whose engines do not know it. */
-  public static void introduce(SSLEngine engine, String peer) {
-    // Netty wraps the engine, but both return the same first session.
-    engine.getSession().putValue(PEER, peer);
+  /** Runs a step of a handshake for a server whose engines do not know the other side. */
+  public static void withPeer(String peer, Runnable step) {
+    ScopedValue.where(PEER, peer).run(step);
   }
 
   static @Nullable String peer(SSLEngine engine) {
-    return engine.getSession().getValue(PEER) instanceof String peer ? peer : engine.getPeerHost();
+    return PEER.isBound() ? PEER.get() : engine.getPeerHost();
   }
 
   /** Returns the refused certificates, the most recent one first. */

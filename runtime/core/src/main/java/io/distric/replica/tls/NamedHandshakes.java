@@ -55,17 +55,17 @@ public final class NamedHandshakes implements ProtocolNegotiator {
     standard.close();
   }
 
-  /** Passes the address on when the first bytes arrive. The connection has its engine by then. */
+  /** Names the client until the handshake ends, which runs on the thread that reads its bytes. */
   private static final class Introduction extends ChannelInboundHandlerAdapter {
 
     @Override
     public void channelRead(ChannelHandlerContext context, Object bytes) {
       SslHandler tls = context.pipeline().get(SslHandler.class);
-      if (tls != null) {
-        Refusals.introduce(tls.engine(), host(context.channel().remoteAddress()));
+      if (tls != null && tls.handshakeFuture().isDone()) {
+        context.pipeline().remove(this);
       }
-      context.pipeline().remove(this);
-      context.fireChannelRead(bytes);
+      Refusals.withPeer(
+          host(context.channel().remoteAddress()), () -> context.fireChannelRead(bytes));
     }
   }
 }
