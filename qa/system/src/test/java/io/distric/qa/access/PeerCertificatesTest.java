@@ -76,8 +76,8 @@ final class PeerCertificatesTest {
 
     // then
     String expected =
-        "the TLS certificate of coordinator n2 expires within 5 days (host of n2: %s)";
-    assertTrue(findings.contains(expected.formatted(HOST)), findings);
+        "the TLS certificate of coordinator n2 expires within 5 days (host of n2: " + HOST + ")";
+    assertTrue(findings.contains(expected), findings);
     assertTrue(run("cluster status").contains("n2 on " + HOST));
   }
 
