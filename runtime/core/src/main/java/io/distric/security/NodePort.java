@@ -7,7 +7,7 @@ public enum NodePort {
   GRPC,
   RAFT;
 
-  /** Returns the name in the API and in the section {@code ports}. */
+  /** Returns the name in the API and in the log. */
   public String word() {
     return name().toLowerCase(Locale.ROOT);
   }
