@@ -8,7 +8,9 @@ const REFUSAL = /alert|ECONNRESET|EPIPE|connection dropped|session closed|discon
  *
  * @param certificate the certificate of the worker as PEM
  */
-export function explainTlsFailure(certificate: string | undefined, reason: string): string {
+export function explainTlsFailure(certificate: string | undefined, error: string): string {
+  // Errors of OpenSSL contain line breaks.
+  const reason = error.replace(/\s+/g, " ").trim();
   if (certificate === undefined) {
     return REFUSAL.test(reason)
       ? `${reason}; it probably requires a certificate, so set DISTRIC_TLS_CERTIFICATE_FILE`
