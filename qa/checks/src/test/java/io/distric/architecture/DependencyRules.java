@@ -45,6 +45,7 @@ record DependencyRules(String root) {
     "config",
     "telemetry",
     "job",
+    "packages",
     "tracing",
     "webhook"
   };

@@ -1,5 +1,6 @@
 package io.distric.job;
 
+import io.distric.packages.PackageFaults;
 import io.distric.telemetry.LogNamespace;
 import java.io.IOException;
 import java.time.Duration;
@@ -155,6 +156,7 @@ public final class Job implements AutoCloseable {
   }
 
   private NextRound retry(Throwable failed) {
+    var _ = PackageFaults.note(failed);
     String advice =
         failed instanceof IOException ? ". If this goes on, check the disk of the data folder" : "";
     String line = "The job '" + name + "' failed, and is repeated" + advice;

@@ -1,7 +1,7 @@
 package io.distric.source;
 
 import io.distric.config.NodeConfig;
-import io.distric.storage.HistoryPackage;
+import io.distric.packages.OptionalPackage;
 import io.distric.task.SendingTask;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -53,18 +53,16 @@ public final class SourcePackage {
   }
 
   private static <T> T use(String name, String packageDir, Use<T> use) throws IOException {
-    ClassLoader loader = HistoryPackage.loader(packageDir, name + ".packageDir");
+    OptionalPackage client = new OptionalPackage(name, packageDir, name + ".packageDir");
+    ClassLoader loader = client.loader();
     try {
       for (SourceProvider provider : ServiceLoader.load(SourceProvider.class, loader)) {
         if (provider.name().equals(name)) {
           return use.of(provider);
         }
       }
-    } catch (ServiceConfigurationError | LinkageError broken) {
-      throw new IOException(
-          "the package '%s' cannot be loaded: %s. Use the jars of one release in %s.packageDir"
-              .formatted(name, broken, name),
-          broken);
+    } catch (ServiceConfigurationError | LinkageError error) {
+      throw client.broken(error);
     }
     throw new IOException(
         ("the configuration has a section '%s', but its package is missing. Set %s.packageDir to"

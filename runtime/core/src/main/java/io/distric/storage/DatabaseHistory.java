@@ -4,6 +4,7 @@ import io.distric.api.Event;
 import io.distric.api.InstanceFilter;
 import io.distric.api.InstanceRecord;
 import io.distric.job.Jobs;
+import io.distric.packages.PackageFaults;
 import io.distric.storage.FinishedInstances.Position;
 import io.distric.storage.HistoryBackend.Found;
 import java.io.IOException;
@@ -129,8 +130,8 @@ public final class DatabaseHistory implements HistoryStore, AutoCloseable {
       Optional<InstanceRecord> stored = backend.find(instance).filter(this::exists);
       findFailure = "";
       return stored;
-    } catch (IOException failed) {
-      findFailure = String.valueOf(failed.getMessage());
+    } catch (IOException | LinkageError failed) {
+      findFailure = PackageFaults.message(failed);
       return Optional.empty();
     }
   }
@@ -170,8 +171,8 @@ public final class DatabaseHistory implements HistoryStore, AutoCloseable {
           return page(newest, reached, limit);
         }
         listFailure = state();
-      } catch (IOException failed) {
-        listFailure = String.valueOf(failed.getMessage());
+      } catch (IOException | LinkageError failed) {
+        listFailure = PackageFaults.message(failed);
       }
     }
     return files.newest(filter, before, since, limit);

@@ -4,6 +4,7 @@ import io.distric.job.Job;
 import io.distric.job.Jobs;
 import io.distric.job.NextRound;
 import io.distric.job.RunsOn;
+import io.distric.packages.PackageFaults;
 import io.distric.storage.EventJournal.Gap;
 import io.distric.storage.EventJournal.GapException;
 import io.distric.storage.HistoryBackend.Batch;
@@ -135,18 +136,19 @@ final class HistoryFollower {
         failure = "";
       }
       return next;
-    } catch (IOException | RuntimeException failed) {
+    } catch (IOException | RuntimeException | LinkageError failed) {
       if (closing) {
         return NextRound.NEVER;
       }
+      String reason = PackageFaults.message(failed);
       if (failure.isEmpty()) {
         LOG.warn(
             "Finished instances of partition {} cannot be written to the history database: {}."
                 + " They stay in the event journal, and are written when the database works",
             partition,
-            failed.getMessage());
+            reason);
       }
-      failure = String.valueOf(failed.getMessage());
+      failure = reason;
       batchMax = Math.max(INSTANCES_STEP, batchMax / 2);
       gapNanos = 0;
       return RETRY;

@@ -38,11 +38,16 @@ public final class PluginFiles {
   }
 
   /** Creates the services of a type that a JAR file contains. */
-  @SuppressWarnings("resource") // stays open, because plugins load classes while they run
   public static <P> List<P> services(Path jar, Class<P> type) throws IOException {
+    return services(jar, type, jar.getFileName().toString());
+  }
+
+  /** Creates the services of a JAR file, with the name that their stack traces show. */
+  @SuppressWarnings("resource") // stays open, because plugins load classes while they run
+  public static <P> List<P> services(Path jar, Class<P> type, String loaderName)
+      throws IOException {
     URLClassLoader loader =
-        new URLClassLoader(
-            jar.getFileName().toString(), new URL[] {url(jar)}, TaskPlugin.class.getClassLoader());
+        new URLClassLoader(loaderName, new URL[] {url(jar)}, TaskPlugin.class.getClassLoader());
     List<P> services = new ArrayList<>();
     for (P service : ServiceLoader.load(type, loader)) {
       // The service loader also finds plugins on the class path of the node.

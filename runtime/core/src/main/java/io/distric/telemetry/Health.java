@@ -3,6 +3,7 @@ package io.distric.telemetry;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Supplier;
 
@@ -14,6 +15,20 @@ public final class Health {
 
   private final Map<String, Supplier<Result>> checks = new ConcurrentSkipListMap<>();
   private final Map<String, Supplier<Result>> vital = new ConcurrentSkipListMap<>();
+  private final Supplier<Map<String, String>> notes;
+
+  public Health() {
+    this(Map::of);
+  }
+
+  /**
+   * Creates the checks of a node that also reports faults which leave it ready.
+   *
+   * @param notes returns the current faults, by the names of their checks
+   */
+  public Health(Supplier<Map<String, String>> notes) {
+    this.notes = notes;
+  }
 
   /** Adds a check, or replaces the one with this name. */
   public void register(String name, Supplier<Result> check) {
@@ -30,7 +45,9 @@ public final class Health {
 
   /** Runs all checks, sorted by name. A check that throws an exception has failed. */
   public Report report() {
-    return run(checks);
+    Map<String, Supplier<Result>> all = new TreeMap<>(checks);
+    notes.get().forEach((name, detail) -> all.put(name, () -> Result.ok(detail)));
+    return run(all);
   }
 
   /** Runs only the checks for liveness. */

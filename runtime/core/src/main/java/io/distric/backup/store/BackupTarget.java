@@ -2,7 +2,8 @@ package io.distric.backup.store;
 
 import io.distric.backup.store.UnusableObjectException.Reason;
 import io.distric.config.BackupConfig;
-import io.distric.storage.HistoryPackage;
+import io.distric.packages.OptionalPackage;
+import io.distric.packages.PackageFaults;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
@@ -58,7 +59,8 @@ public final class BackupTarget implements Closeable {
   }
 
   private static ObjectStore openS3(BackupConfig config) throws IOException {
-    ClassLoader loader = HistoryPackage.loader(config.packageDir(), "backup.packageDir");
+    OptionalPackage s3 = new OptionalPackage("s3", config.packageDir(), "backup.packageDir");
+    ClassLoader loader = s3.loader();
     try {
       S3Provider provider = ServiceLoader.load(S3Provider.class, loader).findFirst().orElse(null);
       if (provider == null) {
@@ -68,11 +70,8 @@ public final class BackupTarget implements Closeable {
                 .formatted(config.target()));
       }
       return provider.open(config.bucket(), config.prefix(), config);
-    } catch (ServiceConfigurationError | LinkageError broken) {
-      throw new IOException(
-          "the package for S3 cannot be loaded: %s. Use the jars of one release in backup.packageDir"
-              .formatted(broken),
-          broken);
+    } catch (ServiceConfigurationError | LinkageError error) {
+      throw s3.broken(error);
     }
   }
 
@@ -96,7 +95,7 @@ public final class BackupTarget implements Closeable {
         throw new IOException("it has more than %d bytes".formatted(ObjectStore.OBJECT_BYTES_MAX));
       }
       store.put(name, buffer.bytes(), buffer.size());
-    } catch (IOException failed) {
+    } catch (IOException | LinkageError failed) {
       throw failure("write", name, failed);
     }
     return buffer.size();
@@ -111,7 +110,7 @@ public final class BackupTarget implements Closeable {
     byte[] stored;
     try {
       stored = store.get(name).orElse(null);
-    } catch (IOException failed) {
+    } catch (IOException | LinkageError failed) {
       throw failure("read", name, failed);
     }
     if (stored == null) {
@@ -149,7 +148,7 @@ public final class BackupTarget implements Closeable {
   public void list(String folder, ObjectStore.Listing listing) throws IOException {
     try {
       store.list(folder, listing);
-    } catch (IOException failed) {
+    } catch (IOException | LinkageError failed) {
       throw failure("list", folder, failed);
     }
   }
@@ -165,7 +164,7 @@ public final class BackupTarget implements Closeable {
   public void delete(String name) throws IOException {
     try {
       store.delete(name);
-    } catch (IOException failed) {
+    } catch (IOException | LinkageError failed) {
       throw failure("delete", name, failed);
     }
   }
@@ -182,9 +181,10 @@ public final class BackupTarget implements Closeable {
         cause);
   }
 
-  private IOException failure(String verb, String name, IOException cause) {
+  private IOException failure(String verb, String name, Throwable cause) {
     return new IOException(
-        "cannot %s '%s' in '%s': %s".formatted(verb, name, address, cause.getMessage()), cause);
+        "cannot %s '%s' in '%s': %s".formatted(verb, name, address, PackageFaults.message(cause)),
+        cause);
   }
 
   @Override

@@ -3,6 +3,8 @@ package io.distric.task.run;
 import io.distric.config.ExecuteConfig;
 import io.distric.dsl.task.TaskDescription;
 import io.distric.dsl.task.TaskDescriptions;
+import io.distric.packages.OptionalPackage;
+import io.distric.packages.PackageFaults;
 import io.distric.task.PluginFiles;
 import io.distric.task.api.PlacementStrategy;
 import io.distric.task.api.SecretStore;
@@ -12,6 +14,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.ServiceConfigurationError;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Loads task plugins from the JAR files and shared libraries in a folder. Each shared library runs
@@ -23,10 +27,16 @@ final class PluginFolder {
   /** Only the SQL package of DistriC has this file. */
   private static final String SQL_PACKAGE = "io/distric/sql/SqlTransactionTask.class";
 
+  /** An error about a class, in the text that the process of a plugin has sent. */
+  private static final Pattern CLASS_ERROR =
+      Pattern.compile("java\\.lang\\.(NoClassDefFound|NoSuchMethod|NoSuchField)Error: .*");
+
   private final ExecuteConfig config;
+  private final OptionalPackage sql;
 
   PluginFolder(ExecuteConfig config) {
     this.config = config;
+    this.sql = new OptionalPackage("sql", config.pluginsDir(), "execute.pluginsDir");
   }
 
   void load(TaskRegistry registry) {
@@ -38,7 +48,11 @@ final class PluginFolder {
           load(jar, registry);
         }
       } catch (IOException | ServiceConfigurationError | LinkageError | RuntimeException e) {
-        registry.problem("cannot load task plugin " + jar + ": " + PluginFiles.reason(e));
+        Throwable reason = PluginFiles.reason(e);
+        if (reason instanceof LinkageError && isSqlPackage(jar)) {
+          var _ = PackageFaults.note(sql, reason);
+        }
+        registry.problem("cannot load task plugin " + jar + ": " + reason);
       }
     }
     files(".so", registry).forEach(library -> isolate(library, registry));
@@ -49,6 +63,10 @@ final class PluginFolder {
       TaskProcesses processes = new TaskProcesses(file.toAbsolutePath(), config);
       add(processes.load(), file, processes, registry);
     } catch (IOException e) {
+      Matcher error = CLASS_ERROR.matcher(String.valueOf(e.getMessage()));
+      if (error.find() && isSqlPackage(file)) {
+        var _ = PackageFaults.note(sql, error.group());
+      }
       registry.problem("cannot load task plugin " + file + ": " + e.getMessage());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -56,15 +74,24 @@ final class PluginFolder {
   }
 
   private static void add(
-      List<? extends TaskPlugin> plugins, Path file, TaskProcesses processes, TaskRegistry registry)
-      throws IOException {
+      List<? extends TaskPlugin> plugins,
+      Path file,
+      TaskProcesses processes,
+      TaskRegistry registry) {
     for (TaskPlugin plugin : plugins) {
       boolean packaged =
           TaskDescriptions.types(TaskDescription.Origin.PACKAGE).contains(plugin.name())
-              && file.toString().endsWith(".jar")
-              && PluginFiles.contains(file, SQL_PACKAGE);
+              && isSqlPackage(file);
       registry.add(plugin, file.toString(), packaged);
       registry.allowIsolation(plugin, processes.task(plugin.name()));
+    }
+  }
+
+  private static boolean isSqlPackage(Path file) {
+    try {
+      return file.toString().endsWith(".jar") && PluginFiles.contains(file, SQL_PACKAGE);
+    } catch (IOException invalid) {
+      return false;
     }
   }
 
@@ -78,7 +105,10 @@ final class PluginFolder {
   }
 
   private void load(Path jar, TaskRegistry registry) throws IOException {
-    List<TaskPlugin> plugins = PluginFiles.services(jar, TaskPlugin.class);
+    List<TaskPlugin> plugins =
+        isSqlPackage(jar)
+            ? PluginFiles.services(jar, TaskPlugin.class, PackageFaults.watch(sql))
+            : PluginFiles.services(jar, TaskPlugin.class);
     add(plugins, jar, new TaskProcesses(jar.toAbsolutePath(), config), registry);
     List<SecretStore> stores = PluginFiles.services(jar, SecretStore.class);
     stores.forEach(registry::add);

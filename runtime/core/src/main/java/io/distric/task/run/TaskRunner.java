@@ -3,6 +3,7 @@ package io.distric.task.run;
 import io.distric.command.Command;
 import io.distric.command.TraceContext;
 import io.distric.dsl.ast.TaskError;
+import io.distric.packages.PackageFaults;
 import io.distric.protocol.Assignment;
 import io.distric.secret.Mask;
 import io.distric.task.PlainJson;
@@ -150,6 +151,7 @@ public final class TaskRunner {
       if (Thread.interrupted()) {
         return interrupted(assignment);
       }
+      var _ = PackageFaults.note(e);
       LOG.warn(
           "An attempt of task {} failed, because the plugin for '{}' threw an exception",
           assignment.task(),

@@ -1,6 +1,7 @@
 package io.distric.storage.postgresql;
 
 import io.distric.config.Scope;
+import io.distric.packages.PackageFaults;
 import io.distric.storage.HistoryTables;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -38,7 +39,8 @@ final class Database implements AutoCloseable {
   private static final int ANSWER_SECONDS = 30;
 
   private final Vertx vertx =
-      Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1).setWorkerPoolSize(1));
+      Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1).setWorkerPoolSize(1))
+          .exceptionHandler(PackageFaults::uncaught);
   private final Pool pool;
   private final String server;
   private final String prefix;

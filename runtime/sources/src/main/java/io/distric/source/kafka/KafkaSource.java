@@ -1,6 +1,7 @@
 package io.distric.source.kafka;
 
 import io.distric.config.KafkaConfig;
+import io.distric.packages.PackageFaults;
 import io.distric.source.Source;
 import io.distric.source.SourceNode;
 import io.distric.telemetry.LogNamespace;
@@ -115,7 +116,8 @@ final class KafkaSource implements Source, KafkaReader.Listener {
     } catch (RuntimeException | Error failed) {
       // An error can occur when Kafka loads a native library to read compressed records.
       LOG.debug("Reading from Kafka failed", failed);
-      setState(KafkaFaults.explain(failed, config), true);
+      setState(
+          PackageFaults.note(failed).orElseGet(() -> KafkaFaults.explain(failed, config)), true);
     }
   }
 

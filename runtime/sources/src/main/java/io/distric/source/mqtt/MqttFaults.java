@@ -1,6 +1,7 @@
 package io.distric.source.mqtt;
 
 import io.distric.config.MqttConfig;
+import io.distric.packages.PackageFaults;
 import io.vertx.mqtt.MqttConnectionException;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
@@ -15,6 +16,10 @@ final class MqttFaults {
   private MqttFaults() {}
 
   static String explain(Throwable fault, MqttConfig config) {
+    return PackageFaults.note(fault).orElseGet(() -> explainConnection(fault, config));
+  }
+
+  private static String explainConnection(Throwable fault, MqttConfig config) {
     for (Throwable cause = fault; cause != null; cause = cause.getCause()) {
       switch (cause) {
         case MqttConnectionException refused -> {

@@ -1,5 +1,6 @@
 package io.distric.source.mqtt;
 
+import io.distric.packages.PackageFaults;
 import io.distric.task.SendingTask;
 import io.distric.task.api.TaskContext;
 import io.distric.task.api.TaskOutcome;
@@ -18,7 +19,8 @@ final class MqttSendTask implements SendingTask {
 
   private final MqttSettings settings;
   private final Vertx vertx =
-      Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1).setWorkerPoolSize(1));
+      Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1).setWorkerPoolSize(1))
+          .exceptionHandler(PackageFaults::uncaught);
   private @Nullable MqttPublisher publisher;
 
   MqttSendTask(MqttSettings settings) {

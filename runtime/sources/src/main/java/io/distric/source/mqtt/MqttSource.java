@@ -1,5 +1,6 @@
 package io.distric.source.mqtt;
 
+import io.distric.packages.PackageFaults;
 import io.distric.source.Source;
 import io.distric.source.SourceNode;
 import io.vertx.core.Vertx;
@@ -17,7 +18,8 @@ final class MqttSource implements Source {
 
   private final SourceNode node;
   private final Vertx vertx =
-      Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1).setWorkerPoolSize(1));
+      Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1).setWorkerPoolSize(1))
+          .exceptionHandler(PackageFaults::uncaught);
   private final List<MqttSubscription> subscriptions;
 
   MqttSource(MqttSettings settings, SourceNode node, InstantSource clock) {

@@ -5,6 +5,7 @@ import io.distric.job.Job;
 import io.distric.job.Jobs;
 import io.distric.job.NextRound;
 import io.distric.job.RunsOn;
+import io.distric.packages.PackageFaults;
 import io.distric.source.SourceNode;
 import io.vertx.core.Vertx;
 import java.io.IOException;
@@ -119,7 +120,7 @@ final class MqttSubscription {
     try {
       read();
       return NextRound.AT_ONCE;
-    } catch (IOException | RuntimeException failed) {
+    } catch (IOException | RuntimeException | LinkageError failed) {
       long pause = System.nanoTime() - start > STABLE_NANOS ? RETRY_MILLIS_MIN : retryMillis;
       retryMillis = Math.min(2 * pause, RETRY_MILLIS_MAX);
       report(failed);
@@ -170,9 +171,11 @@ final class MqttSubscription {
     }
   }
 
-  private void report(Exception failed) {
+  private void report(Throwable failed) {
     String text =
-        failed instanceof IOException ? String.valueOf(failed.getMessage()) : failed.toString();
+        failed instanceof IOException
+            ? String.valueOf(failed.getMessage())
+            : PackageFaults.note(failed).orElseGet(failed::toString);
     LOG.debug("Reading '{}' failed", filter, failed);
     if (hasToRead() && !text.equals(fault)) {
       fault = text;

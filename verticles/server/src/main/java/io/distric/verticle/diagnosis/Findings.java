@@ -29,6 +29,7 @@ public final class Findings {
     reports.add(report);
     found.addAll(EndpointFindings.of(report.name(), endpoints));
     found.addAll(ReplicaFindings.of(report));
+    found.addAll(PackageFindings.of(report));
     found.addAll(TaskDelivery.hangingAttempts(report));
     found.addAll(PartitionHints.of(report, limitedTypes));
   }

@@ -4,6 +4,7 @@ import io.distric.config.HostPort;
 import io.distric.config.NamespaceSettings;
 import io.distric.config.NodeConfig;
 import io.distric.job.Jobs;
+import io.distric.packages.PackageFaults;
 import io.distric.protocol.WorkerHello;
 import io.distric.replica.Replicas;
 import io.distric.telemetry.Health;
@@ -69,7 +70,7 @@ public final class Node implements RunningNode {
   private final NodeConfig config;
   private final int engineLevelMax;
   private final Budgets budgets = new Budgets();
-  private final Health health = new Health();
+  private final Health health = new Health(PackageFaults::checks);
   private final PrometheusMeterRegistry registry;
   private final CompletableFuture<Optional<String>> ended = new CompletableFuture<>();
   private final OpenResources resources = new OpenResources();

@@ -7,6 +7,7 @@ import io.distric.config.NodeConfig;
 import io.distric.config.Origin;
 import io.distric.config.TracingConfig;
 import io.distric.membership.MemberRole;
+import io.distric.packages.PackageFaults;
 import io.distric.protocol.Addresses;
 import io.distric.protocol.WorkerHello;
 import io.distric.security.NodeTls;
@@ -57,7 +58,7 @@ public final class WorkerNode implements RunningMember {
   private static final long POLL_MILLIS = 20;
   private static final long REPORT_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-  private final Health health = new Health();
+  private final Health health = new Health(PackageFaults::checks);
   private final PrometheusMeterRegistry registry;
   private final OpenResources resources = new OpenResources();
   private volatile @Nullable String denial;
