@@ -83,6 +83,19 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <!-- The tests start its jar. -->
+      <groupId>io.distric</groupId>
+      <artifactId>distric-verticles</artifactId>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
       <scope>test</scope>
@@ -91,6 +104,33 @@
 
   <build>
     <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-clean-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- A package must not keep the jars of an earlier build. -->
+            <id>earlier-packages</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>clean</goal>
+            </goals>
+            <configuration>
+              <excludeDefaultDirectories>true</excludeDefaultDirectories>
+              <filesets>
+                <fileset>
+                  <directory>${project.build.directory}</directory>
+                  <includes>
+                    <include>postgresql/**</include>
+                    <include>rocksdb/**</include>
+                    <include>sql/**</include>
+                  </includes>
+                </fileset>
+              </filesets>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <!-- A folder for each package, with all jars that a node needs to use it. -->
         <groupId>org.apache.maven.plugins</groupId>
@@ -139,9 +179,14 @@
                 <include>META-INF/services/io.distric.task.api.TaskPlugin</include>
               </includes>
               <archive>
+                <manifest>
+                  <!-- This also names the libraries of the other packages. Java ignores them, as they are not there. -->
+                  <addClasspath>true</addClasspath>
+                  <classpathPrefix>sql/</classpathPrefix>
+                </manifest>
                 <manifestEntries>
                   <!-- driver.jar is for the driver of another database. -->
-                  <Class-Path>sql/HikariCP-${hikaricp.version}.jar sql/postgresql-${postgresql.version}.jar sql/driver.jar</Class-Path>
+                  <Class-Path>sql/driver.jar</Class-Path>
                 </manifestEntries>
               </archive>
               <outputDirectory>${project.build.directory}/sql</outputDirectory>
@@ -154,36 +199,107 @@
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
+            <!-- For PackageJarsIT. -->
+            <id>all-dependencies</id>
+            <phase>pre-integration-test</phase>
+            <goals>
+              <goal>list</goal>
+            </goals>
+            <configuration>
+              <outputAbsoluteArtifactFilename>true</outputAbsoluteArtifactFilename>
+              <outputFile>${project.build.directory}/dependencies.txt</outputFile>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <!-- A package gets the included libraries with all their dependencies. The node has the excluded ones. -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-assembly-plugin</artifactId>
+        <executions>
+          <execution>
             <id>postgresql</id>
             <phase>package</phase>
             <goals>
-              <goal>copy-dependencies</goal>
+              <goal>single</goal>
             </goals>
             <configuration>
-              <includeArtifactIds>vertx-pg-client,vertx-sql-client,scram-client,scram-common,saslprep,stringprep</includeArtifactIds>
-              <outputDirectory>${project.build.directory}/postgresql</outputDirectory>
+              <finalName>postgresql</finalName>
+              <inlineDescriptors>
+                <inlineDescriptor>
+                  <id>postgresql</id>
+                  <includeBaseDirectory>false</includeBaseDirectory>
+                  <dependencySets>
+                    <dependencySet>
+                      <useProjectArtifact>false</useProjectArtifact>
+                      <useTransitiveFiltering>true</useTransitiveFiltering>
+                      <includes>
+                        <include>io.vertx:vertx-pg-client</include>
+                        <include>io.vertx:vertx-sql-client</include>
+                        <include>com.ongres.scram:scram-client</include>
+                      </includes>
+                      <excludes>
+                        <exclude>io.vertx:vertx-core</exclude>
+                      </excludes>
+                    </dependencySet>
+                  </dependencySets>
+                </inlineDescriptor>
+              </inlineDescriptors>
             </configuration>
           </execution>
           <execution>
             <id>rocksdb</id>
             <phase>package</phase>
             <goals>
-              <goal>copy-dependencies</goal>
+              <goal>single</goal>
             </goals>
             <configuration>
-              <includeArtifactIds>rocksdbjni</includeArtifactIds>
-              <outputDirectory>${project.build.directory}/rocksdb</outputDirectory>
+              <finalName>rocksdb</finalName>
+              <inlineDescriptors>
+                <inlineDescriptor>
+                  <id>rocksdb</id>
+                  <includeBaseDirectory>false</includeBaseDirectory>
+                  <dependencySets>
+                    <dependencySet>
+                      <useProjectArtifact>false</useProjectArtifact>
+                      <useTransitiveFiltering>true</useTransitiveFiltering>
+                      <includes>
+                        <include>org.rocksdb:rocksdbjni</include>
+                      </includes>
+                    </dependencySet>
+                  </dependencySets>
+                </inlineDescriptor>
+              </inlineDescriptors>
             </configuration>
           </execution>
           <execution>
             <id>sql</id>
             <phase>package</phase>
             <goals>
-              <goal>copy-dependencies</goal>
+              <goal>single</goal>
             </goals>
             <configuration>
-              <includeArtifactIds>HikariCP,postgresql</includeArtifactIds>
-              <outputDirectory>${project.build.directory}/sql/sql</outputDirectory>
+              <finalName>sql</finalName>
+              <inlineDescriptors>
+                <inlineDescriptor>
+                  <id>sql</id>
+                  <includeBaseDirectory>false</includeBaseDirectory>
+                  <dependencySets>
+                    <dependencySet>
+                      <outputDirectory>sql</outputDirectory>
+                      <useProjectArtifact>false</useProjectArtifact>
+                      <useTransitiveFiltering>true</useTransitiveFiltering>
+                      <includes>
+                        <include>com.zaxxer:HikariCP</include>
+                        <include>org.postgresql:postgresql</include>
+                      </includes>
+                      <excludes>
+                        <exclude>org.slf4j:slf4j-api</exclude>
+                      </excludes>
+                    </dependencySet>
+                  </dependencySets>
+                </inlineDescriptor>
+              </inlineDescriptors>
             </configuration>
           </execution>
         </executions>

@@ -111,6 +111,31 @@
   <build>
     <plugins>
       <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-clean-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- A package must not keep the jars of an earlier build. -->
+            <id>earlier-packages</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>clean</goal>
+            </goals>
+            <configuration>
+              <excludeDefaultDirectories>true</excludeDefaultDirectories>
+              <filesets>
+                <fileset>
+                  <directory>${project.build.directory}</directory>
+                  <includes>
+                    <include>s3/**</include>
+                  </includes>
+                </fileset>
+              </filesets>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <!-- A folder with all jars that a node needs to use S3. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
@@ -133,14 +158,47 @@
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
+            <!-- For PackageJarsIT. -->
+            <id>all-dependencies</id>
+            <phase>pre-integration-test</phase>
+            <goals>
+              <goal>list</goal>
+            </goals>
+            <configuration>
+              <outputAbsoluteArtifactFilename>true</outputAbsoluteArtifactFilename>
+              <outputFile>${project.build.directory}/dependencies.txt</outputFile>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <!-- A package gets the included libraries with all their dependencies. The node has the excluded ones. -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-assembly-plugin</artifactId>
+        <executions>
+          <execution>
             <id>s3</id>
             <phase>package</phase>
             <goals>
-              <goal>copy-dependencies</goal>
+              <goal>single</goal>
             </goals>
             <configuration>
-              <includeGroupIds>software.amazon,org.reactivestreams</includeGroupIds>
-              <outputDirectory>${project.build.directory}/s3</outputDirectory>
+              <finalName>s3</finalName>
+              <inlineDescriptors>
+                <inlineDescriptor>
+                  <id>s3</id>
+                  <includeBaseDirectory>false</includeBaseDirectory>
+                  <dependencySets>
+                    <dependencySet>
+                      <useProjectArtifact>false</useProjectArtifact>
+                      <useTransitiveFiltering>true</useTransitiveFiltering>
+                      <excludes>
+                        <exclude>org.slf4j:slf4j-api</exclude>
+                      </excludes>
+                    </dependencySet>
+                  </dependencySets>
+                </inlineDescriptor>
+              </inlineDescriptors>
             </configuration>
           </execution>
         </executions>

@@ -90,6 +90,19 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <!-- The tests start its jar. -->
+      <groupId>io.distric</groupId>
+      <artifactId>distric-verticles</artifactId>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka_2.13</artifactId>
       <scope>test</scope>
@@ -108,6 +121,32 @@
 
   <build>
     <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-clean-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- A package must not keep the jars of an earlier build. -->
+            <id>earlier-packages</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>clean</goal>
+            </goals>
+            <configuration>
+              <excludeDefaultDirectories>true</excludeDefaultDirectories>
+              <filesets>
+                <fileset>
+                  <directory>${project.build.directory}</directory>
+                  <includes>
+                    <include>kafka/**</include>
+                    <include>mqtt/**</include>
+                  </includes>
+                </fileset>
+              </filesets>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <!-- A folder for each broker, with all jars that a node needs to use it. -->
         <groupId>org.apache.maven.plugins</groupId>
@@ -142,25 +181,85 @@
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
+            <!-- For PackageJarsIT. -->
+            <id>all-dependencies</id>
+            <phase>pre-integration-test</phase>
+            <goals>
+              <goal>list</goal>
+            </goals>
+            <configuration>
+              <outputAbsoluteArtifactFilename>true</outputAbsoluteArtifactFilename>
+              <outputFile>${project.build.directory}/dependencies.txt</outputFile>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <!-- A package gets the included libraries with all their dependencies. The node has the excluded ones. -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-assembly-plugin</artifactId>
+        <executions>
+          <execution>
             <id>kafka</id>
             <phase>package</phase>
             <goals>
-              <goal>copy-dependencies</goal>
+              <goal>single</goal>
             </goals>
             <configuration>
-              <includeArtifactIds>kafka-clients,jose4j,lz4-java,snappy-java,zstd-jni</includeArtifactIds>
-              <outputDirectory>${project.build.directory}/kafka</outputDirectory>
+              <finalName>kafka</finalName>
+              <inlineDescriptors>
+                <inlineDescriptor>
+                  <id>kafka</id>
+                  <includeBaseDirectory>false</includeBaseDirectory>
+                  <dependencySets>
+                    <dependencySet>
+                      <useProjectArtifact>false</useProjectArtifact>
+                      <useTransitiveFiltering>true</useTransitiveFiltering>
+                      <includes>
+                        <include>org.apache.kafka:kafka-clients</include>
+                        <include>org.bitbucket.b_c:jose4j</include>
+                      </includes>
+                      <excludes>
+                        <exclude>org.slf4j:slf4j-api</exclude>
+                      </excludes>
+                    </dependencySet>
+                  </dependencySets>
+                </inlineDescriptor>
+              </inlineDescriptors>
             </configuration>
           </execution>
           <execution>
             <id>mqtt</id>
             <phase>package</phase>
             <goals>
-              <goal>copy-dependencies</goal>
+              <goal>single</goal>
             </goals>
             <configuration>
-              <includeArtifactIds>vertx-mqtt,netty-codec-mqtt</includeArtifactIds>
-              <outputDirectory>${project.build.directory}/mqtt</outputDirectory>
+              <finalName>mqtt</finalName>
+              <inlineDescriptors>
+                <inlineDescriptor>
+                  <id>mqtt</id>
+                  <includeBaseDirectory>false</includeBaseDirectory>
+                  <dependencySets>
+                    <dependencySet>
+                      <useProjectArtifact>false</useProjectArtifact>
+                      <useTransitiveFiltering>true</useTransitiveFiltering>
+                      <includes>
+                        <include>io.vertx:vertx-mqtt</include>
+                        <include>io.netty:netty-codec-mqtt</include>
+                      </includes>
+                      <excludes>
+                        <exclude>io.vertx:vertx-core</exclude>
+                        <exclude>io.netty:netty-buffer</exclude>
+                        <exclude>io.netty:netty-codec-base</exclude>
+                        <exclude>io.netty:netty-common</exclude>
+                        <exclude>io.netty:netty-handler</exclude>
+                        <exclude>io.netty:netty-transport</exclude>
+                      </excludes>
+                    </dependencySet>
+                  </dependencySets>
+                </inlineDescriptor>
+              </inlineDescriptors>
             </configuration>
           </execution>
         </executions>

@@ -3,20 +3,18 @@ package io.distric.backup.s3;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.distric.backup.BackupInfo;
 import io.distric.backup.store.BackupKey;
-import io.distric.backup.store.BackupTarget;
-import io.distric.backup.store.ClusterBackups;
-import io.distric.config.ConfigLoader;
 import io.distric.qa.fixtures.JavaCommand;
+import io.distric.qa.fixtures.ShippedNode;
+import io.distric.qa.fixtures.ShippedPackage;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,41 +23,64 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("all")
 final class S3PackageIT {
 
-  private static final String TARGET = "s3://backups/prod";
+  private static final String RULES = "workflow work { task note: core.noop }";
+
+  private static SeaweedServer server;
+
+  @TempDir Path dir;
+
+  @BeforeAll
+  static void startServer(@TempDir Path objects) throws Exception {
+    server = new SeaweedServer(objects, 10);
+  }
+
+  @AfterAll
+  static void stopServer() {
+    server.close();
+  }
 
   @Test
-  void shouldVerifyABackupWithTheJarsOfThePackage(@TempDir Path dir) throws Exception {
-    try (SeaweedServer server = new SeaweedServer(Files.createDirectory(dir.resolve("s3")), 10)) {
-      // given
-      Path key = dir.resolve("backup.key");
-      BackupKey.create(key);
-      Map<String, String> settings = new HashMap<>(server.settings());
-      settings.put("backup.target", TARGET);
-      settings.put("backup.keyFile", key.toString());
-      writeBackup(settings);
-      Path build = Path.of(System.getProperty("distric.jar")).getParent().getFileName();
-      settings.put("backup.packageDir", build.resolve("s3").toAbsolutePath().toString());
-      List<String> command = JavaCommand.forJar();
-      command.addAll(List.of("backup", "verify", TARGET));
-      settings.forEach((name, value) -> command.add("--set=" + name + "=" + value));
+  void shouldWriteAndVerifyABackup() throws Exception {
+    // given
+    Map<String, String> settings = settings(ShippedPackage.named("s3"), "s3://backups/prod");
+    try (ShippedNode node = new ShippedNode(dir, RULES, settings)) {
+      node.await("a backup", () -> node.get("/metrics").contains("distric_backup_saved 1"));
+      node.assertNothingBroken();
+    }
+    List<String> command = JavaCommand.forJar();
+    command.addAll(List.of("backup", "verify", "s3://backups/prod"));
+    settings.forEach((name, value) -> command.add("--set=" + name + "=" + value));
 
-      // when
-      Process verify = new ProcessBuilder(command).redirectErrorStream(true).start();
+    // when
+    Process verify = new ProcessBuilder(command).redirectErrorStream(true).start();
+
+    // then
+    String output = new String(verify.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    assertEquals(0, verify.waitFor(), output);
+    assertTrue(output.contains("is complete"), output);
+  }
+
+  @Test
+  void shouldReportAClassThatOnlyRequestsNeed() throws Exception {
+    // given
+    ShippedPackage broken =
+        ShippedPackage.named("s3").without("checksums-2", dir.resolve("broken"));
+
+    // when
+    try (ShippedNode node = new ShippedNode(dir, RULES, settings(broken, "s3://backups/broken"))) {
 
       // then
-      String output = new String(verify.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-      assertEquals(0, verify.waitFor(), output);
-      assertTrue(output.contains("is complete"), output);
+      node.assertBroken("s3", broken, "software/amazon/awssdk/checksums");
     }
   }
 
-  private static void writeBackup(Map<String, String> settings) throws Exception {
-    Instant now = Instant.now();
-    BackupInfo info =
-        new BackupInfo("2", now, "id", "n1", true, Map.of(), "", Map.of(), Optional.empty());
-    try (BackupTarget target = BackupTarget.open(ConfigLoader.with(settings).backup())) {
-      new ClusterBackups(target, "a")
-          .write(now, () -> {}, upload -> upload.part(info).addLog("log", now, it -> it.write(1)));
-    }
+  private Map<String, String> settings(ShippedPackage shipped, String target) throws IOException {
+    Path key = dir.resolve("backup.key");
+    BackupKey.create(key);
+    Map<String, String> settings = new HashMap<>(server.settings());
+    settings.put("backup.target", target);
+    settings.put("backup.keyFile", key.toString());
+    settings.put("backup.packageDir", shipped.folder().toString());
+    return settings;
   }
 }

@@ -219,6 +219,13 @@ final class KafkaBroker implements AutoCloseable {
     producer.send(new ProducerRecord<>(topic, partition, key, value, List.of(headers))).get();
   }
 
+  void sendCompressed(String topic, String compression, String value)
+      throws ExecutionException, InterruptedException {
+    try (KafkaProducer<String, String> compressing = producer("compression.type", compression)) {
+      compressing.send(new ProducerRecord<>(topic, value)).get();
+    }
+  }
+
   /** Sends a record that has its own time. */
   void send(String topic, Instant time, String value)
       throws ExecutionException, InterruptedException {
