@@ -44,7 +44,7 @@ final class S3PackageIT {
     // given
     Map<String, String> settings = settings(ShippedPackage.named("s3"), "s3://backups/prod");
     try (ShippedNode node = new ShippedNode(dir, RULES, settings)) {
-      node.await("a backup", () -> node.get("/metrics").contains("distric_backup_saved 1"));
+      node.await("a backup", () -> node.log().contains("was written to"));
       node.assertNothingBroken();
     }
     List<String> command = JavaCommand.forJar();
