@@ -30,6 +30,7 @@ public final class Findings {
     found.addAll(EndpointFindings.of(report.name(), endpoints));
     found.addAll(LinkFindings.of(report));
     found.addAll(ReplicaFindings.of(report));
+    found.addAll(PackageFindings.of(report));
     found.addAll(TaskDelivery.hangingAttempts(report));
     found.addAll(PartitionHints.of(report, limitedTypes));
   }
