@@ -1,6 +1,5 @@
 package io.distric.storage;
 
-
 import io.distric.qa.fixtures.ShippedNode;
 import io.distric.qa.fixtures.ShippedPackage;
 import io.distric.storage.postgresql.PostgresServer;

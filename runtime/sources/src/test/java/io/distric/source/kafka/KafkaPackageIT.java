@@ -1,6 +1,5 @@
 package io.distric.source.kafka;
 
-
 import io.distric.qa.fixtures.ShippedNode;
 import io.distric.qa.fixtures.ShippedPackage;
 import java.io.IOException;

@@ -1,6 +1,5 @@
 package io.distric.source.mqtt;
 
-
 import io.distric.qa.fixtures.ShippedNode;
 import io.distric.qa.fixtures.ShippedPackage;
 import java.io.IOException;
