@@ -21,6 +21,12 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "replicated log {{ $labels.group }} has no leader, so that it accepts nothing"
+      - alert: DistricLinkBroken
+        expr: distric_links_broken > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} cannot reach another coordinator that runs"
       - alert: DistricManyElections
         expr: changes(distric_log_term[10m]) > 3
         for: 0m
@@ -94,6 +100,12 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "the TLS certificate of {{ $labels.instance }} expires within {{ $value | humanizeDuration }}"
+      - alert: DistricWorkerCertificateExpires
+        expr: min by (namespace) (distric_workers_certificate_expires < 14 * 86400)
+        for: 1h
+        labels: {severity: warning}
+        annotations:
+          summary: "the TLS certificate of a worker expires within {{ $value | humanizeDuration }}"
       - alert: DistricBackupTooOld
         expr: distric_backup_age > 2 * distric_backup_interval + 600
         for: 1m

@@ -3892,6 +3892,8 @@ export interface components {
         Worker: {
             /** @description node id */
             worker: string;
+            /** @description name of its machine, or else the address from which it has connected */
+            host_name?: string;
             /** @description null if the worker cannot be scaled */
             instances: number | null;
             /** @description tasks of each type that the worker runs at once */
@@ -4044,6 +4046,14 @@ export interface components {
             groups: components["schemas"]["Group"][];
             nodes: components["schemas"]["NodeCounts"];
             engine_level: components["schemas"]["EngineLevel"];
+            /** @description the coordinator that answers */
+            node_id?: string;
+            /** @description names of the machines of the coordinators, by node id */
+            host_names?: {
+                [key: string]: string;
+            };
+            /** @description at most 50 certificates that this coordinator has refused in the last ten minutes; empty in other namespaces than default */
+            refused_certificates?: components["schemas"]["RefusedCertificate"][];
             /**
              * Format: int32
              * @description number of further coordinators that can fail; -1: a log has no majority
@@ -4053,6 +4063,8 @@ export interface components {
             not_voting?: string[];
             /** @description node ids of the members that are drained, or cannot write */
             drained?: string[];
+            /** @description the links between running members that do not work */
+            broken_links?: components["schemas"]["BrokenLink"][];
             /** @description whether the cluster was restored from a backup, and starts nothing until it is released */
             held?: boolean;
             /** @description the placement of all namespaces; only for administrators of the cluster, in the namespace default */
@@ -4141,6 +4153,25 @@ export interface components {
             /** @description why the log does not run; empty if it does */
             detail: string;
         };
+        /** @description a port of a running coordinator that another coordinator cannot reach */
+        BrokenLink: {
+            /** @description node id of the coordinator that connects */
+            from: string;
+            /** @description node id of the coordinator that has the port */
+            to: string;
+            /**
+             * @description grpc carries messages for the leader, raft the replicated logs
+             * @enum {string}
+             */
+            protocol: "grpc" | "raft";
+            /** @description host and port; empty if they are unknown */
+            address: string;
+            /**
+             * Format: int32
+             * @description 0 if it is unknown
+             */
+            port: number;
+        };
         NodeCounts: {
             /** Format: int64 */
             active: number;
@@ -4152,10 +4183,36 @@ export interface components {
         NodeList: {
             nodes: components["schemas"]["Node"][];
         };
+        RefusedCertificate: {
+            /** @description address from which the other side has connected, or the host to which this coordinator has connected */
+            peer: string;
+            /** @enum {string} */
+            port: "grpc" | "raft";
+            /** @description the names in the certificate, separated by commas */
+            name: string;
+            /** @enum {string} */
+            reason: "expired" | "not_yet_valid" | "unknown_authority" | "wrong_name" | "wrong_role" | "unusable";
+            /** Format: date-time */
+            valid_from: string;
+            /** Format: date-time */
+            expires_at: string;
+            /**
+             * Format: date-time
+             * @description time of the last refusal
+             */
+            refused_at: string;
+        };
         Node: {
             node_id: string;
             node_type: string;
             address: string;
+            /** @description name of its machine, or else the address from which a worker has connected; empty if unknown */
+            host_name?: string;
+            /**
+             * Format: date-time
+             * @description end of its TLS certificate; null without TLS, or if it does not report to this node
+             */
+            certificate_expires_at?: string | null;
             /** @enum {string} */
             status: "active" | "suspected" | "failed";
             /** Format: date-time */

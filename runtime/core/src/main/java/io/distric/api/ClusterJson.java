@@ -6,6 +6,7 @@ import io.distric.codec.JsonText;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -16,7 +17,12 @@ public final class ClusterJson {
 
   /** Writes the response of {@code /api/v1/cluster/status}. */
   public static void status(JsonText out, ClusterStatus status) {
-    out.object();
+    statusFields(out.object(), status);
+    out.endObject();
+  }
+
+  /** Adds the state of the cluster to an open object. */
+  public static void statusFields(JsonText out, ClusterStatus status) {
     out.name("cluster_id").text(status.clusterId());
     out.name("catalog_version").number(status.catalogVersion());
     out.name("groups").list();
@@ -36,6 +42,7 @@ public final class ClusterJson {
     counts(out, status);
     margin(out, status.margin());
     out.name("drained").texts(status.margin().drained());
+    brokenLinks(out, status.margin().brokenLinks());
     ClusterStatus.EngineLevel level = status.engineLevel();
     out.name("engine_level").object();
     out.name("used").number(level.used());
@@ -54,7 +61,6 @@ public final class ClusterJson {
     if (!status.namespaces().isEmpty()) {
       namespaces(out, status.namespaces());
     }
-    out.endObject();
   }
 
   private static void counts(JsonText out, ClusterStatus status) {
@@ -73,6 +79,20 @@ public final class ClusterJson {
   private static void margin(JsonText out, ClusterStatus.Margin margin) {
     out.name("survives_failures").number(margin.failures());
     out.name("not_voting").texts(margin.notVoting());
+  }
+
+  private static void brokenLinks(JsonText out, List<ClusterStatus.Link> links) {
+    out.name("broken_links").list();
+    for (ClusterStatus.Link link : links) {
+      out.object();
+      out.name("from").text(link.from());
+      out.name("to").text(link.to());
+      out.name("protocol").text(link.protocol().name().toLowerCase(Locale.ROOT));
+      out.name("address").text(link.address());
+      out.name("port").number(link.port());
+      out.endObject();
+    }
+    out.endList();
   }
 
   /** Writes the field {@code namespaces}. */
@@ -112,6 +132,8 @@ public final class ClusterJson {
       out.name("node_id").text(node.id());
       out.name("node_type").text(node.type());
       out.name("address").text(node.address());
+      out.name("host_name").text(node.hostName());
+      out.name("certificate_expires_at").timeOrNothing(node.certificateEnd());
       out.name("status").text(node.status());
       out.name("last_seen").time(node.lastSeen());
       out.name("capacity").number(node.capacity());
@@ -138,7 +160,7 @@ public final class ClusterJson {
   }
 
   private static void resources(JsonText out, @Nullable NodeResources resources) {
-    if (resources == null) {
+    if (resources == null || !resources.isMeasured()) {
       out.nothing();
       return;
     }

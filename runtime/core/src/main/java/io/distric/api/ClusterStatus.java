@@ -102,15 +102,48 @@ public record ClusterStatus(
    * @param failures number of further coordinators that can fail; -1: a log has no majority
    * @param notVoting node ids of the members that do not answer, or cannot vote
    * @param drained node ids of the members that are drained, or cannot write
+   * @param brokenLinks the links between running members that do not work
    */
-  public record Margin(int failures, List<String> notVoting, List<String> drained) {
+  public record Margin(
+      int failures, List<String> notVoting, List<String> drained, List<Link> brokenLinks) {
 
     /** The margin until the reports of the coordinators are added. */
-    public static final Margin UNKNOWN = new Margin(0, List.of(), List.of());
+    public static final Margin UNKNOWN = new Margin(0, List.of(), List.of(), List.of());
 
     public Margin {
       notVoting = List.copyOf(notVoting);
       drained = List.copyOf(drained);
+      brokenLinks = List.copyOf(brokenLinks);
+    }
+  }
+
+  /**
+   * The way from one coordinator to a port of another one.
+   *
+   * @param from node id of the coordinator that connects
+   * @param to node id of the other one
+   * @param address {@code host:port} of the other one; empty if it is unknown
+   */
+  public record Link(String from, String to, Protocol protocol, String address) {
+
+    /** What a link carries. */
+    public enum Protocol {
+      /** Messages for the leader, commands and the status. */
+      GRPC,
+      /** Log entries and votes. */
+      RAFT
+    }
+
+    /** The port of the address; 0 if it is unknown. */
+    public int port() {
+      String digits = address.substring(address.lastIndexOf(':') + 1);
+      return digits.matches("[0-9]{1,5}") ? Integer.parseInt(digits) : 0;
+    }
+
+    /** Says that the link does not work. */
+    public String failure() {
+      return "%s cannot reach %s on %s"
+          .formatted(from, to, port() == 0 ? "its gRPC port" : "port " + port());
     }
   }
 
@@ -205,6 +238,9 @@ public record ClusterStatus(
    *     member
    * @param labels labels by which tasks choose workers
    * @param resources CPU and memory; null: unknown
+   * @param hostName name of its machine; empty: unknown
+   * @param certificateEnd when its TLS certificate expires, in milliseconds since the epoch; 0:
+   *     unknown
    */
   public record Node(
       String id,
@@ -218,10 +254,43 @@ public record ClusterStatus(
       String version,
       long incarnation,
       Map<String, String> labels,
-      @Nullable NodeResources resources) {
+      @Nullable NodeResources resources,
+      String hostName,
+      long certificateEnd) {
 
     public Node {
       labels = Collections.unmodifiableMap(new TreeMap<>(labels));
+    }
+
+    /** Creates a node whose machine is unknown. */
+    public Node(
+        String id,
+        String type,
+        String address,
+        String status,
+        long lastSeen,
+        int capacity,
+        int load,
+        String zone,
+        String version,
+        long incarnation,
+        Map<String, String> labels,
+        @Nullable NodeResources resources) {
+      this(
+          id,
+          type,
+          address,
+          status,
+          lastSeen,
+          capacity,
+          load,
+          zone,
+          version,
+          incarnation,
+          labels,
+          resources,
+          "",
+          0);
     }
 
     /** Returns the same node with the load, labels and resources in a heartbeat of its worker. */
@@ -239,7 +308,28 @@ public record ClusterStatus(
           version,
           incarnation,
           workerLabels,
-          workerResources);
+          workerResources,
+          hostName,
+          certificateEnd);
+    }
+
+    /** Returns the same node with a host name and the end of a certificate, if they are known. */
+    public Node on(String host, long end) {
+      return new Node(
+          id,
+          type,
+          address,
+          status,
+          lastSeen,
+          capacity,
+          load,
+          zone,
+          version,
+          incarnation,
+          labels,
+          resources,
+          host.isEmpty() ? hostName : host,
+          end == 0 ? certificateEnd : end);
     }
 
     /** Returns the node as it is shown while its worker is silent. */
@@ -259,26 +349,33 @@ public record ClusterStatus(
           version,
           incarnation,
           labels,
-          resources);
+          resources,
+          hostName,
+          certificateEnd);
     }
 
     /** Returns the same node with the role and the resources of a coordinator. */
     public Node with(Coordinator coordinator) {
       // Without gossip, only heartbeats have described the node. It answers, so it is active.
       boolean byHeartbeats = type.equals("worker");
-      return new Node(
-          id,
-          byHeartbeats ? "coordinator,worker" : type,
-          address,
-          byHeartbeats ? "active" : status,
-          lastSeen,
-          capacity,
-          load,
-          zone,
-          version,
-          incarnation,
-          labels,
-          coordinator.resources());
+      NodeResources reported = coordinator.resources();
+      Node node =
+          new Node(
+              id,
+              byHeartbeats ? "coordinator,worker" : type,
+              address,
+              byHeartbeats ? "active" : status,
+              lastSeen,
+              capacity,
+              load,
+              zone,
+              version,
+              incarnation,
+              labels,
+              reported,
+              hostName,
+              certificateEnd);
+      return reported == null ? node : node.on(reported.hostName(), reported.certificateEnd());
     }
   }
 }

@@ -1,7 +1,10 @@
 package io.distric.replica;
 
+import io.distric.replica.tls.NamedHandshakes;
+import io.distric.security.NodePort;
 import io.distric.security.NodeTls;
 import java.util.EnumSet;
+import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLSession;
 import org.apache.ratis.grpc.server.GrpcServices;
 import org.apache.ratis.thirdparty.io.grpc.Grpc;
@@ -21,6 +24,8 @@ import org.jspecify.annotations.Nullable;
 final class PeersOnly implements GrpcServices.Customizer, ServerInterceptor {
 
   private static final String PEER_SERVICE = "ratis.grpc.RaftServerProtocolService";
+
+  private static final long KEEP_ALIVE_SECONDS = 60;
 
   private final boolean alone;
   private final @Nullable NodeTls tls;
@@ -42,7 +47,14 @@ final class PeersOnly implements GrpcServices.Customizer, ServerInterceptor {
   @Override
   public NettyServerBuilder customize(
       NettyServerBuilder builder, EnumSet<GrpcServices.Type> types) {
-    return builder.intercept(this);
+    if (tls != null) {
+      builder.protocolNegotiator(new NamedHandshakes(RatisSettings.tls(tls)));
+    }
+    // Otherwise this side would keep a connection for ever that a firewall has forgotten.
+    return builder
+        .keepAliveTime(KEEP_ALIVE_SECONDS, TimeUnit.SECONDS)
+        .keepAliveTimeout(KEEP_ALIVE_SECONDS, TimeUnit.SECONDS)
+        .intercept(this);
   }
 
   @Override
@@ -53,6 +65,8 @@ final class PeersOnly implements GrpcServices.Customizer, ServerInterceptor {
     }
     SSLSession session = call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION);
     if (tls != null && !tls.isCoordinator(session)) {
+      String peer = NamedHandshakes.host(call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR));
+      tls.refuseRole(peer, NodePort.RAFT, session);
       return refuse(
           call,
           "the certificate of %s is not in tls.coordinators".formatted(NodeTls.names(session)));

@@ -1,10 +1,12 @@
 package io.distric.replica;
 
 import io.distric.config.ReplicaConfig;
+import io.distric.security.NodePort;
 import io.distric.security.NodeTls;
 import java.io.File;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.RaftConfigKeys;
@@ -53,6 +55,8 @@ final class RatisSettings {
    * the connection needs 0.5 Mbit/s. The follower answers the last piece when all are on disk.
    */
   private static final TimeDuration SNAPSHOT_PIECE_MAX = TimeDuration.valueOf(4, TimeUnit.SECONDS);
+
+  private static final Duration PING_TIMEOUT_MIN = Duration.ofMillis(1500);
 
   /** More than the bytes that Ratis adds to an entry. */
   private static final int FRAME_BYTES = 1 << 12;
@@ -194,12 +198,18 @@ final class RatisSettings {
     GrpcConfigKeys.setMessageSizeMax(properties, RPC_BYTES_MAX);
   }
 
+  /** Time after which an idle connection without an answer is dead: the mean election time-out. */
+  static Duration pingTimeout(ReplicaConfig config) {
+    Duration mean = config.electionTimeoutMin().plus(config.electionTimeoutMax()).dividedBy(2);
+    return Collections.max(List.of(mean, PING_TIMEOUT_MIN));
+  }
+
   /** TLS for connections from and to other members. */
   static GrpcTlsConfig tls(NodeTls tls) {
     GrpcTlsConfig.Builder config = GrpcTlsConfig.newBuilder();
     config
         .setKeyManager(tls.keyManager())
-        .setTrustManager(tls.trustManager())
+        .setTrustManager(tls.trustManager(NodePort.RAFT))
         .setMutualTls(true)
         // The default is a native library, which does not exist for all platforms.
         .setSslProvider(SslProvider.JDK);

@@ -9,12 +9,12 @@ import io.distric.job.RunsOn;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -276,17 +276,14 @@ public final class Replicas implements AutoCloseable {
   }
 
   /**
-   * Opens the connections to members again that run, but have not answered for some time. Their old
-   * address may be dead. Call this regularly.
+   * Pings the other members, and replaces dead connections. Call it about ten times a second.
    *
-   * @param running node ids of members that certainly run
-   * @param silenceMax time without an answer
+   * @param running node ids of the members that are known to run
+   * @return for how long each other member has not answered; empty while the logs are closed
    */
-  public void reconnect(Collection<String> running, Duration silenceMax) {
+  public Map<String, Duration> checkConnections(Set<String> running) {
     OpenLogs logs = supervisor.logs();
-    if (logs != null) {
-      logs.server().reconnect(running, silenceMax);
-    }
+    return logs == null ? Map.of() : logs.server().checkConnections(running);
   }
 
   /** The reason why the logs have stopped within the last ten minutes; empty if they have not. */

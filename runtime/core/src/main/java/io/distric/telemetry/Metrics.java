@@ -15,6 +15,9 @@ public final class Metrics {
   /** Gauge: 1 while a replicated log has a leader, else 0, by tag {@link #GROUP}. */
   public static final String LOG_LEADER = "distric.log.leader";
 
+  /** Gauge: number of ports of other running coordinators that this one cannot reach. */
+  public static final String LINKS_BROKEN = "distric.links.broken";
+
   /** Gauge: term of a replicated log, by tag {@link #GROUP}; rises with each election. */
   public static final String LOG_TERM = "distric.log.term";
 
@@ -335,6 +338,9 @@ public final class Metrics {
 
   /** Gauge: seconds until the TLS certificate of this node expires; below 0, it has expired. */
   public static final String CERTIFICATE_EXPIRES = "distric.certificate.expires";
+
+  /** Gauge: seconds until the first TLS certificate of a connected worker expires. */
+  public static final String WORKERS_CERTIFICATE_EXPIRES = "distric.workers.certificate.expires";
 
   /** Gauge: seconds since the last good scheduled backup began, or since they were turned on. */
   public static final String BACKUP_AGE = "distric.backup.age";

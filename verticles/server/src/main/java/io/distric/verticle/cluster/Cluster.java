@@ -23,6 +23,8 @@ import io.distric.verticle.link.Hosting;
 import io.distric.verticle.link.LinkVerticle;
 import io.distric.verticle.link.PeerStatus;
 import io.distric.verticle.majority.Majorities;
+import io.distric.verticle.reach.LinkWatch;
+import io.distric.verticle.reach.WayToLeaders;
 import io.distric.verticle.vertx.EventLoops;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.vertx.core.Handler;
@@ -106,7 +108,7 @@ public final class Cluster {
             InstantSource.system(),
             member);
     member.follow(link::peers);
-    this.others = new OtherReplicas(folder, link::peers, link);
+    this.others = new OtherReplicas(folder, link::coordinators, link);
     this.deployed = loops.deploy(link);
     this.missingEvents = new MissingEvents(new OtherJournals(link, folder), member::avoidsWriting);
   }
@@ -143,7 +145,7 @@ public final class Cluster {
             session,
             member);
     member.follow(link::peers);
-    this.others = new OtherReplicas(folder, link::peers, link);
+    this.others = new OtherReplicas(folder, link::coordinators, link);
     this.missingEvents = new MissingEvents(new OtherJournals(link, folder), member::avoidsWriting);
     missingEvents.follow(
         member::hasStarted,
@@ -198,6 +200,9 @@ public final class Cluster {
    */
   public void watch(
       Replicas replicas, CatalogService catalog, Health health, MeterRegistry registry, Jobs jobs) {
+    if (tls != null) {
+      member.resources().reportCertificate(tls::certificateEnd);
+    }
     if (host == null) {
       directory = new NamespaceDirectory(link, catalog.access());
       RollCall answering = new RollCall(view(replicas), folder, catalog.access(), bus);
@@ -207,6 +212,7 @@ public final class Cluster {
     }
     if (host == null && tls != null) {
       tls.register(registry, InstantSource.system());
+      tls.followRenewals(jobs);
     }
     if (host == null && config.cluster().addresses().size() <= 1) {
       // The configuration lists no other coordinators, but theirs can list this node.
@@ -219,8 +225,19 @@ public final class Cluster {
             config.cluster().addresses().size(), folder, view(replicas), member, catalog, others);
     if (config.cluster().enabled()) {
       watch.start(health, jobs);
+      watchLinks(replicas, health, registry, jobs);
     } else {
       ReplicaComparison.registerAlone(health, folder.identity().nodeId(), member::replicaReport);
+    }
+  }
+
+  private void watchLinks(Replicas replicas, Health health, MeterRegistry registry, Jobs jobs) {
+    String node = folder.identity().nodeId();
+    WayToLeaders.register(node, replicas, link, health);
+    if (host == null) {
+      LinkWatch links = new LinkWatch(node, link);
+      member.reportLinks(links::contacts);
+      links.start(replicas, registry, jobs);
     }
   }
 
@@ -250,7 +267,7 @@ public final class Cluster {
   public ClusterStatus addReports(ClusterStatus status) {
     Map<String, String> paused = new TreeMap<>(member.pausedWorkers());
     List<ClusterStatus.Coordinator> coordinators = new ArrayList<>();
-    coordinators.add(report(folder.identity().nodeId(), member.resources()));
+    coordinators.add(report(folder.identity().nodeId(), member.resources().sample()));
     for (PeerStatus peer : link.peers()) {
       paused.putAll(peer.pausedWorkers());
       coordinators.add(report(peer.node(), peer.resources()));
@@ -277,6 +294,16 @@ public final class Cluster {
   /** Returns the names of the other coordinators that answer. */
   public List<String> connected() {
     return link.peers().stream().map(PeerStatus::node).toList();
+  }
+
+  /** Returns the host names of this coordinator and of those that answer, by node id. */
+  public Map<String, String> hostNames() {
+    Map<String, String> names = new TreeMap<>();
+    for (PeerStatus peer : link.peers()) {
+      names.put(peer.node(), peer.resources() == null ? "" : peer.resources().hostName());
+    }
+    names.put(folder.identity().nodeId(), member.resources().sample().hostName());
+    return names;
   }
 
   /** Carries out commands that change the members. */

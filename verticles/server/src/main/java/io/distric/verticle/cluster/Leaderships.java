@@ -6,8 +6,13 @@ import io.distric.replica.SupervisedGroup;
 import io.distric.verticle.data.Partitions;
 import io.distric.verticle.link.PeerStatus;
 import io.distric.verticle.link.Startup;
+import io.distric.verticle.reach.LeaderChoice;
+import io.distric.verticle.reach.Links;
+import java.time.Duration;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -18,8 +23,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Transfers leaderships of replicated logs to other members: all of them while this node should not
- * lead, those of partitions while another member has more workers, and one at a time until they are
- * distributed evenly, see {@link LeaderShares}. Confined to one thread.
+ * lead or members are cut off from it, those of partitions while another member has more workers,
+ * and one at a time until they are distributed evenly, see {@link LeaderShares}. Confined to one
+ * thread.
  */
 final class Leaderships {
 
@@ -27,6 +33,8 @@ final class Leaderships {
 
   /** Time between a transfer that failed and the next one. */
   private static final int RETRY_SECONDS = 5;
+
+  private static final Duration ISOLATION_PAUSE = Duration.ofMinutes(1);
 
   private final ClusterView cluster;
   private final ClusterMember self;
@@ -38,6 +46,11 @@ final class Leaderships {
   private List<String> leaders = List.of();
   private long steadySince;
 
+  /** When {@link #leaveIsolation} last transferred each log. */
+  private final Map<String, Long> leftAt = new HashMap<>();
+
+  private LeaderChoice choice;
+
   /**
    * The coordinators of a new namespace in their order, until its logs have their first leaders.
    */
@@ -47,6 +60,7 @@ final class Leaderships {
     this.cluster = cluster;
     this.self = self;
     this.leaseNanos = self.lease().toNanos();
+    this.choice = new LeaderChoice(cluster.node(), Links.NONE, Links.NONE);
     Placement placement = self.placement();
     if (placement != null && placement.info().state() == NamespaceInfo.State.CREATING) {
       firstLeaders = placement.wanted();
@@ -68,20 +82,69 @@ final class Leaderships {
     if (!leaders.contains(cluster.node()) || !transfer.isDone()) {
       return;
     }
+    choice = cluster.leaderChoice(cluster.node(), self);
     WorkerLists workers = cluster.link().workers();
     Predicate<String> hasWorkers = other -> workers.leftBehind(cluster.node(), other).isEmpty();
     if (self.avoidsLeading()) {
-      List<String> successors = fastestFirst();
-      List<SupervisedGroup> catalogLast = cluster.replicas().groups().reversed();
-      if (!transferOne(catalogLast, successors, hasWorkers)) {
-        transferOne(catalogLast, successors, other -> true);
+      List<String> successors = fastestFirst().stream().sorted(choice.bestFirst()).toList();
+      if (!transferOne(catalogLast(), successors, hasWorkers)) {
+        transferOne(catalogLast(), successors, other -> true);
       }
-    } else if (!followWorkers(workers) && steady) {
+    } else if (cluster.others().isEmpty()) {
+      leaveIsolation();
+    } else if (!followLinks(hasWorkers) && !followWorkers(workers) && steady) {
       if (!followOrder(hasWorkers)) {
         // The catalog is the first log, and no message waits for its transfer.
         transferOne(cluster.replicas().groups(), shares().receivers(), hasWorkers);
       }
       steadySince = System.nanoTime();
+    }
+  }
+
+  private List<SupervisedGroup> catalogLast() {
+    return cluster.replicas().groups().reversed();
+  }
+
+  /**
+   * Transfers a log if fewer members are cut off from another leader. Workers are only left behind
+   * if no other member can work with this node.
+   *
+   * @return whether a transfer has begun
+   */
+  private boolean followLinks(Predicate<String> hasWorkers) {
+    List<String> cutOff = choice.cutOff();
+    if (cutOff.isEmpty()) {
+      return false;
+    }
+    List<String> better =
+        shares().successors().stream().filter(choice::isBetter).sorted(choice.bestFirst()).toList();
+    boolean begun =
+        transferOne(catalogLast(), better, hasWorkers)
+            || (cutOff.containsAll(cluster.others())
+                && transferOne(catalogLast(), better, other -> true));
+    if (begun) {
+      LOG.warn(
+          "Another coordinator takes over, because the links to {} are broken; see 'distric"
+              + " doctor'",
+          cutOff);
+    }
+    return begun;
+  }
+
+  /**
+   * Transfers a log although no member can say that it would be a better leader: all gRPC
+   * connections of this node are dead, and only the logs work. Each log is transferred at most once
+   * a minute, because the others may be in the same state.
+   */
+  private void leaveIsolation() {
+    List<String> running = choice.unreached();
+    long now = System.nanoTime();
+    leftAt.values().removeIf(at -> now - at > ISOLATION_PAUSE.toNanos());
+    for (SupervisedGroup group : catalogLast()) {
+      if (!leftAt.containsKey(group.name()) && transfer(group, running)) {
+        leftAt.put(group.name(), now);
+        return;
+      }
     }
   }
 
@@ -150,9 +213,9 @@ final class Leaderships {
         .toList();
   }
 
-  /** The shares of the members that have caught up since their start. */
+  /** The shares of the members that have caught up since their start, and have working links. */
   private LeaderShares shares() {
-    return shares(peer -> peer.startup() != Startup.LOADING);
+    return shares(peer -> peer.startup() != Startup.LOADING && choice.isAsGood(peer.node()));
   }
 
   private LeaderShares shares(Predicate<PeerStatus> wanted) {

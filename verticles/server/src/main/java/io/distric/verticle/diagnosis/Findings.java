@@ -28,7 +28,9 @@ public final class Findings {
   public void add(Report report, List<Endpoint> endpoints, List<String> limitedTypes) {
     reports.add(report);
     found.addAll(EndpointFindings.of(report.name(), endpoints));
+    found.addAll(LinkFindings.of(report));
     found.addAll(ReplicaFindings.of(report));
+    found.addAll(PackageFindings.of(report));
     found.addAll(TaskDelivery.hangingAttempts(report));
     found.addAll(PartitionHints.of(report, limitedTypes));
   }
@@ -87,6 +89,10 @@ public final class Findings {
     all.addAll(BackupFindings.of(reports));
     all.addAll(ReconnectFindings.of(reports));
     all.addAll(found);
-    return all.stream().distinct().sorted(Comparator.comparing(it -> !it.problem())).toList();
+    return all.stream()
+        .map(new HostNames(reports)::addTo)
+        .distinct()
+        .sorted(Comparator.comparing(it -> !it.problem()))
+        .toList();
   }
 }

@@ -6,7 +6,9 @@ import io.distric.config.LoadedConfig;
 import io.distric.config.NodeConfig;
 import io.distric.config.Origin;
 import io.distric.config.TracingConfig;
+import io.distric.job.Jobs;
 import io.distric.membership.MemberRole;
+import io.distric.packages.PackageFaults;
 import io.distric.protocol.Addresses;
 import io.distric.protocol.WorkerHello;
 import io.distric.security.NodeTls;
@@ -57,7 +59,7 @@ public final class WorkerNode implements RunningMember {
   private static final long POLL_MILLIS = 20;
   private static final long REPORT_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-  private final Health health = new Health();
+  private final Health health = new Health(PackageFaults::checks);
   private final PrometheusMeterRegistry registry;
   private final OpenResources resources = new OpenResources();
   private volatile @Nullable String denial;
@@ -150,6 +152,9 @@ public final class WorkerNode implements RunningMember {
     resources.add("trace collector", tracing);
     String session = WorkerHello.session(id, UUID.randomUUID().toString());
     NodeTls tls = NodeTls.open(config).orElse(null);
+    if (tls != null) {
+      tls.followRenewals(new Jobs(resources::add));
+    }
     LinkVerticle link = link(config, id, session, tls);
     SharedFile file = new SharedFile(loaded);
     String http = "";

@@ -154,7 +154,9 @@ public final class ClusterCommand implements CliCommand {
             "labels",
             "paused",
             "cpu",
-            "memory")
+            "memory",
+            "host_name",
+            "certificate_expires_at")
         .print(terminal, output, ResourceColumns.addTo(AnswerJson.ofAll(members.members())));
     return ExitCode.OK;
   }
@@ -200,6 +202,11 @@ public final class ClusterCommand implements CliCommand {
     }
     new ItemList("id", "leader", "term", "commit", "applied", "members")
         .print(terminal, output, logs);
+    if (!status.hostNames().isEmpty() && !output.names()) {
+      List<String> hosts = new ArrayList<>();
+      status.hostNames().forEach((id, host) -> hosts.add(id + " on " + host));
+      terminal.print("Coordinators: " + names(hosts));
+    }
     // A cluster without further namespaces has nothing to add, and -o name lists only the logs.
     if (status.namespaces().size() > 1 && !output.names()) {
       terminal.print("");
@@ -244,6 +251,15 @@ public final class ClusterCommand implements CliCommand {
     return (failures < 0 ? "; no majority" : "; survives further failures: " + failures)
         + listed("not voting", status.notVoting())
         + listed("drained or unable to write", status.drained())
+        + listed(
+            "broken links",
+            status.brokenLinks().stream()
+                .map(
+                    it ->
+                        "%s to %s on port %s"
+                            .formatted(
+                                it.from(), it.to(), it.port() == 0 ? "ports.grpc" : it.port()))
+                .toList())
         + listed("namespaces without a majority", stopped);
   }
 

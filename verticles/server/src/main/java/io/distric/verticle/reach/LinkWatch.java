@@ -1,0 +1,121 @@
+package io.distric.verticle.reach;
+
+import io.distric.api.ClusterStatus.Link;
+import io.distric.job.Jobs;
+import io.distric.job.RunsOn;
+import io.distric.replica.Replicas;
+import io.distric.telemetry.Metrics;
+import io.distric.verticle.link.Contacts;
+import io.distric.verticle.link.LinkVerticle;
+import io.distric.verticle.link.LogSeat;
+import io.distric.verticle.link.PeerStatus;
+import io.distric.verticle.link.Startup;
+import io.distric.verticle.reach.OwnLinks.Life;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Watches the links from this coordinator to the other members. All namespaces use its results,
+ * because they share the two ports. Thread-safe.
+ */
+public final class LinkWatch {
+
+  private static final Logger LOG = LoggerFactory.getLogger(LinkWatch.class);
+  private static final Duration PAUSE = Duration.ofMillis(100);
+  private static final Duration NEVER_ANSWERED = Duration.ofDays(1);
+
+  private static final Duration PING_GAP_MAX = Duration.ofSeconds(1);
+
+  private final String node;
+  private final LinkVerticle link;
+  private final OwnLinks own = new OwnLinks();
+  private volatile Contacts contacts = Contacts.NONE;
+
+  public LinkWatch(String node, LinkVerticle link) {
+    this.node = node;
+    this.link = link;
+  }
+
+  /** Starts the checks, which also replace dead connections of the replicated logs. */
+  public void start(Replicas replicas, MeterRegistry registry, Jobs jobs) {
+    Gauge.builder(Metrics.LINKS_BROKEN, () -> contacts.broken().size()).register(registry);
+    jobs.every("link-watch", RunsOn.PLATFORM_THREAD, PAUSE, () -> check(replicas));
+  }
+
+  /** What this node reports about its links. */
+  public Contacts contacts() {
+    return contacts;
+  }
+
+  private void check(Replicas replicas) {
+    LinkVerticle.Coordinators others = link.coordinators();
+    Map<String, PeerStatus> running = new HashMap<>();
+    others.running().forEach(peer -> running.put(peer.node(), peer));
+    long now = System.nanoTime();
+    List<OwnLinks.Observed> observed = new ArrayList<>();
+    replicas
+        .checkConnections(running.keySet())
+        .forEach(
+            (member, raft) -> {
+              PeerStatus peer = running.get(member);
+              Long answeredAt = others.answeredAt().get(member);
+              Duration grpc =
+                  answeredAt == null ? NEVER_ANSWERED : Duration.ofNanos(now - answeredAt);
+              if (peer != null && hasOpenLogs(peer)) {
+                Life life = new Life(peer.millis(), peer.startup() == Startup.LOADING);
+                observed.add(new OwnLinks.Observed(grpcLink(member, peer.address()), grpc, life));
+                observed.add(
+                    new OwnLinks.Observed(
+                        new Link(node, member, Link.Protocol.RAFT, peer.raftAddress()),
+                        raft,
+                        life));
+              } else if (peer == null
+                  && raft.compareTo(PING_GAP_MAX) < 0
+                  && !others.stopped().contains(member)) {
+                // No status arrives, but the answers on the Raft port show that the member runs.
+                observed.add(
+                    new OwnLinks.Observed(
+                        grpcLink(member, ""), grpc, new Life(now, answeredAt == null)));
+              }
+            });
+    Contacts last = contacts;
+    contacts = own.update(observed, now);
+    logChanges(last.broken(), observed);
+  }
+
+  /** The Raft port is closed while the logs open, and after a fault. */
+  private static boolean hasOpenLogs(PeerStatus peer) {
+    List<LogSeat> seats = peer.hosting().seats();
+    return !peer.raftAddress().isEmpty()
+        && (seats.isEmpty() || seats.stream().anyMatch(LogSeat::votes));
+  }
+
+  private Link grpcLink(String member, String reported) {
+    return new Link(
+        node, member, Link.Protocol.GRPC, link.peerAddresses().getOrDefault(member, reported));
+  }
+
+  private void logChanges(List<Link> brokenBefore, List<OwnLinks.Observed> observed) {
+    for (OwnLinks.Observed each : observed) {
+      Link it = each.link();
+      boolean broken = contacts.broken().contains(it);
+      if (broken && !brokenBefore.contains(it)) {
+        LOG.warn(
+            "Coordinator {}, although {} runs. Check the firewalls, the address '{}' and the"
+                + " certificates",
+            it.failure(),
+            it.to(),
+            it.address());
+      } else if (!broken && brokenBefore.contains(it)) {
+        LOG.info("This node reaches coordinator {} at {} again", it.to(), it.address());
+      }
+    }
+  }
+}
