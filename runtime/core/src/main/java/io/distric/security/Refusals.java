@@ -75,7 +75,10 @@ public final class Refusals {
     if (refusedAt.size() > ENTRIES_MAX) {
       refusedAt.remove(leastUseful());
     }
-    if (loggedAt.size() < ENTRIES_MAX && loggedAt.putIfAbsent(refused, now) == null) {
+    // Certificates that anyone can create leave room in the log for those of the cluster.
+    int linesMax =
+        refused.fault() == CertificateFault.UNKNOWN_AUTHORITY ? ENTRIES_MAX / 2 : ENTRIES_MAX;
+    if (loggedAt.size() < linesMax && loggedAt.putIfAbsent(refused, now) == null) {
       LOG.warn(
           "Refused the certificate '{}' of {} on the {} port, valid from {} to {}: {}; {}",
           refused.name(),

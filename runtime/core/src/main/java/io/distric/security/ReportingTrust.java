@@ -1,9 +1,11 @@
 package io.distric.security;
 
 import java.net.Socket;
+import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.List;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
 
@@ -29,7 +31,7 @@ final class ReportingTrust extends X509ExtendedTrustManager {
     try {
       trust.checkClientTrusted(chain, type, engine);
     } catch (CertificateException refused) {
-      refusals.add(Refusals.peer(engine), port, List.of(chain), CertificateFault.of(refused));
+      refusals.add(Refusals.peer(engine), port, List.of(chain), fault(chain, refused));
       throw refused;
     }
     refusals.accepted(Refusals.peer(engine), chain[0]);
@@ -53,7 +55,32 @@ final class ReportingTrust extends X509ExtendedTrustManager {
       trust.checkServerTrusted(chain, type);
       return CertificateFault.WRONG_NAME;
     } catch (CertificateException refused) {
-      return CertificateFault.of(refused);
+      return fault(chain, refused);
+    }
+  }
+
+  /** The JDK checks the dates before the signature, and anyone can name an authority as issuer. */
+  private CertificateFault fault(X509Certificate[] chain, CertificateException refused) {
+    for (int i = 0; i < chain.length; i++) {
+      X509Certificate certificate = chain[i];
+      if (Stream.of(getAcceptedIssuers()).anyMatch(it -> isSigned(certificate, it))) {
+        return CertificateFault.of(refused);
+      }
+      if (i + 1 == chain.length
+          || chain[i + 1].getBasicConstraints() < 0
+          || !isSigned(certificate, chain[i + 1])) {
+        break;
+      }
+    }
+    return CertificateFault.UNKNOWN_AUTHORITY;
+  }
+
+  private static boolean isSigned(X509Certificate certificate, X509Certificate authority) {
+    try {
+      certificate.verify(authority.getPublicKey());
+      return true;
+    } catch (GeneralSecurityException other) {
+      return false;
     }
   }
 

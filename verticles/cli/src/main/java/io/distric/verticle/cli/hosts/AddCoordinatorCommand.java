@@ -40,7 +40,9 @@ final class AddCoordinatorCommand implements CliCommand {
     HostCommands.printSteps(terminal, folder.dir(), host, HostCommands.PACKAGE);
     terminal.print("Then make it a member. On a coordinator of the cluster, run:");
     terminal.print("  sudo distric cluster add " + host.nodeId(cluster.hosts()));
-    terminal.print("Copy and install the other folders again, because they have its address now.");
+    terminal.print(
+        "Copy and install the other folders again, without the package. They have its address"
+            + " now.");
     return ExitCode.OK;
   }
 }
