@@ -99,6 +99,15 @@ final class HttpsTest {
   }
 
   @Test
+  void shouldAnswerTheOldVersionOfHttpThatProxiesUseForHealthChecks() throws Exception {
+    // given
+    authority.sign("proxy", "dns:proxy.apps.example.com");
+
+    // when, then
+    assertEquals(202, send("proxy", "", HttpVersion.HTTP_1_0).status());
+  }
+
+  @Test
   void shouldLeaveOnlyTheRolesWithoutDataToACertificateThatHidesIt() throws Exception {
     // given
     authority.sign("help", "dns:help.apps.example.com");

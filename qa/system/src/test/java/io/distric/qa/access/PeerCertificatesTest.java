@@ -132,12 +132,13 @@ final class PeerCertificatesTest {
   @CsvSource({
     "old, true, -9, expired, it has expired",
     "early, true, 9, not_yet_valid, it is not valid yet",
+    "forged, false, -9, unknown_authority, no authority in tls.authoritiesFile has signed it",
     "foreign, false, 0, unknown_authority, no authority in tls.authoritiesFile has signed it"
   })
   void shouldReportWhyAHandshakeFailed(
       String name, boolean known, int startDay, String reason, String cause) throws Exception {
     // given
-    TestAuthority signer = known ? authority : new TestAuthority(dir.resolve("other"));
+    TestAuthority signer = known ? authority : new TestAuthority(dir.resolve("of-" + name));
     Map<String, String> files = signer.sign(name, "dns:" + name + ".example.com", startDay, 2);
 
     // when

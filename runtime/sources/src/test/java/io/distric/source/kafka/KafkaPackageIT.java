@@ -21,7 +21,7 @@ final class KafkaPackageIT {
       rule first { when n > 0  run forward { n: n } }
       workflow forward {
         input { n: int }
-        task send: kafka.send { topic: "%s", value: { forwarded: input.n } }
+        task send: kafka.send { topic: "TOPIC", value: { forwarded: input.n } }
       }
       rule second { when forwarded > 0  run arrive }
       workflow arrive {
@@ -79,7 +79,7 @@ final class KafkaPackageIT {
   private ShippedNode start(ShippedPackage shipped, String topic) throws IOException {
     return new ShippedNode(
         dir,
-        RULES.formatted(topic),
+        RULES.replace("TOPIC", topic),
         Map.of(
             "kafka.servers",
             broker.servers(),

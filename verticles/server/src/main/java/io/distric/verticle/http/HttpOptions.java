@@ -5,6 +5,8 @@ import io.distric.verticle.vertx.Http2Limits;
 import io.distric.verticle.vertx.ServerTls;
 import io.vertx.core.http.ClientAuth;
 import io.vertx.core.http.HttpServerOptions;
+import io.vertx.core.http.HttpVersion;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** Options of the HTTP server. */
@@ -36,6 +38,9 @@ final class HttpOptions {
             .setPerMessageWebSocketCompressionSupported(false)
             .setWebSocketClosingTimeout(2);
     if (config.http().tls()) {
+      // The health checks of HAProxy use HTTP/1.0, which Vert.x only accepts if it is in this list.
+      options.setAlpnVersions(
+          List.of(HttpVersion.HTTP_2, HttpVersion.HTTP_1_1, HttpVersion.HTTP_1_0));
       // Clients can use a key instead of a certificate.
       ServerTls.use(
           Http2Limits.allowCancels(options).setUseAlpn(true), gate.tls(), ClientAuth.REQUEST);
