@@ -227,6 +227,9 @@ public final class Cluster {
       watch.start(health, jobs);
       watchLinks(replicas, health, registry, jobs);
     } else {
+      if (host == null) {
+        LinkWatch.registerAlone(registry);
+      }
       ReplicaComparison.registerAlone(health, folder.identity().nodeId(), member::replicaReport);
     }
   }

@@ -49,6 +49,11 @@ public final class LinkWatch {
     jobs.every("link-watch", RunsOn.PLATFORM_THREAD, PAUSE, () -> check(replicas));
   }
 
+  /** Adds the metric to a node without other coordinators, so that its alert finds it. */
+  public static void registerAlone(MeterRegistry registry) {
+    Gauge.builder(Metrics.LINKS_BROKEN, () -> 0).register(registry);
+  }
+
   /** What this node reports about its links. */
   public Contacts contacts() {
     return contacts;
