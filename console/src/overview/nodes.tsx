@@ -103,8 +103,8 @@ export function Workers({ nodes }: { nodes: readonly Node[] }) {
 function WorkerFacts({ worker }: { worker: Node }) {
   const facts = {
     Worker: worker.node_id,
-    Host: worker.host_name,
     Status: <Status of={worker.status} />,
+    Host: worker.host_name,
     'Running tasks': worker.current_load,
     Slots: worker.capacity,
     'Cores in use': processor(worker),
