@@ -1,5 +1,8 @@
 package io.distric.verticle.link;
 
+import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
+
 import io.distric.access.NamespaceInfo;
 import io.distric.config.ClusterConfig;
 import io.distric.security.NodeTls;
@@ -49,6 +52,9 @@ final class ClientStream<Q, A> {
   /** Coordinators send a message at least once a second. */
   static final long SILENCE_NANOS_MAX = TimeUnit.SECONDS.toNanos(3);
 
+  /** Longer than the usual time between two messages, also in an idle namespace. */
+  private static final long DOUBT_NANOS = TimeUnit.MILLISECONDS.toNanos(1400);
+
   /** A process can accept a connection and never answer, for example while it is paused. */
   private static final long OPEN_SECONDS_MAX = 3;
 
@@ -75,6 +81,7 @@ final class ClientStream<Q, A> {
   private String lastReason = "";
   private String denial = "";
   private long heardAt;
+  private long doubtedAt;
   private long checkedAt = System.nanoTime();
 
   ClientStream(
@@ -180,11 +187,15 @@ final class ClientStream<Q, A> {
     if (failure instanceof TimeoutException
         || System.nanoTime() - clientCreatedAt > RESOLVE_NANOS) {
       // The client would wait for the same connection again, and it never resolves a name twice.
-      client.close();
-      clientCreatedAt = System.nanoTime();
-      client = LinkOptions.client(vertx, tls);
+      use(LinkOptions.client(vertx, tls));
     }
     retry(failure, RETRY_MILLIS);
+  }
+
+  private void use(GrpcClient replacement) {
+    client.close();
+    client = replacement;
+    clientCreatedAt = System.nanoTime();
   }
 
   private void begin(GrpcClientRequest<Q, A> opened) {
@@ -290,6 +301,38 @@ final class ClientStream<Q, A> {
       // A new stream must not use the same connection: it may be dead without an error.
       open.connection().close();
     }
+  }
+
+  /**
+   * Finds a dead connection sooner than {@link #check}, at the cost of a handshake. After a short
+   * silence, it pings the connection and opens a second one. If the second one opens first, it
+   * replaces the old one. A coordinator that is only slow or paused answers the ping first.
+   */
+  void probe() {
+    GrpcClientRequest<Q, A> doubted = request;
+    long silentSince = heardAt;
+    if (doubted == null
+        || !connected
+        || doubtedAt == silentSince
+        || System.nanoTime() - silentSince < DOUBT_NANOS) {
+      return;
+    }
+    doubtedAt = silentSince;
+    Future<Buffer> ping = doubted.connection().ping(Buffer.buffer().appendLong(silentSince));
+    GrpcClient second = LinkOptions.client(vertx, tls);
+    second
+        .request(address, method)
+        .timeout(OPEN_SECONDS_MAX, TimeUnit.SECONDS)
+        .onSuccess(GrpcClientRequest::cancel)
+        .onComplete(
+            opening -> {
+              if (opening.failed() || closed || ping.succeeded() || heardAt != silentSince) {
+                second.close();
+              } else {
+                breakOff(doubted, null);
+                use(second);
+              }
+            });
   }
 
   void close() {

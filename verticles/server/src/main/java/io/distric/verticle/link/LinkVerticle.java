@@ -466,6 +466,10 @@ public final class LinkVerticle extends VerticleBase implements Relay {
     workerStreams.sendWelcome();
     workerStreams.check(peerStreams.clients());
     peerStreams.clients().forEach(PeerClient::check);
+    if (guest == null) {
+      // A handshake for each namespace would slow a busy coordinator down even more.
+      peerStreams.clients().forEach(PeerClient::probe);
+    }
     if (pace.isDue(System.nanoTime())
         || !leads.equals(led)
         || coordinator.avoidsLeading()

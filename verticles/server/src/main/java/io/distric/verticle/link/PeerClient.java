@@ -107,6 +107,11 @@ final class PeerClient implements ClientStream.Listener<PeerRequest, PeerRespons
     stream.check();
   }
 
+  /** Replaces a dead connection sooner, see {@link ClientStream#probe}. */
+  void probe() {
+    stream.probe();
+  }
+
   void close() {
     stream.close();
   }

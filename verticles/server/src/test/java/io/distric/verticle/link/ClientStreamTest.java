@@ -1,5 +1,7 @@
 package io.distric.verticle.link;
 
+import java.util.function.Consumer;
+
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 
@@ -43,7 +45,9 @@ final class ClientStreamTest {
   private final Vertx vertx = Vertx.vertx();
   private final BlockingQueue<String> received = new LinkedBlockingQueue<>();
   private final AtomicInteger connections = new AtomicInteger();
+  private final BlockingQueue<Integer> closedConnections = new LinkedBlockingQueue<>();
   private final AtomicBoolean greeted = new AtomicBoolean();
+  private boolean firstLosesData = true;
 
   @AfterEach
   void stop() {
@@ -66,6 +70,34 @@ final class ClientStreamTest {
     assertEquals("c", received.poll(60, TimeUnit.SECONDS));
     assertNotNull(received.poll(60, TimeUnit.SECONDS), "the stream used the dead connection again");
     assertEquals(2, connections.get());
+  }
+
+  @Test
+  void shouldMoveToTheConnectionOfAProbeWhenTheOldOneLosesAllData() throws Exception {
+    // given
+    int port = proxy(coordinator());
+
+    // when
+    vertx.runOnContext(event -> probe(port));
+
+    // then
+    assertEquals("c", received.poll(60, TimeUnit.SECONDS));
+    assertEquals("c", received.poll(60, TimeUnit.SECONDS));
+    assertEquals(2, connections.get());
+  }
+
+  @Test
+  void shouldKeepASilentConnectionThatAnswersThePingOfAProbe() throws Exception {
+    // given
+    firstLosesData = false;
+    int port = proxy(coordinator());
+
+    // when
+    vertx.runOnContext(event -> probe(port));
+
+    // then
+    assertEquals(2, closedConnections.poll(60, TimeUnit.SECONDS));
+    assertEquals(List.of("c"), List.copyOf(received));
   }
 
   @Test
@@ -164,14 +196,16 @@ final class ClientStreamTest {
         .createNetServer()
         .connectHandler(
             socket -> {
-              boolean first = connections.incrementAndGet() == 1;
+              int number = connections.incrementAndGet();
+              boolean dies = number == 1 && firstLosesData;
+              socket.closeHandler(closed -> closedConnections.add(number));
               socket.pause();
               client
                   .connect(target, "127.0.0.1")
                   .onSuccess(
                       server -> {
-                        forward(socket, server, first);
-                        forward(server, socket, first);
+                        forward(socket, server, dies);
+                        forward(server, socket, dies);
                         socket.resume();
                       });
             })
@@ -189,7 +223,15 @@ final class ClientStreamTest {
         });
   }
 
+  private void probe(int port) {
+    open(port, stream -> vertx.setPeriodic(100, timer -> stream.probe()));
+  }
+
   private WorkerClient open(int port) {
+    return open(port, stream -> {});
+  }
+
+  private WorkerClient open(int port, Consumer<ClientStream<?, ?>> opened) {
     return new WorkerClient(
         vertx.eventBus(),
         InstantSource.system(),
@@ -208,6 +250,7 @@ final class ClientStreamTest {
                   "",
                   client);
           stream.open();
+          opened.accept(stream);
           return stream;
         });
   }
