@@ -1,15 +1,14 @@
-"""Faults of whole hosts and of connections that a firewall has forgotten, and a renewal."""
+"""Faults of whole hosts and of connections that a firewall has forgotten."""
 
 import threading
 import time
 from collections.abc import Sequence
 
-from hosts import HostsError, cluster, guide, network, say, wait_until
+from hosts import HostsError, cluster, network, say, wait_until
 from hosts.host import COORDINATORS, NODES, PROXY, WORKERS, Host
-from hosts.load import Load, Message
+from hosts.load import TASK_SECONDS_MAX, Load, Message
 
 FAILOVER_SECONDS_MAX = 5
-TASK_SECONDS_MAX = 30
 
 
 def silent_leader(load: Load) -> None:
@@ -52,32 +51,6 @@ def workers_cut_off(load: Load) -> None:
     load.await_messages(time.monotonic() + 2)
     load.await_workflows(began, TASK_SECONDS_MAX)
     say(f"tasks run again after {time.monotonic() - began:.1f} s; {load.check_waits(began)}")
-
-
-def renewal(load: Load) -> None:
-    """The operator renews all certificates by the manual. No node restarts."""
-
-    def processes() -> list[str]:
-        units = "distric distric-worker"
-        return [host.run(f"systemctl show -p MainPID {units}") for host in NODES]
-
-    began, running = time.monotonic(), processes()
-    old = {cluster.certificate(host) for host in COORDINATORS}
-    for step in guide.statements("operate/tls.md", "Renew (rotate) a certificate that expires"):
-        step.run()
-    wait_until(
-        "all coordinators show new certificates",
-        lambda: old.isdisjoint(map(cluster.certificate, COORDINATORS)),
-        10,
-    )
-    # Only new connections use the new certificates.
-    for host in COORDINATORS:
-        host.run("ss --kill -t state established '( sport = 9090 or sport = 7600 )'")
-    load.await_messages(time.monotonic() + 2)
-    load.await_workflows(began, TASK_SECONDS_MAX)
-    if processes() != running:
-        raise HostsError("the renewal has restarted a node")
-    say(load.check_waits(began))
 
 
 def _forget(hosts: Sequence[Host]) -> None:

@@ -4,7 +4,7 @@ import time
 from collections.abc import Callable, Sequence
 from functools import partial
 
-from hosts import HostsError, cluster, failovers, network, restarts, say, wait_until
+from hosts import HostsError, certificates, cluster, failovers, network, restarts, say, wait_until
 from hosts.cluster import Roles
 from hosts.host import COORDINATORS
 from hosts.links import GRPC, RAFT, Cut, Cuts, check_drain, check_link
@@ -38,7 +38,8 @@ _UNDER_LOAD: dict[str, Callable[[Load], None]] = {
     "forgotten-idle": failovers.forgotten_idle,
     "forgotten-all": failovers.forgotten_all,
     "workers-cut-off": failovers.workers_cut_off,
-    "renewal": failovers.renewal,
+    "expiry": certificates.expiry,
+    "renewal": certificates.renewal,
 }
 NAMES = (*_UNDER_LOAD, "restart")
 

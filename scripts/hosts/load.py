@@ -15,6 +15,7 @@ from hosts.host import COORDINATORS, DESK, PROXY, Host
 
 PER_SECOND = 10
 WAIT_SECONDS_MAX = 10
+TASK_SECONDS_MAX = 30
 TASKS = ("java", "python")
 _RETRY_SECONDS = 0.25
 _GIVE_UP_SECONDS = 60

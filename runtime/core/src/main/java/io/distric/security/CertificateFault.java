@@ -63,7 +63,7 @@ public enum CertificateFault {
     return name().toLowerCase(Locale.ROOT);
   }
 
-  /** Says what is wrong with the certificate. */
+  /** Returns the fault in the words of a message to the operator. */
   public String cause() {
     return cause;
   }

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the script {@code install} of a host in another root folder. */
+/** Installs the folders of hosts into a temporary folder, with the real script {@code install}. */
 @Tag("all")
 final class InstallScriptIT {
 

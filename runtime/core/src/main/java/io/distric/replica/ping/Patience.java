@@ -14,8 +14,8 @@ record Patience(Duration usual) {
   /**
    * Returns the time limit on an idle connection.
    *
-   * @param replacements how often the connection was replaced since the last answer. Each time
-   *     doubles the limit, because a TLS handshake can take seconds on a busy machine
+   * @param replacements number of new connections since the last answer. Each one doubles the
+   *     limit, because a TLS handshake can take seconds on a busy machine
    */
   Duration after(int replacements) {
     return usual.multipliedBy(1L << Math.min(replacements, DOUBLINGS_MAX));

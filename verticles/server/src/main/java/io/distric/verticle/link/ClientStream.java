@@ -1,15 +1,14 @@
 package io.distric.verticle.link;
 
-import io.vertx.core.Future;
-import io.vertx.core.buffer.Buffer;
-
 import io.distric.access.NamespaceInfo;
 import io.distric.config.ClusterConfig;
 import io.distric.security.NodeTls;
 import io.distric.verticle.node.FailureText;
 import io.netty.channel.ConnectTimeoutException;
+import io.vertx.core.Future;
 import io.vertx.core.MultiMap;
 import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.SocketAddress;
 import io.vertx.grpc.client.GrpcClient;
 import io.vertx.grpc.client.GrpcClientRequest;

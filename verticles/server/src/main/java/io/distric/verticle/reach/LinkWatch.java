@@ -54,7 +54,7 @@ public final class LinkWatch {
     Gauge.builder(Metrics.LINKS_BROKEN, () -> 0).register(registry);
   }
 
-  /** What this node reports about its links. */
+  /** Returns the silent and broken links that begin at this node. */
   public Contacts contacts() {
     return contacts;
   }

@@ -87,7 +87,7 @@ public record ClusterStatus(JsonMap json) implements View {
       return json.text("to");
     }
 
-    /** What the port is for: {@code grpc} or {@code raft}. */
+    /** The protocol of the port: {@code grpc} or {@code raft}. */
     public String protocol() {
       return json.text("protocol");
     }
