@@ -51,6 +51,7 @@ def renewal(load: Load) -> None:
 
     began, running = time.monotonic(), processes()
     old = {cluster.certificate(host) for host in COORDINATORS}
+    old_ends = cluster.certificate_ends()
     for step in guide.statements("operate/tls.md", "Renew (rotate) a certificate that expires"):
         step.run()
     wait_until(
@@ -58,6 +59,12 @@ def renewal(load: Load) -> None:
         lambda: old.isdisjoint(map(cluster.certificate, COORDINATORS)),
         10,
     )
+
+    def all_report_later_ends() -> bool:
+        ends = cluster.certificate_ends()
+        return all(ends.get(it.name, "") > old_ends[it.name] for it in COORDINATORS + JAVA_WORKERS)
+
+    wait_until("all renewed nodes report their new certificates", all_report_later_ends, 20)
     _close_connections(NODES)
     load.await_messages(time.monotonic() + 2)
     load.await_workflows(began, TASK_SECONDS_MAX)

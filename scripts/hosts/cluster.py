@@ -99,6 +99,11 @@ def has_all_workers() -> bool:
     return len([node for node in active if node["node_type"] == "worker"]) >= len(WORKERS)
 
 
+def certificate_ends() -> dict[str, str]:
+    nodes = expect(COORDINATORS[0], "GET", "/api/v1/cluster/nodes")["nodes"]
+    return {node["node_id"]: node.get("certificate_expires_at") or "" for node in nodes}
+
+
 def await_calm() -> None:
     """Waits until all coordinators are ready, agree on the leaders, and can lose one of them."""
 

@@ -26,13 +26,14 @@ in /home/ann on desk. A run copies the logs of the hosts to target/hosts-logs.
 
 {textwrap.fill("Faults: " + ", ".join(faults.NAMES) + ".", 100, break_on_hyphens=False)}
 
-Needs root on Debian or Ubuntu, overlayfs, cgroup2, and an idle machine. The scripts in config/tools
-get Python, iproute2, nftables, haproxy, OpenSSH, sudo and systemd if they are missing."""
+Needs root on Debian or Ubuntu, Linux 5.14 with overlayfs and cgroup2, and an idle machine. The
+scripts in config/tools get Python, iproute2, nftables, haproxy, OpenSSH, sudo and systemd."""
 
 
 def main() -> int:
     options = _parse()
-    signal.signal(signal.SIGTERM, lambda *_: sys.exit(143))
+    for ending in (signal.SIGTERM, signal.SIGHUP):
+        signal.signal(ending, lambda number, _: sys.exit(128 + number))
     os.umask(0o022)
     began = time.monotonic()
     try:

@@ -36,7 +36,8 @@ def forgotten_idle(load: Load) -> None:
 
 def forgotten_all(load: Load) -> None:
     """A firewall forgets all connections between the nodes."""
-    _forget(NODES)
+    # The coordinators come last, so that none has a head start.
+    _forget((*WORKERS, *COORDINATORS))
     began = time.monotonic()
     _check_failover(load, began, COORDINATORS)
     say(f"the tasks have caught up {load.await_workflows(began, TASK_SECONDS_MAX):.1f} s later")

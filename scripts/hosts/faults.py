@@ -7,7 +7,7 @@ from functools import partial
 from hosts import HostsError, certificates, cluster, failovers, network, restarts, say, wait_until
 from hosts.cluster import Roles
 from hosts.host import COORDINATORS
-from hosts.links import GRPC, RAFT, Cut, Cuts, check_drain, check_link
+from hosts.links import GRPC, RAFT, Cut, Cuts, check_allowed_drain, check_link, check_refused_drain
 from hosts.load import Load
 
 
@@ -31,9 +31,9 @@ _LINKS: dict[str, Cuts] = {
 }
 _UNDER_LOAD: dict[str, Callable[[Load], None]] = {
     **{name: partial(check_link, cuts=cuts) for name, cuts in _LINKS.items()},
-    "drain-beside-link": partial(check_drain, cuts=_whole_link, restarted=lambda it: it.other),
-    "drain-beside-grpc": partial(check_drain, cuts=_grpc_to_leader, restarted=lambda it: it.other),
-    "drain-at-link": partial(check_drain, cuts=_whole_link, restarted=lambda it: it.leader),
+    "drain-beside-link": partial(check_refused_drain, cuts=_whole_link),
+    "drain-beside-grpc": partial(check_refused_drain, cuts=_grpc_to_leader),
+    "drain-at-link": partial(check_allowed_drain, cuts=_whole_link),
     "silent-leader": failovers.silent_leader,
     "forgotten-idle": failovers.forgotten_idle,
     "forgotten-all": failovers.forgotten_all,

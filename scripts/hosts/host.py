@@ -2,7 +2,6 @@
 
 import ctypes
 import os
-import signal
 import socket
 import subprocess
 import zlib
@@ -67,9 +66,9 @@ class Host:
             return False
 
     def power_off(self) -> None:
-        """Kills the systemd of the host. The kernel then ends its processes and namespaces."""
-        if self.is_up():
-            os.kill(self._process(), signal.SIGKILL)
+        """Kills the processes of the host, also if someone has deleted its folder."""
+        if self._group().exists():
+            (self._group() / "cgroup.kill").write_text("1")
         wait_until(f"the processes of {self} have ended", self._remove_group, 30)
 
     def enter(self) -> list[str]:

@@ -53,23 +53,31 @@ def check_link(load: Load, cuts: Cuts) -> None:
         raise HostsError("\n".join(problems))
 
 
-def check_drain(load: Load, cuts: Cuts, restarted: Callable[[Roles], Host]) -> None:
-    """The operator restarts a coordinator by the manual, without knowing of the fault."""
+def check_refused_drain(load: Load, cuts: Cuts) -> None:
+    """The operator does not know of the fault, and wants to restart the only healthy one."""
     roles = cluster.roles()
-    host = restarted(roles)
-    began, _ = _apply(cuts(roles))
+    began = _drain_during(load, cuts(roles), roles.other, 503)
+    say(load.check_waits(began))
+
+
+def check_allowed_drain(load: Load, cuts: Cuts) -> None:
+    """The operator restarts the leader, at which the broken link ends."""
+    roles = cluster.roles()
+    began = _drain_during(load, cuts(roles), roles.leader, 200)
+    roles.leader.run("systemctl stop distric")
+    load.await_messages(time.monotonic() + 2)
+    say(f"without {roles.leader}, {load.check_waits(began)}")
+
+
+def _drain_during(load: Load, cuts: list[Cut], host: Host, expected: int) -> float:
+    """Returns when the fault began."""
+    began, _ = _apply(cuts)
     load.await_messages(began + WAIT_SECONDS_MAX)
     answer = cluster.request(host, "POST", f"/api/v1/cluster/nodes/{host}/drain")
-    if answer.status == 200:
-        say(f"drain allows the restart of {host}")
-        host.run("systemctl stop distric")
-        load.await_messages(time.monotonic() + 2)
-        say(f"without {host}, {load.check_waits(began)}")
-        return
-    if answer.status != 503:
-        raise HostsError(f"drain of {host} answers {answer.status}: {answer.text}")
-    say(f"drain refuses the restart of {host}: {answer.json['detail']}")
-    say(load.check_waits(began))
+    if answer.status != expected:
+        raise HostsError(f"drain of {host} answers {answer.status}, not {expected}: {answer.text}")
+    say(f"drain of {host} answers {expected}: {answer.json.get('detail', 'it may restart')}")
+    return began
 
 
 def _apply(cuts: list[Cut]) -> tuple[float, set[Link]]:
@@ -82,7 +90,7 @@ def _apply(cuts: list[Cut]) -> tuple[float, set[Link]]:
 
 
 def _check_doctor(began: float, broken: set[Link]) -> str:
-    """Each coordinator names exactly the broken links, and all agree on what they survive."""
+    """Each coordinator names exactly the broken links, and says that no failure is survived."""
     said: dict[str, list[str]] = {}
     survives: dict[str, int] = {}
 
@@ -91,14 +99,14 @@ def _check_doctor(began: float, broken: set[Link]) -> str:
             said[host.name] = cluster.findings(host)
             survives[host.name] = cluster.status(host)["survives_failures"]
         named = all(_named(findings) == broken for findings in said.values())
-        return named and len(set(survives.values())) == 1
+        return named and set(survives.values()) == {0}
 
     with suppress(HostsError):
         wait_until("", agree, max(1, began + DOCTOR_SECONDS_MAX - time.monotonic()))
         return f"each doctor names the {len(broken)} broken links; survives_failures: {survives}"
     raise HostsError(
         f"after {DOCTOR_SECONDS_MAX} s, each coordinator must name the links {sorted(broken)}, and"
-        f" have the same survives_failures.\nsurvives_failures: {survives}\n"
+        f" have survives_failures 0.\nsurvives_failures: {survives}\n"
         + "\n".join(f"doctor on {name}: {findings}" for name, findings in said.items())
     )
 

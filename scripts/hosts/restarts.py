@@ -3,11 +3,12 @@
 import re
 import time
 
-from hosts import cluster, say, wait_until
+from hosts import HostsError, cluster, say, wait_until
 from hosts.host import COORDINATORS, Host
 
 _FILE = "/etc/distric/distric.yaml"
-_ROUNDS = 2
+_ROUNDS = 3
+_TLS_SECONDS_MAX = 1
 
 
 def compare() -> None:
@@ -20,8 +21,11 @@ def compare() -> None:
         plain = [_restart(host, tls=False) for _ in range(_ROUNDS)]
     finally:
         _configure(installed, tls=True)
-    with_tls, without = (" and ".join(f"{it:.1f}" for it in times) for times in (secure, plain))
+    with_tls, without = (", ".join(f"{it:.1f}" for it in times) for times in (secure, plain))
     say(f"{host} is ready {with_tls} s after its start with TLS, and {without} s without")
+    # The times of one kind differ by more than the limit, so the check needs all rounds to agree.
+    if min(secure) > max(plain) + _TLS_SECONDS_MAX:
+        raise HostsError(f"TLS may add at most {_TLS_SECONDS_MAX} s to a restart")
 
 
 def _restart(host: Host, tls: bool) -> float:

@@ -1,5 +1,6 @@
 # Resources for production, from the example in docs/operate/sizing.md: a million waiting instances, and 200 messages per
-# second. Calculate them for your own load there.
+# second. Calculate them for your own load there. At this rate, the heap has room for the ids of two hours, so the example
+# also sets coordinate.dedupWindow to 1h.
 coordinators:
   # After a restart, a coordinator catches up and compiles its code at the same time. A limit for the CPU would slow both.
   # The heap gets 60 % of the memory, and the example needs 2 GB.

@@ -35,7 +35,7 @@ backup:
   endpoint: ""
   region: ""
   # For S3: secret with `access-key` and `secret-key`. Empty: the AWS variables in coordinators.env, or the role of the
-  # pod or machine.
+  # pod or machine. A web identity (IRSA) does not work.
   accessSecret: ""
   # For a folder: a claim with the mode ReadWriteMany, which all coordinators mount at /backups.
   claim: ""
@@ -48,9 +48,9 @@ coordinators:
   # 3 or 5. Before you reduce the number, run `distric cluster remove` for those that will be missing.
   replicas: 3
   # Seconds that an upgrade waits after a coordinator is ready: it reaches its full speed only after a minute. Kubernetes
-  # 1.34 ignores this for coordinators; see docs/operate/kubernetes.md.
+  # 1.34 and older ignore this for coordinators; see docs/operate/kubernetes.md.
   minReadySeconds: 60
-  # An existing service account, for example with a role for backups to S3. Empty: the default of the namespace.
+  # An existing service account, for example with an EKS Pod Identity for backups to S3. Empty: the default of the namespace.
   serviceAccountName: ""
   config: {}
   javaOptions: -XX:MaxRAMPercentage=60

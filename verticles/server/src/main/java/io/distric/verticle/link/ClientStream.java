@@ -217,12 +217,13 @@ final class ClientStream<Q, A> {
     opened.write(listener.greeting());
   }
 
+  @SuppressWarnings("ReferenceEquality") // a late message of an earlier stream must not count
   private void receive(GrpcClientRequest<Q, A> opened, GrpcClientResponse<Q, A> response) {
     response.exceptionHandler(failure -> breakOff(opened, failure));
     response.endHandler(end -> breakOff(opened, refusal(response)));
     response.handler(
         message -> {
-          if (closed) {
+          if (request != opened) {
             return;
           }
           if (!connected && ignoresNamespace(response)) {
