@@ -71,20 +71,42 @@ final class InstallScriptIT {
   @Test
   void shouldStartTheServiceOnlyOnce() throws Exception {
     try (Shell shell = cluster()) {
-      // given: a systemctl that only records what is enabled
-      Files.createDirectories(dir.resolve("a root/run/systemd/system"));
-      shell.program("systemctl", "case $1 in is-*) [ -e calls ] ;; *) echo \"$*\" >>calls ;; esac");
+      // given
+      machine(shell, "192.0.2.7");
 
       // when
-      shell.run(INSTALL.formatted("w1"));
+      String first = shell.run(INSTALL.formatted("w1"));
       shell.run("distric cluster add-coordinator n2");
       String second = shell.run(INSTALL.formatted("w1"));
 
       // then
       assertEquals("enable --now distric-worker\n", Files.readString(dir.resolve("calls")));
+      assertFalse(first.contains("Warning"), first);
       assertTrue(second.contains("The node reads it at its next start"), second);
       assertTrue(Files.readString(etc("worker.yaml")).contains("n1:9090,n2:9090"));
     }
+  }
+
+  @Test
+  void shouldWarnOfTheFolderOfAnotherMachine() throws Exception {
+    try (Shell shell = cluster()) {
+      // given
+      machine(shell, "192.0.2.70");
+
+      // when
+      String output = shell.run(INSTALL.formatted("w1"));
+
+      // then
+      assertTrue(output.contains("this folder is for w1, but this machine does not"), output);
+    }
+  }
+
+  /** Imitates a machine with systemd, on which each host name has the address 192.0.2.7. */
+  private void machine(Shell shell, String address) throws IOException {
+    Files.createDirectories(dir.resolve("a root/run/systemd/system"));
+    shell.program("systemctl", "case $1 in is-*) [ -e calls ] ;; *) echo \"$*\" >>calls ;; esac");
+    shell.program("getent", "echo '192.0.2.7       STREAM' $2");
+    shell.program("hostname", "echo '198.51.100.1 " + address + " '");
   }
 
   private Shell cluster() throws IOException, InterruptedException {

@@ -22,13 +22,15 @@ final class CertificateFindings {
   /** A certificate that is valid for less than this time is a finding. */
   private static final Duration VALID_MIN = Duration.ofDays(14);
 
-  private static final String RENEW_OWN =
-      "replace the files that the section tls of its configuration names; the node reads them"
-          + " without a restart";
+  private static final String RENEW =
+      "run 'distric cluster renew' and install the folder of the host again, or replace your own"
+          + " certificate files";
+  private static final String RENEW_OWN = RENEW + "; the node reads them without a restart";
 
   private static final String RENEW_WORKER =
-      "replace its certificate files, because new connections fail after this time. Then restart"
-          + " the worker if it is in TypeScript, or of an older release";
+      RENEW
+          + ", because new connections fail after this time. Then restart the worker if it is in"
+          + " TypeScript, or of an older release";
 
   private CertificateFindings() {}
 
@@ -45,8 +47,10 @@ final class CertificateFindings {
           .min("distric_certificate_expires")
           .ifPresent(
               seconds -> {
-                others.remove(report.cluster().getString("node_id", ""));
-                ending(report.name(), Duration.ofSeconds((long) seconds), RENEW_OWN)
+                String node = report.cluster().getString("node_id", "");
+                others.remove(node);
+                String owner = node.isEmpty() ? report.name() : "coordinator " + node;
+                ending(owner, Duration.ofSeconds((long) seconds), RENEW_OWN)
                     .ifPresent(findings::add);
               });
     }

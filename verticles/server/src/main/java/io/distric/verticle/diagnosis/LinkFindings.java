@@ -36,7 +36,7 @@ final class LinkFindings {
             json.getString("address"));
     String what =
         "%s, which carries %s"
-            .formatted(link.failure(), raft ? "the replicated logs" : "messages for the leader");
+            .formatted(link.failure(), raft ? "the replicated logs" : "messages and commands");
     if (link.address().isEmpty()) {
       return new Finding(
           true,

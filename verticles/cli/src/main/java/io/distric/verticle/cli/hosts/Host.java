@@ -100,9 +100,13 @@ record Host(String name, Kind kind) {
     }
     if (name.equals(other.name)) {
       throw CliException.usage(
-          ("the host '%s' is already a %s, and a host runs one node; name another host. A"
-                  + " coordinator also runs tasks if you set its execute.capacity")
-              .formatted(name, other.kind.role()));
+          "the host '%s' is already a %s, and a host runs one node; name another host. %s"
+              .formatted(
+                  name,
+                  other.kind.role(),
+                  kind.role().equals(other.kind.role())
+                      ? "To change the kind of a worker, delete its folder first"
+                      : "A coordinator also runs tasks if you set its execute.capacity"));
     }
     if (name.equals(other.label()) || other.name.equals(label())) {
       throw CliException.usage(
