@@ -3,6 +3,7 @@ package io.distric.conformance;
 import io.distric.grpc.v1.WorkerMessage;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -11,12 +12,13 @@ final class ReportCases {
 
   static final List<Case> ALL =
       List.of(
-          new Case("lost-ack", "an unacknowledged report is sent again", ReportCases::lostAck),
-          new Case("not-stored", "a report is repeated until it is stored", ReportCases::notStored),
-          new Case("lost-report", "a report survives a broken stream", ReportCases::lostReport),
-          new Case("new-leader", "a report goes to the present leader", ReportCases::newLeader),
-          new Case("stream-limit", "reports that break a stream are split", ReportCases::split),
-          new Case(
+          reportCase("lost-ack", "an unacknowledged report is sent again", ReportCases::lostAck),
+          reportCase(
+              "not-stored", "a report is repeated until it is stored", ReportCases::notStored),
+          reportCase("lost-report", "a report survives a broken stream", ReportCases::lostReport),
+          reportCase("new-leader", "a report goes to the present leader", ReportCases::newLeader),
+          reportCase("stream-limit", "reports that break a stream are split", ReportCases::split),
+          reportCase(
               "report-too-large",
               "a report that cannot pass a proxy fails its task",
               ReportCases::tooLarge));
@@ -25,6 +27,15 @@ final class ReportCases {
   private static final int STREAM_BYTES_MAX = 256 << 10;
 
   private ReportCases() {}
+
+  /**
+   * A worker may hold new reports back while it repeats those of a broken stream. So the reports of
+   * earlier cases must have arrived before a case disturbs any.
+   */
+  private static Case reportCase(String name, String rule, Consumer<Trial> steps) {
+    Consumer<Trial> first = Trial::expectWorking;
+    return new Case(name, rule, first.andThen(steps));
+  }
 
   private static void lostAck(Trial trial) {
     trial.proxy().alter((_, message) -> message.clearAcknowledgement());
