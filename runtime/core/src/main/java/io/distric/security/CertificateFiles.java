@@ -121,8 +121,9 @@ final class CertificateFiles {
           end);
       if (end.isBefore(Instant.now())) {
         LOG.error(
-            "The certificate in {} has expired, and other nodes refuse it. Replace the file",
-            certificate.path());
+            "The certificate in {} expired at {}, and other nodes refuse it. Replace the file",
+            certificate.path(),
+            end);
       }
       return content;
     } catch (GeneralSecurityException refused) {
