@@ -10,6 +10,9 @@ from hosts.host import COORDINATORS
 from hosts.links import GRPC, RAFT, Cut, Cuts, check_allowed_drain, check_link, check_refused_drain
 from hosts.load import Load
 
+# New nodes compile their code, and here they all share the processors of one machine.
+_WARM_UP_SECONDS = 45
+
 
 def _whole_link(it: Roles) -> list[Cut]:
     return [Cut(it.leader, it.follower), Cut(it.follower, it.leader)]
@@ -59,6 +62,7 @@ def run(names: Sequence[str]) -> list[str]:
     if loaded := [name for name in names if name in _UNDER_LOAD]:
         with Load() as load:
             _repair(load)
+            load.await_messages(time.monotonic() + _WARM_UP_SECONDS)
             load.await_workflows(0)
             for name in loaded:
                 try:

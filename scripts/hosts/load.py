@@ -17,7 +17,8 @@ PER_SECOND = 10
 WAIT_SECONDS_MAX = 10
 TASK_SECONDS_MAX = 30
 TASKS = ("java", "python")
-_RETRY_SECONDS = 0.25
+# As the Retry-After of a coordinator asks.
+_RETRY_SECONDS = 1
 _GIVE_UP_SECONDS = 60
 
 
