@@ -85,6 +85,8 @@ public final class Logging {
     RAFT_PORT.setLevel(java.util.logging.Level.SEVERE);
     context.getLogger("io.netty").setLevel(Level.WARN);
     context.getLogger("io.vertx").setLevel(Level.WARN);
+    // Warns "Connection evicted" when a client closes during a handshake.
+    context.getLogger("io.vertx.core.http.impl.HttpClientConnection").setLevel(Level.ERROR);
     // The source reports the errors of this client, whose debug output contains passwords.
     context.getLogger("io.vertx.mqtt").setLevel(Level.OFF);
     // Repeats the same warning several times a second while a broker does not answer.
