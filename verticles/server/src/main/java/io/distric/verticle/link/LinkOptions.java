@@ -44,6 +44,7 @@ final class LinkOptions {
     if (tls != null) {
       options
           .setSsl(true)
+          .setSslEngineOptions(ServerTls.engine())
           .setUseAlpn(true)
           .setKeyCertOptions(KeyCertOptions.wrap(tls.keyManager()))
           .setTrustOptions(TrustOptions.wrap(tls.trustManager(NodePort.GRPC)));
