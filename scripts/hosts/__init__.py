@@ -42,7 +42,9 @@ def output(
     return done.stdout
 
 
-def wait_until(what: str, condition: Callable[[], object], seconds: float = 90) -> float:
+def wait_until(
+    what: str, condition: Callable[[], object], seconds: float = 90, pause: float = 0.1
+) -> float:
     """Returns the seconds until a condition holds. An error of the network counts as 'not yet'."""
     began = time.monotonic()
     error = ""
@@ -53,5 +55,5 @@ def wait_until(what: str, condition: Callable[[], object], seconds: float = 90) 
             error = ""
         except OSError as failure:
             error = f": {failure}"
-        time.sleep(0.1)
+        time.sleep(pause)
     raise HostsError(f"waited {seconds:.0f} s until {what}{error}")

@@ -13,7 +13,7 @@ _CERTIFICATE = "/etc/distric/node.pem"
 _SHORT_SECONDS = 20
 # Only "openssl ca" can set an end within a day.
 _SIGN = """cd "$(mktemp -d)"; keys=~/cluster; : >index
-printf '[own]\\ndatabase=index\\npolicy=any\\ncopy_extensions=copy\\n[any]\\n' >settings
+printf '%s\\n' '[own]' database=index serial=serial policy=any copy_extensions=copy '[any]' >settings
 openssl x509 -x509toreq -copy_extensions copy -in $keys/{host}/node.pem -key $keys/{host}/node.key |
   openssl ca -batch -notext -config settings -name own -in /dev/stdin -outdir . -rand_serial \\
     -md sha256 -preserveDN -cert $keys/authorities.pem -keyfile $keys/authority.key -enddate {end}

@@ -3,6 +3,7 @@
 import http.client
 import json
 import ssl
+from contextlib import closing
 from dataclasses import dataclass
 from functools import cache
 from pathlib import Path
@@ -15,6 +16,8 @@ from hosts.host import COORDINATORS, DESK, PROXY, WORKERS, Host
 CLIENT_PORT = 8080
 ADMIN_PORT = 8081
 REQUEST_SECONDS_MAX = 30
+# Seconds between two questions to a node that starts. Each costs it a TLS handshake.
+GENTLE_PAUSE = 1
 
 
 @dataclass(frozen=True)
@@ -40,26 +43,45 @@ def authorities() -> Path:
     return DESK.file(f"{HOME}/cluster/authorities.pem")
 
 
+class Connection:
+    """A connection to a port of a host, which can carry one request after the other."""
+
+    def __init__(self, host: Host, port: int, tls: bool = True) -> None:
+        self._host = host
+        self._http = http.client.HTTPConnection(host.full_name, port)
+        # It would connect again in the network of this machine.
+        self._http.auto_open = 0
+        self._http.sock = plain = DESK.open_socket()
+        try:
+            plain.settimeout(REQUEST_SECONDS_MAX)
+            plain.connect((host.address, port))
+            if tls:
+                trust = _trust(host == PROXY)
+                self._http.sock = trust.wrap_socket(plain, server_hostname=host.full_name)
+        except OSError:
+            self.close()
+            raise
+
+    def request(self, method: str, path: str, body: str = "") -> Answer:
+        """A body is JSON, or else text of the rule language."""
+        kind = "application/json" if body.startswith("{") else "text/x-distric"
+        try:
+            self._http.request(method, path, body, {"X-API-Key": _key(), "Content-Type": kind})
+            response = self._http.getresponse()
+            return Answer(response.status, response.read().decode())
+        except http.client.HTTPException as error:
+            raise ConnectionError(f"the answer of {self._host} is incomplete: {error!r}") from error
+
+    def close(self) -> None:
+        self._http.close()
+
+
 def request(
     host: Host, method: str, path: str, body: str = "", port: int = ADMIN_PORT, tls: bool = True
 ) -> Answer:
-    """Sends a request on a new connection. A body is JSON, or else text of the rule language."""
-    connection = http.client.HTTPConnection(host.full_name, port)
-    connection.sock = DESK.open_socket()
-    kind = "application/json" if body.startswith("{") else "text/x-distric"
-    try:
-        connection.sock.settimeout(REQUEST_SECONDS_MAX)
-        connection.sock.connect((host.address, port))
-        if tls:
-            trust = _trust(host == PROXY)
-            connection.sock = trust.wrap_socket(connection.sock, server_hostname=host.full_name)
-        connection.request(method, path, body, {"X-API-Key": _key(), "Content-Type": kind})
-        response = connection.getresponse()
-        return Answer(response.status, response.read().decode())
-    except http.client.HTTPException as error:
-        raise ConnectionError(f"the answer of {host} is incomplete: {error!r}") from error
-    finally:
-        connection.close()
+    """Sends a request on a new connection."""
+    with closing(Connection(host, port, tls)) as connection:
+        return connection.request(method, path, body)
 
 
 def expect(host: Host, method: str, path: str, body: str = "") -> Any:
@@ -113,7 +135,7 @@ def await_calm() -> None:
             return False
         return all(is_ready(it) and status(it)["survives_failures"] == 1 for it in COORDINATORS)
 
-    wait_until("the cluster is healthy", is_calm)
+    wait_until("the cluster is healthy", is_calm, pause=GENTLE_PAUSE)
 
 
 def certificate(host: Host) -> bytes:

@@ -1,8 +1,9 @@
 """Faults of whole hosts and of connections that a firewall has forgotten."""
 
-import threading
 import time
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import ExitStack, closing
 
 from hosts import HostsError, cluster, network, say, wait_until
 from hosts.host import COORDINATORS, NODES, PROXY, WORKERS, Host
@@ -14,9 +15,8 @@ FAILOVER_SECONDS_MAX = 5
 def silent_leader(load: Load) -> None:
     """The leader loses its network, so that nobody is told."""
     roles = cluster.roles()
-    began = time.monotonic()
-    network.isolate(roles.leader, (PROXY, *NODES))
-    _check_failover(load, began, (roles.follower, roles.other))
+    followers = roles.follower, roles.other
+    _check_failover(load, followers, lambda: network.isolate(roles.leader, (PROXY, *NODES)))
 
 
 def forgotten_idle(load: Load) -> None:
@@ -27,19 +27,19 @@ def forgotten_idle(load: Load) -> None:
     cluster.await_calm()
     roles = cluster.roles()
     followers = roles.follower, roles.other
-    _forget(followers)
-    began = time.monotonic()
-    # With the first command alone, systemd would start the service again.
-    roles.leader.run("systemctl kill --signal=KILL distric; systemctl stop distric")
-    _check_failover(load, began, followers)
+
+    def fault() -> None:
+        _forget(followers)
+        # With the first command alone, systemd would start the service again.
+        roles.leader.run("systemctl kill --signal=KILL distric; systemctl stop --no-block distric")
+
+    _check_failover(load, followers, fault)
 
 
 def forgotten_all(load: Load) -> None:
     """A firewall forgets all connections between the nodes."""
     # The coordinators come last, so that none has a head start.
-    _forget((*WORKERS, *COORDINATORS))
-    began = time.monotonic()
-    _check_failover(load, began, COORDINATORS)
+    began = _check_failover(load, COORDINATORS, lambda: _forget((*WORKERS, *COORDINATORS)))
     say(f"the tasks have caught up {load.await_workflows(began, TASK_SECONDS_MAX):.1f} s later")
 
 
@@ -61,24 +61,25 @@ def _forget(hosts: Sequence[Host]) -> None:
     say(f"the firewall has forgotten {count} connections of {', '.join(map(str, hosts))}")
 
 
-def _check_failover(load: Load, began: float, hosts: Sequence[Host]) -> None:
-    """Measures the time until each of the coordinators has acknowledged a new message."""
-    probes: dict[Host, list[Message]] = {host: [] for host in hosts}
+def _check_failover(load: Load, hosts: Sequence[Host], fault: Callable[[], None]) -> float:
+    """Measures the time until each host has acknowledged a new message. Returns when it began."""
 
-    def probe() -> bool:
-        # An attempt can hang on a dead connection, so the next one does not wait for it.
-        waiting = [host for host in hosts if not any(it.acknowledged for it in probes[host])]
-        for host in waiting:
-            message = Message()
-            probes[host].append(message)
-            load.probes.append(message)
-            address = host, cluster.CLIENT_PORT
-            threading.Thread(target=message.send, args=address, daemon=True).start()
-        return not waiting
+    def probe(connection: cluster.Connection) -> float:
+        message = Message()
+        load.probes.append(message)
+        wait_until("a coordinator accepts a message", lambda: message.send(connection.request), 45)
+        return time.monotonic()
 
-    wait_until("each coordinator accepts messages", probe, 45)
-    ends = [min(it.acknowledged for it in sent if it.acknowledged) for sent in probes.values()]
-    seconds = max(ends) - began
+    with ExitStack() as stack:
+        # The clients are connected already, so that their handshakes are not measured.
+        connections = [
+            stack.enter_context(closing(cluster.Connection(host, cluster.CLIENT_PORT)))
+            for host in hosts
+        ]
+        fault()
+        began = time.monotonic()
+        seconds = max(stack.enter_context(ThreadPoolExecutor()).map(probe, connections)) - began
     if seconds > FAILOVER_SECONDS_MAX:
         raise HostsError(f"the failover took {seconds:.1f} s; the limit is {FAILOVER_SECONDS_MAX}")
     say(f"the failover took {seconds:.1f} s; {load.check_waits(began)}")
+    return began

@@ -82,7 +82,11 @@ def _repair(load: Load) -> None:
     network.heal()
     for host in COORDINATORS:
         host.run("systemctl start distric")
-    wait_until("all coordinators answer", lambda: all(map(cluster.status, COORDINATORS)))
+    wait_until(
+        "all coordinators answer",
+        lambda: all(map(cluster.status, COORDINATORS)),
+        pause=cluster.GENTLE_PAUSE,
+    )
     for host in COORDINATORS:
         # Only a restart ends a drain.
         if host.name in cluster.status(host)["drained"]:

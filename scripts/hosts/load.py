@@ -6,12 +6,14 @@ import threading
 import time
 import uuid
 from collections import Counter, defaultdict
+from collections.abc import Callable
 from contextlib import suppress
 from dataclasses import dataclass, field
+from functools import partial
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
 from hosts import HostsError, cluster, say, wait_until
-from hosts.host import COORDINATORS, DESK, PROXY, Host
+from hosts.host import COORDINATORS, DESK, PROXY
 
 PER_SECOND = 10
 WAIT_SECONDS_MAX = 10
@@ -32,11 +34,11 @@ class Message:
     def wait(self) -> float:
         return (self.acknowledged or time.monotonic()) - self.sent
 
-    def send(self, host: Host, port: int) -> bool:
+    def send(self, request: Callable[[str, str, str], cluster.Answer]) -> bool:
         """Makes one attempt, and returns whether the cluster has acknowledged the message."""
         body = json.dumps({"message_id": self.id, "id": self.id, "kind": "order"})
         try:
-            answer = cluster.request(host, "POST", "/api/v1/messages", body, port)
+            answer = request("POST", "/api/v1/messages", body)
         except OSError as error:
             self.errors.append(type(error).__name__)
             return False
@@ -84,7 +86,7 @@ class Load:
 
     def __init__(self) -> None:
         self.messages: list[Message] = []
-        # Messages that others send directly to a coordinator, and only once.
+        # Messages that others send directly to a coordinator.
         self.probes: list[Message] = []
         self.ledger = Ledger()
         self._stopped = threading.Event()
@@ -161,5 +163,6 @@ class Load:
 
 
 def _send_until_acknowledged(message: Message) -> None:
-    while not message.send(PROXY, 443) and message.wait() < _GIVE_UP_SECONDS:
+    request = partial(cluster.request, PROXY, port=443)
+    while not message.send(request) and message.wait() < _GIVE_UP_SECONDS:
         time.sleep(_RETRY_SECONDS)
