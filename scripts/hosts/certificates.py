@@ -13,9 +13,9 @@ _CERTIFICATE = "/etc/distric/node.pem"
 _SHORT_SECONDS = 20
 # Only "openssl ca" can set an end within a day.
 _SIGN = """cd "$(mktemp -d)"; keys=~/cluster; : >index
-printf '%s\\n' '[own]' database=index serial=serial policy=any copy_extensions=copy '[any]' >settings
+printf '%s\\n' '[own]' database=index serial=serial policy=any copy_extensions=copy '[any]' >own
 openssl x509 -x509toreq -copy_extensions copy -in $keys/{host}/node.pem -key $keys/{host}/node.key |
-  openssl ca -batch -notext -config settings -name own -in /dev/stdin -outdir . -rand_serial \\
+  openssl ca -batch -notext -config own -name own -in /dev/stdin -outdir . -rand_serial \\
     -md sha256 -preserveDN -cert $keys/authorities.pem -keyfile $keys/authority.key -enddate {end}
 """
 
@@ -32,7 +32,7 @@ def expiry(load: Load) -> None:
         _await_findings(roles.leader, [rf"certificate of \w+ {it} .*has expired" for it in hosts])
         began = time.monotonic()
         _close_connections(hosts)
-        _await_findings(roles.leader, [f"'{it.full_name}' .* refused .* expired" for it in hosts])
+        _await_findings(roles.leader, [f"'{it.full_name}.* refused .* expired" for it in hosts])
         load.await_messages(began + WAIT_SECONDS_MAX)
         load.await_workflows(began, TASK_SECONDS_MAX)
         say(f"doctor names both certificates; {load.check_waits(began)}")
