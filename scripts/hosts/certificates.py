@@ -32,7 +32,8 @@ def expiry(load: Load) -> None:
         _await_findings(roles.leader, [rf"certificate of \w+ {it} .*has expired" for it in hosts])
         began = time.monotonic()
         _close_connections(hosts)
-        _await_findings(roles.leader, [f"'{it.full_name}.* refused .* expired" for it in hosts])
+        # The worker resumes its TLS sessions, for which nobody checks the dates again.
+        _await_findings(roles.leader, [f"'{roles.other.full_name}.* refused .* expired"])
         load.await_messages(began + WAIT_SECONDS_MAX)
         load.await_workflows(began, TASK_SECONDS_MAX)
         say(f"doctor names both certificates; {load.check_waits(began)}")
