@@ -107,6 +107,7 @@ ALLOW: 'allow';
 LABELS: 'labels';
 STATE: 'state';
 WHILE: 'while';
+CARRY: 'carry';
 FINISH: 'finish';
 FAIL: 'fail';
 

@@ -54,7 +54,7 @@ schemaSubject: NAME path;
 decisionClause
   : (WHEN | NAME) LEFT_BRACE fieldDeclaration* RIGHT_BRACE                  # decisionColumns
   | NAME cells ANSWER cells                                                 # decisionRow
-  | NAME (NAME | plainText)                                                 # decisionSetting
+  | NAME (NAME | CARRY | plainText)                                         # decisionSetting
   | INPUTS map                                                              # decisionInputs
   ;
 
@@ -128,7 +128,10 @@ stepPart
   ;
 
 switchCase: CASE expr (COMMA expr)* block;
-block: LEFT_BRACE step* RIGHT_BRACE;
+block: LEFT_BRACE (step | carry)* RIGHT_BRACE;
+
+/** The name is "then", which is no keyword. The reader checks it, and that the block is a repeat's. */
+carry: CARRY id COLON expr NAME expr;
 
 testClause
   : AT expr                                                                 # testAt
@@ -261,7 +264,7 @@ name: reference | AND | OR | NOT | IN | IS | NULL | TRUE | FALSE;
 
 word
   : NAME | ENDPOINT | CONNECTION | DECISION | WINDOW | LIVE | SIGNAL | REPLY | ADD | REQUEST | ALLOW | LABELS
-  | STATE | MODEL | UNCOUNT | INPUTS | CANCEL | WHILE | FINISH | FAIL
+  | STATE | MODEL | UNCOUNT | INPUTS | CANCEL | WHILE | CARRY | FINISH | FAIL
   ;
 
 declarationWord

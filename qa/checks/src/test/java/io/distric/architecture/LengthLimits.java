@@ -11,11 +11,14 @@ final class LengthLimits {
   private static final int TABLE_CONSTANTS_MIN = 30;
   private static final long TABLE_METHOD_LINES_MAX = 100;
 
+  /** Programs name its nested records and call their older constructors, so it cannot be split. */
+  private static final String RELEASED_RECORDS = "io/distric/dsl/ast/Step.java";
+
   private LengthLimits() {}
 
   static List<Finding> check(JavaText file) {
     List<Finding> findings = new ArrayList<>();
-    if (!isTable(file)) {
+    if (!isTable(file) && !file.path().toString().endsWith(RELEASED_RECORDS)) {
       check(file, 1, "file", file.lines(), FILE_LINES_MAX, findings);
     }
     for (JavaText.Method method : file.methods()) {

@@ -116,7 +116,7 @@ public enum Clause {
       Parent.WORKFLOW,
       "state",
       "state",
-      "Values that an instance shows of itself: `state { balance: book.result.balance }`."),
+      "Values that an instance shows of itself: `state { balance: rounds.balance }`."),
 
   TASK(Parent.STEPS, "task", "task", "Runs a task: `task id: type { parameters }`."),
   SWITCH(
@@ -143,6 +143,12 @@ public enum Clause {
       "workflow",
       "workflow",
       "Runs another workflow and waits for its end: `workflow id: other { parameters }`."),
+
+  CARRY(
+      Parent.REPEAT,
+      "carry",
+      "carry",
+      "A value that each round passes to the next one: `carry total: 0 then rounds.total + 1`."),
 
   AFTER(Parent.STEP, "after", "after", "Steps that must end before this one starts."),
   IF(Parent.STEP, "if", "if", "Skips the step if this condition does not hold."),
@@ -186,6 +192,7 @@ public enum Clause {
     EDGE("After an edge of a chain"),
     WORKFLOW("Clauses of a workflow"),
     STEPS("Steps of a workflow"),
+    REPEAT("Beside the steps of a `repeat`"),
     STEP("After the parameters of a step"),
     TEST("Clauses of a test");
 
@@ -216,7 +223,7 @@ public enum Clause {
                   .map(DeclarationKind::keyword),
               Stream.of(
                   "live", "signal", "cancel", "reply", "add", "uncount", "request", "allow",
-                  "labels", "state", "inputs", "while", "finish", "fail"))
+                  "labels", "state", "inputs", "while", "carry", "finish", "fail"))
           .collect(Collectors.toUnmodifiableSet());
 
   /** The clauses of a rule that are actions. Each has a record in {@link Effect}. */

@@ -151,7 +151,10 @@ public final class CommentPlaces {
           steps(at + "/else/tasks/", choice.otherwise(), places);
         }
         case Step.Foreach loop -> steps(at + "/tasks/", loop.steps(), places);
-        case Step.Repeat loop -> steps(at + "/tasks/", loop.steps(), places);
+        case Step.Repeat loop -> {
+          loop.carries().forEach(carry -> places.add(at + "/carry/" + carry.name()));
+          steps(at + "/tasks/", loop.steps(), places);
+        }
         case Step.Wait pause -> pause.inside().forEach(it -> steps(at + "/while/", it, places));
         case Step.Task _, Step.Child _, Step.Detached _, Step.Fail _, Step.Finish _ -> {}
       }

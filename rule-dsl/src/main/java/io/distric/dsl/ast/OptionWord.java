@@ -73,9 +73,9 @@ public enum OptionWord {
           + " type.",
       Place.WORKFLOW),
   STRICT_VALUES(
-      Form.BOOLEAN,
+      Form.STRICTNESS,
       "In `defaults`. `true`: a step fails if its condition reads a missing value, or compares"
-          + " values of different types.",
+          + " values of different types. `\"all\"`: also if its parameters do.",
       Place.WORKFLOW),
   RETENTION(
       Form.DURATION,
@@ -181,6 +181,11 @@ public enum OptionWord {
       "`true`: a step `workflow` only starts the other workflow, which lives on its own.",
       Place.CHILD),
 
+  DETACHED_ON_RUNNING(
+      "on_running",
+      Form.SKIP_OR_FAIL,
+      "With `detached`, if an instance has the same business key: `\"skip\"` or `\"fail\"`.",
+      Place.CHILD),
   ALLOW_START(
       "start",
       Form.NAMES,
@@ -273,10 +278,13 @@ public enum OptionWord {
     ISOLATION(false),
     LIMITS(false),
     ON_RUNNING(false),
+    SKIP_OR_FAIL(false),
     BATCH(false),
     /** A map from the names of labels to expressions. */
     LABELS(false),
     BOOLEAN(true),
+    /** True, false, or {@code "all"}. */
+    STRICTNESS(true),
     /** A duration, which the readers check if it is a literal. */
     DURATION(true),
     /** A whole number from 1. */

@@ -53,6 +53,9 @@ public record Options(
   /** Name of the option with which a step fails if its condition reads a missing value. */
   public static final String STRICT_VALUES = "strict_values";
 
+  /** The value of {@link #STRICT_VALUES} that also covers parameters. */
+  public static final String ALL_VALUES = "all";
+
   /** Name of the option that {@link #retention} reads. */
   public static final String RETENTION = "retention";
 
@@ -101,6 +104,17 @@ public record Options(
   /** Returns whether one of the {@link #more other options} is {@code true}. */
   public boolean isSet(String option) {
     return find(option).flatMap(Options::constant).orElse(false);
+  }
+
+  /** Returns whether {@link #STRICT_VALUES} is {@code true} or {@link #ALL_VALUES}. */
+  public boolean hasStrictConditions() {
+    return isSet(STRICT_VALUES) || hasStrictParameters();
+  }
+
+  /** Returns whether {@link #STRICT_VALUES} is {@link #ALL_VALUES}. */
+  public boolean hasStrictParameters() {
+    return find(STRICT_VALUES).orElse(null) instanceof Expr.Literal(Value.Text(String word), _)
+        && word.equals(ALL_VALUES);
   }
 
   /** Returns the workers on which the task can run, or should run, if the labels are texts. */

@@ -4,6 +4,7 @@ import io.distric.dsl.source.Span;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -175,6 +176,7 @@ public sealed interface Step {
    * @param every pause between two repetitions; zero if it is computed
    * @param computedEvery computes the pause after each repetition, unless it is a literal
    * @param max maximum number of repetitions
+   * @param carries the values that each round passes to the next one
    * @param optional whether the workflow goes on if a round fails or the condition stays false
    */
   record Repeat(
@@ -183,6 +185,7 @@ public sealed interface Step {
       Duration every,
       Optional<Expr> computedEvery,
       int max,
+      List<Carry> carries,
       List<Step> steps,
       List<String> after,
       boolean optional,
@@ -190,8 +193,25 @@ public sealed interface Step {
       Span span)
       implements Step {
     public Repeat {
+      carries = List.copyOf(carries);
       steps = List.copyOf(steps);
       after = List.copyOf(after);
+    }
+
+    /** Creates a step that carries no values. */
+    public Repeat(
+        String id,
+        Expr until,
+        Duration every,
+        Optional<Expr> computedEvery,
+        int max,
+        List<Step> steps,
+        List<String> after,
+        boolean optional,
+        Optional<Expr> condition,
+        Span span) {
+      this(
+          id, until, every, computedEvery, max, List.of(), steps, after, optional, condition, span);
     }
 
     /** Creates a step whose pause is a literal. */
@@ -238,6 +258,15 @@ public sealed interface Step {
       return List.of(steps);
     }
   }
+
+  /**
+   * A value that a {@link Repeat} keeps from round to round. Expressions read it as {@code
+   * LOOP.NAME}.
+   *
+   * @param first the value with which the first round begins
+   * @param next computes the value for the next round, when a round has ended
+   */
+  record Carry(String name, Expr first, Expr next, Span span) {}
 
   /**
    * Waits for a signal or for a time.
@@ -442,7 +471,11 @@ public sealed interface Step {
     }
   }
 
-  /** Starts another workflow, which lives on its own. The result is the id of its instance. */
+  /**
+   * Starts another workflow, which lives on its own. The result is the id of its instance.
+   *
+   * @param onRunning applies if an instance with the same business key is open; empty: both run
+   */
   record Detached(
       String id,
       String workflow,
@@ -450,11 +483,37 @@ public sealed interface Step {
       List<String> after,
       Optional<Expr> condition,
       boolean optional,
+      Optional<OnRunning> onRunning,
       Span span)
       implements Step {
     public Detached {
       params = List.copyOf(params);
       after = List.copyOf(after);
+    }
+
+    /** Creates a step that starts its workflow in any case. */
+    public Detached(
+        String id,
+        String workflow,
+        List<Expr.Entry> params,
+        List<String> after,
+        Optional<Expr> condition,
+        boolean optional,
+        Span span) {
+      this(id, workflow, params, after, condition, optional, Optional.empty(), span);
+    }
+  }
+
+  /** What a {@link Detached} step does if an instance already has the business key. */
+  enum OnRunning {
+    /** It starts nothing. Its result is the id of that instance. */
+    SKIP,
+    /** It starts nothing, and fails. */
+    FAIL;
+
+    /** Returns the value of the option {@code on_running}. */
+    public String word() {
+      return name().toLowerCase(Locale.ROOT);
     }
   }
 

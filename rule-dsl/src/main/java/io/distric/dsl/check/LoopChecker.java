@@ -6,6 +6,7 @@ import io.distric.dsl.expand.ReadPaths;
 import io.distric.dsl.print.ExpressionPrinter;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.value.Value;
+import java.util.List;
 import java.util.Set;
 
 /** Checks the workflow steps {@code foreach} and {@code repeat}. */
@@ -17,6 +18,9 @@ record LoopChecker(
 
   /** Maximum number of elements that nodes process at the same time. */
   private static final int PARALLEL_MAX = 1000;
+
+  /** The fields that each {@code repeat} has. */
+  private static final List<String> OWN_FIELDS = List.of("round", "result", "status", "error");
 
   /**
    * Checks a {@code foreach}.
@@ -56,10 +60,14 @@ record LoopChecker(
   void repeat(Step.Repeat loop, Runnable steps) {
     checkNotEmpty(loop);
     checkPause(loop);
+    List<Kind> first = loop.carries().stream().map(carry -> checkFirst(loop, carry)).toList();
     scope.enterLoop(loop);
     steps.run();
-    // The condition is evaluated after the steps inside have ended.
+    // The next values and the condition are evaluated after the steps inside have ended.
     scope.leave();
+    for (int i = 0; i < first.size(); i++) {
+      checkNext(loop.carries().get(i), first.get(i));
+    }
     expressions.checkCondition(loop.until());
     loop.computedEvery()
         .ifPresent(
@@ -78,6 +86,43 @@ record LoopChecker(
           "the condition of '%s' never changes, because it reads no task inside the loop"
               .formatted(loop.id()),
           "read a result of the last round, such as %s.result".formatted(inside.iterator().next()));
+    }
+  }
+
+  /** Checks the name and the first value of a carry. Returns the type of this value. */
+  private Kind checkFirst(Step.Repeat loop, Step.Carry carry) {
+    if (OWN_FIELDS.contains(carry.name())) {
+      diagnostics.error(
+          DiagnosticCode.BAD_CARRY,
+          carry.span(),
+          "'%s' cannot carry a value with the name '%s', because %1$s.%2$s has another meaning"
+              .formatted(loop.id(), carry.name()),
+          "choose another name");
+    }
+    ReadPaths.of(carry.first()).stream()
+        .filter(
+            path -> path.head().equals(loop.id()) || graph.inside(loop.id()).contains(path.head()))
+        .findFirst()
+        .ifPresent(
+            path ->
+                diagnostics.error(
+                    DiagnosticCode.BAD_CARRY,
+                    path.span(),
+                    "the first value of '%s' reads '%s', which has no value before the first round"
+                        .formatted(carry.name(), path.head()),
+                    "compute it from the input, or from a step before the loop"));
+    return expressions.kind(carry.first());
+  }
+
+  private void checkNext(Step.Carry carry, Kind first) {
+    Kind next = expressions.kind(carry.next());
+    if (first != Kind.NULL && next != Kind.NULL && !first.canEqual(next)) {
+      diagnostics.error(
+          DiagnosticCode.TYPE_MISMATCH,
+          carry.next().span(),
+          "'%s' begins as %s, but its next value is %s"
+              .formatted(carry.name(), first.words(), next.words()),
+          "give both the same type, or begin with null");
     }
   }
 

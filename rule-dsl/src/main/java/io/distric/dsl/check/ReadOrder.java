@@ -5,6 +5,7 @@ import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.expand.ReadPaths;
+import io.distric.dsl.expand.WorkflowConstants;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.task.SchedulingOptions;
 import java.util.ArrayList;
@@ -80,10 +81,7 @@ final class ReadOrder {
         choice.cases().forEach(each -> expressions.addAll(each.is()));
       }
       case Step.Foreach loop -> expressions.add(loop.in());
-      case Step.Repeat loop -> {
-        expressions.add(loop.until());
-        loop.computedEvery().ifPresent(expressions::add);
-      }
+      case Step.Repeat loop -> WorkflowConstants.expressions(loop).forEach(expressions::add);
       case Step.Wait pause -> {
         expressions.addAll(pause.times());
         pause.answer().where().ifPresent(expressions::add);

@@ -30,8 +30,9 @@ final class StepShapes {
     if (step instanceof Step.Wait pause && pause.signal().isPresent()) {
       known.put("sender", TEXT);
       known.put("signal", new ValueShape.Words(pause.signals()));
-    } else if (step instanceof Step.Repeat) {
+    } else if (step instanceof Step.Repeat loop) {
       known.put("round", ValueShape.of(Kind.NUMBER));
+      loop.carries().forEach(carry -> known.putIfAbsent(carry.name(), ValueShape.Unknown.ANY));
     }
     return fields(known, ValueShape.Others.NONE);
   }

@@ -5,6 +5,7 @@ import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Workflow;
+import io.distric.dsl.expand.WorkflowConstants;
 import io.distric.dsl.task.SchedulingOptions;
 import io.distric.dsl.value.Value;
 import java.util.HashMap;
@@ -137,6 +138,7 @@ final class WorkflowShapes implements ShapeNames {
       case Step.Repeat loop -> {
         loop.steps().forEach(this::step);
         results.put(loop.id(), declaredResult(loop));
+        WorkflowConstants.carried(loop).forEach(shapes::of);
         shapes.condition(loop.until());
         loop.computedEvery().ifPresent(shapes::of);
       }

@@ -98,10 +98,20 @@ record BlockOpener(DocumentScanner scan) {
               : new OpenBlock(OpenBlock.Kind.MAP, TaskProposals.PARAMS + taskType(), node, null);
       case "configuration" -> new OpenBlock(OpenBlock.Kind.MAP, "configuration", node, null);
       case "labels", "output", "state" -> new OpenBlock(OpenBlock.Kind.MAP, "", node, null);
-      default ->
-          block.step.equals("switch")
-              ? new OpenBlock(OpenBlock.Kind.SWITCH, "", node, null)
-              : new OpenBlock(OpenBlock.Kind.STEPS, "", node, null);
+      default -> ofStep(block);
+    };
+  }
+
+  private static OpenBlock ofStep(OpenBlock block) {
+    return switch (block.step) {
+      case "switch" -> new OpenBlock(OpenBlock.Kind.SWITCH, "", block.node, null);
+      case "carry" -> new OpenBlock(OpenBlock.Kind.MAP, "", block.node, null);
+      case "repeat" -> {
+        OpenBlock body = new OpenBlock(OpenBlock.Kind.STEPS, "repeat", block.node, null);
+        body.loop = block.stepSymbol;
+        yield body;
+      }
+      default -> new OpenBlock(OpenBlock.Kind.STEPS, "", block.node, null);
     };
   }
 

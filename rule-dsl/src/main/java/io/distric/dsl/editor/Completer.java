@@ -267,7 +267,12 @@ public final class Completer {
       } else {
         proposals.keywords(3, "compensate");
       }
-      if (context.step().equals("repeat") || context.clause().equals("value")) {
+      if (context.subject().equals("repeat")) {
+        proposals.words(Vocabulary.IN_REPEAT, Kind.KEYWORD, 1);
+      }
+      if (context.step().equals("carry")) {
+        proposals.keywords(0, "then");
+      } else if (context.step().equals("repeat") || context.clause().equals("value")) {
         proposals.keywords(1, "until");
       }
     }
@@ -434,6 +439,9 @@ public final class Completer {
           .flatMap(this::schema)
           .ifPresent(s -> proposals.parts(s, Symbol.Kind.FIELD, Kind.FIELD, 0));
     } else if (path.size() == 1 && owner.flatMap(o -> o.part(Symbol.Kind.STEP, head)).isPresent()) {
+      owner
+          .flatMap(o -> o.part(Symbol.Kind.STEP, head))
+          .ifPresent(step -> proposals.parts(step, Symbol.Kind.FIELD, Kind.FIELD, 0));
       proposals.add("result", Kind.FIELD, "", "The result of the step.", "result", 0);
       proposals.add(
           "error", Kind.FIELD, "", "The error of the step, if it has failed.", "error", 1);

@@ -63,6 +63,12 @@ final class OpenBlock {
   /** The type of the current step, such as {@code task}, or empty. */
   String step = "";
 
+  /** The current step; null before the first one. */
+  @Nullable SymbolBuilder stepSymbol;
+
+  /** The {@code repeat} whose body this is, or null. */
+  @Nullable SymbolBuilder loop;
+
   /** Name of the workflow, task or schema to which the next block in braces belongs. */
   String target = "";
 

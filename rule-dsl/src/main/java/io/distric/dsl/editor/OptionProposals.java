@@ -2,6 +2,7 @@ package io.distric.dsl.editor;
 
 import io.distric.dsl.ast.Endpoint;
 import io.distric.dsl.ast.OptionWord.Form;
+import io.distric.dsl.ast.Options;
 import io.distric.dsl.editor.Proposal.Kind;
 import io.distric.dsl.editor.Vocabulary.Word;
 
@@ -42,6 +43,10 @@ final class OptionProposals {
           proposals.function(scheme.word(), call, "Signs the request with this scheme.");
         }
       }
+      case "strict_values" -> {
+        proposals.texts(Options.ALL_VALUES);
+        proposals.words(Vocabulary.CONSTANTS, Kind.CONSTANT, 1);
+      }
       case "isolation" -> proposals.texts("jvm", "wasm", "process");
       case "concurrency" ->
           proposals.add(
@@ -75,7 +80,8 @@ final class OptionProposals {
       case BATCH -> "{ max: ${1:100}, quiet: ${2:5m}, within: ${3:1h} }";
       case SHARE -> "${1:20%}";
       case BACKOFF -> "exponential(${1:1s}, ${2:1m})";
-      case VALUE, BOOLEAN_VALUE, DURATION_VALUE, CONDITION, ON_RUNNING -> "";
+      case STRICTNESS -> "\"${1:all}\"";
+      case VALUE, BOOLEAN_VALUE, DURATION_VALUE, SKIP_OR_FAIL, CONDITION, ON_RUNNING -> "";
       case BOOLEAN, COUNT, INSTANCES, PRIORITY, NAMES -> "";
     };
   }

@@ -37,6 +37,7 @@ public final class Vocabulary {
   static final List<Word> DECLARATIONS = clauses(Clause.Parent.FILE);
   static final List<Word> RULE = clauses(Clause.Parent.RULE, Clause.Parent.RUN);
   static final List<Word> STEPS = clauses(Clause.Parent.STEPS);
+  static final List<Word> IN_REPEAT = clauses(Clause.Parent.REPEAT);
   static final List<Word> WORKFLOW = clauses(Clause.Parent.WORKFLOW);
   static final List<Word> AFTER_STEP = clauses(Clause.Parent.STEP);
   static final List<Word> TEST = clauses(Clause.Parent.TEST);
@@ -224,6 +225,7 @@ public final class Vocabulary {
         DECLARATIONS,
         RULE,
         STEPS,
+        IN_REPEAT,
         WORKFLOW,
         AFTER_STEP,
         TEST,

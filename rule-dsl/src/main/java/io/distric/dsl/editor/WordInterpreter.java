@@ -249,9 +249,11 @@ record WordInterpreter(DocumentScanner scan) {
     String word = lexeme.text();
     boolean beforeBrace = scan.ahead(1).is("{");
     boolean keyword = lexeme.kind() == Lexeme.Kind.WORD && !block.clause.equals("name");
-    if (keyword && beginsStep(lexeme)) {
+    if (keyword && (beginsStep(lexeme) || beginsCarry(block, lexeme))) {
       block.begin("name");
       block.step = word;
+    } else if (keyword && word.equals("then") && block.step.equals("carry")) {
+      block.begin("value");
     } else if (keyword && beginsKey(block, lexeme)) {
       block.begin("value");
       block.step = word;
@@ -277,6 +279,23 @@ record WordInterpreter(DocumentScanner scan) {
             || scan.isFirstOfLine(lexeme));
   }
 
+  private boolean beginsCarry(OpenBlock block, Lexeme lexeme) {
+    return lexeme.is("carry")
+        && block.loop != null
+        && !scan.ahead(1).is(".")
+        && (scan.ahead(2).is(":") || scan.isFirstOfLine(lexeme));
+  }
+
+  /** A carried value is a field of its loop. */
+  private static void declareStep(OpenBlock block, Lexeme name) {
+    block.stepSymbol =
+        block.loop != null && block.step.equals("carry")
+            ? block.loop.part(Symbol.Kind.FIELD, name)
+            : block.node.part(Symbol.Kind.STEP, name);
+    block.stepSymbol.title(block.step);
+    block.clause = "named";
+  }
+
   /** A step, a task type or a workflow can be called {@code allow} or {@code labels}. */
   private boolean beginsBlock(OpenBlock block, String word) {
     Lexeme before = scan.before();
@@ -298,10 +317,7 @@ record WordInterpreter(DocumentScanner scan) {
 
   private void inStep(OpenBlock block, Lexeme lexeme) {
     switch (block.clause) {
-      case "name" -> {
-        block.node.part(Symbol.Kind.STEP, lexeme).title(block.step);
-        block.clause = "named";
-      }
+      case "name" -> declareStep(block, lexeme);
       case "type" -> {
         boolean child = block.step.equals("workflow");
         block.target = lexeme.name();
@@ -373,8 +389,7 @@ record WordInterpreter(DocumentScanner scan) {
       block.target = content;
       scan.reference(Reference.Kind.WORKFLOW, text);
     } else if (block.kind == OpenBlock.Kind.STEPS && block.clause.equals("name")) {
-      block.node.part(Symbol.Kind.STEP, text).title(block.step);
-      block.clause = "named";
+      declareStep(block, text);
     } else if (block.hasKeys() && scan.ahead(1).is(":")) {
       block.begin(content);
       block.keys.add(content);

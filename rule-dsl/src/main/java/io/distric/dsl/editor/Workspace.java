@@ -158,7 +158,7 @@ public record Workspace(
     for (Kind local : List.of(Kind.LET, Kind.PARAMETER, Kind.STEP, Kind.ELEMENT)) {
       Optional<Definition> found = owner.flatMap(o -> part(uri, o, local, head));
       if (found.isPresent()) {
-        return rest.isEmpty() ? found : Optional.empty();
+        return descend(found, rest);
       }
     }
     // A window hides a field with its name.

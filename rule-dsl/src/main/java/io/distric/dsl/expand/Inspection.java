@@ -19,6 +19,7 @@ import java.util.function.Function;
 public final class Inspection {
 
   private final InspectionCode.Part code;
+  private final Use use;
   private final int invariants;
 
   /**
@@ -37,20 +38,44 @@ public final class Inspection {
    */
   public record Result(Value value, List<Fault> faults) {}
 
+  /** The uses of an expression, which decide what a fault is. */
+  public enum Use {
+    /** Its value must be true or false. */
+    CONDITION,
+    /** It can have any value but null. */
+    VALUE,
+    /** Its value is passed on. So it can be null, or contain null. */
+    PARAMETERS,
+    /** Only the conditions inside it count, such as those of {@code filter} and {@code ? :}. */
+    INNER_CONDITIONS
+  }
+
   /**
    * Prepares an expression.
    *
-   * @param isCondition whether its value must be true or false
    * @param printer returns the text of a part
    */
-  public Inspection(Expr expr, boolean isCondition, Function<Expr, String> printer) {
+  public Inspection(Expr expr, Use use, Function<Expr, String> printer) {
     InspectionCode writer = new InspectionCode(printer);
-    code = isCondition ? writer.condition(expr) : writer.part(expr);
+    this.use = use;
+    code =
+        switch (use) {
+          case CONDITION -> writer.condition(expr);
+          case VALUE, INNER_CONDITIONS -> writer.part(expr);
+          case PARAMETERS -> writer.passed(expr);
+        };
     invariants = writer.invariants();
   }
 
+  /** Returns whether an expression has a {@code ? :} or a list function with a condition. */
+  public static boolean hasInnerCondition(Expr expr) {
+    return expr instanceof Expr.Conditional
+        || expr instanceof Expr.Lambda
+        || SubExpressions.of(expr).stream().anyMatch(Inspection::hasInnerCondition);
+  }
+
   public Result evaluate(Scope scope) {
-    InspectionRun run = new InspectionRun(scope, invariants);
+    InspectionRun run = new InspectionRun(scope, invariants, use != Use.INNER_CONDITIONS);
     return new Result(code.value(run), run.faults());
   }
 }

@@ -112,21 +112,55 @@ final class InspectionCode {
       case Expr.Binary binary -> binary(binary);
       case Expr.Between between -> not(between(between), between.negated());
       case Expr.Is is -> not(presence(is), is.negated());
-      case Expr.Conditional(var condition, var then, var otherwise, _) -> {
-        Part test = condition(condition);
-        Part first = part(then);
-        Part second = part(otherwise);
-        yield run -> (Truth.of(test.value(run)) == Truth.TRUE ? first : second).value(run);
-      }
+      case Expr.Conditional choice -> conditional(choice, this::part);
       case Expr.Call call -> call(call);
-      case Expr.ListOf _ -> applied(expr, (_, values) -> Functions.list(values));
-      case Expr.MapOf(var entries, _) -> {
-        String[] keys = entries.stream().map(Expr.Entry::key).toArray(String[]::new);
-        yield applied(expr, (_, values) -> Functions.map(keys, values));
-      }
+      case Expr.ListOf _, Expr.MapOf _ -> collected(expr, this::part);
       case Expr.Template _ -> applied(expr, (_, values) -> Functions.template(values));
       case Expr.Lambda _, Expr.Literal _ -> _ -> MISSING;
     };
+  }
+
+  /** Returns a part whose value is passed on, so that null is no fault. */
+  Part passed(Expr expr) {
+    return switch (expr) {
+      case Expr.MapOf _, Expr.ListOf _ -> collected(expr, this::passed);
+      case Expr.Conditional choice -> conditional(choice, this::passed);
+      case Expr.Binary binary when binary.operator() == BinaryOperator.COALESCE ->
+          coalesce(part(binary.left()), passed(binary.right()));
+      case Expr.Call call when call.function().equals("map") && ListExpression.isOne(call) ->
+          explained(call, loop(call, this::passed));
+      case Expr _ -> allowingNull(part(expr));
+    };
+  }
+
+  private static Part allowingNull(Part part) {
+    return run -> {
+      int before = run.faults().size();
+      Value value = part.value(run);
+      run.handle(before, _ -> value == Value.Null.NULL);
+      return value;
+    };
+  }
+
+  private Part conditional(Expr.Conditional choice, Function<Expr, Part> branch) {
+    Part test = innerCondition(choice.condition());
+    Part first = branch.apply(choice.then());
+    Part second = branch.apply(choice.otherwise());
+    return run -> (Truth.of(test.value(run)) == Truth.TRUE ? first : second).value(run);
+  }
+
+  private Part innerCondition(Expr expr) {
+    Part part = condition(expr);
+    return run -> run.reporting(part);
+  }
+
+  /** Returns the part for a list or a map. */
+  private Part collected(Expr expr, Function<Expr, Part> content) {
+    if (!(expr instanceof Expr.MapOf map)) {
+      return applied(expr, content, (_, values) -> Functions.list(values));
+    }
+    String[] keys = map.entries().stream().map(Expr.Entry::key).toArray(String[]::new);
+    return applied(expr, content, (_, values) -> Functions.map(keys, values));
   }
 
   /** Reports the whole of {@code rates[currency].buy}, whichever part of it is absent. */
@@ -190,10 +224,17 @@ final class InspectionCode {
   }
 
   private Part applied(Expr expr, BiFunction<InspectionRun, Value[], Value> operation) {
+    return applied(expr, this::part, operation);
+  }
+
+  private Part applied(
+      Expr expr,
+      Function<Expr, Part> operand,
+      BiFunction<InspectionRun, Value[], Value> operation) {
     List<Expr> operands = SubExpressions.of(expr);
     Part[] parts = new Part[operands.size()];
     for (int i = 0; i < parts.length; i++) {
-      parts[i] = part(operands.get(i));
+      parts[i] = operand.apply(operands.get(i));
     }
     return explained(
         expr,
@@ -208,7 +249,7 @@ final class InspectionCode {
 
   private Part call(Expr.Call call) {
     if (ListExpression.isOne(call)) {
-      return explained(call, loop(call));
+      return explained(call, loop(call, this::part));
     }
     if (call.function().equals(TimeOperands.FUNCTION)) {
       return applied(call, (_, values) -> TimeOperands.apply(values));
@@ -219,7 +260,7 @@ final class InspectionCode {
         (run, values) -> function == null ? MISSING : function.apply(run.scope.now(), values));
   }
 
-  private Part loop(Expr.Call call) {
+  private Part loop(Expr.Call call, Function<Expr, Part> element) {
     Builtin function = Builtin.named(call.function()).orElseThrow();
     Expr.Lambda lambda = (Expr.Lambda) call.arguments().getLast();
     Part list = typed(call.arguments().getFirst(), Value.Items.class, "a list");
@@ -227,7 +268,7 @@ final class InspectionCode {
     names.add(lambda.name());
     depth = Math.max(depth, names.size());
     boolean tests = function.needsLambda() && function != Builtin.MAP;
-    Part body = tests ? condition(lambda.body()) : part(lambda.body());
+    Part body = tests ? innerCondition(lambda.body()) : element.apply(lambda.body());
     names.removeLast();
     int levels = depth;
     return run -> {

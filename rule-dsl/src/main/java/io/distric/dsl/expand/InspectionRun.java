@@ -24,8 +24,12 @@ final class InspectionRun {
   private final @Nullable Value[] invariants;
   private final @Nullable ElementSet[] sets;
 
-  InspectionRun(Scope scope, int invariants) {
+  /** Whether the faults of the current part count. */
+  private boolean reports;
+
+  InspectionRun(Scope scope, int invariants, boolean reports) {
     this.scope = scope;
+    this.reports = reports;
     this.invariants = new Value[invariants];
     this.sets = new ElementSet[invariants];
   }
@@ -35,8 +39,19 @@ final class InspectionRun {
   }
 
   void report(Fault fault) {
-    if (faults.size() < FAULTS_MAX && !faults.contains(fault)) {
+    if (reports && faults.size() < FAULTS_MAX && !faults.contains(fault)) {
       faults.add(fault);
+    }
+  }
+
+  /** Evaluates the condition of a {@code ? :} or a list function, whose faults always count. */
+  Value reporting(InspectionCode.Part condition) {
+    boolean around = reports;
+    reports = true;
+    try {
+      return condition.value(this);
+    } finally {
+      reports = around;
     }
   }
 

@@ -146,7 +146,8 @@ public final class WorkflowConstants {
               Stream.of(choice.on()), choice.cases().stream().flatMap(each -> each.is().stream()));
       case Step.Foreach loop -> Stream.of(loop.in());
       case Step.Repeat loop ->
-          Stream.concat(Stream.of(loop.until()), loop.computedEvery().stream());
+          Stream.of(Stream.of(loop.until()), loop.computedEvery().stream(), carried(loop))
+              .flatMap(values -> values);
       case Step.Wait pause ->
           Stream.concat(pause.times().stream(), pause.answer().where().stream());
       case Step.Fail failure ->
@@ -155,6 +156,11 @@ public final class WorkflowConstants {
       case Step.Child child -> values(child.params());
       case Step.Detached start -> values(start.params());
     };
+  }
+
+  /** Returns the expressions of the values that a loop carries. */
+  public static Stream<Expr> carried(Step.Repeat loop) {
+    return loop.carries().stream().flatMap(carry -> Stream.of(carry.first(), carry.next()));
   }
 
   private static Stream<Expr> values(List<Expr.Entry> params, Options options) {

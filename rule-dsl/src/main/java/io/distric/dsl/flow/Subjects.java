@@ -1,7 +1,6 @@
 package io.distric.dsl.flow;
 
 import io.distric.dsl.ast.Expr;
-import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.Schema;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Workflow;
@@ -45,7 +44,7 @@ final class Subjects {
 
   Subjects(Workflow workflow, FlowOrder order) {
     this.order = order;
-    this.strict = workflow.taskDefaults().isSet(Options.STRICT_VALUES);
+    this.strict = workflow.taskDefaults().hasStrictConditions();
     for (Expr.Entry entry : workflow.constants()) {
       Value value =
           Constants.of(

@@ -3,6 +3,7 @@ package io.distric.dsl.print;
 import io.distric.dsl.ast.Allow;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Options;
+import io.distric.dsl.ast.StartOptions;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.value.Value;
@@ -83,6 +84,7 @@ record WorkflowPrinter(OptionsPrinter options) {
                       .putIfPresent("every", every(loop))
                       .put("max", loop.max())
                       .done())
+              .putUnlessEmpty("carry", carries(loop))
               .put("tasks", steps(loop.steps()));
       case Step.Wait pause -> pause(pause, builder);
       case Step.Fail failure ->
@@ -94,7 +96,9 @@ record WorkflowPrinter(OptionsPrinter options) {
           builder
               .put("workflow", start.workflow())
               .putUnlessEmpty("params", Parameters.entries(start.params()))
-              .put("detached", Value.Bool.TRUE);
+              .put("detached", Value.Bool.TRUE)
+              .putIfPresent(
+                  StartOptions.ON_RUNNING, start.onRunning().map(it -> new Value.Text(it.word())));
       case Step.Child child ->
           builder
               .put("workflow", child.workflow())
@@ -114,6 +118,19 @@ record WorkflowPrinter(OptionsPrinter options) {
     return loop.every().isZero()
         ? loop.computedEvery().map(Parameters::computed)
         : Optional.of(OptionsPrinter.duration(loop.every()));
+  }
+
+  private static Value.Fields carries(Step.Repeat loop) {
+    MapBuilder all = new MapBuilder();
+    for (Step.Carry carry : loop.carries()) {
+      all.put(
+          carry.name(),
+          new MapBuilder()
+              .put("first", Parameters.value(carry.first()))
+              .put("then", Parameters.value(carry.next()))
+              .done());
+    }
+    return all.done();
   }
 
   private void task(Step.Task task, MapBuilder builder) {

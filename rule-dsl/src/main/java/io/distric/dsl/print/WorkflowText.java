@@ -4,6 +4,7 @@ import io.distric.dsl.ast.Allow;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.Schema;
+import io.distric.dsl.ast.StartOptions;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.print.LanguageLines.Part;
@@ -103,14 +104,7 @@ record WorkflowText(LanguageLines lines) {
         lines.body(
             "foreach" + head + in + tail(loop, with), () -> steps(loop.steps(), place + "/tasks/"));
       }
-      case Step.Repeat loop -> {
-        List<String> with =
-            Stream.concat(every(loop).stream(), Stream.of("max: " + loop.max())).toList();
-        String until = "until " + ExpressionPrinter.print(loop.until());
-        lines.body(
-            "repeat" + head + until + tail(loop, with),
-            () -> steps(loop.steps(), place + "/tasks/"));
-      }
+      case Step.Repeat loop -> repeat("repeat" + head, loop, place);
       case Step.Wait pause -> pause("wait" + head, pause, place);
       case Step.Fail failure ->
           lines.clause(
@@ -125,7 +119,12 @@ record WorkflowText(LanguageLines lines) {
 
   private void start(String head, Step step, String workflow, List<Expr.Entry> params) {
     List<String> with = new ArrayList<>(optional(step));
-    if (step instanceof Step.Detached) {
+    if (step instanceof Step.Detached start) {
+      start
+          .onRunning()
+          .ifPresent(
+              it ->
+                  with.addFirst(StartOptions.ON_RUNNING + ": " + TextLiterals.literal(it.word())));
       with.addFirst("detached: true");
     }
     lines.clause(
@@ -134,6 +133,24 @@ record WorkflowText(LanguageLines lines) {
         after(step),
         condition(step.condition()),
         MapText.with(with));
+  }
+
+  private void repeat(String head, Step.Repeat loop, String place) {
+    List<String> with =
+        Stream.concat(every(loop).stream(), Stream.of("max: " + loop.max())).toList();
+    lines.body(
+        head + "until " + ExpressionPrinter.print(loop.until()) + tail(loop, with),
+        () -> {
+          loop.carries().forEach(carry -> carry(carry, place + "/carry/"));
+          steps(loop.steps(), place + "/tasks/");
+        });
+  }
+
+  private void carry(Step.Carry carry, String place) {
+    lines.printComment(place + carry.name());
+    lines.clause(
+        "carry " + PrintedNames.id(carry.name()) + ": " + ExpressionPrinter.print(carry.first()),
+        List.of(Part.of("then " + ExpressionPrinter.print(carry.next()))));
   }
 
   private static Optional<String> every(Step.Repeat loop) {

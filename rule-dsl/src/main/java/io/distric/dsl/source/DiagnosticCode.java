@@ -160,6 +160,7 @@ public enum DiagnosticCode {
   UNDO_ON_OTHER_SIGNAL("R451", "undo_on names a signal that its step does not wait for"),
   READS_OWN_BLOCK("R452", "a wait reads a step that runs while it waits"),
   DEFAULT_TOO_LATE("R453", "a duration in the defaults of a workflow reads a step"),
+  BAD_CARRY("R472", "a carried value has a reserved name, or no first value"),
   UNKNOWN_IN_SCHEDULE("R463", "a schedule reads a name that has no value"),
   UNKNOWN_IN_STORY("R457", "a test names something that does not exist"),
 

@@ -88,7 +88,8 @@ final class OptionWordTest {
       case CONDITION -> "input.a > 1";
       case ISOLATION -> "\"process\"";
       case LIMITS, RETRY, BATCH -> "{ " + allOptions(Place.valueOf(form.name())) + " }";
-      case ON_RUNNING -> "\"skip\"";
+      case ON_RUNNING, SKIP_OR_FAIL -> "\"skip\"";
+      case STRICTNESS -> "\"all\"";
       case COUNT, INSTANCES, PRIORITY -> "7";
       case SHARE -> "30%";
       case NAMES, ROLES -> "[\"a\", \"b\"]";

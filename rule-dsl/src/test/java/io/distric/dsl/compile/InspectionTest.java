@@ -151,7 +151,7 @@ final class InspectionTest {
   }
 
   private static Inspection.Result inspect(Expr expr, Scope scope) {
-    return new Inspection(expr, true, ExpressionPrinter::print).evaluate(scope);
+    return new Inspection(expr, Inspection.Use.CONDITION, ExpressionPrinter::print).evaluate(scope);
   }
 
   private static Expr parsed(String condition) {

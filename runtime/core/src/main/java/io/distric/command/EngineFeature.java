@@ -546,7 +546,24 @@ public enum EngineFeature {
   PARAMETER_DEMANDS(9),
 
   /** The leader stores the log lines of an attempt whose worker was lost. */
-  KEPT_LIVE_LOGS(9);
+  KEPT_LIVE_LOGS(9),
+
+  /** A {@code repeat} can carry values, and a move can give them. */
+  CARRIED_VALUES(9),
+
+  /**
+   * After {@code repeat_max}, a retry also continues a loop with effects, or with a waiting child.
+   */
+  CONTINUED_ROUNDS(9),
+
+  /**
+   * Instances record the faults of the conditions inside parameters. With {@code strict_values:
+   * "all"}, each fault of a parameter fails its step.
+   */
+  PARAMETER_FAULTS(9),
+
+  /** A detached start can have {@code on_running}. */
+  DETACHED_ON_RUNNING(9);
 
   /** The level of a new partition, before its first leader raises it. */
   public static final int LEVEL_MIN = 1;

@@ -2,7 +2,11 @@ package io.distric.command;
 
 import io.distric.codec.WireReader;
 import io.distric.codec.WireWriter;
+import java.util.Collections;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The choices of an operator for a move. Others than {@link #NONE} need {@link
@@ -11,31 +15,60 @@ import java.util.List;
  * @param run ids of new steps that run although steps after them have started
  * @param retry whether the instance is a dead letter that continues after the move. If it cannot be
  *     retried, it is not moved either
+ * @param carry an expression for each value that the move adds to a loop, by {@code LOOP.NAME}; and
+ *     {@code null} for each one that it drops. Needs {@link EngineFeature#CARRIED_VALUES}
  */
-public record MoveOptions(List<String> run, boolean retry) {
+public record MoveOptions(List<String> run, boolean retry, SortedMap<String, String> carry) {
 
   public static final MoveOptions NONE = new MoveOptions(List.of(), false);
 
   public MoveOptions {
     run = List.copyOf(run);
+    carry = Collections.unmodifiableSortedMap(new TreeMap<>(carry));
+  }
+
+  /** Creates the options of a move that gives no carried values. */
+  public MoveOptions(List<String> run, boolean retry) {
+    this(run, retry, Collections.emptySortedMap());
   }
 
   static MoveOptions of(TaggedFields fields) {
-    byte[] steps = fields.bytes(TaggedFields.Field.RUN_STEPS);
-    WireReader in = steps == null ? null : new WireReader(steps);
+    List<String> pairs = texts(fields, TaggedFields.Field.CARRIED_VALUES);
+    SortedMap<String, String> carry = new TreeMap<>();
+    for (int i = 0; i + 1 < pairs.size(); i += 2) {
+      carry.put(pairs.get(i), pairs.get(i + 1));
+    }
     return new MoveOptions(
-        in == null ? List.of() : in.list(1, in::text),
-        fields.text(TaggedFields.Field.THEN_RETRY) != null);
+        texts(fields, TaggedFields.Field.RUN_STEPS),
+        fields.text(TaggedFields.Field.THEN_RETRY) != null,
+        carry);
+  }
+
+  private static List<String> texts(TaggedFields fields, TaggedFields.Field field) {
+    byte[] bytes = fields.bytes(field);
+    if (bytes == null) {
+      return List.of();
+    }
+    WireReader in = new WireReader(bytes);
+    return in.list(1, in::text);
   }
 
   TaggedFields fields() {
+    List<String> pairs =
+        carry.entrySet().stream().flatMap(it -> Stream.of(it.getKey(), it.getValue())).toList();
     TaggedFields fields = TaggedFields.NONE.with(TaggedFields.Field.THEN_RETRY, retry ? "" : null);
-    if (run.isEmpty()) {
+    return with(
+        with(fields, TaggedFields.Field.RUN_STEPS, run), TaggedFields.Field.CARRIED_VALUES, pairs);
+  }
+
+  private static TaggedFields with(
+      TaggedFields fields, TaggedFields.Field field, List<String> texts) {
+    if (texts.isEmpty()) {
       return fields;
     }
     WireWriter out = new WireWriter(64);
-    out.varint(run.size());
-    run.forEach(out::text);
-    return fields.withBytes(TaggedFields.Field.RUN_STEPS, out.toByteArray());
+    out.varint(texts.size());
+    texts.forEach(out::text);
+    return fields.withBytes(field, out.toByteArray());
   }
 }

@@ -98,6 +98,8 @@ public final class TaggedFields {
     RUN_STEPS(160, true),
     /** Present if a move also retries the instance. */
     THEN_RETRY(161, true),
+    /** The carried values that a move gives, see {@link MoveOptions}. */
+    CARRIED_VALUES(280, true),
     /** The step of a {@link Retry.Repair}. */
     REPAIRED_STEP(162, true),
     /** The result of a {@link Retry.Repair}, as JSON. */

@@ -7,6 +7,7 @@ import io.distric.dsl.read.expression.TokenTypes;
 import io.distric.dsl.read.mapping.Keys;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.grammar.DistricLexer;
+import io.distric.grammar.DistricParser;
 import java.util.Optional;
 import java.util.Set;
 import org.antlr.v4.runtime.Parser;
@@ -15,6 +16,8 @@ import org.antlr.v4.runtime.misc.IntervalSet;
 
 /** Error messages for clauses in which a keyword, name or sign is missing. */
 final class ClauseErrors implements SyntaxErrors.Phrases {
+
+  static final String CARRY_HINT = "write carry NAME: FIRST then NEXT";
 
   /** A missing name after these keywords gets the same message as any other missing name. */
   private static final Set<DeclarationKind> WITH_GENERAL_MESSAGE =
@@ -32,6 +35,10 @@ final class ClauseErrors implements SyntaxErrors.Phrases {
     }
     String but =
         ", but " + (found.getType() == Token.EOF ? "the clause ends" : "found " + shown(found));
+    if (parser.getContext() instanceof DistricParser.CarryContext carry
+        && carry.expr().size() == 1) {
+      return sentence("expected 'then'" + but, CARRY_HINT);
+    }
     if (found.getType() == DistricLexer.MINUS && TokenTypes.isName(before(parser))) {
       return sentence(
           "a name with '-' needs quotes",

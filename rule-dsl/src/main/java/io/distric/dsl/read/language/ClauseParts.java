@@ -165,7 +165,11 @@ record ClauseParts(ExpressionBuilder expressions, SyntaxErrors errors, ReadConte
   }
 
   private Options options(CheckedMap section) {
-    return new OptionsReader(context, new ParameterReader(context)).options(section);
+    return optionsReader().options(section);
+  }
+
+  OptionsReader optionsReader() {
+    return new OptionsReader(context, new ParameterReader(context));
   }
 
   /** Converts a constant to a node, so that it is read in the same way as one in YAML. */

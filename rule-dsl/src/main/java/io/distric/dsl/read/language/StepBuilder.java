@@ -17,9 +17,12 @@ import io.distric.dsl.value.Value;
 import io.distric.grammar.DistricParser;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
+import org.antlr.v4.runtime.Token;
 
 /** Converts the syntax trees of workflow steps to the model. */
 record StepBuilder(ClauseParts parts, ClauseComments comments) {
@@ -29,6 +32,18 @@ record StepBuilder(ClauseParts parts, ClauseComments comments) {
   private static final Set<String> WAIT = OptionWord.words(Place.WAIT);
   private static final Set<String> FAIL = OptionWord.words(Place.FAIL);
   private static final Set<String> CHILD = OptionWord.words(Place.CHILD);
+
+  /** Converts the steps of a block that cannot carry values. */
+  private List<Step> steps(DistricParser.BlockContext block, String place) {
+    for (DistricParser.CarryContext carry : block.carry()) {
+      parts.report(
+          DiagnosticCode.UNKNOWN_KEY,
+          carry.getStart(),
+          "only a repeat can carry a value",
+          "write the carry directly in the repeat, beside its steps");
+    }
+    return steps(block.step(), place);
+  }
 
   /**
    * Converts a list of steps.
@@ -92,9 +107,11 @@ record StepBuilder(ClauseParts parts, ClauseComments comments) {
     List<Expr.Entry> params = parts.entries(tree.map());
     CheckedMap with = parts.with(more.with(), "a step with workflow", CHILD);
     boolean optional = with.isTrue(Options.OPTIONAL);
+    Optional<Step.OnRunning> onRunning = parts.optionsReader().onRunning(with);
     Span span = parts.span(tree);
     return with.isTrue("detached")
-        ? new Step.Detached(id, workflow, params, more.after(), more.condition(), optional, span)
+        ? new Step.Detached(
+            id, workflow, params, more.after(), more.condition(), optional, onRunning, span)
         : new Step.Child(id, workflow, params, more.after(), more.condition(), optional, span);
   }
 
@@ -106,12 +123,12 @@ record StepBuilder(ClauseParts parts, ClauseComments comments) {
       comments.clause(below, one);
       parts.errors().beginPart();
       List<Expr> is = one.expr().stream().map(parts::expr).toList();
-      cases.add(new Step.Case(is, steps(one.block().step(), below + "/tasks/")));
+      cases.add(new Step.Case(is, steps(one.block(), below + "/tasks/")));
     }
     List<Step> otherwise = List.of();
     if (tree.block() != null) {
       comments.clause(place + "/else", tree.ELSE().getSymbol(), tree.block().getStop());
-      otherwise = steps(tree.block().step(), place + "/else/tasks/");
+      otherwise = steps(tree.block(), place + "/else/tasks/");
     }
     return new Step.Switch(
         id(tree.id()),
@@ -132,7 +149,7 @@ record StepBuilder(ClauseParts parts, ClauseComments comments) {
         parts.name(tree.id(1)),
         parts.expr(tree.expr()),
         parallel,
-        steps(tree.block().step(), place + "/tasks/"),
+        steps(tree.block(), place + "/tasks/"),
         more.after(),
         with.isTrue(Options.OPTIONAL),
         more.condition(),
@@ -155,11 +172,36 @@ record StepBuilder(ClauseParts parts, ClauseComments comments) {
         with.literalDuration("every").orElse(Duration.ZERO),
         with.computed("every"),
         with.count("max").orElse(1),
+        carries(tree.block().carry(), place + "/carry/"),
         steps(tree.block().step(), place + "/tasks/"),
         more.after(),
         with.isTrue(Options.OPTIONAL),
         more.condition(),
         parts.span(tree));
+  }
+
+  private List<Step.Carry> carries(List<DistricParser.CarryContext> trees, String place) {
+    SequencedMap<String, Step.Carry> all = new LinkedHashMap<>();
+    for (DistricParser.CarryContext tree : trees) {
+      parts.errors().beginPart();
+      String name = parts.id(tree.id(), "a carried value");
+      comments.clause(place + name, tree);
+      Token then = tree.NAME().getSymbol();
+      if (!then.getText().equals("then")) {
+        parts.report(
+            DiagnosticCode.CLAUSE_SYNTAX,
+            then,
+            "expected 'then', but found '" + then.getText() + "'",
+            ClauseErrors.CARRY_HINT);
+      }
+      Step.Carry carry =
+          new Step.Carry(
+              name, parts.expr(tree.expr(0)), parts.expr(tree.expr(1)), parts.span(tree));
+      if (all.putIfAbsent(name, carry) != null) {
+        parts.reportTwice(tree, "the loop already carries '" + name + "'");
+      }
+    }
+    return List.copyOf(all.values());
   }
 
   private Step failure(DistricParser.FailStepContext tree) {
@@ -199,7 +241,7 @@ record StepBuilder(ClauseParts parts, ClauseComments comments) {
         new AnswerReader(parts.context()).answer(with, signals),
         reader.limit(with),
         reader.block(
-            with, Optional.ofNullable(tree.block()).map(it -> steps(it.step(), place + "/while/"))),
+            with, Optional.ofNullable(tree.block()).map(it -> steps(it, place + "/while/"))),
         parts.span(tree));
   }
 

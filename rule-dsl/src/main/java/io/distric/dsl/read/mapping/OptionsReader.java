@@ -5,6 +5,8 @@ import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.OptionWord;
 import io.distric.dsl.ast.OptionWord.Place;
 import io.distric.dsl.ast.Options;
+import io.distric.dsl.ast.StartOptions;
+import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Written;
 import io.distric.dsl.read.expression.Literals;
 import io.distric.dsl.source.DiagnosticCode;
@@ -30,8 +32,7 @@ public record OptionsReader(ReadContext context, ParameterReader parameters) {
       Set.of("timeout", "retry", "priority", "deadline", "affinity", "idempotency_key");
 
   /** Options in {@link Options#more} that must be true or false. */
-  private static final Set<String> FLAGS =
-      Set.of(Options.OPTIONAL, Options.STRICT_INPUT, Options.STRICT_VALUES);
+  private static final Set<String> FLAGS = Set.of(Options.OPTIONAL, Options.STRICT_INPUT);
 
   private static final Set<String> RETRY = OptionWord.words(Place.RETRY);
   private static final BigDecimal THOUSAND = BigDecimal.valueOf(1_000);
@@ -50,6 +51,10 @@ public record OptionsReader(ReadContext context, ParameterReader parameters) {
       if (FLAGS.contains(member.key())) {
         Value value = Value.Bool.of(context.bool(member.value(), member.key()));
         more.add(new Expr.Entry(member.key(), new Expr.Literal(value, member.value().span())));
+      } else if (member.key().equals(Options.STRICT_VALUES)) {
+        more.add(
+            new Expr.Entry(
+                member.key(), new Expr.Literal(strictness(member.value()), member.value().span())));
       } else if (member.key().equals(Options.RETENTION)) {
         Value value = new Value.Length(context.duration(member.value(), member.key()));
         more.add(new Expr.Entry(member.key(), new Expr.Literal(value, member.value().span())));
@@ -65,6 +70,48 @@ public record OptionsReader(ReadContext context, ParameterReader parameters) {
         section.get("affinity").map(parameters::value),
         section.get("idempotency_key").map(parameters::value),
         more);
+  }
+
+  private Value strictness(Node node) {
+    if (node instanceof Node.Scalar(Value.Text text, _, _)
+        && text.equals(new Value.Text(Options.ALL_VALUES))) {
+      return text;
+    }
+    if (node instanceof Node.Scalar(Value.Bool flag, _, _)) {
+      return flag;
+    }
+    context.error(
+        DiagnosticCode.BAD_VALUE,
+        node,
+        "strict_values is " + node.kind() + ", expected true, false or \"all\"",
+        "write strict_values: \"all\"");
+    return Value.Bool.FALSE;
+  }
+
+  /** Reads the option {@code on_running} of a step that runs another workflow. */
+  public Optional<Step.OnRunning> onRunning(CheckedMap section) {
+    Node node = section.get(StartOptions.ON_RUNNING).orElse(null);
+    if (node == null) {
+      return Optional.empty();
+    }
+    String word =
+        parameters.value(node) instanceof Expr.Literal(Value.Text(String text), _) ? text : "";
+    Optional<Step.OnRunning> choice =
+        Stream.of(Step.OnRunning.values()).filter(it -> it.word().equals(word)).findFirst();
+    if (choice.isEmpty()) {
+      context.error(
+          DiagnosticCode.BAD_VALUE,
+          node,
+          "on_running of a step must be \"skip\" or \"fail\"",
+          "write on_running: \"skip\"; only the run of a rule has other values");
+    } else if (!section.isTrue(OptionWord.DETACHED.word())) {
+      context.error(
+          DiagnosticCode.BAD_VALUE,
+          node,
+          "only a detached workflow has the option on_running",
+          "add detached: true, or remove on_running");
+    }
+    return choice;
   }
 
   /**

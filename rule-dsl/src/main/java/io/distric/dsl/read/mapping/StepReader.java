@@ -30,11 +30,12 @@ record StepReader(
   private static final Set<String> FOREACH =
       Keys.joined(COMMON, Keys.of("foreach", "tasks"), OptionWord.words(Place.LOOP));
   private static final Set<String> REPEAT =
-      Keys.joined(COMMON, Keys.of("repeat", "tasks"), OptionWord.words(Place.LOOP));
+      Keys.joined(COMMON, Keys.of("repeat", "carry", "tasks"), OptionWord.words(Place.LOOP));
   private static final Set<String> FOREACH_HEAD =
       Keys.joined(Keys.of("as", "in"), OptionWord.words(Place.FOREACH));
   private static final Set<String> REPEAT_HEAD =
       Keys.joined(Keys.of("until"), OptionWord.words(Place.REPEAT));
+  private static final Set<String> CARRY = Keys.of("first", "then");
   private static final Set<String> WAIT =
       Keys.joined(COMMON, Keys.of("wait", "while"), OptionWord.words(Place.WAIT));
   private static final Set<String> FAIL =
@@ -193,11 +194,39 @@ record StepReader(
         head.flatMap(s -> s.require("max", "repeat"))
             .map(n -> context.integer(n, "max", 1, Integer.MAX_VALUE))
             .orElse(1),
+        section.get("carry").map(this::carries).orElse(List.of()),
         tasks(section, "repeat"),
         section.names("after"),
         section.isTrue(Options.OPTIONAL),
         condition(section),
         section.node().span());
+  }
+
+  private List<Step.Carry> carries(Node node) {
+    if (!(node instanceof Node.Fields fields)) {
+      context.wrongShape(node, "carry", "a map of names, each with first and then");
+      return List.of();
+    }
+    return fields.members().stream()
+        .filter(member -> !context.takeComment(member))
+        .flatMap(member -> carry(member).stream())
+        .toList();
+  }
+
+  private Optional<Step.Carry> carry(Node.Member member) {
+    String what = "the carried value '" + member.key() + "'";
+    if (!Ids.isId(member.key())) {
+      context.error(
+          DiagnosticCode.BAD_ID,
+          member.value(),
+          "this is not a valid id for a carried value",
+          "an id is a text of 1 to 128 characters on one line");
+    }
+    Optional<CheckedMap> section = of(member.value(), what, CARRY);
+    Optional<Expr> first = section.flatMap(it -> it.require("first", what)).map(parameters::value);
+    Optional<Expr> next = section.flatMap(it -> it.require("then", what)).map(parameters::value);
+    return first.flatMap(
+        one -> next.map(other -> new Step.Carry(member.key(), one, other, member.keySpan())));
   }
 
   private Step pause(CheckedMap section) {
@@ -242,9 +271,10 @@ record StepReader(
     List<String> after = section.names("after");
     Optional<Expr> condition = condition(section);
     boolean optional = section.isTrue(Options.OPTIONAL);
+    Optional<Step.OnRunning> onRunning = options.onRunning(section);
     Span span = section.node().span();
     return section.isTrue("detached")
-        ? new Step.Detached(id, workflow, params, after, condition, optional, span)
+        ? new Step.Detached(id, workflow, params, after, condition, optional, onRunning, span)
         : new Step.Child(id, workflow, params, after, condition, optional, span);
   }
 

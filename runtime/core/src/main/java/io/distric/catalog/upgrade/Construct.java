@@ -163,6 +163,19 @@ public record Construct(
           step(EngineFeature.CONDITIONS_AND_FAIL, "fail", Step.Fail.class::isInstance),
           step(EngineFeature.FINISH, "finish", Step.Finish.class::isInstance),
           step(
+              EngineFeature.CARRIED_VALUES,
+              "carry",
+              step -> step instanceof Step.Repeat loop && !loop.carries().isEmpty()),
+          step(
+              EngineFeature.DETACHED_ON_RUNNING,
+              "'on_running' at a detached workflow",
+              step -> step instanceof Step.Detached start && start.onRunning().isPresent()),
+          item(
+              EngineFeature.PARAMETER_FAULTS,
+              "strict_values: \"all\"",
+              Workflow.class,
+              workflow -> workflow.taskDefaults().hasStrictParameters()),
+          step(
               EngineFeature.DETACHED_STARTS,
               "the option 'detached'",
               Step.Detached.class::isInstance),

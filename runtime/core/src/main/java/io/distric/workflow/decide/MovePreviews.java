@@ -93,7 +93,7 @@ final class MovePreviews {
     if (outcome != Outcome.Done.DONE) {
       return new MovePreview(outcome, List.of());
     }
-    MoveComparison effects = new MoveComparison(family, language, now);
+    MoveComparison effects = new MoveComparison(family, state.definitions::get, language, now);
     effects.addAll(processor.consequences());
     effects.afterMove(trial, moved.finished());
     settle(trial, effects);

@@ -40,6 +40,12 @@ public record MoveEffect(Kind kind, String step, String detail, long from, long 
     UNDO,
     /** An effect can no longer be undone, or cannot get its new undo. The detail says why. */
     REMAIN,
+    /** The move adds a carried value to a loop, or drops one. The detail names it. */
+    CARRY,
+    /** The next round lacks a value that it reads from the last one. The detail names it. */
+    MISSING,
+    /** A retry forgets rounds, carried values or signals. The detail names them. */
+    FORGET,
     /** The instance ends. The detail is its status. */
     END,
     /** The list is incomplete. The detail says why. */

@@ -9,9 +9,11 @@ import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.compile.CompiledExpression;
+import io.distric.dsl.expand.Inspection.Use;
 import io.distric.dsl.expand.ResultReads;
 import io.distric.dsl.expand.SecretCalls;
 import io.distric.dsl.expand.TaskSettings;
+import io.distric.dsl.expand.WorkflowConstants;
 import io.distric.dsl.source.Span;
 import io.distric.workflow.plan.PlanNode.Branch;
 import io.distric.workflow.plan.PlanNode.Part;
@@ -23,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -46,6 +49,7 @@ public final class PlanBuilder {
   private final WorkflowLanguage language;
   private final int level;
   private final Expressions expressions;
+  private final Probe.Factory probes;
   private final List<PlanDraft> drafts = new ArrayList<>();
   private final Map<PlanDraft, Step.Undo> undos = new LinkedHashMap<>();
 
@@ -70,6 +74,7 @@ public final class PlanBuilder {
     this.types = new PlanTypes(workflow, fixed);
     this.around = List.of();
     this.expressions = new Expressions(language);
+    this.probes = new Probe.Factory(workflow.taskDefaults(), expressions, types, around);
   }
 
   /** Creates the builder for the body of a loop or a wait. */
@@ -84,6 +89,7 @@ public final class PlanBuilder {
     this.types = outer.types;
     this.around = VariableTypes.inside(outer.around, loop);
     this.expressions = new Expressions(language);
+    this.probes = new Probe.Factory(workflow.taskDefaults(), expressions, types, around);
   }
 
   /**
@@ -137,6 +143,7 @@ public final class PlanBuilder {
         new PlanEdges(workflow.id(), drafts).resolve(),
         ownNames.names().contains(WorkflowPlan.MESSAGE),
         workflow.output().isEmpty() ? null : output.get(),
+        probes.ofOutput("output", workflow.output()),
         workflow.state().isEmpty() ? null : state.get(),
         inputDefaults.get(),
         key.map(Supplier::get).orElse(null),
@@ -156,7 +163,10 @@ public final class PlanBuilder {
     expressions.step = null;
     until.ifPresent(ownNames::add);
     Optional<Supplier<CompiledExpression>> condition = expressions.add(until);
-    Probe probe = loop.map(it -> probe(it, it.until(), true)).orElse(null);
+    Probe probe = loop.map(it -> probes.of(it.id(), it.until(), Use.CONDITION)).orElse(null);
+    List<Step.Carry> carries = loop.map(Step.Repeat::carries).orElse(List.of());
+    List<Expr> values = carries.stream().map(Step.Carry::next).toList();
+    Supplier<List<PlanNode.Carry>> next = carried(carries, Step.Carry::next);
     expressions.compile(types, around);
     loops.add(ownNames);
     return new WorkflowPlan(
@@ -165,6 +175,7 @@ public final class PlanBuilder {
         new PlanEdges(workflow.id(), drafts).resolve(),
         false,
         null,
+        loop.map(it -> probes.ofPassed(it.id(), values)).orElse(null),
         null,
         new InputDefaults(List.of(), List.of()),
         null,
@@ -172,7 +183,7 @@ public final class PlanBuilder {
         null,
         fixed,
         types,
-        new WorkflowPlan.Body(item, condition.map(Supplier::get).orElse(null), probe),
+        new WorkflowPlan.Body(item, condition.map(Supplier::get).orElse(null), probe, next.get()),
         "");
   }
 
@@ -209,6 +220,8 @@ public final class PlanBuilder {
     WorkflowPlan body = inner.buildBody(loop.steps(), "", Optional.of(loop));
     addReads(draft, inner, "");
     draft.names.add(loop.until());
+    WorkflowConstants.carried(loop).forEach(draft.names::add);
+    Supplier<List<PlanNode.Carry>> first = carried(loop.carries(), Step.Carry::first);
     long every = loop.every().toMillis();
     draft.inside = inner.ids();
     // The pause is computed after each round.
@@ -216,7 +229,21 @@ public final class PlanBuilder {
     @Nullable Supplier<CompiledExpression> computed = compile(draft, loop.computedEvery());
     draft.work =
         () ->
-            new PlanNode.Repeat(every, computed == null ? null : computed.get(), loop.max(), body);
+            new PlanNode.Repeat(
+                every, computed == null ? null : computed.get(), loop.max(), first.get(), body);
+  }
+
+  private Supplier<List<PlanNode.Carry>> carried(
+      List<Step.Carry> carries, Function<Step.Carry, Expr> part) {
+    Map<String, Supplier<CompiledExpression>> values = new LinkedHashMap<>();
+    for (Step.Carry carry : carries) {
+      ownNames.add(part.apply(carry));
+      values.put(carry.name(), expressions.add(part.apply(carry)));
+    }
+    return () ->
+        values.entrySet().stream()
+            .map(it -> new PlanNode.Carry(it.getKey(), it.getValue().get()))
+            .toList();
   }
 
   /** Adds the variables that the body of a loop reads from outside. */
@@ -285,7 +312,7 @@ public final class PlanBuilder {
     @Nullable Supplier<CompiledExpression> message = compile(draft, failure.message());
     List<Expr> values =
         Stream.concat(Stream.of(failure.code()), failure.message().stream()).toList();
-    Probe probe = probe(failure, new Expr.ListOf(values, Span.NONE), false);
+    Probe probe = probes.of(failure.id(), new Expr.ListOf(values, Span.NONE), Use.VALUE);
     draft.work = () -> new PlanNode.Fail(code.get(), message == null ? null : message.get(), probe);
   }
 
@@ -372,7 +399,7 @@ public final class PlanBuilder {
               .toList());
     }
     Supplier<CompiledExpression> on = compile(draft, choice.on());
-    Probe probe = probe(choice, ConditionExpressions.isAnyCase(choice), true);
+    Probe probe = probes.of(choice.id(), ConditionExpressions.isAnyCase(choice), Use.CONDITION);
     draft.choice = true;
     draft.work =
         () ->
@@ -394,6 +421,7 @@ public final class PlanBuilder {
           PlanDraft draft = draft(undo.id(), Part.UNDO, List.of(), null);
           List<Expr> reads = ResultReads.of(undo.params(), done.id);
           draft.work = task(draft, undo.type(), undo.params(), undo.options(), reads);
+          draft.values = probes.ofParameters(undo.id(), undo.params());
           done.undo = draft.ordinal;
         });
   }
@@ -402,14 +430,9 @@ public final class PlanBuilder {
     PlanDraft draft = draft(step.id(), part, step.after(), within);
     draft.optional = step.optional();
     draft.condition = compile(draft, ConditionExpressions.of(step));
-    draft.probe = step.condition().map(it -> probe(step, it, true)).orElse(null);
+    draft.probe = step.condition().map(it -> probes.of(step.id(), it, Use.CONDITION)).orElse(null);
+    draft.values = probes.ofValues(step);
     return draft;
-  }
-
-  private Probe probe(Step step, Expr source, boolean isCondition) {
-    boolean isStrict = workflow.taskDefaults().isSet(Options.STRICT_VALUES);
-    return new Probe(
-        step.id(), isStrict, expressions.withClock(source), isCondition, types, around);
   }
 
   private PlanDraft draft(String id, Part part, List<String> after, @Nullable Branch within) {

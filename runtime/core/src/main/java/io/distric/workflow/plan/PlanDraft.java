@@ -35,6 +35,7 @@ final class PlanDraft {
 
   @Nullable Supplier<CompiledExpression> condition;
   @Nullable Probe probe;
+  @Nullable Probe values;
 
   /** Creates the work of the node. All expressions must be compiled. */
   @Nullable Supplier<PlanNode.Work> work;
@@ -80,6 +81,7 @@ final class PlanDraft {
         within,
         compiled == null ? null : compiled.get(),
         probe,
+        values,
         optional,
         readsClock,
         Objects.requireNonNull(work, "each step has work").get());

@@ -6,7 +6,11 @@ import io.distric.dsl.ast.ComputedTimes;
 import io.distric.dsl.ast.Options;
 import io.distric.dsl.compile.CompiledExpression;
 import io.distric.dsl.value.Scope;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param within the switch branch that contains the node, or null
  * @param condition the node runs only if this is true; null: always
  * @param probe finds the faults of the condition; null if there is none
+ * @param values finds the faults of the other expressions of the step; null if they need no check
  * @param optional whether the workflow goes on if the step fails, from engine level 5 on
  * @param readsClock whether an expression of the step calls {@code clock()}
  * @param work what the node does
@@ -34,6 +39,7 @@ public record PlanNode(
     @Nullable Branch within,
     @Nullable CompiledExpression condition,
     @Nullable Probe probe,
+    @Nullable Probe values,
     boolean optional,
     boolean readsClock,
     Work work) {
@@ -57,6 +63,19 @@ public record PlanNode(
       return children.child(child.workflow());
     }
     return work instanceof WithBody step ? step.body() : null;
+  }
+
+  /** Returns the nodes inside this step at any depth, also those of child workflows. */
+  public List<PlanNode> inside(ChildPlans children) {
+    List<PlanNode> all = new ArrayList<>(List.of(this));
+    Set<String> called = new TreeSet<>();
+    for (int i = 0; i < all.size(); i++) {
+      WorkflowPlan inner = all.get(i).innerPlan(children);
+      if (inner != null && (inner.body != null || called.add(inner.workflow))) {
+        all.addAll(Arrays.asList(inner.nodes));
+      }
+    }
+    return all.subList(1, all.size());
   }
 
   /**
@@ -255,16 +274,24 @@ public record PlanNode(
    * @param everyMillis pause between two rounds
    * @param every computes this pause instead, or null
    * @param max maximum number of rounds
+   * @param first the first values of those that it carries
    * @param body the steps
    */
   public record Repeat(
-      long everyMillis, @Nullable CompiledExpression every, int max, WorkflowPlan body)
+      long everyMillis,
+      @Nullable CompiledExpression every,
+      int max,
+      List<Carry> first,
+      WorkflowPlan body)
       implements WithBody {
     @Override
     public String word() {
       return "repeat";
     }
   }
+
+  /** Computes the first or the next value of one that a {@code repeat} carries. */
+  public record Carry(String name, CompiledExpression value) {}
 
   /**
    * Runs the steps after {@code while} as one nested instance. The node follows that of its wait in

@@ -1,18 +1,24 @@
 package io.distric.workflow.plan;
 
 import io.distric.api.Event;
+import io.distric.command.EngineFeature;
 import io.distric.dsl.ast.Expr;
+import io.distric.dsl.ast.Options;
+import io.distric.dsl.ast.Step;
 import io.distric.dsl.expand.Inspection;
+import io.distric.dsl.expand.Inspection.Use;
+import io.distric.dsl.expand.SecretCalls;
 import io.distric.dsl.print.ExpressionPrinter;
+import io.distric.dsl.source.Span;
 import io.distric.dsl.value.Scope;
 import io.distric.dsl.value.ValueBudget;
 import java.util.LinkedHashMap;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the missing values and wrong types that an expression reads, such as a misspelt field in an
- * {@code if}. The expression is a condition, the value of a switch, or the values of a {@code
- * fail}. Confined to the apply thread because of a cache.
+ * {@code if}. Confined to the apply thread because of a cache.
  */
 public final class Probe {
 
@@ -26,7 +32,7 @@ public final class Probe {
   public final boolean isStrict;
 
   private final Expr source;
-  private final boolean isCondition;
+  private final Use use;
   private final PlanTypes types;
   private final List<VariableTypes.Loop> loops;
 
@@ -36,34 +42,106 @@ public final class Probe {
    */
   private final LinkedHashMap<VariableTypes, Inspection> variants = new LinkedHashMap<>();
 
-  Probe(
+  /** Creates the probes of a workflow, or of the body of a loop. */
+  record Factory(
+      Options defaults, Expressions expressions, PlanTypes types, List<VariableTypes.Loop> loops) {
+
+    /** Returns the probe of a condition, of the value of a switch, or of the values of a fail. */
+    Probe of(String step, Expr source, Use use) {
+      boolean isStrict =
+          coversParameters(use) ? defaults.hasStrictParameters() : defaults.hasStrictConditions();
+      return new Probe(step, isStrict, expressions.withClock(source), use, types, loops);
+    }
+
+    /** Returns the probe of the expressions that a step computes at its start, or null. */
+    @Nullable Probe ofValues(Step step) {
+      return switch (step) {
+        case Step.Task task -> ofParameters(task.id(), task.params());
+        case Step.Child child -> ofParameters(child.id(), child.params());
+        case Step.Detached start -> ofParameters(start.id(), start.params());
+        case Step.Repeat loop ->
+            ofPassed(loop.id(), loop.carries().stream().map(Step.Carry::first).toList());
+        case Step.Foreach loop -> ofInnerConditions(loop.id(), List.of(loop.in()));
+        case Step.Wait pause -> ofInnerConditions(pause.id(), pause.times());
+        case Step.Finish end -> ofOutput(end.id(), end.output());
+        case Step.Switch _, Step.Fail _ -> null;
+      };
+    }
+
+    @Nullable Probe ofParameters(String step, List<Expr.Entry> params) {
+      return ofPassed(step, values(SecretCalls.replace(params, _ -> SecretCalls.HIDDEN)));
+    }
+
+    /** A field of an output can be missing, because its step can be skipped. */
+    @Nullable Probe ofOutput(String step, List<Expr.Entry> output) {
+      return ofInnerConditions(step, values(output));
+    }
+
+    @Nullable Probe ofPassed(String step, List<Expr> values) {
+      return defaults.hasStrictParameters()
+          ? ofAll(step, values, Use.PARAMETERS)
+          : ofInnerConditions(step, values);
+    }
+
+    private @Nullable Probe ofInnerConditions(String step, List<Expr> values) {
+      return ofAll(
+          step,
+          values.stream().filter(Inspection::hasInnerCondition).toList(),
+          Use.INNER_CONDITIONS);
+    }
+
+    private @Nullable Probe ofAll(String step, List<Expr> values, Use use) {
+      Expr all = new Expr.ListOf(values, Span.NONE);
+      return new ExprNames().add(all).constant() ? null : of(step, all, use);
+    }
+
+    private static List<Expr> values(List<Expr.Entry> entries) {
+      return entries.stream().map(Expr.Entry::value).toList();
+    }
+  }
+
+  private Probe(
       String step,
       boolean isStrict,
       Expr source,
-      boolean isCondition,
+      Use use,
       PlanTypes types,
       List<VariableTypes.Loop> loops) {
     this.step = step;
     this.isStrict = isStrict;
     this.source = source;
-    this.isCondition = isCondition;
+    this.use = use;
     this.types = types;
     this.loops = loops;
   }
 
-  /** Evaluates the expression for an instance, and returns each missing value and wrong type. */
-  public List<Inspection.Fault> faults(Scope scope) {
+  /** Returns the probe of a value that an operator gives to a step. */
+  public static Probe ofGiven(WorkflowPlan plan, String step, Expr value) {
+    return new Probe(
+        step, true, ClockCalls.replace(value, ""), Use.PARAMETERS, plan.types, List.of());
+  }
+
+  /** Evaluates the expression for an instance, and finds each missing value and wrong type. */
+  public Inspection.Result inspect(Scope scope) {
     Inspection inspection = variants.computeIfAbsent(types.in(scope), this::prepare);
     if (variants.size() > PlanTypes.VARIANTS_MAX) {
       variants.pollFirstEntry();
     }
-    return ValueBudget.call(StepBudget.bytesMax(), () -> inspection.evaluate(scope)).faults();
+    return ValueBudget.call(StepBudget.bytesMax(), () -> inspection.evaluate(scope));
   }
 
   private Inspection prepare(VariableTypes variables) {
     Expr rewritten = variables.rewriter(loops).rewritten(source);
-    return new Inspection(
-        rewritten, isCondition, it -> ExpressionPrinter.print(ClockCalls.restore(it)));
+    return new Inspection(rewritten, use, it -> ExpressionPrinter.print(ClockCalls.restore(it)));
+  }
+
+  /** Returns the feature from which on the engine uses this probe. */
+  public EngineFeature feature() {
+    return coversParameters(use) ? EngineFeature.PARAMETER_FAULTS : EngineFeature.CONDITION_FAULTS;
+  }
+
+  private static boolean coversParameters(Use use) {
+    return use == Use.PARAMETERS || use == Use.INNER_CONDITIONS;
   }
 
   /** Returns the failure of a strict step. */
@@ -77,6 +155,8 @@ public final class Probe {
   }
 
   private String beginning() {
-    return "the condition of '" + step + "' cannot be decided: ";
+    return coversParameters(use)
+        ? "a value of '" + step + "' cannot be computed: "
+        : "the condition of '" + step + "' cannot be decided: ";
   }
 }

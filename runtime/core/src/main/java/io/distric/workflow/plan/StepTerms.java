@@ -25,6 +25,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -119,7 +120,7 @@ public final class StepTerms {
   /** Returns a hash of the expressions that decide whether a step runs. */
   public long condition(String id) {
     List<Expr> own = conditions(id);
-    boolean isStrict = !own.isEmpty() && workflow.taskDefaults().isSet(Options.STRICT_VALUES);
+    boolean isStrict = !own.isEmpty() && workflow.taskDefaults().hasStrictConditions();
     return hash(isStrict ? Options.STRICT_VALUES : "", own);
   }
 
@@ -320,9 +321,15 @@ public final class StepTerms {
       case Step.Child child ->
           "workflow " + child.workflow() + child.params().stream().map(Expr.Entry::key).toList();
       case Step.Foreach loop -> "foreach " + loop.as();
-      case Step.Repeat _ -> "repeat";
+      case Step.Repeat loop ->
+          loop.carries().stream()
+              .map(it -> " " + it.name())
+              .collect(Collectors.joining("", "repeat", ""));
       case Step.Detached start ->
-          "detached " + start.workflow() + start.params().stream().map(Expr.Entry::key).toList();
+          "detached "
+              + start.workflow()
+              + start.params().stream().map(Expr.Entry::key).toList()
+              + start.onRunning().map(Step.OnRunning::word).orElse("");
       case Step.Task _, Step.Switch _, Step.Fail _, Step.Finish _ -> "";
     };
   }
@@ -332,7 +339,8 @@ public final class StepTerms {
       case Step.Wait pause -> pause.answer().where().stream().toList();
       case Step.Child child -> child.params().stream().map(Expr.Entry::value).toList();
       case Step.Foreach loop -> List.of(loop.in());
-      case Step.Repeat loop -> List.of(loop.until());
+      case Step.Repeat loop ->
+          Stream.concat(Stream.of(loop.until()), WorkflowConstants.carried(loop)).toList();
       case Step.Detached start -> start.params().stream().map(Expr.Entry::value).toList();
       case Step.Task _, Step.Switch _, Step.Fail _, Step.Finish _ -> List.of();
     };

@@ -29,6 +29,9 @@ final class VariableTypes {
   private final Map<String, TimeType> fixed = new TreeMap<>();
   private final Map<String, TimeType> results = new TreeMap<>();
 
+  /** The types of the carried values, by the id of their loop and their name. */
+  private final Map<String, Map<String, TimeType>> carried = new TreeMap<>();
+
   /** By the id of the loop. */
   private final Map<String, TimeType> elements = new TreeMap<>();
 
@@ -53,9 +56,10 @@ final class VariableTypes {
     fixed.put("input", TimeType.declared(workflow.inputs()));
     for (int pass = 0; pass < PASSES_MAX; pass++) {
       Map<String, TimeType> before = new TreeMap<>(results);
+      Map<String, Map<String, TimeType>> carriedBefore = new TreeMap<>(carried);
       add(workflow.steps(), List.of());
       workflow.onFailure().ifPresent(failure -> add(failure.steps(), List.of()));
-      if (before.equals(results)) {
+      if (before.equals(results) && carriedBefore.equals(carried)) {
         break;
       }
     }
@@ -84,9 +88,13 @@ final class VariableTypes {
       }
     }
     TimeType type = fixed.get(name);
-    return type == null
-        ? TimeType.mapOf(Collections.singletonMap("result", results.getOrDefault(name, NONE)))
-        : type;
+    if (type != null) {
+      return type;
+    }
+    Map<String, TimeType> fields =
+        new TreeMap<>(carried.getOrDefault(name, Collections.emptyMap()));
+    fields.put("result", results.getOrDefault(name, NONE));
+    return TimeType.mapOf(fields);
   }
 
   private void add(List<Step> steps, List<Loop> loops) {
@@ -117,8 +125,19 @@ final class VariableTypes {
         elements.put(loop.id(), rewriter(loops).type(loop.in()).anyPart());
         yield TimeType.listOf(body(loop.steps(), inside(loops, loop)));
       }
-      case Step.Repeat loop -> body(loop.steps(), loops);
+      case Step.Repeat loop -> {
+        addCarried(loop, rewriter(loops));
+        yield body(loop.steps(), loops);
+      }
     };
+  }
+
+  private void addCarried(Step.Repeat loop, TimeRewriter rewriter) {
+    Map<String, TimeType> types = new TreeMap<>();
+    loop.carries()
+        .forEach(
+            it -> types.put(it.name(), rewriter.type(it.first()).or(rewriter.type(it.next()))));
+    carried.put(loop.id(), types);
   }
 
   /** Returns the loops around the steps inside a step. */

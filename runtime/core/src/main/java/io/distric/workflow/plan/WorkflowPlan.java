@@ -52,6 +52,11 @@ public final class WorkflowPlan {
 
   public final @Nullable Binding output;
 
+  /**
+   * Finds the faults of the output, or of the next values of a round; null if they need no check.
+   */
+  public final @Nullable Probe values;
+
   /** Computes the clause {@code state}; null without one, and for the body of a loop. */
   public final @Nullable Binding state;
 
@@ -102,6 +107,7 @@ public final class WorkflowPlan {
       PlanNode[] nodes,
       boolean readsMessage,
       @Nullable Binding output,
+      @Nullable Probe values,
       @Nullable Binding state,
       InputDefaults inputDefaults,
       @Nullable CompiledExpression key,
@@ -120,6 +126,7 @@ public final class WorkflowPlan {
     this.compensates = source.onFailure().map(Workflow.OnFailure::compensate).orElse(false);
     this.readsMessage = readsMessage;
     this.output = output;
+    this.values = values;
     this.state = state;
     this.inputs = source.inputs();
     this.inputDefaults = inputDefaults;
@@ -167,6 +174,7 @@ public final class WorkflowPlan {
         false,
         null,
         null,
+        null,
         new InputDefaults(List.of(), List.of()),
         null,
         DeclaredLabels.NONE,
@@ -183,8 +191,13 @@ public final class WorkflowPlan {
    * @param item name of the current element; empty except for {@code foreach}
    * @param until condition that ends {@code repeat}, or null
    * @param probe finds the faults of this condition
+   * @param next the next values of those that a {@code repeat} carries
    */
-  public record Body(String item, @Nullable CompiledExpression until, @Nullable Probe probe) {}
+  public record Body(
+      String item,
+      @Nullable CompiledExpression until,
+      @Nullable Probe probe,
+      List<PlanNode.Carry> next) {}
 
   /**
    * The options of a rule action and the resulting task policies.

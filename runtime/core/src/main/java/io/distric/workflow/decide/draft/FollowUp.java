@@ -58,6 +58,7 @@ public sealed interface FollowUp {
    * @param last for {@code repeat}: whether this was the last round, because the condition is true
    * @param steps the steps of a completed round or of a block, see {@link LastRound#steps}; else
    *     null
+   * @param carried the next values of a {@code repeat} that carries some; null if they stay
    * @param error its failure, or null
    * @param stopped the state that its step keeps, or null
    * @param faults the faults of its conditions, unless it is a child workflow
@@ -71,6 +72,7 @@ public sealed interface FollowUp {
       byte[] result,
       boolean last,
       byte @Nullable [] steps,
+      byte @Nullable [] carried,
       Event.@Nullable Failure error,
       @Nullable StoppedRun stopped,
       List<ConditionFault> faults) {}

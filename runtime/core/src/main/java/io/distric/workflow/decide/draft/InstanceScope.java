@@ -271,6 +271,7 @@ public final class InstanceScope implements Scope, ChildPlans {
     NestedRuns runs = task.runs();
     if (node.work() instanceof PlanNode.Repeat && runs != null) {
       fields.put(ROUND, Value.Num.of(runs.next()));
+      fields.putAll(LastRound.carried(runs, draft.language()));
       // Until the loop has ended, its result is that of the last round.
       result = result == null ? runs.results().get(LastRound.RESULTS) : result;
     }

@@ -4,6 +4,7 @@ import io.distric.api.Status;
 import io.distric.dsl.value.Value;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.plan.WorkflowLanguage;
+import io.distric.workflow.state.steps.Carried;
 import io.distric.workflow.state.steps.NestedRuns;
 import java.util.LinkedHashMap;
 import java.util.SequencedMap;
@@ -71,6 +72,12 @@ public final class LastRound {
     results.putAll(fields(end.result(), language));
     return runs.completed(RESULTS, language.print(new Value.Fields(results)))
         .completed(STEPS, language.print(new Value.Fields(steps)));
+  }
+
+  /** Returns the values that a loop carries, by their names. */
+  public static SequencedMap<String, Value> carried(NestedRuns runs, WorkflowLanguage language) {
+    Carried carried = runs.carried();
+    return fields(carried == null ? null : carried.json(), language);
   }
 
   private static boolean isCancelled(Value step) {

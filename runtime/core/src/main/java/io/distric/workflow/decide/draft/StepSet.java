@@ -41,7 +41,7 @@ public final class StepSet {
   private AttemptHistory attempts;
 
   /** A step, and one of its nested instances. */
-  public record Outer(StepSet steps, PlanNode node, StoppedRun run) {}
+  public record Outer(StepSet steps, PlanNode node, int number, StoppedRun run) {}
 
   private StepSet(
       WorkflowPlan plan,
@@ -97,7 +97,8 @@ public final class StepSet {
   private StepSet of(StoppedRun run, WorkflowPlan inner, PlanNode node, int number) {
     String place = prefix + Nesting.step(node, number) + ".";
     @Nullable TaskState[] states = new TaskState[inner.nodes.length];
-    StepSet steps = new StepSet(inner, states, run.attempts(), place, new Outer(this, node, run));
+    StepSet steps =
+        new StepSet(inner, states, run.attempts(), place, new Outer(this, node, number, run));
     Map<String, Integer> positions = positions(run);
     for (PlanNode each : inner.nodes) {
       Integer position = positions.get(StoppedRun.name(inner, each));

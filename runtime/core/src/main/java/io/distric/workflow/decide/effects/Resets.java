@@ -1,7 +1,9 @@
 package io.distric.workflow.decide.effects;
 
 import io.distric.api.Event;
+import io.distric.command.EngineFeature;
 import io.distric.workflow.decide.draft.Causes;
+import io.distric.workflow.decide.draft.EntryContext;
 import io.distric.workflow.decide.draft.InstanceDraft;
 import io.distric.workflow.decide.values.TimeOptions;
 import io.distric.workflow.plan.PlanNode;
@@ -34,8 +36,8 @@ public final class Resets {
   private Resets() {}
 
   /** Returns the state in which the steps run again that have not finished. */
-  public static InstanceState steps(InstanceState failed) {
-    return steps(failed, new BitSet());
+  public static InstanceState steps(EntryContext context, InstanceState failed) {
+    return steps(context, failed, new BitSet());
   }
 
   /**
@@ -43,7 +45,7 @@ public final class Resets {
    *
    * @param anew steps that run from their beginning, also if they have finished
    */
-  public static InstanceState steps(InstanceState failed, BitSet anew) {
+  public static InstanceState steps(EntryContext context, InstanceState failed, BitSet anew) {
     InstanceHeader header = failed.header;
     @Nullable TaskState[] tasks = failed.tasks.clone();
     AttemptHistory past = failed.attempts;
@@ -54,7 +56,7 @@ public final class Resets {
         past = past.withLastError(node.id(), task);
         tasks[node.ordinal()] =
             task.retried(
-                restarts ? null : progress(node, task),
+                restarts ? null : progress(context, header, node, task),
                 earliestRetry(header, node.ordinal(), task));
       }
     }
@@ -134,7 +136,8 @@ public final class Resets {
   }
 
   /** Returns the progress with which a step continues; null: it starts from its beginning. */
-  private static @Nullable NestedRuns progress(PlanNode node, TaskState task) {
+  private static @Nullable NestedRuns progress(
+      EntryContext context, InstanceHeader header, PlanNode node, TaskState task) {
     NestedRuns runs = task.runs();
     if (runs == null || node.work() instanceof PlanNode.Block) {
       return runs == null ? null : runs.again(0);
@@ -146,9 +149,13 @@ public final class Resets {
     if (runs.next() > 0 && runs.stopped().get(runs.next() - 1) != null) {
       return runs.again(runs.next() - 1);
     }
+    if (runs.carried() != null) {
+      return runs.again(runs.carried().rounds());
+    }
     boolean betweenRounds =
-        node.work() instanceof PlanNode.Repeat loop
-            && (task.stage() == Stage.CANCELLED || keepsRounds(loop, task))
+        node.work() instanceof PlanNode.Repeat
+            && (task.stage() == Stage.CANCELLED
+                || (hasFailedBetweenRounds(task) && keepsRounds(context, header, node)))
             && runs.failure() == null
             && runs.open().isEmpty();
     // An earlier retry may have failed before it could continue the stopped instance.
@@ -172,15 +179,37 @@ public final class Resets {
     return Math.max(task.completedAt() + INTERRUPT_MILLIS, mayStillRun ? task.mark() : 0);
   }
 
-  /**
-   * Returns whether a retry continues a loop that has failed between two rounds. If the loop began
-   * again, it would lose the signals that its rounds have taken, and the next signals would get the
-   * idempotency keys of the lost ones.
-   */
-  public static boolean keepsRounds(PlanNode.Repeat loop, TaskState task) {
-    Event.Failure error = task.error();
-    return loop.body().waits()
-        && error != null
+  /** Returns whether a loop has failed at its limit, or because its pause is invalid. */
+  public static boolean hasFailedBetweenRounds(TaskState loop) {
+    Event.Failure error = loop.error();
+    return error != null
         && (error.code().equals(Causes.REPEAT_MAX) || error.code().equals(TimeOptions.INVALID));
+  }
+
+  /**
+   * Returns whether a retry continues a {@code repeat} that has failed between two rounds. If the
+   * loop began again, it would lose its values and the signals that it has taken, and would repeat
+   * its effects. A loop that only reads can begin again.
+   */
+  public static boolean keepsRounds(InstanceDraft instance, PlanNode loop) {
+    return instance.effects() == null
+        ? instance.has(EngineFeature.ROUNDS) && ((PlanNode.Repeat) loop.work()).body().waits()
+        : keepsRounds(instance.context(), instance.header(), loop);
+  }
+
+  private static boolean keepsRounds(EntryContext context, InstanceHeader header, PlanNode node) {
+    PlanNode.Repeat loop = (PlanNode.Repeat) node.work();
+    if (!context.has(EngineFeature.CONTINUED_ROUNDS)) {
+      return loop.body().waits();
+    }
+    return !loop.first().isEmpty()
+        || node.inside(context.definitions().childrenOf(header.fields)).stream()
+            .anyMatch(Resets::waitsOrActs);
+  }
+
+  private static boolean waitsOrActs(PlanNode node) {
+    return node.work() instanceof PlanNode.RunTask task
+        ? task.undo() >= 0 || !Requests.isHarmless(task)
+        : node.work() instanceof PlanNode.Wait || node.work() instanceof PlanNode.Detach;
   }
 }

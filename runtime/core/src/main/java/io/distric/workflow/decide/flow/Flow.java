@@ -12,6 +12,7 @@ import io.distric.workflow.decide.draft.NoRoomException;
 import io.distric.workflow.decide.effects.Successors;
 import io.distric.workflow.decide.values.ConditionChecks;
 import io.distric.workflow.decide.values.InputChecks;
+import io.distric.workflow.decide.values.RoundValues;
 import io.distric.workflow.decide.values.TimeOptions;
 import io.distric.workflow.plan.Binding;
 import io.distric.workflow.plan.PlanNode;
@@ -217,6 +218,9 @@ public final class Flow {
       ended.add(node.ordinal());
       return;
     }
+    if (failsByValue(instance, node, node.values())) {
+      return;
+    }
     switch (node.work()) {
       case PlanNode.RunTask _ -> Steps.ready(instance, node.ordinal());
       case PlanNode.Block _ -> Blocks.start(instance, node, ended);
@@ -318,7 +322,10 @@ public final class Flow {
   }
 
   private static void finishBody(InstanceDraft instance, @Nullable Probe until) {
-    Event.Failure cause = ConditionChecks.refusal(instance, until);
+    Event.Failure cause = ConditionChecks.refusal(instance, instance.plan().values);
+    RoundValues next = RoundValues.next(instance);
+    cause = cause == null ? next.failure() : cause;
+    cause = cause == null ? ConditionChecks.refusal(instance, until, next.scope(instance)) : cause;
     if (cause == null) {
       Endings.complete(instance, LoopResults.ofBody(instance));
     } else {
@@ -330,6 +337,11 @@ public final class Flow {
     Binding binding = instance.plan().output;
     byte[] output;
     try {
+      Event.Failure cause = ConditionChecks.refusal(instance, instance.plan().values);
+      if (cause != null) {
+        Endings.fail(instance, cause);
+        return;
+      }
       output = binding == null ? null : instance.counted(binding.bind(instance.scope()));
     } catch (ValueTooLargeException | NoRoomException exceeded) {
       Endings.fail(instance, Failures.ofFault("the output", false, exceeded, null));

@@ -4,6 +4,7 @@ import io.distric.api.Event;
 import io.distric.api.Status;
 import io.distric.command.EngineFeature;
 import io.distric.dsl.compile.CompiledExpression;
+import io.distric.dsl.value.Value;
 import io.distric.workflow.decide.draft.Causes;
 import io.distric.workflow.decide.draft.EffectRules.Ending;
 import io.distric.workflow.decide.draft.FollowUp;
@@ -12,6 +13,7 @@ import io.distric.workflow.decide.draft.LastRound;
 import io.distric.workflow.decide.draft.Turn;
 import io.distric.workflow.decide.effects.HandOvers;
 import io.distric.workflow.decide.effects.Successors;
+import io.distric.workflow.decide.values.RoundValues;
 import io.distric.workflow.decide.values.UndoValues;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.plan.PlanNode.Part;
@@ -22,11 +24,13 @@ import io.distric.workflow.state.effects.StartedWorkflows;
 import io.distric.workflow.state.effects.Undoing;
 import io.distric.workflow.state.instance.Finishing;
 import io.distric.workflow.state.instance.Nesting;
+import io.distric.workflow.state.steps.Carried;
 import io.distric.workflow.state.steps.NestedRuns;
 import io.distric.workflow.state.steps.StoppedRun;
 import io.distric.workflow.state.steps.TaskState;
 import io.distric.workflow.state.steps.TaskState.Stage;
 import io.distric.workflow.state.views.EffectLists;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
@@ -74,6 +78,8 @@ public final class NestedEnds {
     // Steps after a wait read the steps of its block, however it has ended.
     boolean readable =
         !instance.isAborted() && (Blocks.isBlock(instance) || isFinishedRound(instance));
+    RoundValues next =
+        completed || hasFinishedLast(instance) ? RoundValues.next(instance) : RoundValues.NONE;
     return new FollowUp.Ended(
         nesting.outer(),
         nesting.ordinal(),
@@ -83,8 +89,9 @@ public final class NestedEnds {
         readable
             ? LoopResults.ofBody(instance)
             : Objects.requireNonNullElse(ending.output(), InstanceDraft.NOTHING),
-        until != null && instance.scope().isTrue(until),
+        until != null && until.evaluate(next.scope(instance)).equals(Value.Bool.TRUE),
         until == null && !readable ? null : LastRound.steps(instance),
+        next.json(),
         completed ? null : instance.error(),
         stopped,
         body == null ? List.of() : instance.attempts().faults());
@@ -100,6 +107,15 @@ public final class NestedEnds {
         && body.until() != null
         && error != null
         && error.details().equals(Finishing.AROUND);
+  }
+
+  /** A round counts for the carried values if its {@code finish} has stopped none of its steps. */
+  private static boolean hasFinishedLast(InstanceDraft round) {
+    return isFinishedRound(round)
+        && !round.isAborted()
+        && Arrays.stream(round.plan().nodes)
+            .filter(node -> node.part() == Part.MAIN)
+            .allMatch(node -> round.task(node.ordinal()).isFinished(node));
   }
 
   /**
@@ -218,6 +234,9 @@ public final class NestedEnds {
     FollowUp.Ended end = report.end();
     boolean isBlock = node.work() instanceof PlanNode.Block;
     NestedRuns runs = before.ended(end.nested());
+    if (end.carried() != null) {
+      runs = runs.carrying(new Carried(end.carried(), end.number() + 1, end.last()));
+    }
     // A retry runs the steps of on_failure from their beginning.
     if (end.stopped() != null && (node.part() == Part.MAIN || isBlock)) {
       runs = runs.with(runs.stopped().with(end.number(), end.stopped()));

@@ -8,6 +8,8 @@ import io.distric.workflow.decide.draft.FollowUp;
 import io.distric.workflow.decide.draft.InstanceDraft;
 import io.distric.workflow.decide.draft.Turn;
 import io.distric.workflow.decide.effects.HandOvers;
+import io.distric.workflow.decide.effects.Resets;
+import io.distric.workflow.decide.values.RoundValues;
 import io.distric.workflow.decide.values.TimeOptions;
 import io.distric.workflow.decide.values.TimeOptions.Deadline;
 import io.distric.workflow.plan.Mix;
@@ -20,6 +22,7 @@ import io.distric.workflow.state.effects.EffectRecord;
 import io.distric.workflow.state.instance.InstanceIds;
 import io.distric.workflow.state.instance.InstanceState;
 import io.distric.workflow.state.instance.Phase;
+import io.distric.workflow.state.steps.Carried;
 import io.distric.workflow.state.steps.NestedRuns;
 import io.distric.workflow.state.steps.StoppedRun;
 import io.distric.workflow.state.steps.TaskState;
@@ -62,10 +65,7 @@ public final class NestedSteps {
       resume(instance, node, work, before.runs());
       return;
     }
-    LoopLists.Start start =
-        work instanceof Foreach loop
-            ? LoopLists.of(instance, node, loop)
-            : new LoopLists.Start(NestedRuns.none(), null);
+    LoopLists.Start start = beginning(instance, node, work);
     instance.step(ordinal).beginNested(start.runs());
     if (start.failure() != null) {
       instance.step(ordinal).failLater(start.failure());
@@ -75,6 +75,17 @@ public final class NestedSteps {
     } else {
       var _ = startNext(instance, ordinal, work);
     }
+  }
+
+  private static LoopLists.Start beginning(InstanceDraft instance, PlanNode node, RunNested work) {
+    if (work instanceof Foreach loop) {
+      return LoopLists.of(instance, node, loop);
+    }
+    RoundValues first =
+        work instanceof Repeat loop ? RoundValues.first(instance, node, loop) : RoundValues.NONE;
+    Carried carried =
+        first.json() == null ? null : new Carried(instance.counted(first.json()), 0, false);
+    return new LoopLists.Start(NestedRuns.none().carrying(carried), first.failure());
   }
 
   /** Continues a step after a retry by an operator. */
@@ -100,7 +111,8 @@ public final class NestedSteps {
     int parallel = work instanceof Foreach loop ? loop.parallel() : 1;
     // A repeat starts one round at a time, and a child workflow is a single instance.
     int count = work instanceof Foreach ? runs.items().size() : runs.next() + 1;
-    if (runs.failure() != null && instance.has(EngineFeature.MEMORY_BUDGET)) {
+    if ((runs.failure() != null && instance.has(EngineFeature.MEMORY_BUDGET))
+        || (runs.carried() != null && runs.carried().isLast())) {
       count = runs.next();
     }
     Turn turn = instance.decision().growth.turnToPlan(instance);
@@ -231,7 +243,8 @@ public final class NestedSteps {
   private static void planNextRound(InstanceDraft instance, int ordinal, Repeat loop) {
     NestedRuns runs = instance.runs(ordinal);
     // A retry gives a loop that keeps its rounds as many again.
-    boolean keeps = instance.has(EngineFeature.ROUNDS) && loop.body().waits();
+    boolean keeps =
+        runs.next() >= loop.max() && Resets.keepsRounds(instance, instance.node(ordinal));
     if (keeps ? runs.next() % loop.max() != 0 : runs.next() < loop.max()) {
       Deadline next = TimeOptions.nextRound(instance, instance.node(ordinal), loop, instance.now());
       instance.step(ordinal).progress(runs, next.time());

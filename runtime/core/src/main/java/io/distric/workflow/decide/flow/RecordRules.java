@@ -123,7 +123,7 @@ public final class RecordRules implements EffectRules {
       InstanceState failed =
           HeldAnswers.dropped(outer.decision(), InstanceState.of(stopped, header), new BitSet());
       EffectRecord record = HandOvers.forRetry(outer.record(), place);
-      Flow.retry(outer.decision().draft(Resets.steps(failed.with(record)), null));
+      Flow.retry(outer.decision().draft(Resets.steps(outer.context(), failed.with(record)), null));
     }
   }
 
@@ -198,7 +198,7 @@ public final class RecordRules implements EffectRules {
 
   @Override
   public InstanceState resetSteps(EntryContext context, InstanceState failed, BitSet anew) {
-    return Resets.steps(failed, anew);
+    return Resets.steps(context, failed, anew);
   }
 
   @Override

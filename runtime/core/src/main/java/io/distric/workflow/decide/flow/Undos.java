@@ -8,6 +8,7 @@ import io.distric.workflow.decide.draft.FollowUp;
 import io.distric.workflow.decide.draft.InstanceDraft;
 import io.distric.workflow.decide.effects.FailedUndos;
 import io.distric.workflow.decide.effects.Resets;
+import io.distric.workflow.decide.values.ConditionChecks;
 import io.distric.workflow.decide.values.NestedHeaders;
 import io.distric.workflow.decide.values.UndoValues;
 import io.distric.workflow.plan.PlanNode;
@@ -61,11 +62,14 @@ public final class Undos {
     Resets.again(instance, node);
     instance.step(node).fixClock(instance.now());
     String lack = lack(instance, effect, node);
-    if (lack == null) {
+    Event.Failure cause =
+        lack == null
+            ? ConditionChecks.refusal(instance, node.values(), UndoValues.scope(instance, node))
+            : new Event.Failure(Causes.RESULT_MISSING, lack + BY_HAND);
+    if (cause == null) {
       Steps.ready(instance, node.ordinal());
       return true;
     }
-    Event.Failure cause = new Event.Failure(Causes.RESULT_MISSING, lack + BY_HAND);
     instance.step(node).failBeforeReady(cause);
     failed(instance, node, cause);
     return false;

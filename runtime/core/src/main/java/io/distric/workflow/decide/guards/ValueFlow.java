@@ -187,7 +187,7 @@ final class ValueFlow {
     switch (step) {
       case Step.Task task -> addParameters(place, value, task);
       case Step.Switch choice -> value.data.put("", part(place, List.of(choice.on())));
-      case Step.Repeat loop -> value.data.put("", part(place, List.of(loop.until())));
+      case Step.Repeat loop -> addRepeat(place, value, loop);
       case Step.Wait wait -> {
         SortedSet<String> reads = part(place, wait.answer().where().stream().toList()).reads;
         value.data.put("", new Part(0, reads));
@@ -220,6 +220,16 @@ final class ValueFlow {
       if (inner.body != null) {
         addSteps(new Place(inner, elements), value.condition);
       }
+    }
+  }
+
+  private void addRepeat(Place place, Source value, Step.Repeat loop) {
+    value.data.put("", part(place, List.of(loop.until())));
+    for (Step.Carry carry : loop.carries()) {
+      Source carried = link(place.plan, loop.id() + "." + carry.name(), loop.id());
+      carried.data.put("", part(place, List.of(carry.first(), carry.next())));
+      // A skip of the loop, or a retry from it, gives the value another content.
+      nest(value.key, carried.key);
     }
   }
 
@@ -318,10 +328,17 @@ final class ValueFlow {
     } else if (step instanceof Step.Child child) {
       reads.add(place.key(child.id()));
       addResult(child, field, name(path, 2), reads);
+    } else if (step instanceof Step.Repeat loop
+        && loop.carries().stream().anyMatch(it -> it.name().equals(field))) {
+      reads.add(place.key(loop.id()));
+      reads.add(place.key(loop.id() + "." + field));
     } else if ((step instanceof Step.Foreach || step instanceof Step.Repeat)
         && !field.equals("round")) {
       for (Step each : Step.all(List.of(step))) {
         reads.add(place.key(each.id()));
+        if (each instanceof Step.Repeat loop) {
+          loop.carries().forEach(it -> reads.add(place.key(loop.id() + "." + it.name())));
+        }
         if (each instanceof Step.Child child) {
           addResult(child, "", "", reads);
         }

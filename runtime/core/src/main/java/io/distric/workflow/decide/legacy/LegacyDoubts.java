@@ -99,7 +99,9 @@ final class LegacyDoubts {
       boolean fromFirstRound =
           node.work() instanceof PlanNode.Repeat loop
               && task.stage() == Stage.FAILED
-              && !(runs.failure() == null && Resets.keepsRounds(loop, task))
+              && !(runs.failure() == null
+                  && loop.body().waits()
+                  && Resets.hasFailedBetweenRounds(task))
               && runs.next() > 0
               && !canContinue(runs.stopped().get(runs.next() - 1));
       if (undone || fromFirstRound || runs.hasDroppedEffects()) {

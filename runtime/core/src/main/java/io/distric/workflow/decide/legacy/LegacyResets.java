@@ -219,7 +219,8 @@ final class LegacyResets {
     }
     boolean betweenRounds =
         node.work() instanceof PlanNode.Repeat loop
-            && (task.stage() == Stage.CANCELLED || (keepsRounds && Resets.keepsRounds(loop, task)))
+            && (task.stage() == Stage.CANCELLED
+                || (keepsRounds && loop.body().waits() && Resets.hasFailedBetweenRounds(task)))
             && runs.failure() == null
             && runs.open().isEmpty();
     // An earlier retry may have failed before it could continue the stopped instance.

@@ -54,6 +54,9 @@ public final class MoveComparison {
   private final Map<UUID, InstanceRecord> after = new LinkedHashMap<>();
   private final List<MoveEffect> effects = new ArrayList<>();
 
+  /** The values that loops have missed even before the move. */
+  private final List<MoveEffect> missingBefore;
+
   /** The tasks that expressions read. */
   private final Set<UUID> read = new TreeSet<>();
 
@@ -65,13 +68,24 @@ public final class MoveComparison {
    *
    * @param family the instances before the move, the outermost one first
    */
-  public MoveComparison(List<InstanceState> family, WorkflowLanguage language, long now) {
+  public MoveComparison(
+      List<InstanceState> family, Definitions definitions, WorkflowLanguage language, long now) {
     this.outermost = family.getFirst().header.id();
     this.language = language;
     this.now = now;
     this.family = family;
     family.forEach(instance -> before.put(instance.header.id(), record(instance)));
     family.forEach(this::addParked);
+    this.missingBefore = missingValues(family, definitions);
+  }
+
+  private List<MoveEffect> missingValues(List<InstanceState> instances, Definitions definitions) {
+    return new MissingValues(
+            instances,
+            definitions,
+            language,
+            it -> prefix(Objects.requireNonNull(find(it.header.id()))))
+        .effects();
   }
 
   private void addParked(InstanceState instance) {
@@ -248,9 +262,16 @@ public final class MoveComparison {
    */
   public List<MoveEffect> atRest(EngineState trial, boolean complete) {
     InstanceRecord end = after.get(outermost);
-    Optional.ofNullable(trial.openOrFailed(outermost)).stream()
-        .flatMap(instance -> Families.of(instance, trial.instances).stream())
-        .forEach(this::add);
+    InstanceState instance = trial.openOrFailed(outermost);
+    List<InstanceState> moved =
+        instance == null ? List.of() : Families.of(instance, trial.instances);
+    moved.forEach(this::add);
+    // They come first, so that a long list cannot hide them.
+    effects.addAll(
+        0,
+        missingValues(moved, trial.definitions::get).stream()
+            .filter(it -> !missingBefore.contains(it))
+            .toList());
     after.values().stream().sorted(Comparator.comparing(this::prefix)).forEach(this::steps);
     if (end != null) {
       effects.add(new MoveEffect(Kind.END, "", end.status().word()));

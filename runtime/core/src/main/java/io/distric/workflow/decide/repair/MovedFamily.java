@@ -42,7 +42,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class MovedFamily {
 
-  /** The new steps that do not run in their place. */
+  /** The new steps that do not run in their place, and the loops that get a value. */
   final Interventions inserted = new Interventions();
 
   /** The inputs that get a default. */
@@ -55,6 +55,7 @@ final class MovedFamily {
   /** Has the moved instances, from which expressions in loops read. */
   private final Decision next;
 
+  private final MovedCarries carries;
   private final List<OpenInstances.Moved> members = new ArrayList<>();
   private @Nullable String obstacle;
 
@@ -64,6 +65,7 @@ final class MovedFamily {
     this.decision = decision;
     this.move = move;
     this.next = Decision.forReading(decision.context());
+    this.carries = new MovedCarries(decision, move.command().options(), inserted);
   }
 
   /** Returns the instances before and after the move, the outermost one first. */
@@ -79,9 +81,15 @@ final class MovedFamily {
     }
     InstanceHeader old = instance.header;
     byte[] input = move.plan().inputDefaults.complete(old.input, decision.context().language());
-    add(instance, old.movedTo(move.plan(), move.children(), old.history).withInput(input));
+    InstanceHeader target = old.movedTo(move.plan(), move.children(), old.history).withInput(input);
+    if (!move.command().options().carry().isEmpty()) {
+      carries.checkNames(allSteps(old), allSteps(target));
+    }
+    obstacle = carries.obstacle();
+    add(instance, target);
     if (obstacle == null) {
       checkNamedSteps(members.getFirst().after().header);
+      decision.consequences.addAll(carries.effects());
     }
     return obstacle == null ? decision.rules(instance).move(decision, members) : obstacle;
   }
@@ -93,8 +101,8 @@ final class MovedFamily {
     if (before.effects == null && needsRecord(header)) {
       refuse(
           before,
-          "it began before an upgrade and has no record of its effects, which finish, detached and"
-              + " clock() need; let it end in its version");
+          "it began before an upgrade and has no record of its effects, which carry, finish,"
+              + " detached and clock() need; let it end in its version");
     }
     if (move.open()
         && before.error != null
@@ -106,6 +114,8 @@ final class MovedFamily {
     }
     InstanceDraft old = decision.view(before);
     InstanceState carried = move.carried(decision, before, header);
+    carried = carries.move(before, carried, next.view(carried).scope());
+    refuse(before, carries.obstacle());
     Event.Failure invalid = InputChecks.refusal(decision.context(), header);
     invalid = invalid == null ? TimeOptions.refusal(next.view(carried)) : invalid;
     refuse(before, invalid == null ? null : invalid.message());
@@ -130,6 +140,7 @@ final class MovedFamily {
             step ->
                 step instanceof Step.Finish
                     || step instanceof Step.Detached
+                    || (step instanceof Step.Repeat loop && !loop.carries().isEmpty())
                     || Stream.concat(step.condition().stream(), WorkflowConstants.expressions(step))
                         .anyMatch(ClockCalls::isIn));
   }

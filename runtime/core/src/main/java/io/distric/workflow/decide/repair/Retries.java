@@ -109,6 +109,7 @@ public final class Retries {
           rules.retriesOnlyUndos(failed)
               ? rules.resetUndos(decision.context(), next)
               : rules.resetSteps(decision.context(), next, anew);
+      decision.consequences.addAll(ForgottenProgress.of(next, reset, decision.view(next).scope()));
       Starts.retry(decision.draft(reset), state.keys);
     }
   }

@@ -2,8 +2,8 @@ package io.distric.workflow.decide.values;
 
 import io.distric.api.ConditionFault;
 import io.distric.api.Event;
-import io.distric.command.EngineFeature;
 import io.distric.dsl.expand.Inspection;
+import io.distric.dsl.value.Scope;
 import io.distric.dsl.value.ValueTooLargeException;
 import io.distric.workflow.decide.draft.Failures;
 import io.distric.workflow.decide.draft.InstanceDraft;
@@ -12,7 +12,10 @@ import io.distric.workflow.plan.Probe;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Records the missing values and wrong types that the conditions of an instance read. */
+/**
+ * Records the missing values and wrong types that the conditions and parameters of an instance
+ * read.
+ */
 public final class ConditionChecks {
 
   /** Maximum number of characters of the expression in a message. */
@@ -22,10 +25,16 @@ public final class ConditionChecks {
 
   /** Records the faults of an expression. Returns why its step must fail, or null. */
   public static Event.@Nullable Failure refusal(InstanceDraft instance, @Nullable Probe probe) {
-    if (probe == null || !instance.has(EngineFeature.CONDITION_FAULTS)) {
+    return probe == null ? null : refusal(instance, probe, instance.scope());
+  }
+
+  /** Does the same with other variables than those of the instance. */
+  public static Event.@Nullable Failure refusal(
+      InstanceDraft instance, @Nullable Probe probe, Scope scope) {
+    if (probe == null || !instance.has(probe.feature())) {
       return null;
     }
-    List<Inspection.Fault> found = faults(instance, probe);
+    List<Inspection.Fault> found = faults(probe, scope);
     if (found.isEmpty()) {
       return null;
     }
@@ -44,9 +53,9 @@ public final class ConditionChecks {
   }
 
   /** Without {@code strict_values}, only the evaluation of the step itself may fail it. */
-  private static List<Inspection.Fault> faults(InstanceDraft instance, Probe probe) {
+  private static List<Inspection.Fault> faults(Probe probe, Scope scope) {
     try {
-      return probe.faults(instance.scope());
+      return probe.inspect(scope).faults();
     } catch (ValueTooLargeException tooLarge) {
       if (probe.isStrict) {
         throw tooLarge;
@@ -55,7 +64,8 @@ public final class ConditionChecks {
     }
   }
 
-  private static String text(Inspection.Fault fault) {
+  /** Returns a fault as a sentence without a full stop. */
+  public static String text(Inspection.Fault fault) {
     return Failures.shortened(fault.expression(), CHARACTERS_MAX) + " " + fault.predicate();
   }
 }

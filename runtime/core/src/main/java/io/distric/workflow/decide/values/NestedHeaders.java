@@ -48,7 +48,9 @@ public final class NestedHeaders {
     byte[] input =
         switch ((PlanNode.RunNested) node.work()) {
           case PlanNode.Foreach _ -> Objects.requireNonNull(runs.items().get(number));
-          case PlanNode.Repeat _, PlanNode.Block _ -> InstanceDraft.NOTHING;
+          // Operators see the carried values as the input of a round.
+          case PlanNode.Repeat _, PlanNode.Block _ ->
+              runs.carried() == null ? InstanceDraft.NOTHING : runs.carried().json();
           case PlanNode.RunWorkflow child -> child.input(plan, outer.scope(), outer.language());
         };
     return of(

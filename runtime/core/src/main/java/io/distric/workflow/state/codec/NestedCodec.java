@@ -12,6 +12,7 @@ import io.distric.workflow.state.instance.KeyHistory;
 import io.distric.workflow.state.instance.Nesting;
 import io.distric.workflow.state.steps.ApprovalHistory;
 import io.distric.workflow.state.steps.AttemptHistory;
+import io.distric.workflow.state.steps.Carried;
 import io.distric.workflow.state.steps.NestedRuns;
 import io.distric.workflow.state.steps.PastAttempt;
 import io.distric.workflow.state.steps.Signal;
@@ -64,6 +65,9 @@ public final class NestedCodec {
 
   /** Flag of a step for {@link NestedRuns#hasDroppedEffects}. */
   private static final int DROPPED_EFFECTS = 2;
+
+  /** Flag of a step whose {@link NestedRuns#carried} values follow its stopped instances. */
+  private static final int CARRIED = 4;
 
   /** The stored part of a {@link Nesting}. */
   public record Place(UUID outer, int ordinal, int number) {}
@@ -220,10 +224,19 @@ public final class NestedCodec {
     write(out, runs.failure());
     write(out, runs.undoFailure());
     if (tasks != null) {
-      out.u8((runs.isReduced() ? REDUCED : 0) + (runs.hasDroppedEffects() ? DROPPED_EFFECTS : 0));
+      Carried carried = runs.carried();
+      out.u8(
+          (runs.isReduced() ? REDUCED : 0)
+              + (runs.hasDroppedEffects() ? DROPPED_EFFECTS : 0)
+              + (carried == null ? 0 : CARRIED));
       out.varint(runs.undone().size());
       runs.undone().forEach(out::text);
       write(out, runs.stopped(), tasks);
+      if (carried != null) {
+        out.bytes(carried.json());
+        out.varint(carried.rounds());
+        out.flag(carried.isLast());
+      }
     }
   }
 
@@ -249,11 +262,16 @@ public final class NestedCodec {
     if (tasks == null) {
       return runs.withResults(results, false);
     }
-    int flags = in.varintIn(0, REDUCED + DROPPED_EFFECTS);
+    int flags = in.varintIn(0, REDUCED + DROPPED_EFFECTS + CARRIED);
     return ((flags & DROPPED_EFFECTS) == 0 ? runs : runs.withDroppedEffects())
         .withResults(results, (flags & REDUCED) != 0)
         .withUndone(in.list(1, in::text))
-        .with(readStopped(in, tasks));
+        .with(readStopped(in, tasks))
+        .carrying((flags & CARRIED) == 0 ? null : readCarried(in));
+  }
+
+  private static Carried readCarried(WireReader in) {
+    return new Carried(in.bytes(), in.varintIn(0, Integer.MAX_VALUE), in.flag());
   }
 
   private static void write(

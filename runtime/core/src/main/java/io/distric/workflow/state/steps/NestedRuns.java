@@ -41,6 +41,7 @@ public final class NestedRuns {
   private StoppedRuns stopped = StoppedRuns.NONE;
   private ChunkedList<String> undone = ChunkedList.empty();
   private long undoneBytes;
+  private @Nullable Carried carried;
 
   private NestedRuns(ChunkedList<byte[]> items, ChunkedList<String> labels, long itemBytes) {
     this.items = items;
@@ -122,6 +123,11 @@ public final class NestedRuns {
     return results;
   }
 
+  /** The values of a {@code repeat}; null if it carries none. */
+  public @Nullable Carried carried() {
+    return carried;
+  }
+
   public long resultBytes() {
     return resultBytes;
   }
@@ -164,7 +170,8 @@ public final class NestedRuns {
 
   /** Returns the estimated memory. */
   long bytes() {
-    return OVERHEAD + itemBytes + resultBytes + stopped.bytes() + undoneBytes;
+    long carriedBytes = carried == null ? 0 : TEXT_OVERHEAD + carried.json().length;
+    return OVERHEAD + itemBytes + resultBytes + stopped.bytes() + undoneBytes + carriedBytes;
   }
 
   /** Returns the progress with values from a snapshot. */
@@ -233,6 +240,10 @@ public final class NestedRuns {
           copy.resultBytes = 0;
           all.forEach(result -> copy.resultBytes += result.length);
         });
+  }
+
+  public NestedRuns carrying(@Nullable Carried values) {
+    return change(copy -> copy.carried = values);
   }
 
   public NestedRuns holding(UUID instance) {
@@ -307,6 +318,7 @@ public final class NestedRuns {
     copy.stopped = stopped;
     copy.undone = undone;
     copy.undoneBytes = undoneBytes;
+    copy.carried = carried;
     return copy;
   }
 }
