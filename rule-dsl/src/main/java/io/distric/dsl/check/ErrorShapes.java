@@ -32,6 +32,7 @@ record ErrorShapes(Workflow workflow, CatalogShapes catalog, ShapeWarnings warni
   private static final List<String> OTHER_CODES =
       List.of(
           "cancelled",
+          "carry_invalid",
           "compensation_failed",
           "deadline",
           "foreach_no_list",

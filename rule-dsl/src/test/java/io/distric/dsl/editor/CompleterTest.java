@@ -118,6 +118,15 @@ final class CompleterTest {
   }
 
   @Test
+  void shouldProposeCarryInARepeatAndItsNamesAfterTheLoop() {
+    String loop = "workflow w { repeat r: until r.round > 1 with { max: 3 } {\n";
+    assertTrue(labels(loop + "|").contains("carry"));
+    assertTrue(labels(loop + "carry total: 0 |").contains("then"));
+    assertTrue(labels(loop + "carry total: { a: 0 } then r.|").contains("total"));
+    assertEquals(List.of(), labels("workflow w {\n|").stream().filter("carry"::equals).toList());
+  }
+
+  @Test
   void shouldProposeTheSubjectOfASchema() {
     assertEquals(List.of("match", "subject"), labels("schema s |"));
     assertEquals(List.of("subject"), labels("schema s match subject == 1 |"));

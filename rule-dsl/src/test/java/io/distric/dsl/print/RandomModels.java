@@ -341,7 +341,9 @@ final class RandomModels {
               id,
               exprs.expr(3),
               random.nextBoolean() ? length() : Duration.ZERO,
+              Optional.empty(),
               1 + random.nextInt(9),
+              carries(),
               steps(depth - 1),
               after,
               random.nextBoolean(),
@@ -369,7 +371,22 @@ final class RandomModels {
     return random.nextBoolean()
         ? new Step.Finish(id, values, after, condition, Span.NONE)
         : new Step.Detached(
-            id, exprs.name(), values, after, condition, random.nextBoolean(), Span.NONE);
+            id,
+            exprs.name(),
+            values,
+            after,
+            condition,
+            random.nextBoolean(),
+            maybe(() -> Step.OnRunning.values()[random.nextInt(2)]),
+            Span.NONE);
+  }
+
+  private List<Step.Carry> carries() {
+    return Stream.generate(exprs::name)
+        .limit(random.nextInt(3))
+        .distinct()
+        .map(name -> new Step.Carry(name, exprs.expr(2), exprs.expr(2), Span.NONE))
+        .toList();
   }
 
   private Step failure(String id, List<String> after) {

@@ -235,15 +235,15 @@ public final class PlanBuilder {
 
   private Supplier<List<PlanNode.Carry>> carried(
       List<Step.Carry> carries, Function<Step.Carry, Expr> part) {
-    Map<String, Supplier<CompiledExpression>> values = new LinkedHashMap<>();
+    List<Supplier<PlanNode.Carry>> all = new ArrayList<>();
     for (Step.Carry carry : carries) {
-      ownNames.add(part.apply(carry));
-      values.put(carry.name(), expressions.add(part.apply(carry)));
+      Expr source = part.apply(carry);
+      ownNames.add(source);
+      Supplier<CompiledExpression> value = expressions.add(source);
+      Probe probe = probes.of(carry.name(), source, Use.PARAMETERS);
+      all.add(() -> new PlanNode.Carry(carry.name(), value.get(), probe));
     }
-    return () ->
-        values.entrySet().stream()
-            .map(it -> new PlanNode.Carry(it.getKey(), it.getValue().get()))
-            .toList();
+    return () -> all.stream().map(Supplier::get).toList();
   }
 
   /** Adds the variables that the body of a loop reads from outside. */

@@ -290,8 +290,12 @@ public record PlanNode(
     }
   }
 
-  /** Computes the first or the next value of one that a {@code repeat} carries. */
-  public record Carry(String name, CompiledExpression value) {}
+  /**
+   * Computes the first or the next value of one that a {@code repeat} carries.
+   *
+   * @param probe finds out why the value is missing
+   */
+  public record Carry(String name, CompiledExpression value, Probe probe) {}
 
   /**
    * Runs the steps after {@code while} as one nested instance. The node follows that of its wait in

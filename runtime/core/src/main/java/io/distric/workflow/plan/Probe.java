@@ -140,6 +140,11 @@ public final class Probe {
     return coversParameters(use) ? EngineFeature.PARAMETER_FAULTS : EngineFeature.CONDITION_FAULTS;
   }
 
+  /** A fault of a strict parameter belongs to no condition. The error of its step names it. */
+  public boolean recordsFaults() {
+    return use != Use.PARAMETERS;
+  }
+
   private static boolean coversParameters(Use use) {
     return use == Use.PARAMETERS || use == Use.INNER_CONDITIONS;
   }

@@ -267,6 +267,33 @@ final class UpgradeGateTest {
     assertTrue(problem.detail().contains("uses the option '" + option + "'"), problem.detail());
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "defaults: {strict_values: all}, tasks: [{id: t, task: core.noop}] | strict_values:"
+            + " \"all\"",
+        "tasks: [{id: r, repeat: {until: {expr: r.n > 1}, every: 1s, max: 3}, carry: {n: {first: 0,"
+            + " then: 2}}, tasks: [{id: t, task: core.noop}]}] | carry",
+        "tasks: [{id: d, workflow: other, detached: true, on_running: skip}] | on_running"
+      })
+  void shouldRefuseTheLoopsAndAccountsOfLevel9UntilTheUpgradeIsFinished(
+      String body, String construct) {
+    // given
+    String workflows =
+        "workflows: [{id: w, %s}, {id: other, key: a, tasks: [{id: t, task: core.noop}]}]"
+            .formatted(body);
+    harness.level = 8;
+
+    // when
+    Problem problem = harness.refused(bundle(workflows));
+    harness.level = 9;
+    harness.done(bundle(workflows));
+
+    // then
+    assertTrue(problem.detail().contains(construct), problem.detail());
+  }
+
   @Test
   void shouldStoreAColumnOfAddressesWhenTheUpgradeIsFinished() {
     // given

@@ -4,18 +4,24 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.distric.api.InstanceRecord;
+import io.distric.api.ShownState;
 import io.distric.command.Command;
 import io.distric.command.EngineFeature;
 import io.distric.command.Entry;
 import io.distric.command.MoveOptions;
 import io.distric.command.Requester;
+import io.distric.command.Retry;
 import io.distric.command.Retry.Repair;
 import io.distric.workflow.EngineRig;
+import io.distric.workflow.PartitionEngine;
 import io.distric.workflow.TestWorld;
 import io.distric.workflow.outcome.MoveEffect;
 import io.distric.workflow.outcome.MovePreview;
 import io.distric.workflow.outcome.Outcome;
 import java.util.List;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -57,6 +63,15 @@ public final class MoveRig {
 
   public String moveAndRetry(String workflows) {
     return move(workflows, new MoveOptions(List.of(), true));
+  }
+
+  /** Moves the instance with carried values: each name is followed by its expression. */
+  public String moveCarrying(String workflows, String... values) {
+    SortedMap<String, String> carry = new TreeMap<>();
+    for (int i = 0; i < values.length; i += 2) {
+      carry.put(values[i], values[i + 1]);
+    }
+    return move(workflows, new MoveOptions(List.of(), false, carry));
   }
 
   private String move(String workflows, MoveOptions options) {
@@ -111,6 +126,34 @@ public final class MoveRig {
     return apply(
         new Command.SendSignal(
             world.instance(), name, payload, sender.name(), null, null, sender.roles()));
+  }
+
+  /** Returns the predicted effects of a retry or a repair. */
+  public String preview(Retry way) {
+    Command.RetryInstance retry = new Command.RetryInstance(world.instance(), sender, way);
+    return text(world.rig.engine.previewRepair(retry, ++world.rig.now).effects());
+  }
+
+  /** Sends the signal {@code paid} for each amount, which is JSON with single quotes. */
+  public void pay(Object... amounts) {
+    for (Object amount : amounts) {
+      byte[] payload = TestWorld.json("{'amount':" + amount + "}");
+      world.run(
+          new Command.SendSignal(
+              world.instance(), "paid", payload, sender.name(), null, null, sender.roles()));
+      world.advance(1);
+    }
+  }
+
+  /** Returns the clause {@code state} of the open or failed instance, with single quotes. */
+  public String state() {
+    PartitionEngine engine = world.rig.engine;
+    ShownState state =
+        engine
+            .state(engine.lists(), world.instance())
+            .or(() -> ShownState.of(world.end()))
+            .orElseThrow();
+    return EngineRig.text(Objects.requireNonNull(state.json())).replace('"', '\'');
   }
 
   public String apply(Command command) {

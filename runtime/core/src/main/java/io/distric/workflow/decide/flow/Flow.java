@@ -324,7 +324,7 @@ public final class Flow {
   private static void finishBody(InstanceDraft instance, @Nullable Probe until) {
     Event.Failure cause = ConditionChecks.refusal(instance, instance.plan().values);
     RoundValues next = RoundValues.next(instance);
-    cause = cause == null ? next.failure() : cause;
+    cause = next.failure() == null ? cause : next.failure();
     cause = cause == null ? ConditionChecks.refusal(instance, until, next.scope(instance)) : cause;
     if (cause == null) {
       Endings.complete(instance, LoopResults.ofBody(instance));

@@ -115,7 +115,10 @@ public final class NestedEnds {
         && !round.isAborted()
         && Arrays.stream(round.plan().nodes)
             .filter(node -> node.part() == Part.MAIN)
-            .allMatch(node -> round.task(node.ordinal()).isFinished(node));
+            .allMatch(
+                node ->
+                    round.isIn(node.ordinal(), Stage.COMPLETED)
+                        || round.task(node.ordinal()).isFinished(node));
   }
 
   /**

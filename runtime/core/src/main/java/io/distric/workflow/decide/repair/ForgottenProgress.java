@@ -34,11 +34,9 @@ final class ForgottenProgress {
     for (PlanNode node : failed.header.plan.nodes) {
       TaskState before = failed.tasks[node.ordinal()];
       TaskState after = reset.tasks[node.ordinal()];
-      if (before != null
-          && after != null
-          && after.stage() == Stage.RESET
-          && node.part() == PlanNode.Part.MAIN) {
-        forgotten.compare(node, before, after.runs());
+      boolean runsAgain = after == null || after.stage() == Stage.RESET;
+      if (before != null && runsAgain && node.part() == PlanNode.Part.MAIN) {
+        forgotten.compare(node, before, NestedRuns.of(after));
       }
     }
     return forgotten.effects;

@@ -32,6 +32,7 @@ import io.distric.workflow.state.steps.NestedRuns;
 import io.distric.workflow.state.steps.TaskState;
 import io.distric.workflow.state.steps.TaskState.Stage;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -95,9 +96,12 @@ final class MovedCarries {
   }
 
   /** Refuses a given value that no instance of the old version could use. */
-  void checkNames(Stream<Step> oldSteps, Stream<Step> newSteps) {
-    Set<String> before = names(oldSteps);
-    Set<String> after = names(newSteps);
+  void checkNames(InstanceHeader old, InstanceHeader moved) {
+    if (given.isEmpty()) {
+      return;
+    }
+    Set<String> before = names(old);
+    Set<String> after = names(moved);
     given.forEach(
         (name, value) -> {
           if (after.contains(name) && before.contains(name)) {
@@ -114,14 +118,18 @@ final class MovedCarries {
         });
   }
 
-  private static Set<String> names(Stream<Step> steps) {
+  /** Returns the values of all loops of an instance, also of those in its child workflows. */
+  private Set<String> names(InstanceHeader header) {
+    ChildPlans children = oldVersion.context().definitions().childrenOf(header.fields);
     Set<String> names = new TreeSet<>();
-    steps.forEach(
-        step -> {
-          if (step instanceof Step.Repeat loop) {
-            loop.carries().forEach(it -> names.add(loop.id() + "." + it.name()));
-          }
-        });
+    Arrays.stream(header.plan.nodes)
+        .flatMap(node -> Stream.concat(Stream.of(node), node.inside(children).stream()))
+        .forEach(
+            node -> {
+              if (node.work() instanceof PlanNode.Repeat loop) {
+                names(loop).forEach(name -> names.add(node.id() + "." + name));
+              }
+            });
     return names;
   }
 

@@ -82,9 +82,7 @@ final class MovedFamily {
     InstanceHeader old = instance.header;
     byte[] input = move.plan().inputDefaults.complete(old.input, decision.context().language());
     InstanceHeader target = old.movedTo(move.plan(), move.children(), old.history).withInput(input);
-    if (!move.command().options().carry().isEmpty()) {
-      carries.checkNames(allSteps(old), allSteps(target));
-    }
+    carries.checkNames(old, target);
     obstacle = carries.obstacle();
     add(instance, target);
     if (obstacle == null) {
@@ -114,12 +112,14 @@ final class MovedFamily {
     }
     InstanceDraft old = decision.view(before);
     InstanceState carried = move.carried(decision, before, header);
-    carried = carries.move(before, carried, next.view(carried).scope());
-    refuse(before, carries.obstacle());
+
     Event.Failure invalid = InputChecks.refusal(decision.context(), header);
     invalid = invalid == null ? TimeOptions.refusal(next.view(carried)) : invalid;
     refuse(before, invalid == null ? null : invalid.message());
-    InstanceDraft moved = next.view(skipInserted(before, carried));
+    // In this order: an edit of the stopped runs hides which of their steps are new.
+    InstanceState withSteps = skipInserted(before, carried);
+    InstanceDraft moved = next.view(carries.move(before, withSteps, next.view(withSteps).scope()));
+    refuse(before, carries.obstacle());
     updateSteps(old, moved);
     SentValues.keepChanged(old, moved);
     InstanceState after = moved.toState();

@@ -40,9 +40,8 @@ public final class ConditionChecks {
     }
     List<ConditionFault> faults =
         found.stream().map(it -> new ConditionFault(probe.step, it.isMissing(), text(it))).toList();
-    instance.keep(faults);
-    for (ConditionFault fault : faults) {
-      instance.decision().conditionFaults.add(new Applied.Fault(instance.plan().workflow, fault));
+    if (probe.recordsFaults()) {
+      record(instance, faults);
     }
     ConditionFault first = faults.getFirst();
     String advice =
@@ -50,6 +49,13 @@ public final class ConditionChecks {
             ? "; correct the name, or give a fallback with ??"
             : "; convert the value, for example with number() or text()";
     return probe.isStrict ? probe.failure(first.message() + advice) : null;
+  }
+
+  private static void record(InstanceDraft instance, List<ConditionFault> faults) {
+    instance.keep(faults);
+    for (ConditionFault fault : faults) {
+      instance.decision().conditionFaults.add(new Applied.Fault(instance.plan().workflow, fault));
+    }
   }
 
   /** Without {@code strict_values}, only the evaluation of the step itself may fail it. */

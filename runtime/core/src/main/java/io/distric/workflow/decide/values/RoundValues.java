@@ -78,9 +78,14 @@ public record RoundValues(byte @Nullable [] json, Event.@Nullable Failure failur
       SequencedMap<String, Value> values = new LinkedHashMap<>();
       for (PlanNode.Carry carry : carries) {
         Value value = carry.value().evaluate(instance.scope());
-        String fault = fault(value, before.getOrDefault(carry.name(), Value.Null.NULL));
+        String fault =
+            value == Value.Missing.MISSING
+                ? whyMissing(carry, instance.scope())
+                : otherType(value, before.getOrDefault(carry.name(), Value.Null.NULL));
         if (fault != null) {
-          return failed("the %s value of '%s.%s' %s".formatted(which, loop, carry.name(), fault));
+          return failed(
+              "the %s value of '%s.%s' %s; then move the instance, and retry it"
+                  .formatted(which, loop, carry.name(), fault));
         }
         values.put(carry.name(), value);
       }
@@ -117,15 +122,19 @@ public record RoundValues(byte @Nullable [] json, Event.@Nullable Failure failur
     return new RoundValues(null, new Event.Failure(INVALID, message));
   }
 
-  private static @Nullable String fault(Value value, Value before) {
-    if (value == Value.Missing.MISSING) {
-      return "is missing, because its expression reads a missing value or one of the wrong type."
-                 + " Correct the expression, for example with ?? or number(); then move the"
-                 + " instance and retry it";
-    }
+  private static String whyMissing(PlanNode.Carry carry, Scope scope) {
+    String cause =
+        carry.probe().inspect(scope).faults().stream()
+            .findFirst()
+            .map(it -> ", because " + ConditionChecks.text(it))
+            .orElse("");
+    return "is missing" + cause + ". Correct the expression, for example with ?? or number()";
+  }
+
+  private static @Nullable String otherType(Value value, Value before) {
     return value == Value.Null.NULL || before == Value.Null.NULL || type(value).equals(type(before))
         ? null
-        : "is %s, but the value before is %s. Convert it, for example with number() or text(); then move the instance and retry it"
+        : "is %s, but the value before is %s. Convert it, for example with number() or text()"
             .formatted(type(value), type(before));
   }
 
