@@ -12,9 +12,12 @@ import io.distric.workflow.EngineRig;
 import io.distric.workflow.Fingerprint;
 import io.distric.workflow.PartitionEngine;
 import io.distric.workflow.outcome.Applied;
+import io.distric.workflow.outcome.MoveEffect;
+import io.distric.workflow.outcome.MovePreview;
 import io.distric.workflow.outcome.Outcome;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
@@ -106,11 +109,19 @@ final class ShopStory {
 
   private void preview(Command command) {
     if (command instanceof Command.MoveInstance move) {
-      fingerprint.add(engine.previewMoves(List.of(move), now));
+      fingerprint.add(List.of(released(engine.previewMoves(List.of(move), now).getFirst())));
     } else if (command instanceof Command.RetryInstance retry) {
-      fingerprint.add(engine.previewRepair(retry, now));
+      fingerprint.add(released(engine.previewRepair(retry, now)));
       fingerprint.add(engine.forNewStart(retry.instance()));
     }
+  }
+
+  /** A dry run is no decision, so it can warn of more than it did in the release. */
+  private static MovePreview released(MovePreview preview) {
+    Set<MoveEffect.Kind> warnings = EnumSet.of(MoveEffect.Kind.MISSING, MoveEffect.Kind.FORGET);
+    return new MovePreview(
+        preview.outcome(),
+        preview.effects().stream().filter(it -> !warnings.contains(it.kind())).toList());
   }
 
   private void apply(Command command) {
