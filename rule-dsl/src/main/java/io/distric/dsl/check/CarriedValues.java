@@ -41,18 +41,17 @@ record CarriedValues(Step.Repeat loop, StepGraph graph, ItemDiagnostics diagnost
   }
 
   private Optional<Loss> loss(Step.Task task) {
-    String always =
-        "run it in each round, with the condition inside the expression,"
-            + " as in total + (amount > 0 ? amount : 0)";
+    String hint =
+        "keep the value with carry, as in carry total: 0 then %s.total + (%s.result.amount ?? 0)"
+            .formatted(loop.id(), task.id());
     if (task.condition().isPresent()) {
-      return Optional.of(new Loss("its 'if' has skipped it", always));
+      return Optional.of(new Loss("its 'if' has skipped it", hint));
     }
     if (isInBranch(task)) {
-      return Optional.of(new Loss("its branch was not chosen", always));
+      return Optional.of(new Loss("its branch was not chosen", hint));
     }
     if (task.optional()) {
-      return Optional.of(
-          new Loss("it has failed", "keep the value in a core.echo that is not optional"));
+      return Optional.of(new Loss("it has failed", hint));
     }
     return task.params().stream()
         .flatMap(param -> values(param.value()))
@@ -61,7 +60,11 @@ record CarriedValues(Step.Repeat loop, StepGraph graph, ItemDiagnostics diagnost
         .filter(this::isOptionalField)
         .findFirst()
         .map(ExpressionPrinter::shown)
-        .map(it -> new Loss(it + " was missing", "write (%s ?? 0)".formatted(it)));
+        .map(
+            it ->
+                new Loss(
+                    it + " was missing",
+                    "write (%s ?? 0), and keep the value with carry".formatted(it)));
   }
 
   private boolean isInBranch(Step.Task task) {

@@ -3,18 +3,15 @@ package io.distric.dsl.check;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Workflow;
-import io.distric.dsl.expand.Calls;
 import io.distric.dsl.expand.WorkflowConstants;
+import io.distric.dsl.flow.MessageTime;
 import io.distric.dsl.source.DiagnosticCode;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /** Warns of {@code now()} and {@code today()} in steps that can run long after the message. */
 record ClockChecker(StepGraph graph, DeclaredNames declared, ItemDiagnostics diagnostics) {
-
-  private static final Set<String> OF_THE_MESSAGE = Set.of("now", "today");
 
   /** Reports a call of {@code clock()} that belongs to no step. */
   static void checkCall(Expr.Call call, Scope scope, ItemDiagnostics diagnostics) {
@@ -30,13 +27,14 @@ record ClockChecker(StepGraph graph, DeclaredNames declared, ItemDiagnostics dia
   void check(Workflow workflow) {
     for (Step step : workflow.allSteps()) {
       Optional<Expr.Call> call =
-          first(Stream.concat(step.condition().stream(), WorkflowConstants.expressions(step)));
+          MessageTime.readBy(
+              Stream.concat(step.condition().stream(), WorkflowConstants.expressions(step)));
       call.ifPresent(it -> warn(it, "'" + step.id() + "'", delays().filter(d -> delays(d, step))));
     }
-    first(workflow.output().stream().map(Expr.Entry::value))
+    MessageTime.readBy(workflow.output().stream().map(Expr.Entry::value))
         .ifPresent(
             it -> warn(it, "the output", delays().filter(d -> !graph.runsOnFailure(d.id()))));
-    first(workflow.state().stream().map(Expr.Entry::value))
+    MessageTime.readBy(workflow.state().stream().map(Expr.Entry::value))
         .filter(_ -> delays().findAny().isPresent())
         .ifPresent(this::warnOfState);
   }
@@ -48,13 +46,6 @@ record ClockChecker(StepGraph graph, DeclaredNames declared, ItemDiagnostics dia
         "%s() belongs to the first message, and not to the time at which the state is read"
             .formatted(call.function()),
         "show a time, such as a due date, and let the reader compare it with the current one");
-  }
-
-  private static Optional<Expr.Call> first(Stream<Expr> expressions) {
-    return expressions
-        .flatMap(expr -> Calls.in(expr).stream())
-        .filter(call -> OF_THE_MESSAGE.contains(call.function()))
-        .findFirst();
   }
 
   /** Returns the steps that can take any time. */
@@ -97,7 +88,7 @@ record ClockChecker(StepGraph graph, DeclaredNames declared, ItemDiagnostics dia
         .findFirst()
         .ifPresent(
             delay ->
-                diagnostics.warning(
+                diagnostics.doubt(
                     DiagnosticCode.TIME_OF_MESSAGE,
                     call.span(),
                     "%s() is the %s of the first message, but %s can come much later, because of '%s'"
@@ -106,7 +97,6 @@ record ClockChecker(StepGraph graph, DeclaredNames declared, ItemDiagnostics dia
                             call.function().equals("now") ? "time" : "day",
                             reader,
                             delay.id()),
-                    "write clock() for the time of the step; if you mean the first message, pass"
-                        + " its time as an input"));
+                    "write clock() for the time of the step"));
   }
 }

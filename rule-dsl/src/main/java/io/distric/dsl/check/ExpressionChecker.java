@@ -213,6 +213,7 @@ final class ExpressionChecker {
   /** Checks an operation that is no comparison, and whose left operand is already checked. */
   private Kind combined(Expr.Binary binary, Kind left) {
     if (binary.operator() == Expr.BinaryOperator.COALESCE) {
+      misreadings.checkFallback(binary);
       return common(left, kind(binary.right()));
     }
     if (ArithmeticKinds.isArithmetic(binary)) {

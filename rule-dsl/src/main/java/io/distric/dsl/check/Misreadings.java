@@ -2,6 +2,7 @@ package io.distric.dsl.check;
 
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Expr.BinaryOperator;
+import io.distric.dsl.flow.LooseFallback;
 import io.distric.dsl.print.ExpressionPrinter;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.Span;
@@ -154,6 +155,15 @@ final class Misreadings {
     Expr.Path whole = new Expr.Path(segments, operands.getFirst().span());
     // If only a part of the name is declared, the author means a subtraction.
     return declared && !scope.isDeclared(whole) ? Optional.empty() : Optional.of(whole);
+  }
+
+  /** {@code total ?? 0 + amount} adds nothing to the total. */
+  void checkFallback(Expr.Binary binary) {
+    LooseFallback.of(binary)
+        .ifPresent(
+            it ->
+                diagnostics.doubt(
+                    DiagnosticCode.LOOSE_FALLBACK, binary.span(), it.message(), it.remedy()));
   }
 
   /** {@code brand != ["a", "b"]} compares the field with the whole list. */

@@ -170,7 +170,7 @@ record OptionsChecker(ExpressionChecker expressions, ItemDiagnostics diagnostics
             .or(() -> defaults.find(Locality.OPTION))
             .isEmpty()) {
       diagnostics.warning(
-          DiagnosticCode.WITHOUT_EFFECT,
+          DiagnosticCode.LOCALITY_IGNORED,
           own.span(),
           "this option has no effect on the undo '%s', which can run on any worker"
               .formatted(undo.id()),

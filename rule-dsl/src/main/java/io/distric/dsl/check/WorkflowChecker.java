@@ -96,7 +96,7 @@ final class WorkflowChecker {
     String hint = "compute it from input, message or constants";
     if (option.key().equals(Locality.OPTION)) {
       // Stored workflows can have such labels, and must stay valid.
-      diagnostics.warning(DiagnosticCode.WITHOUT_EFFECT, late.span(), message, hint);
+      diagnostics.warning(DiagnosticCode.LOCALITY_IGNORED, late.span(), message, hint);
     } else {
       diagnostics.error(DiagnosticCode.DEFAULT_TOO_LATE, late.span(), message, hint);
     }

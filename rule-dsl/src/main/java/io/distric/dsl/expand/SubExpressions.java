@@ -73,4 +73,15 @@ public final class SubExpressions {
       case Expr.Template(var parts, _) -> parts;
     };
   }
+
+  /** An expression, followed by its parts at all depths. */
+  public static List<Expr> deep(Expr expr) {
+    List<Expr> all = new ArrayList<>();
+    List<Expr> open = new ArrayList<>(List.of(expr));
+    while (!open.isEmpty()) {
+      all.add(open.removeLast());
+      open.addAll(of(all.getLast()).reversed());
+    }
+    return all;
+  }
 }

@@ -48,7 +48,10 @@ public enum FeelOperation {
   MONTHS_BETWEEN,
 
   /** Converts a value to the type of Camunda 7 that a text names. */
-  TO_CAMUNDA_TYPE;
+  TO_CAMUNDA_TYPE,
+
+  /** Gives the times in the result of a decision their standard form. */
+  SHOWN_TIMES;
 
   Value apply(Value[] values, DmnEngine engine) {
     Value first = values[0];
@@ -62,7 +65,7 @@ public enum FeelOperation {
       case COUNT -> FeelValues.count(first, false);
       case COUNT_DISTINCT -> FeelValues.count(first, true);
       case SUM -> FeelValues.sum(first);
-      case STRING -> FeelValues.string(first);
+      case STRING -> ZonedTimes.shown(FeelValues.string(first));
       case STRING_LENGTH -> FeelValues.utf16Length(first);
       case ADD -> FeelValues.add(first, last);
       case SUBTRACT -> FeelValues.add(first, Arithmetic.negate(last));
@@ -72,17 +75,23 @@ public enum FeelOperation {
       case IS_TEMPORAL -> Value.Bool.of(Temporals.is(first, word(last)));
       case TEMPORAL_EQUAL -> TemporalOperators.equal(first, last, engine);
       case TEMPORAL_ORDER -> TemporalOperators.order(first, last, engine);
-      case TEMPORAL_ADD -> TemporalOperators.add(first, last);
-      case TEMPORAL_SUBTRACT -> TemporalOperators.subtract(first, last, engine);
+      case TEMPORAL_ADD ->
+          ZonedTimes.withZoneOf(
+              first, ZonedTimes.withZoneOf(last, TemporalOperators.add(first, last)));
+      case TEMPORAL_SUBTRACT ->
+          ZonedTimes.withZoneOf(first, TemporalOperators.subtract(first, last, engine));
       case TEMPORAL_MULTIPLY -> TemporalOperators.multiply(first, last, engine);
       case TEMPORAL_DIVIDE -> TemporalOperators.divide(first, last, engine);
       case TEMPORAL_PROPERTY -> TemporalFunctions.property(first, word(last));
-      case TEMPORAL_STRING -> Temporals.write(Temporals.read(first));
-      case TO_TEMPORAL -> TemporalFunctions.convert(first, word(last));
+      case TEMPORAL_STRING ->
+          ZonedTimes.shown(ZonedTimes.withZoneOf(first, Temporals.write(Temporals.read(first))));
+      case TO_TEMPORAL ->
+          ZonedTimes.withZoneOf(first, TemporalFunctions.convert(first, word(last)));
       case DATE_OF_NUMBERS -> TemporalFunctions.date(first, values[1], last);
       case DATE_WITH_TIME -> TemporalFunctions.dateWithTime(first, last);
       case MONTHS_BETWEEN -> TemporalFunctions.monthsBetween(first, last);
       case TO_CAMUNDA_TYPE -> CamundaTypes.convert(first, word(last));
+      case SHOWN_TIMES -> ZonedTimes.shown(first);
     };
   }
 

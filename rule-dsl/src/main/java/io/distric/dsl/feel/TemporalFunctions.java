@@ -15,6 +15,7 @@ import java.time.temporal.ChronoField;
 import java.time.temporal.Temporal;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The properties of dates, times and durations, and the functions that create them. */
@@ -86,7 +87,11 @@ public final class TemporalFunctions {
     return Temporals.write(
         switch (Temporals.read(time)) {
           case LocalTime it when date != null -> date.atTime(it);
-          case OffsetTime it when date != null -> date.atTime(it).toZonedDateTime();
+          case OffsetTime it when date != null ->
+              ZonedDateTime.ofLocal(
+                  date.atTime(it.toLocalTime()),
+                  Objects.requireNonNullElse(ZonedTimes.zone(time), it.getOffset()),
+                  it.getOffset());
           case null, default -> null;
         });
   }

@@ -2,6 +2,8 @@ package io.distric.dsl.flow;
 
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Step;
+import io.distric.dsl.expand.ReadPaths;
+import io.distric.dsl.expand.WorkflowConstants;
 import io.distric.dsl.task.TaskDescriptions;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -104,9 +106,11 @@ final class FlowStep {
 
   /** Returns whether the step can change something outside its instance. */
   boolean hasEffect() {
-    return source instanceof Step.Task task
-        ? !WITHOUT_EFFECT.contains(task.type())
-        : startsWorkflow();
+    return source instanceof Step.Task task ? hasEffect(task) : startsWorkflow();
+  }
+
+  static boolean hasEffect(Step.Task task) {
+    return !WITHOUT_EFFECT.contains(task.type());
   }
 
   boolean contains(FlowStep other) {
@@ -142,5 +146,28 @@ final class FlowStep {
   List<Expr> tests() {
     Stream<Expr> on = source instanceof Step.Switch choice ? Stream.of(choice.on()) : Stream.of();
     return Stream.concat(source.condition().stream(), on).toList();
+  }
+
+  /** Returns its condition and its other expressions, without those of the steps inside it. */
+  Stream<Expr> expressions() {
+    return Stream.concat(source.condition().stream(), WorkflowConstants.expressions(source));
+  }
+
+  /** Returns the paths in its condition, and in those of the steps around it. */
+  List<Expr.Path> testedPaths() {
+    List<Expr.Path> paths = new ArrayList<>();
+    for (FlowStep own = this; own != null; own = own.parent) {
+      own.tests().forEach(test -> paths.addAll(ReadPaths.of(test)));
+    }
+    return paths;
+  }
+
+  /** Returns the loops and waits around it, the nearest first. */
+  List<FlowStep> owners() {
+    List<FlowStep> owners = new ArrayList<>();
+    for (FlowStep around = owner; around != null; around = around.owner) {
+      owners.add(around);
+    }
+    return owners;
   }
 }

@@ -43,6 +43,9 @@ public final class FlowWarnings {
     Set<FlowStep> early = new OrderSlips(flow, reads, surroundings, slips).find();
     new OutcomeSlips(flow, reads, surroundings, slips).find(early);
     new DeadSteps(flow, slips).find();
+    new EffectSlips(flow, reads, surroundings, slips).find(early);
+    new StartSlips(flow, reads, surroundings, slips).find();
+    new RoundSlips(flow, slips).find();
     return slips.list();
   }
 }

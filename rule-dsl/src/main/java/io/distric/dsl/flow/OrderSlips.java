@@ -2,9 +2,7 @@ package io.distric.dsl.flow;
 
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Step;
-import io.distric.dsl.expand.ReadPaths;
 import io.distric.dsl.source.DiagnosticCode;
-import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashSet;
 import java.util.List;
@@ -75,7 +73,7 @@ final class OrderSlips {
 
   /** If other tasks wait for the step, only those are suspect that wait for the values it tests. */
   private void checkEnding(FlowStep ending) {
-    List<Expr.Path> tested = testedPaths(ending);
+    List<Expr.Path> tested = ending.testedPaths();
     BitSet sources = new BitSet();
     for (Expr.Path path : tested) {
       FlowStep source = flow.order.named(path.head());
@@ -113,15 +111,6 @@ final class OrderSlips {
 
   private static boolean isInSameInstance(FlowStep task, FlowStep wait) {
     return wait.owner == null || wait.owner.contains(task);
-  }
-
-  /** Returns the paths in the conditions of a step and of the steps around it. */
-  private static List<Expr.Path> testedPaths(FlowStep step) {
-    List<Expr.Path> paths = new ArrayList<>();
-    for (FlowStep own = step; own != null; own = own.parent) {
-      own.tests().forEach(test -> paths.addAll(ReadPaths.of(test)));
-    }
-    return paths;
   }
 
   /** Returns the steps that test one of some values themselves, with the steps inside them. */

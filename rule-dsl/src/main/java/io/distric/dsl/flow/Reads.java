@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The places at which a workflow reads each name. */
@@ -41,6 +42,14 @@ final class Reads {
   /** Returns the steps that decide by exactly this path. */
   List<FlowStep> testers(Expr.Path path) {
     return testers.getOrDefault(path.segments(), List.of());
+  }
+
+  /** Returns whether a path begins with these names. */
+  static boolean isField(Expr.Path path, String... names) {
+    return path.segments().stream()
+        .limit(names.length)
+        .toList()
+        .equals(Stream.of(names).map(Expr.Segment.Name::new).toList());
   }
 
   private void add(Expr expr, @Nullable FlowStep step, boolean decides) {

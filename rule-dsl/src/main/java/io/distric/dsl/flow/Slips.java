@@ -2,6 +2,7 @@ package io.distric.dsl.flow;
 
 import io.distric.dsl.ast.Comments;
 import io.distric.dsl.source.DiagnosticCode;
+import io.distric.dsl.source.Span;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -26,11 +27,23 @@ final class Slips {
 
   /** Adds a warning at a step, unless it is intended. */
   void add(DiagnosticCode code, FlowStep step, String message, String remedy) {
+    add(code, step, step.source.span(), message, remedy);
+  }
+
+  /** Adds a warning at a part of a step, unless it is intended. */
+  void add(DiagnosticCode code, FlowStep step, Span span, String message, String remedy) {
     if (!isIntended(code, step)) {
       String hint =
           "%s. If this is intended, write the comment 'intended: %s' above '%s'"
               .formatted(remedy, code.code(), step.id());
-      found.add(new FlowWarnings.Warning(code, step.source.span(), message, hint));
+      found.add(new FlowWarnings.Warning(code, span, message, hint));
+    }
+  }
+
+  /** Adds a warning at a clause of the workflow, unless a comment in it calls the code intended. */
+  void addOfClause(DiagnosticCode code, Span span, String message, String remedy) {
+    if (!comments.intends(code.code())) {
+      found.add(new FlowWarnings.Warning(code, span, message, code.unlessIntended(remedy)));
     }
   }
 

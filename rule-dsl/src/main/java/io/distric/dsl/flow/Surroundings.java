@@ -11,10 +11,12 @@ import io.distric.dsl.value.Value;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** The facts about other items of a model that the warnings about a workflow need. */
 final class Surroundings {
@@ -23,14 +25,25 @@ final class Surroundings {
   private final Set<String> children = new HashSet<>();
   private final Map<String, Decision> decisions = new HashMap<>();
 
+  /** For each workflow: those that start it, as a child or detached. */
+  private final Map<String, Map<String, Workflow>> starters = new HashMap<>();
+
+  private final Map<String, FlowOrder> orders = new HashMap<>();
+
   Surroundings(Model model) {
     model.decisions().forEach(decision -> decisions.put(decision.name(), decision));
     model.workflows().forEach(workflow -> steps.put(workflow.id(), workflow.allSteps()));
-    for (List<Step> own : steps.values()) {
-      for (Step step : own) {
+    for (Workflow workflow : model.workflows()) {
+      for (Step step : workflow.allSteps()) {
         if (step instanceof Step.Child child) {
           children.add(child.workflow());
         }
+        started(step)
+            .ifPresent(
+                id ->
+                    starters
+                        .computeIfAbsent(id, _ -> new LinkedHashMap<>())
+                        .put(workflow.id(), workflow));
       }
     }
   }
@@ -41,18 +54,75 @@ final class Surroundings {
 
   /** Returns the id of the first approval in a step, in its loops or in its children. */
   Optional<String> approvalIn(Step outer) {
+    return firstIn(outer, it -> it instanceof Step.Wait wait && wait.answer().isApproval())
+        .map(Step::id);
+  }
+
+  /** Searches a step, the steps inside it, and its children. */
+  Optional<Step> firstIn(Step outer, Predicate<Step> wanted) {
     Set<String> visited = new HashSet<>();
     ArrayDeque<Step> open = new ArrayDeque<>(Step.all(List.of(outer)));
     while (!open.isEmpty()) {
       Step step = open.remove();
-      if (step instanceof Step.Wait wait && wait.answer().isApproval()) {
-        return Optional.of(wait.id());
+      if (wanted.test(step)) {
+        return Optional.of(step);
       }
       if (step instanceof Step.Child child && visited.add(child.workflow())) {
         open.addAll(steps.getOrDefault(child.workflow(), List.of()));
       }
     }
     return Optional.empty();
+  }
+
+  /** Names a step that can delay the start of a workflow, in its starter or in one before that. */
+  Optional<String> delayBefore(Workflow workflow) {
+    Set<String> visited = new HashSet<>();
+    ArrayDeque<String> open = new ArrayDeque<>(List.of(workflow.id()));
+    while (!open.isEmpty()) {
+      String id = open.remove();
+      for (Workflow starter : starters.getOrDefault(id, Map.of()).values()) {
+        FlowOrder order = orders.computeIfAbsent(starter.id(), _ -> new FlowOrder(starter));
+        Optional<FlowStep> delay =
+            order.sorted.stream()
+                .filter(it -> started(it.source).equals(Optional.of(id)))
+                .flatMap(it -> delayOf(it, order).stream())
+                .findFirst();
+        if (delay.isPresent()) {
+          return Optional.of("'%s' in workflow '%s'".formatted(delay.get().id(), starter.id()));
+        }
+        if (visited.add(starter.id())) {
+          open.add(starter.id());
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Returns a step of the same workflow because of which a step can run at any later time. */
+  Optional<FlowStep> delayOf(FlowStep step, FlowOrder order) {
+    return order.steps.stream()
+        .filter(
+            it ->
+                step.follows(it)
+                    || (step.onFailure && !it.onFailure)
+                    || (it.source instanceof Step.Repeat && (it.equals(step) || it.contains(step))))
+        .filter(this::delays)
+        .findFirst();
+  }
+
+  /** Returns whether a step can take any time. */
+  boolean delays(FlowStep step) {
+    Predicate<Step> waits = it -> it instanceof Step.Wait || it instanceof Step.Repeat;
+    return step.source instanceof Step.Child
+        ? firstIn(step.source, waits).isPresent()
+        : waits.test(step.source);
+  }
+
+  private static Optional<String> started(Step step) {
+    if (step instanceof Step.Detached start) {
+      return Optional.of(start.workflow());
+    }
+    return step instanceof Step.Child child ? Optional.of(child.workflow()) : Optional.empty();
   }
 
   /** Returns whether the decision of a task has a value for all inputs, or does not exist. */

@@ -38,6 +38,7 @@ public final class Linter {
     checkItems(expanded, budget, findings);
     checkUses(model, findings);
     new ValidityLint(expanded, findings).check();
+    model.workflows().forEach(workflow -> new CarryLint(workflow, findings).check());
     return findings.list();
   }
 

@@ -6,8 +6,9 @@ import java.util.Optional;
 /**
  * All kinds of errors and warnings in rule files. The first digit is the area: 1 for the structure
  * of the file, 2 for expressions, 3 for rules, 4 for workflows, 5 for the catalog of a node, 6 for
- * valid features that an older release does not support, 7 for probable mistakes. Codes are stable
- * and never reused. Each one has an explanation in the resource {@code help.properties}.
+ * valid features that an older release does not support, 7 for probable mistakes, 8 for {@link
+ * #isPedantic pedantic} findings. Codes are stable and never reused. Each one has an explanation in
+ * the resource {@code help.properties}.
  */
 public enum DiagnosticCode {
   MALFORMED_FILE("R101", "the file has a syntax error"),
@@ -226,7 +227,18 @@ public enum DiagnosticCode {
   DECISION_GAP("R712", "a decision table has no row for some messages"),
   ROWS_OVERLAP("R713", "two rows of a decision table match the same messages"),
   ROW_UNREACHED("R714", "a row of a decision table is never used"),
-  DECISION_LINT_LIMIT("R715", "not all gaps and overlaps of a decision table are shown");
+  DECISION_LINT_LIMIT("R715", "not all gaps and overlaps of a decision table are shown"),
+
+  LOCALITY_IGNORED("R801", "a computed locality does not apply to a task"),
+  LOOSE_FALLBACK("R802", "?? applies to a whole calculation"),
+  FINISH_KEEPS_EFFECT("R803", "a finish leaves the effect of a task that has an undo"),
+  FINISH_IN_FOREACH("R804", "a finish in a foreach also ends the other elements"),
+  STATUS_OF_START("R805", "the status of a detached step is not that of its workflow"),
+  BOOKING_NOT_UNDONE("R806", "a compensation leaves a booking that has no undo"),
+  BOOKING_STOPPED("R807", "a wait or finish can stop a booking that has no undo"),
+  ID_OF_CHILD("R808", "an effect depends on the id of a child instance"),
+  TIME_OF_STARTER("R809", "a workflow that starts late reads the time of the first message"),
+  CARRY_SUGGESTED("R810", "a loop passes a value on without carry");
 
   private final String code;
   private final String title;
@@ -257,6 +269,14 @@ public enum DiagnosticCode {
         + " it is intended, add the comment 'intended: "
         + code
         + "' to the declaration";
+  }
+
+  /**
+   * Whether a code belongs to a finding about files that an earlier release has accepted without
+   * it. Such a finding fails only {@code check --pedantic}, so that an upgrade breaks no build.
+   */
+  public static boolean isPedantic(String code) {
+    return code.startsWith("R8");
   }
 
   /** Finds a code such as {@code R204}. */

@@ -70,7 +70,7 @@ public final class TestRunner {
       }
       List<Failure> failures = new ArrayList<>(story.refusals());
       failures.addAll(new ExpectationChecker(story, reasons).failures(test.expectations()));
-      return new TestOutcome(test, failures);
+      return new TestOutcome(test, failures, story.story().warnings());
     } catch (ValueTooLargeException e) {
       return new TestOutcome(
           test, List.of(new Failure(test.span(), String.valueOf(e.getMessage()), List.of())));

@@ -92,8 +92,14 @@ public interface WorkflowTrials {
    * @param runs the instances, in the order of their starts
    * @param notes a sentence for each signal that no instance has got, and each fault of a condition
    * @param refusals the starts and signals that had no effect
+   * @param warnings a sentence for each mock to which a node would react in another way
    */
-  record Story(List<Run> runs, List<String> notes, List<Refusal> refusals) {
+  record Story(List<Run> runs, List<String> notes, List<Refusal> refusals, List<String> warnings) {
+
+    /** A story without warnings. */
+    public Story(List<Run> runs, List<String> notes, List<Refusal> refusals) {
+      this(runs, notes, refusals, List.of());
+    }
 
     /** A story without refusals. */
     public Story(List<Run> runs, List<String> notes) {

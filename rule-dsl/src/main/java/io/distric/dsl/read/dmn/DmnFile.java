@@ -138,7 +138,7 @@ public final class DmnFile {
 
   private static Translator.Result result(Translator translator, XmlElement root, DmnSource source)
       throws DmnRefusal {
-    Translator.Result result = translator.decision(used(root, source.use()));
+    Translator.Result result = translator.shownDecision(used(root, source.use()));
     for (Expr.Entry input : source.inputs()) {
       if (!translator.inputNames().contains(input.key())) {
         throw new DmnRefusal(

@@ -112,6 +112,10 @@ record FeelFunctions(String name, List<Term> arguments, Names names) {
             ? value
             : new Term(value.operand(FeelType.STRING), FeelType.STRING);
     Term result = operators.call(FeelOperation.TO_TEMPORAL, FeelType.TEMPORAL, given, wanted);
+    if (type.equals(Temporals.TIME)
+        && !(value.constant() instanceof Value.Text(var text) && !text.contains("@"))) {
+      names.translator().markZonedTimes();
+    }
     if (result.is(FeelType.Kind.NULL) && value.constant() instanceof Value.Text(var text)) {
       throw DmnRefusal.invalid(
           "'%s' is no %s".formatted(text, type.isEmpty() ? "date, time or duration" : type),

@@ -4,6 +4,7 @@ import io.distric.dsl.ast.Decision;
 import io.distric.dsl.ast.DmnSource;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.feel.DmnEngine;
+import io.distric.dsl.feel.FeelOperation;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
@@ -34,6 +35,7 @@ final class Translator {
   private final Set<String> hiddenDecisions = new LinkedHashSet<>();
   private final Set<String> departures = new LinkedHashSet<>();
   private boolean extended;
+  private boolean hasZonedTimes;
   private boolean countsAsLevel7;
 
   /**
@@ -66,6 +68,22 @@ final class Translator {
   /** Notes a part that the releases of engine level 7 refuse. */
   void markExtended() {
     extended = true;
+  }
+
+  /** Notes an expression that can give a time with a zone. */
+  void markZonedTimes() {
+    hasZonedTimes = true;
+  }
+
+  /** Translates a decision whose result leaves the file. */
+  Result shownDecision(XmlElement decision) throws DmnRefusal {
+    Result result = decision(decision);
+    FeelType type = result.value().type();
+    if (!hasZonedTimes || type.isScalar()) {
+      return result;
+    }
+    Term shown = new Operators(this).call(FeelOperation.SHOWN_TIMES, type, result.value());
+    return new Result(shown, result.faults(), result.assignments());
   }
 
   /** Chooses the longer expressions of those releases, so that the budget counts as theirs. */

@@ -2,6 +2,7 @@ package io.distric.task.run;
 
 import io.distric.command.Command;
 import io.distric.config.SecretsConfig;
+import io.distric.dsl.ast.TaskConnection;
 import io.distric.dsl.ast.TaskError;
 import io.distric.protocol.Assignment;
 import io.distric.protocol.TaskReferences;
@@ -21,6 +22,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -62,7 +64,7 @@ public sealed interface MockedAttempt {
         throw new IOException("the status is not a number");
       }
       int status = number.intValue();
-      String code = errorCode(status);
+      String code = errorCode(status, method, input);
       if (code == null) {
         return new Command.CompleteTask(
             assignment.task(), assignment.attempt(), PlainJson.write(result));
@@ -78,25 +80,6 @@ public sealed interface MockedAttempt {
               details.length > Command.FailTask.DETAILS_MAX
                   ? HttpBody.details(status)
                   : new String(details, StandardCharsets.UTF_8));
-    }
-
-    private @Nullable String errorCode(int status) {
-      HttpStatuses ok;
-      try {
-        ok = HttpStatuses.of(input.get("ok"));
-      } catch (IllegalArgumentException e) {
-        return TaskError.BAD_INPUT.code();
-      }
-      if (ok.contains(status)) {
-        return null;
-      }
-      if (status >= 400) {
-        return status < 600 ? "http_" + status : "http_5xx";
-      }
-      if (status >= 300 && !HttpCall.READING.contains(method)) {
-        return "http_3xx";
-      }
-      return ok.listed().isEmpty() ? null : "unexpected_status";
     }
   }
 
@@ -123,6 +106,27 @@ public sealed interface MockedAttempt {
     }
   }
 
+  /**
+   * Returns the code with which an HTTP task fails on a node if it gets the status of a result.
+   * Empty for other tasks, and for a result without a status.
+   */
+  static Optional<String> errorOnNode(Assignment assignment, byte[] result) {
+    String type = assignment.type();
+    if (!TaskConnection.isSupportedBy(type) && !type.equals("notify.webhook")) {
+      return Optional.empty();
+    }
+    try {
+      if (!(PlainJson.readValue(result) instanceof Map<?, ?> fields)
+          || !(fields.get("status") instanceof Number status)) {
+        return Optional.empty();
+      }
+      Map<String, Object> input = PlainJson.readObject(assignment.input());
+      return Optional.ofNullable(errorCode(status.intValue(), method(type, input), input));
+    } catch (IOException e) {
+      return Optional.empty();
+    }
+  }
+
   private static Request request(
       String type, Map<String, Object> input, ConnectionSettings connection, AttemptSecrets used)
       throws UnresolvedException {
@@ -135,10 +139,34 @@ public sealed interface MockedAttempt {
     String root = connection.text("url").strip().replaceFirst("/*([?#].*)?$", "");
     String path =
         String.valueOf(request.get("url")).substring(root.length()).replaceFirst("(?s)[?].*", "");
-    String method =
-        type.equals("http.request")
-            ? String.valueOf(input.get("method"))
-            : type.substring("http.".length());
-    return new Request(method.toUpperCase(Locale.ROOT), path.isEmpty() ? "/" : path, request);
+    return new Request(method(type, input), path.isEmpty() ? "/" : path, request);
+  }
+
+  private static String method(String type, Map<String, Object> input) {
+    if (type.equals("http.request")) {
+      return String.valueOf(input.get("method")).toUpperCase(Locale.ROOT);
+    }
+    return type.startsWith("http.")
+        ? type.substring("http.".length()).toUpperCase(Locale.ROOT)
+        : "POST";
+  }
+
+  private static @Nullable String errorCode(int status, String method, Map<String, Object> input) {
+    HttpStatuses ok;
+    try {
+      ok = HttpStatuses.of(input.get("ok"));
+    } catch (IllegalArgumentException e) {
+      return TaskError.BAD_INPUT.code();
+    }
+    if (ok.contains(status)) {
+      return null;
+    }
+    if (status >= 400) {
+      return status < 600 ? "http_" + status : "http_5xx";
+    }
+    if (status >= 300 && !HttpCall.READING.contains(method)) {
+      return "http_3xx";
+    }
+    return ok.listed().isEmpty() ? null : "unexpected_status";
   }
 }

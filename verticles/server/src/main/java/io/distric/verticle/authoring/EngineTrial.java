@@ -144,7 +144,10 @@ final class EngineTrial {
     }
     notes.addAll(faults);
     return new WorkflowTrials.Story(
-        runs.values().stream().flatMap(run -> run.results().stream()).toList(), notes, refusals);
+        runs.values().stream().flatMap(run -> run.results().stream()).toList(),
+        notes,
+        refusals,
+        runs.values().stream().flatMap(run -> run.warnings().stream()).distinct().toList());
   }
 
   /** Advances the time to what is due next, and applies it. Returns false if nothing is due. */

@@ -25,9 +25,11 @@ import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -54,6 +56,7 @@ final class TrialRun {
   private final TrialSteps steps;
   private final List<WorkflowTrials.Request> requests = new ArrayList<>();
 
+  private final Set<String> warnings = new LinkedHashSet<>();
   private int separateAnswers;
 
   /** The result of a task, or a signal, and the time when the engine gets it. */
@@ -102,6 +105,11 @@ final class TrialRun {
   /** Returns the instance and its children. Call it when nothing is due any more. */
   List<WorkflowTrials.Run> results() {
     return results.runs(steps, requests);
+  }
+
+  /** Returns a sentence for each mock to which a node would react in another way. */
+  Set<String> warnings() {
+    return warnings;
   }
 
   /** Records the start or the end of the instance or a child. */
@@ -225,6 +233,7 @@ final class TrialRun {
     }
     Optional<Answer> answer = own.or(() -> mocks.next(assignment.type()));
     if (answer.isPresent()) {
+      checkStatus(assignment, answer.get());
       return new Report(now, results.noted(command(assignment, answer.get())));
     }
     if (TaskDescriptions.types(TaskDescription.Origin.RESERVED).contains(assignment.type())
@@ -248,6 +257,18 @@ final class TrialRun {
     throw new UntestableException(
         "task '%s' is of type %s, which has no mock and is no core task; add mock %s => …"
             .formatted(assignment.step(), assignment.type(), assignment.type()));
+  }
+
+  /** Without a connection, each result of a mock completes an HTTP task. */
+  private void checkStatus(Assignment task, Answer answer) {
+    if (answer.fault().isEmpty()) {
+      MockedAttempt.errorOnNode(task, answer.result())
+          .ifPresent(
+              code ->
+                  warnings.add(
+                      "the mock completes task '%s', but on a node its status would fail the task; write error \"%s\" in the mock, or list the status in 'ok'"
+                          .formatted(task.step(), code)));
+    }
   }
 
   private Command decide(Assignment task, long now) {

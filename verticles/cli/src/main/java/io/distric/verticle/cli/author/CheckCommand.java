@@ -25,8 +25,15 @@ public final class CheckCommand implements CliCommand {
   @Mixin private final RulesOption rules = new RulesOption();
   @Mixin private final NodeOption node = new NodeOption();
 
-  @Option(names = "--strict", description = "Also exit with 1 if there are warnings.")
+  @Option(
+      names = "--strict",
+      description =
+          "Also exit with 1 if there are warnings, except those from R800 on. New releases add"
+              + " their warnings there.")
   private boolean strict;
+
+  @Option(names = "--pedantic", description = "Also exit with 1 if there is any warning.")
+  private boolean pedantic;
 
   @Override
   public int run(Session session) throws IOException {
@@ -42,8 +49,13 @@ public final class CheckCommand implements CliCommand {
             count(all.model().rules().size(), "rule"),
             count(all.model().workflows().size(), "workflow"),
             count(all.errors(), "error"));
-    terminal.print(strict ? counts + ", " + count(all.warnings(), "warning") : counts);
-    int faults = all.errors() + (strict ? all.warnings() : 0);
+    if (strict || pedantic) {
+      counts += ", " + count(all.warnings(), "warning");
+    }
+    int tolerated = pedantic ? 0 : all.pedanticWarnings();
+    terminal.print(
+        strict && tolerated > 0 ? counts + " (" + tolerated + " only for --pedantic)" : counts);
+    int faults = all.errors() + (strict || pedantic ? all.warnings() - tolerated : 0);
     return faults == 0 ? ExitCode.OK : ExitCode.FAILED;
   }
 

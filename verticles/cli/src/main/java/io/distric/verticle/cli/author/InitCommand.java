@@ -57,7 +57,7 @@ public final class InitCommand implements CliCommand {
     Terminal terminal = session.terminal();
     if (language == null) {
       write(ruleFiles(), terminal);
-      terminal.print("next: distric check -f " + folder + ", distric test -f " + folder);
+      terminal.print("next: distric check --pedantic -f " + folder + ", distric test -f " + folder);
       return ExitCode.OK;
     }
     ProjectTemplate template = new ProjectTemplate(language, Installation.running(), folder);

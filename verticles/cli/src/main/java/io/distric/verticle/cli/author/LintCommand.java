@@ -23,13 +23,12 @@ import picocli.CommandLine.Option;
 /** {@code distric lint -f FILE|DIR}. */
 @Command(
     description =
-        "Finds valid rules that are probably mistakes, and recommends is_valid() if no rule uses"
-            + " it. Exits with 3 if it finds probable mistakes, and with 1 if the rules have"
-            + " errors. Exits with 0 if there are only warnings of 'distric check', or that"
-            + " recommendation.")
+        "Finds valid rules that are probably mistakes, and recommends is_valid() and carry. Exits"
+            + " with 3 if it finds probable mistakes, and with 1 if the rules have errors. Exits"
+            + " with 0 if there are only warnings of 'distric check', or these recommendations.")
 public final class LintCommand implements CliCommand {
 
-  /** Code of the only finding that is not a mistake. It does not change the exit code. */
+  /** This finding is not a mistake. Like the pedantic ones, it does not change the exit code. */
   private static final String RECOMMENDATION = DiagnosticCode.VALIDITY_UNTESTED.code();
 
   @Mixin private final RulesOption rules = new RulesOption();
@@ -72,7 +71,10 @@ public final class LintCommand implements CliCommand {
               : "%d warnings of distric check, and %d other findings"
                   .formatted(warnings, found.size()));
     }
-    boolean mistakes = found.stream().anyMatch(d -> !d.code().equals(RECOMMENDATION));
+    boolean mistakes =
+        found.stream()
+            .map(Diagnostic::code)
+            .anyMatch(code -> !code.equals(RECOMMENDATION) && !DiagnosticCode.isPedantic(code));
     return mistakes ? ExitCode.FINDINGS : ExitCode.OK;
   }
 }

@@ -16,6 +16,7 @@ import io.distric.dsl.print.DiagnosticPrinter;
 import io.distric.dsl.read.ReadResult;
 import io.distric.dsl.read.SourceReader;
 import io.distric.dsl.source.Diagnostic;
+import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.Severity;
 import io.distric.dsl.source.SourceText;
 import io.distric.dsl.task.TaskDescription;
@@ -49,6 +50,7 @@ public final class OfflineModel {
   private Model model = Model.EMPTY;
   private int errors;
   private int warnings;
+  private int pedanticWarnings;
 
   /** Number of diagnostics by code. */
   private final Map<String, Integer> counts = new TreeMap<>();
@@ -139,6 +141,11 @@ public final class OfflineModel {
     return warnings;
   }
 
+  /** The number of {@link #warnings} that fail only {@code check --pedantic}. */
+  int pedanticWarnings() {
+    return pedanticWarnings;
+  }
+
   private void read(List<Path> paths) throws IOException {
     for (Path path : paths) {
       warnings += RuleFiles.warnOfSkipped(path, terminal);
@@ -189,7 +196,10 @@ public final class OfflineModel {
       return;
     }
     errors += diagnostic.severity() == Severity.ERROR ? 1 : 0;
-    warnings += diagnostic.severity() == Severity.WARNING ? 1 : 0;
+    if (diagnostic.severity() == Severity.WARNING) {
+      warnings++;
+      pedanticWarnings += DiagnosticCode.isPedantic(diagnostic.code()) ? 1 : 0;
+    }
     if (counts.merge(diagnostic.code(), 1, Integer::sum) <= PRINTED_MAX) {
       terminal.err().println(text(diagnostic));
     }

@@ -63,6 +63,10 @@ record TestReport(List<Case> cases, Optional<Coverage> coverage, int coverageMin
       text.append(passed ? "ok    " : "FAIL  ").append(one.test().name());
       text.append(passed ? "\n" : "  (" + one.place(one.test().span()) + ")\n");
       one.outcome().failures().forEach(failure -> append(text, one, failure));
+      for (String warning : one.outcome().warnings()) {
+        text.append("      ").append(one.place(one.test().span()));
+        text.append(": warning: ").append(warning).append('\n');
+      }
     }
     text.append("%d tests, %d failed".formatted(cases.size(), failed()));
     coverage.ifPresent(found -> append(text, found));
@@ -107,7 +111,11 @@ record TestReport(List<Case> cases, Optional<Coverage> coverage, int coverageMin
         json.name("message").text(failure.sentence());
         json.name("details").texts(failure.details()).endObject();
       }
-      json.endList().endObject();
+      json.endList();
+      if (!one.outcome().warnings().isEmpty()) {
+        json.name("warnings").texts(one.outcome().warnings());
+      }
+      json.endObject();
     }
     json.endList().name("passed").number(cases.size() - failed());
     json.name("failed").number(failed());

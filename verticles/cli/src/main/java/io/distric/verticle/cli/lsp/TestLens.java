@@ -93,17 +93,15 @@ final class TestLens {
 
   private static Result result(TestOutcome outcome) {
     String name = outcome.test().name();
-    if (outcome.passed()) {
-      return new Result(name, true, "test '" + name + "' passed");
-    }
     List<String> lines = new ArrayList<>();
-    lines.add("test '" + name + "' failed");
+    lines.add("test '" + name + (outcome.passed() ? "' passed" : "' failed"));
+    outcome.warnings().forEach(warning -> lines.add("warning: " + warning));
     for (Failure failure : outcome.failures()) {
       lines.add("line " + failure.span().line() + ": " + failure.sentence());
       failure.details().forEach(detail -> lines.add("  " + detail));
     }
     List<String> shown = lines.subList(0, Math.min(LINES_MAX, lines.size()));
-    return new Result(name, false, String.join("\n", shown));
+    return new Result(name, outcome.passed(), String.join("\n", shown));
   }
 
   private static String fileOf(String uri) {
