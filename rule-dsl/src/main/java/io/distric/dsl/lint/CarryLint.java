@@ -88,7 +88,7 @@ record CarryLint(Workflow workflow, Findings findings) {
         read.span(),
         "if %s is lost, '%s' starts again from %s"
             .formatted(ExpressionPrinter.shown(read), loop.id(), ExpressionPrinter.shown(first)),
-        "begin the loop with carry %s: %s then %s, and read %s"
+        "begin the loop with carry %s: %s then %s, and read %s; if a round may lack the value, add ?? %4$s"
             .formatted(
                 name,
                 ExpressionPrinter.print(first),

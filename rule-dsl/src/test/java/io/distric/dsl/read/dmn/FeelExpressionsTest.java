@@ -40,6 +40,13 @@ class FeelExpressionsTest {
           years and months duration(@"2000-03-02", day).years | {"day":"2018-03-01"} | 17
           u - @"2026-01-01T00:00:00Z"         | {"u":"2026-01-02T03:00:00+02:00"} | "P1DT1H"
           time("23:00:00") + @"PT2H"          | {}                   | "01:00:00"
+          time(@"2026-07-01T09:00:00@Europe/Berlin") | {}            | "09:00:00@Europe/Berlin"
+          time(date and time(u)) + @"PT1H"    | {"u":"2026-07-01T09:00:00@Europe/Berlin"} | "10:00:00@Europe/Berlin"
+          {t: time(date and time(u))}         | {"u":"2026-07-01T09:00:00@Etc/UTC"} | {"t":"09:00:00@Etc/UTC"}
+          string(time(date and time(u))) + "!" | {"u":"2026-07-01T09:00:00@Europe/Berlin"} | "09:00:00@Europe/Berlin!"
+          time(date and time(u)) = @"07:00:00Z" | {"u":"2026-07-01T09:00:00@Europe/Berlin"} | true
+          time(date and time(u))              | {"u":"2026-07-01T09:00:00+02:00"} | "09:00:00+02:00"
+          date and time(@"2026-01-01", time(date and time(u))) | {"u":"2026-07-01T09:00:00@Europe/Berlin"} | "2026-01-01T09:00:00@Europe/Berlin"
           duration("PT49H") / duration("PT2H") | {}                  | 24.5
           @"P1Y" > @"P11M"                    | {}                   | true
           today()                             | {}                   | "1970-01-01"

@@ -47,7 +47,7 @@ final class AuthorCommandsTest {
     assertEquals(0, console.run("init " + begun), console.err());
 
     // then
-    assertEquals(0, console.run("check -f " + begun), console.err());
+    assertEquals(0, console.run("check --pedantic -f " + begun), console.err());
     assertEquals("", console.err());
     assertEquals(0, console.run("test -f " + begun), console.out() + console.err());
     assertEquals(0, console.run("lint -f " + begun), console.out() + console.err());

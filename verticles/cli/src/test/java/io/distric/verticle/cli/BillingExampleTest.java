@@ -65,7 +65,7 @@ final class BillingExampleTest {
 
   @Test
   void shouldHaveNoWarningsAndBeFormatted() {
-    run("check --strict -f " + EXAMPLE);
+    run("check --pedantic -f " + EXAMPLE);
     run("lint -f " + EXAMPLE);
     run("fmt --check " + EXAMPLE);
   }
@@ -79,7 +79,7 @@ final class BillingExampleTest {
     Files.writeString(converted, run("convert --to " + form + " " + source));
 
     // when
-    run("check --strict -f " + converted);
+    run("check --pedantic -f " + converted);
     String printed = run("test -f " + converted);
 
     // then

@@ -34,6 +34,51 @@ final class CheckCommandTest {
   }
 
   @Test
+  void shouldFailForANewWarningOnlyIfPedantic() throws IOException {
+    // given
+    Path rules = write("rule due { when (total ?? 0 + fee) > 5  emit \"x\" }");
+
+    // when
+    int strict = console.run("check --strict -f " + rules);
+    String printed = console.err() + console.out();
+
+    // then
+    assertEquals(0, strict);
+    assertTrue(printed.contains("warning R802"), printed);
+    assertTrue(printed.contains("write (total ?? 0) + fee"), printed);
+    assertTrue(printed.contains("1 warning (1 only for --pedantic)"), printed);
+    assertEquals(0, console.run("lint -f " + rules));
+    assertEquals(1, console.run("check --pedantic -f " + rules));
+  }
+
+  @Test
+  void shouldSuggestCarryWithoutFailingLint() throws IOException {
+    // given
+    Path rules =
+        write(
+            """
+            rule opened { when kind == "loan"  run loan { balance: 5 } }
+            workflow loan {
+              repeat r: until book.result.balance <= 0 with { every: 1s, max: 9 } {
+                task book: core.echo { balance: (r.result.book.balance ?? input.balance) - 1 }
+              }
+            }
+            """);
+
+    // when
+    int code = console.run("lint -f " + rules);
+
+    // then
+    assertEquals(0, code, console.out());
+    assertTrue(
+        console
+            .out()
+            .contains("carry balance: input.balance then book.result.balance, and read r.balance"),
+        console.out());
+    assertEquals(0, console.run("check --pedantic -f " + rules));
+  }
+
+  @Test
   void shouldRefuseADeclarationThatANodeWouldNotStore() throws IOException {
     // given
     Path rules = write("const LONG = '" + "x".repeat(3 << 20) + "'");
@@ -100,8 +145,8 @@ final class CheckCommandTest {
 
   @Test
   void shouldNotWarnAboutTheExamples() {
-    assertEquals(0, console.run("check --strict -f ../../examples/payments"), console.err());
-    assertEquals(0, console.run("check --strict -f ../../examples/scoring"), console.err());
+    assertEquals(0, console.run("check --pedantic -f ../../examples/payments"), console.err());
+    assertEquals(0, console.run("check --pedantic -f ../../examples/scoring"), console.err());
   }
 
   private Path write(String rules) throws IOException {

@@ -19,7 +19,7 @@ final class FraudExampleTest {
 
   @Test
   void shouldHaveNoWarningsAndBeFormatted() {
-    assertSucceeds("check --strict -f " + EXAMPLE);
+    assertSucceeds("check --pedantic -f " + EXAMPLE);
     assertSucceeds("lint -f " + EXAMPLE);
     assertSucceeds("fmt --check " + EXAMPLE);
   }

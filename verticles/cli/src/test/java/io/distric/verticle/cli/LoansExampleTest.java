@@ -68,7 +68,7 @@ final class LoansExampleTest {
 
   @Test
   void shouldHaveNoWarningsAndBeFormatted() {
-    run("check --strict -f " + EXAMPLE);
+    run("check --pedantic -f " + EXAMPLE);
     run("lint -f " + EXAMPLE);
     run("fmt --check " + EXAMPLE);
   }
@@ -82,7 +82,7 @@ final class LoansExampleTest {
     Files.writeString(converted, run("convert --to " + form + " " + source));
 
     // when
-    run("check --strict -f " + converted);
+    run("check --pedantic -f " + converted);
     String printed = run("test -f " + converted);
 
     // then

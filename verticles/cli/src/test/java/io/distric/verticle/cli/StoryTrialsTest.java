@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -77,6 +78,40 @@ final class StoryTrialsTest {
     String printed = console.out() + console.err();
     assertEquals(exit, code, printed);
     assertTrue(printed.contains(output), printed);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          http.post      | [200]      | 402 | http_402
+          notify.webhook | [200]      | 503 | http_503
+          http.get       | [200]      | 204 | unexpected_status
+          http.post      | [200, 402] | 402 |
+          shop.charge    | [200]      | 402 |
+          """)
+  void shouldWarnOfAMockedStatusThatFailsOnANode(
+      String type, String ok, int status, @Nullable String error) throws IOException {
+    // given
+    Files.writeString(
+        folder.resolve("rules.distric"),
+        """
+        workflow w { task charge: %1$s { url: "https://a.example", ok: %2$s } }
+        test "it" { given workflow w {}  mock %1$s => { status: %3$d }  expect workflow w completed }
+        """
+            .formatted(type, ok, status));
+
+    // when
+    int code = console.run("test -f " + folder);
+    String text = console.out();
+    console.run("test -o json -f " + folder);
+
+    // then
+    assertEquals(0, code, text);
+    assertEquals(error != null, text.contains("warning: the mock completes task 'charge'"), text);
+    assertEquals(error != null, text.contains("write error \"" + error + "\""), text);
+    assertEquals(error != null, console.out().contains("\"warnings\":["), console.out());
   }
 
   @ParameterizedTest

@@ -44,7 +44,7 @@ final class InitCommandTest {
         assertFalse(file.toString().endsWith(".template"), file::toString);
       }
     }
-    assertEquals(0, console.run("check -f " + project.resolve("catalog")), console::err);
+    assertEquals(0, console.run("check --pedantic -f " + project.resolve("catalog")), console::err);
     assertEquals("", console.err());
   }
 

@@ -1,0 +1,132 @@
+package io.distric.dsl.flow;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.distric.dsl.ast.Model;
+import io.distric.dsl.check.Checker;
+import io.distric.dsl.check.Sources;
+import io.distric.dsl.source.Diagnostic;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class PedanticWarningsTest {
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          output { n: %s }                                       | input.a ?? 0 + input.b | (input.a ?? 0) + input.b
+          output { n: input.a ?? %s }                            | 1 * input.b - 2        | input.b - 2
+          output { n: input.a %s input.b ?? 0 }                  | +                      | *
+          LOOP task b: core.echo { n: %s - AMOUNT } after p }    | r.result.b.n ?? input.n | (r.result.b.n ?? input.n)
+          LOOP task b: core.echo { %s: r.result.b.n ?? input.n + 1 } after p } | n | n: 1, m
+          CARRY r.n - %s PAID }                                  | AMOUNT ?? 0            | (AMOUNT ?? 0)
+          CARRY r.n - AMOUNT ?? %s PAID }                        | input.n                | r.n
+          CARRY %s - AMOUNT PAID }                               | r.n ?? input.n         | (r.n ?? input.n)
+          CARRY %s ?? input.n * 2 PAID }                         | r.n                    | AMOUNT
+          """)
+  void shouldFindAFallbackThatTakesACalculation(String steps, String wrong, String right) {
+    assertEquals(List.of("R802"), codes(steps.formatted(wrong)));
+    assertEquals(List.of(), codes(steps.formatted(right)));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          R803 | HOLD task s: x.y after hold finish no: {} after s if %s UNDO | s.result.gone | input.gone
+          R803 | HOLD task s: x.y after hold finish no: {} after s if %s UNDO | s.result.gone | hold.result.gone
+          R803 | HOLD task s: x.y after hold task t: %s after s finish no: {} after t if s.result.gone UNDO | x.y | shop.free
+          R803 | HOLD with { optional: true } task s: x.y after hold finish no: {} after s if s.result.gone and hold.status == %s UNDO | "completed" | "failed"
+          R803 | workflow k: holds task s: x.y after k %s after s if s.result.gone UNDO | finish no: {} | fail no: "no"
+          R803 | HOLD %s { task s: x.y finish no: {} after s if s.result.gone } UNDO | foreach f: x in input.xs after hold | repeat r: until r.round > 3 after hold with { every: 1s, max: 9 }
+          R804 | foreach f: x in input.xs { %s } | finish no: {} if x == 0 task t: x.y after no | task t: x.y finish no: {} after t if t.result.found
+          R805 | workflow k: holds with { detached: %s } task t: x.y after k if k.status == "completed" | true | false
+          R805 | workflow k: holds with { detached: true, optional: true } output { v: k.%s } | error.code | result
+          R805 | workflow k: keyed { id: 1 } with { detached: true, optional: true, on_running: %s } output { v: k.status } | "skip" | "fail"
+          R806 | HOLD task t: %s after hold task s: x.y after t UNDO | bank.charge | mail.payment
+          R806 | HOLD task t: %s after hold task s: x.y after t UNDO | x.post { body: { amount: 1 } } | bank.capture
+          R806 | HOLD task t: http.post { url: %s } after hold task s: x.y after t UNDO | "https://a.example/transfers" | "https://pay.example/cases"
+          R806 | HOLD task t: bank.pay after hold with { %s } task s: x.y after t UNDO | timeout: 1s | idempotency_key: input.id
+          R806 | HOLD task t: bank.pay after hold task s: x.y after t with { optional: %s } UNDO | false | true
+          R806 | HOLD workflow k: %s after hold task s: x.y after k UNDO | pays | holds
+          R807 | wait e: signal("end") while { LOOP task t: %s { amount: AMOUNT } after p } } | x.post | mail.send
+          R807 | wait e: signal("end") with { undo_on: ["end"] } while { HOLD task t: bank.pay %s } | { n: 1 } | undo { task u: x.y }
+          R807 | wait e: signal("end") while { workflow k: %s } | pays | holds
+          R807 | wait e: signal("end") finish no: {} after e if e.result.last task s: x.y after no task t: bank.pay %s | { n: 1 } | after no
+          """)
+  void shouldTellASlipFromItsCorrection(String code, String steps, String wrong, String right) {
+    assertEquals(List.of(code), codes(steps.formatted(wrong)));
+    assertEquals(List.of(), codes(steps.formatted(right)));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          workflow k: c                                  | task t: x.y { ref: "o-${instance.id}" }               | R808
+          workflow k: c                                  | task t: x.y with { idempotency_key: instance.id }     | R808
+          workflow k: c                                  | task t: x.y { ref: instance.id } with { idempotency_key: input.id } | ''
+          workflow k: c                                  | task t: core.echo { ref: instance.id }                | ''
+          workflow k: c with { detached: true }          | task t: x.y { ref: instance.id }                      | ''
+          PAID workflow k: c after p with { detached: true } | wait due: now() + 30d                             | R809
+          LOOP workflow k: c after p }                   | output { day: today() }                               | R809
+          PAID workflow k: middle after p                | task t: x.y { at: now() }                             | R809
+          PAID workflow k: c after p                     | wait d: 1d task t: x.y { at: now() } after d          | R449
+          PAID workflow k: c after p                     | task t: x.y { age: clock() - now() }                  | ''
+          PAID task t: x.y { from: now(), to: clock() } after p | task t: x.y                                    | ''
+          workflow k: c PAID                             | wait due: now() + 30d                                 | ''
+          """)
+  void shouldFollowTheStartOfAWorkflow(String starter, String steps, String expected) {
+    String others =
+        "workflow middle { workflow k: c with { detached: true } }\nworkflow c { " + steps + " }";
+
+    List<Diagnostic> found = Checker.check(model(starter, others), Sources.of("a.distric"));
+
+    assertEquals(expected, found.stream().map(Diagnostic::code).collect(Collectors.joining(" ")));
+  }
+
+  @Test
+  void shouldAcceptASlipThatIsMarkedAsIntended() {
+    String steps =
+        "foreach f: x in input.xs {\n"
+            + "// intended: %s\n"
+            + "finish no: {} if x == 0 task t: x.y after no }";
+
+    assertEquals(List.of("R804"), codes(steps.formatted("R803")));
+    assertEquals(List.of(), codes(steps.formatted("R804")));
+  }
+
+  private static List<String> codes(String steps) {
+    String others =
+        """
+        workflow holds { HOLD UNDO }
+        workflow pays { task t: bank.pay }
+        workflow keyed { key input.id  task t: x.y }
+        """;
+    return Checker.check(model(steps, others), Sources.of("a.distric")).stream()
+        .map(Diagnostic::code)
+        .toList();
+  }
+
+  private static Model model(String steps, String others) {
+    String text =
+        ("workflow w { " + steps + " }\n" + others)
+            .replace(
+                "HOLD with { optional: true }", "task hold: shop.hold with { optional: true } FREE")
+            .replace("HOLD", "task hold: shop.hold FREE")
+            .replace("FREE", "undo { task free: shop.free }")
+            .replace("UNDO", "on failure { compensate }")
+            .replace("LOOP", "repeat r: until r.round > 3 with { max: 9 } { PAID")
+            .replace("CARRY", "repeat r: until r.round > 3 with { max: 9 } { carry n: 9 then")
+            .replace("PAID", "wait p: signal(\"paid\")")
+            .replace("AMOUNT", "p.result.amount");
+    return FlowWarningsTest.read("a.distric", text);
+  }
+}
