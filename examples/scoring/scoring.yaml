@@ -8,7 +8,7 @@ rules:
         params: {amount: {ref: amount}, age_days: {ref: user.age_days}}
 workflows:
   - id: score_payment
-    defaults: {strict_values: true}
+    defaults: {strict_values: all}
     tasks:
-      - {id: score, task: ml.score, params: {amount: {ref: input.amount}, age_days: {ref: input.age_days}, limit: 70}}
+      - {id: score, task: ml.score, params: {amount: {ref: input.amount}, age_days: {expr: "input.age_days ?? 365"}, limit: 70}}
     output: {verdict: {ref: score.result.verdict}, score: {ref: score.result.score}}

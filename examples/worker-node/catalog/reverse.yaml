@@ -8,7 +8,7 @@ rules:
         params: {text: {ref: text}}
 workflows:
   - id: reverse
-    defaults: {strict_values: true}
+    defaults: {strict_values: all}
     tasks:
       - {id: reverse, task: text.reverse, params: {text: {ref: input.text}}}
     output: {text: {ref: reverse.result.text}}
