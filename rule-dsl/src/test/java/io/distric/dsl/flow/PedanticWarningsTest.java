@@ -95,9 +95,13 @@ final class PedanticWarningsTest {
   @Test
   void shouldAcceptASlipThatIsMarkedAsIntended() {
     String steps =
-        "foreach f: x in input.xs {\n"
-            + "// intended: %s\n"
-            + "finish no: {} if x == 0 task t: x.y after no }";
+        """
+        foreach f: x in input.xs {
+          // intended: %s
+          finish no: {} if x == 0
+          task t: x.y after no
+        }
+        """;
 
     assertEquals(List.of("R804"), codes(steps.formatted("R803")));
     assertEquals(List.of(), codes(steps.formatted("R804")));
