@@ -59,6 +59,10 @@ final class ClauseErrors implements SyntaxErrors.Phrases {
           "the option " + shown(found) + " must be inside with { … }",
           "write with { %s: … }".formatted(found.getText()));
     }
+    return missingToken(expected, but);
+  }
+
+  private static Optional<Sentence> missingToken(IntervalSet expected, String but) {
     if (expected.contains(DistricLexer.ASSIGN)) {
       return sentence("expected =" + but, "write NAME = VALUE");
     }
