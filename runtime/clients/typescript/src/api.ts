@@ -2258,6 +2258,9 @@ export interface components {
             /** @description with wait=result, if all instances have ended */
             results?: components["schemas"]["Result"][];
             wait_outcome?: components["schemas"]["WaitOutcome"];
+            signal_advice?: components["schemas"]["SignalAdvice"];
+            /** @description with wait=state: the optional steps that have failed after the signal */
+            failed_steps?: string[];
             /** @description with wait=state: the state of the instance, if the sender may read it */
             state?: Record<string, unknown>;
             /** @description why the state could not be computed */
@@ -2857,6 +2860,9 @@ export interface components {
             /** @description why the state could not be computed */
             state_error?: string;
             wait_outcome?: components["schemas"]["WaitOutcome"];
+            signal_advice?: components["schemas"]["SignalAdvice"];
+            /** @description with wait=state: the optional steps that have failed after the signal */
+            failed_steps?: string[];
             /** @description the pause for which the instance waits, or why it has not started */
             waiting_for?: string;
             paused?: components["schemas"]["InstancePause"];
@@ -2957,10 +2963,15 @@ export interface components {
             text: string;
         };
         /**
-         * @description only with wait=state. used: the steps after its wait have run. unused: it was unmatched or refused, or the instance ended without it. interrupted: the instance took it, but the steps after its wait failed or were stopped. timeout: it can still be used. pending: the signal of a message was kept or sent by labels, so its result is not known. no_state: the workflow declares no state
+         * @description only with wait=state. used: the steps after its wait have run. unused: it was unmatched or refused, or the instance ended without it. interrupted: the instance took it, but the steps after its wait failed or were stopped. timeout: it can still be used. pending: the signal of a message is kept or was sent by labels, so its result is not known. no_state: the workflow declares no state
          * @enum {string}
          */
         WaitOutcome: "used" | "unused" | "interrupted" | "timeout" | "pending" | "no_state";
+        /**
+         * @description only with wait=state: what the sender has to do. done: the signal was used. wait: it can still be used; repeat the request to learn more. resend_same_id: the instance was restarted; repeat the request when the new one runs. resend_new_id: it will not be used; send it with a new idempotency key or message id. check_effects: it will not be used, but may have had effects; check them first. Missing with no_state, for a message without a signal, and for a signal by labels that has receivers
+         * @enum {string}
+         */
+        SignalAdvice: "done" | "wait" | "resend_same_id" | "resend_new_id" | "check_effects";
         InstanceState: {
             /** Format: uuid */
             workflow_instance_id: string;

@@ -68,8 +68,8 @@ test("signals and messages get the state as their answer", async () => {
   ];
 
   assert.deepEqual(
-    answers.map((it) => [it.wait_outcome, it.state]),
-    [90, 70, 40].map((balance) => ["used", { balance }]),
+    answers.map((it) => [it.wait_outcome, it.signal_advice, it.state]),
+    [90, 70, 40].map((balance) => ["used", "done", { balance }]),
   );
   assert.deepEqual((await instances.state("loan", "L1")).state, { balance: 40 });
   const [listed] = await instances.list({ workflow: "loan", with_state: true }).toArray();

@@ -24,7 +24,7 @@ export interface WaitOptions extends CallOptions {
 export interface SignalOptions extends CallOptions {
   /** A signal with a known id has no second effect, so the client can repeat it. */
   id?: string | undefined;
-  /** Milliseconds to wait until the instance has used the signal. The answer has `state` and `wait_outcome`. */
+  /** Milliseconds to wait until the instance has used the signal, for `state`, `wait_outcome` and `signal_advice`. */
   waitForState?: number | undefined;
 }
 

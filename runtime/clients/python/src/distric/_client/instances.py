@@ -78,7 +78,7 @@ class InstanceHandle:
         """Sends a signal. With an `id`, it is repeated after a lost answer, and has one effect.
 
         With `wait_state`, waits up to these seconds until the instance has used the signal. The
-        answer then has `state` and `wait_outcome`.
+        answer then has `state`, `wait_outcome`, `signal_advice`, and `failed_steps` if any.
         """
         request = _signal(f"{self._path}/signals", {}, name, payload, id)
         return self._change(_awaiting_state(request, wait_state))

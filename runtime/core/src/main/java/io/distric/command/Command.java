@@ -284,6 +284,8 @@ public sealed interface Command {
    * @param key idempotency key, or null; see {@link EngineFeature#SIGNAL_KEYS}
    * @param businessKey the business key by which the client has selected the instance, or null
    * @param roles roles of the sender, see {@link EngineFeature#APPROVALS}
+   * @param afterRestart whether an instance has got the signal whose restart is or contains this
+   *     one
    */
   record SendSignal(
       UUID instance,
@@ -292,11 +294,24 @@ public sealed interface Command {
       String sender,
       @Nullable String key,
       @Nullable String businessKey,
-      List<String> roles)
+      List<String> roles,
+      boolean afterRestart)
       implements Command {
 
     public SendSignal {
       roles = List.copyOf(roles);
+    }
+
+    /** Creates the command for a signal that is not repeated after a restart. */
+    public SendSignal(
+        UUID instance,
+        String name,
+        byte[] payload,
+        String sender,
+        @Nullable String key,
+        @Nullable String businessKey,
+        List<String> roles) {
+      this(instance, name, payload, sender, key, businessKey, roles, false);
     }
 
     /** Creates the command for a signal without an idempotency key. */

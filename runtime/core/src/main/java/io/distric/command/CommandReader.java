@@ -105,8 +105,9 @@ final class CommandReader {
       UUID instance, String name, byte[] payload, String sender, TaggedFields fields) {
     String key = fields.text(TaggedFields.Field.SIGNAL_KEY);
     String businessKey = fields.text(TaggedFields.Field.BUSINESS_KEY);
+    boolean afterRestart = fields.text(TaggedFields.Field.AFTER_RESTART) != null;
     return new Command.SendSignal(
-        instance, name, payload, sender, key, businessKey, SenderRoles.of(fields));
+        instance, name, payload, sender, key, businessKey, SenderRoles.of(fields), afterRestart);
   }
 
   private static Command retry(UUID instance, @Nullable String from, TaggedFields fields) {

@@ -103,7 +103,8 @@ final class CommandWriter {
       return TaggedFields.NONE
           .with(TaggedFields.Field.SIGNAL_KEY, signal.key())
           .with(TaggedFields.Field.ROLES, SenderRoles.toText(signal.roles()))
-          .with(TaggedFields.Field.BUSINESS_KEY, signal.businessKey());
+          .with(TaggedFields.Field.BUSINESS_KEY, signal.businessKey())
+          .with(TaggedFields.Field.AFTER_RESTART, signal.afterRestart() ? "" : null);
     }
     if (command instanceof Command.CancelInstance cancel) {
       return cancel.requester().fields();

@@ -548,6 +548,15 @@ public enum EngineFeature {
   /** The leader stores the log lines of an attempt whose worker was lost. */
   KEPT_LIVE_LOGS(9),
 
+  /**
+   * A repeated signal reaches the restart of its instance. The receipt of a message follows its
+   * kept signals, and an instance notes the signals that a retry loses and the failed steps.
+   */
+  SIGNAL_ADVICE(9),
+
+  /** A move cannot complete the replacement of an approved task that an earlier move has begun. */
+  REPLACED_TASKS(9),
+
   /** A {@code repeat} can carry values, and a move can give them. */
   CARRIED_VALUES(9),
 

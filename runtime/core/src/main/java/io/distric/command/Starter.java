@@ -4,6 +4,9 @@ import io.distric.codec.WireReader;
 import io.distric.codec.WireWriter;
 import io.distric.command.TaggedFields.Field;
 import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +21,9 @@ public final class Starter {
 
   /** The id of such a message is this text, and the id of the ended instance. */
   public static final String RETRY_PREFIX = "retry-";
+
+  private static final Pattern RETRY_ID =
+      Pattern.compile(RETRY_PREFIX + "[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
 
   private Starter() {}
 
@@ -77,6 +83,13 @@ public final class Starter {
   /** Returns whether the starter can also have another name. */
   public static boolean isUnidentified(TaggedFields instance) {
     return instance.text(Field.STARTER_UNIDENTIFIED) != null;
+  }
+
+  /** Returns the ended instance that a message starts again; empty for other messages. */
+  public static Optional<UUID> repeatedBy(String messageId, TaggedFields run) {
+    return run.text(Field.RETRIED_BY) != null && RETRY_ID.matcher(messageId).matches()
+        ? Optional.of(UUID.fromString(messageId.substring(RETRY_PREFIX.length())))
+        : Optional.empty();
   }
 
   /**

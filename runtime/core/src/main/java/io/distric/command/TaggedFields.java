@@ -128,6 +128,14 @@ public final class TaggedFields {
     HELD_SIGNALS(212),
     /** The ids of the signals on which an instance was working at its end. */
     TAKEN_SIGNALS(213),
+
+    /**
+     * The signals after which optional steps of an ended instance have failed, with these steps.
+     */
+    STEPS_FAILED_AFTER_SIGNALS(214),
+
+    /** Present if a signal is repeated for the restart of the instance that has got it. */
+    AFTER_RESTART(215),
     /** Milliseconds for which the records and events of an instance are kept at most. */
     RETENTION(230),
     /** The longest retention of the versions that an instance has left for a shorter one. */

@@ -1,5 +1,7 @@
 package io.distric.message;
 
+import java.util.function.LongConsumer;
+
 /**
  * A hash table that finds the position of a record in the {@link DedupLog}. It uses open
  * addressing. Each slot contains 24 bits of the key's hash and the position + 1 in 40 bits; 0 is a
@@ -30,17 +32,32 @@ public final class DedupIndex {
     return hash;
   }
 
-  /** Returns the position of the record with a key, or -1. */
+  /** Returns the position of the newest record with a key, or -1. */
   public long find(long hash, byte[] key, int keyLength) {
+    int mask = slots.length - 1;
+    long tag = tag(hash);
+    long newest = -1;
+    for (int at = home(tag); slots[at] != 0; at = (at + 1) & mask) {
+      long position = (slots[at] & POSITION_MASK) - 1;
+      if (slots[at] >>> POSITION_BITS == tag
+          && log.matches(position, hash, key, keyLength)
+          && (newest < 0 || log.rank(position) > log.rank(newest))) {
+        newest = position;
+      }
+    }
+    return newest;
+  }
+
+  /** Passes the position of each record with a hash to a function. */
+  public void forEach(long hash, LongConsumer action) {
     int mask = slots.length - 1;
     long tag = tag(hash);
     for (int at = home(tag); slots[at] != 0; at = (at + 1) & mask) {
       long position = (slots[at] & POSITION_MASK) - 1;
-      if (slots[at] >>> POSITION_BITS == tag && log.matches(position, hash, key, keyLength)) {
-        return position;
+      if (slots[at] >>> POSITION_BITS == tag && log.hash(position) == hash) {
+        action.accept(position);
       }
     }
-    return -1;
   }
 
   public void put(long hash, long position) {

@@ -98,6 +98,11 @@ public final class DedupLog {
     return (long) firstChunk << CHUNK_BITS | headOffset;
   }
 
+  /** Returns a number that is higher for a record that was added later. */
+  long rank(long position) {
+    return Math.floorMod(position - head(), (long) CHUNKS << CHUNK_BITS);
+  }
+
   /** Returns the position of the record after one. It is invalid if there is none. */
   public long next(long position) {
     Chunk chunk = chunk(position);

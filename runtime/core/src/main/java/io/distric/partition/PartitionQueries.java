@@ -16,7 +16,8 @@ import io.distric.workflow.StepGraph;
 import io.distric.workflow.decide.guards.PendingAuditEntry;
 import io.distric.workflow.outcome.MovePreview;
 import io.distric.workflow.state.Pauses;
-import io.distric.workflow.state.SignalProgress;
+import io.distric.workflow.state.SignalFate;
+import io.distric.workflow.state.instance.InstanceIds;
 import io.distric.workflow.state.messages.PlannedTimes;
 import io.distric.workflow.state.messages.SentSignal;
 import io.distric.workflow.state.views.DeadLetter;
@@ -117,7 +118,8 @@ public final class PartitionQueries implements InstanceQueries {
   public Optional<SentSignal> sentSignal(SentSignal.Key key) {
     return machines.stream()
         .flatMap(machine -> machine.engine().sentSignal(key).stream())
-        .findFirst();
+        // A restart can be in another partition.
+        .max(Comparator.comparingLong(it -> InstanceIds.createdAt(it.instance())));
   }
 
   @Override
@@ -215,14 +217,21 @@ public final class PartitionQueries implements InstanceQueries {
   }
 
   @Override
-  public Optional<SignalProgress> progress(UUID instance, long signal) throws IOException {
+  public Optional<SignalFate> fate(UUID instance, UUID outermost, long signal) throws IOException {
     for (PartitionMachine machine : machines) {
-      Optional<SignalProgress> open = machine.read(lists -> lists.progress(instance, signal));
+      Optional<SignalFate> open = machine.read(lists -> lists.fate(instance, outermost, signal));
       if (open.isPresent()) {
         return open;
       }
     }
-    return history.find(instance).map(ended -> SignalProgress.of(ended, signal));
+    return history.find(instance).map(ended -> SignalFate.of(ended, signal));
+  }
+
+  @Override
+  public Optional<UUID> restartOf(UUID ended) {
+    return machines.stream()
+        .flatMap(machine -> machine.engine().restartOf(ended).stream())
+        .findFirst();
   }
 
   @Override

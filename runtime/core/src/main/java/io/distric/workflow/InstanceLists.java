@@ -6,7 +6,7 @@ import io.distric.api.InstanceSearch;
 import io.distric.api.TaskDemand;
 import io.distric.workflow.state.EngineState;
 import io.distric.workflow.state.OpenSteps;
-import io.distric.workflow.state.SignalProgress;
+import io.distric.workflow.state.SignalFate;
 import io.distric.workflow.state.instance.InstanceHeader;
 import io.distric.workflow.state.instance.InstanceIds;
 import io.distric.workflow.state.instance.Lineage;
@@ -126,9 +126,11 @@ public final class InstanceLists {
     return AwaitedSignals.includesApproval(instance, state.instances::get);
   }
 
-  /** Returns how far an open instance or dead letter is with a signal; empty if there is none. */
-  public Optional<SignalProgress> progress(UUID instance, long signal) {
-    return SignalProgress.of(instance, signal, state);
+  /**
+   * Returns what has become of a signal, see {@link SignalFate#of(UUID, UUID, long, EngineState)}.
+   */
+  public Optional<SignalFate> fate(UUID instance, UUID outermost, long signal) {
+    return SignalFate.of(instance, outermost, signal, state);
   }
 
   EngineState state() {

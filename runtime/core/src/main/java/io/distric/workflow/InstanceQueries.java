@@ -9,7 +9,7 @@ import io.distric.command.EngineFeature;
 import io.distric.command.TaskLimit;
 import io.distric.workflow.outcome.MovePreview;
 import io.distric.workflow.state.Pauses;
-import io.distric.workflow.state.SignalProgress;
+import io.distric.workflow.state.SignalFate;
 import io.distric.workflow.state.messages.PlannedTimes;
 import io.distric.workflow.state.messages.SentSignal;
 import io.distric.workflow.state.views.DeadLetter;
@@ -95,10 +95,17 @@ public interface InstanceQueries {
   }
 
   /**
-   * Returns how far an instance is with a signal that it has got; empty if the instance is unknown.
+   * Returns what has become of a signal that an instance has got; empty if the instance is unknown.
    * This node must have applied the entry with the signal.
+   *
+   * @param outermost the instance itself, or the outermost one that contains it
    */
-  default Optional<SignalProgress> progress(UUID instance, long signal) throws IOException {
+  default Optional<SignalFate> fate(UUID instance, UUID outermost, long signal) throws IOException {
+    return Optional.empty();
+  }
+
+  /** Returns the restart of an instance, for as long as the keys of its signals are known. */
+  default Optional<UUID> restartOf(UUID ended) {
     return Optional.empty();
   }
 

@@ -33,6 +33,7 @@ import io.distric.workflow.state.instance.InstanceIds;
 import io.distric.workflow.state.instance.InstanceState;
 import io.distric.workflow.state.messages.DedupRecord;
 import io.distric.workflow.state.messages.PlannedTimes;
+import io.distric.workflow.state.messages.RestartLinks;
 import io.distric.workflow.state.messages.SentSignal;
 import io.distric.workflow.state.snapshot.UnknownLevelException;
 import io.distric.workflow.state.steps.TaskState;
@@ -418,6 +419,11 @@ public final class PartitionEngine {
   public Optional<SentSignal> sentSignal(SentSignal.Key key) {
     return Optional.ofNullable(state.dedup.find(SentSignal.client(key.sender()), key.id()))
         .map(known -> new SentSignal(known.receipt().instances().getFirst(), known.bodyHash()));
+  }
+
+  /** Returns the restart of an instance, if it is still known. Any thread. */
+  public Optional<UUID> restartOf(UUID ended) {
+    return new RestartLinks(state.dedup).restart(ended);
   }
 
   /** Returns the planned times of schedules that have passed. Any thread. */

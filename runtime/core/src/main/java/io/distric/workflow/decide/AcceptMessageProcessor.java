@@ -10,6 +10,7 @@ import io.distric.command.Pause;
 import io.distric.command.PlannedTime;
 import io.distric.command.SenderRoles;
 import io.distric.command.SourceOffset;
+import io.distric.command.Starter;
 import io.distric.command.TaggedFields;
 import io.distric.dsl.ast.Sender;
 import io.distric.workflow.decide.draft.Decider;
@@ -26,8 +27,10 @@ import io.distric.workflow.state.DefinitionTable;
 import io.distric.workflow.state.EngineState;
 import io.distric.workflow.state.instance.InstanceIds;
 import io.distric.workflow.state.messages.DedupRecord;
+import io.distric.workflow.state.messages.DedupWindow;
 import io.distric.workflow.state.messages.LastingIds;
 import io.distric.workflow.state.messages.PlannedTimes;
+import io.distric.workflow.state.messages.RestartLinks;
 import io.distric.workflow.state.messages.SourcePositions;
 import java.util.ArrayList;
 import java.util.List;
@@ -63,14 +66,29 @@ final class AcceptMessageProcessor {
 
   Outcome process(Decider decider, Broadcaster broadcaster) {
     Outcome outcome = decider.decide(this::decide);
-    if (signals == null
-        || !(outcome instanceof Outcome.Accepted accepted)
-        || accepted.duplicate()) {
+    if (signals == null || !(outcome instanceof Outcome.Accepted accepted)) {
       return outcome;
+    }
+    if (accepted.duplicate()) {
+      return sendAgain(signals, accepted, decider);
     }
     Outcome.Accepted receipt = signals.send(accepted, broadcaster, decider);
     if (hasId()) {
       var _ = decider.decide(decision -> remember(decision, receipt));
+    }
+    return receipt;
+  }
+
+  /** Returns the receipt of a repeated message, whose signals can reach restarts. */
+  private Outcome sendAgain(RuleSignals sent, Outcome.Accepted first, Decider decider) {
+    Outcome.Accepted receipt = sent.sendAgain(first, decider);
+    if (!receipt.equals(first)) {
+      var _ =
+          decider.decide(
+              decision ->
+                  decision.change(
+                      state.dedup,
+                      new DedupWindow.Resent(message.client(), message.messageId(), receipt)));
     }
     return receipt;
   }
@@ -123,6 +141,7 @@ final class AcceptMessageProcessor {
       Decision decision, MessageStarts starts, List<UUID> ids, @Nullable PlannedTime planned) {
     publish(decision, ids);
     starts.commit();
+    linkRestart(decision, starts);
     Outcome.Accepted receipt = receipt(ids, starts);
     decision.answer(receipt);
     if (planned != null) {
@@ -133,6 +152,20 @@ final class AcceptMessageProcessor {
     // The receipt of a message with signals is not complete yet.
     if (hasId() && signals == null) {
       remember(decision, receipt);
+    }
+  }
+
+  /** A restart that was skipped for an open instance with its business key has no link. */
+  private void linkRestart(Decision decision, MessageStarts starts) {
+    if (message.client().equals(Starter.RETRIES)
+        && decision.has(EngineFeature.SIGNAL_ADVICE)
+        && starts.created().size() == 1) {
+      UUID started = starts.created().getFirst().id();
+      Starter.repeatedBy(message.messageId(), message.runs().getFirst().fields())
+          .ifPresent(
+              ended ->
+                  decision.change(
+                      state.dedup, RestartLinks.toRestart(ended, started, decision.now())));
     }
   }
 

@@ -11,10 +11,13 @@ import io.distric.workflow.state.EngineState;
 import io.distric.workflow.state.instance.InstanceState;
 import io.distric.workflow.state.instance.Phase;
 import io.distric.workflow.state.messages.DedupRecord;
+import io.distric.workflow.state.messages.RestartLinks;
 import io.distric.workflow.state.messages.SentSignal;
 import io.distric.workflow.state.steps.Signal;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,7 +37,7 @@ final class SignalProcessor {
     List<String> ids = ids(decision, command, receiver);
     for (String id : ids) {
       DedupRecord known = state.dedup.find(SentSignal.client(command.sender()), id);
-      if (known != null) {
+      if (known != null && !isBeforeRestart(decision, command, known, receiver)) {
         rejectIfDifferent(decision, command, known);
         return;
       }
@@ -52,6 +55,14 @@ final class SignalProcessor {
             : Signal.NO_ID;
     Signal signal =
         new Signal(command.name(), command.payload(), command.sender(), roles, signalId);
+    String refusal =
+        command.afterRestart() && decision.has(EngineFeature.SIGNAL_ADVICE)
+            ? SignalAdmission.refusalAfterRestart(state, receiver, signal)
+            : null;
+    if (refusal != null) {
+      decision.reject(Outcome.Reason.NOT_POSSIBLE, refusal);
+      return;
+    }
     String backlog = SignalAdmission.auditBacklog(state, receiver, signal);
     if (backlog != null) {
       decision.reject(Outcome.Reason.OVERLOADED, backlog);
@@ -60,7 +71,24 @@ final class SignalProcessor {
     SignalDelivery.deliver(state, decision, receiver, signal);
     if (decision.outcome() == Outcome.Done.DONE) {
       ids.forEach(id -> decision.change(state.dedup, record(decision.context(), command, id)));
+      if (ids.size() > 1) {
+        SignalDelivery.link(state, decision, receiver, signal);
+      }
     }
+  }
+
+  /** Returns whether a signal that is repeated after a restart is known only from before it. */
+  private boolean isBeforeRestart(
+      Decision decision, SendSignal command, DedupRecord known, @Nullable InstanceState receiver) {
+    if (!command.afterRestart() || receiver == null || !decision.has(EngineFeature.SIGNAL_ADVICE)) {
+      return false;
+    }
+    UUID got = known.receipt().instances().getFirst();
+    long signal = Signal.idOfKey(command.sender(), Objects.requireNonNull(command.key()));
+    return !got.equals(command.instance())
+        && !new RestartLinks(state.dedup)
+            .outermost(got, signal)
+            .equals(SignalDelivery.outermost(state, receiver));
   }
 
   /** Returns the ids of a signal in the dedup window: for its instance and its business key. */

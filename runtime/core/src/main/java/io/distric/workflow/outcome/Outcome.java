@@ -2,8 +2,11 @@ package io.distric.workflow.outcome;
 
 import io.distric.api.InputViolation;
 import io.distric.api.SignalReceipt;
+import io.distric.api.SignalStatus;
 import io.distric.api.StartReceipt;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -57,6 +60,28 @@ public sealed interface Outcome {
           null,
           List.of(),
           List.of());
+    }
+
+    /** Returns a copy in which the signal at a position has another result. */
+    public Accepted withSignal(int position, SignalReceipt result) {
+      List<SignalReceipt> results = new ArrayList<>(signals);
+      SignalReceipt old = results.set(position, result);
+      List<UUID> receivers = new ArrayList<>(instances);
+      if (result.status() == SignalStatus.DELIVERED && !receivers.contains(result.instance())) {
+        receivers.remove(old.instance());
+        receivers.add(Objects.requireNonNull(result.instance()));
+      }
+      return new Accepted(
+          catalogVersion,
+          matched,
+          List.copyOf(receivers),
+          index,
+          ordinal,
+          duplicate,
+          List.copyOf(results),
+          reply,
+          violations,
+          starts);
     }
   }
 

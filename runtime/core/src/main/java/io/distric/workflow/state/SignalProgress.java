@@ -8,12 +8,13 @@ import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.state.instance.InstanceState;
 import io.distric.workflow.state.instance.Phase;
 import io.distric.workflow.state.steps.Signal;
+import io.distric.workflow.state.steps.TakenSignals;
+import io.distric.workflow.state.steps.TakenSignals.Stage;
 import io.distric.workflow.state.steps.TakenSignals.Taken;
 import io.distric.workflow.state.steps.TaskState;
 import io.distric.workflow.state.tables.InstanceTable;
 import java.nio.ByteBuffer;
-import java.util.Optional;
-import java.util.UUID;
+import java.util.List;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
@@ -26,28 +27,33 @@ public enum SignalProgress {
   PENDING,
   /** A wait has taken it. Then a later wait has begun, no step runs, or the instance completed. */
   USED,
-  /** The instance has ended, and no wait has taken the signal. */
+  /** No wait has taken the signal, and the instance has ended or a retry has dropped it. */
   UNUSED,
   /** A wait has taken it, but the steps after it were stopped, or the instance did not complete. */
   INTERRUPTED;
 
-  /** Returns the progress in an open instance or a dead letter; empty if there is none. */
-  public static Optional<SignalProgress> of(UUID instance, long signal, EngineState state) {
-    InstanceState open = state.instances.get(instance);
-    if (open == null || open.phase == Phase.HELD) {
-      return Optional.ofNullable(state.deadLetters.get(instance))
-          .map(failed -> atEnd(held(failed), taken(failed), signal));
+  /** Returns the progress in an open instance. */
+  static SignalProgress ofOpen(InstanceState open, long signal, InstanceTable instances) {
+    TakenSignals taken = open.attempts.taken();
+    if (has(at(taken, Stage.INTERRUPTED), signal)) {
+      return INTERRUPTED;
     }
-    if (has(interrupted(open), signal)) {
-      return Optional.of(INTERRUPTED);
+    if (has(at(taken, Stage.DROPPED), signal)) {
+      return UNUSED;
     }
     boolean pending =
-        has(held(open), signal) || (has(taken(open), signal) && !isIdle(open, state.instances));
-    return Optional.of(pending ? PENDING : USED);
+        has(held(open.signals), signal)
+            || (has(at(taken, Stage.OPEN), signal) && !isIdle(open, instances));
+    return pending ? PENDING : USED;
+  }
+
+  /** Returns the progress in a dead letter, or in a nested instance that was stopped. */
+  static SignalProgress ofStopped(List<Signal> held, TakenSignals taken, long signal) {
+    return atEnd(unused(held, taken), unfinished(taken), signal);
   }
 
   /** Returns the progress in an instance that has ended. */
-  public static SignalProgress of(InstanceRecord ended, long signal) {
+  static SignalProgress of(InstanceRecord ended, long signal) {
     TaggedFields fields = ended.fields();
     return atEnd(
         ids(fields.bytes(Field.HELD_SIGNALS)), ids(fields.bytes(Field.TAKEN_SIGNALS)), signal);
@@ -56,9 +62,14 @@ public enum SignalProgress {
   /**
    * Adds the unused and the interrupted signals of an instance to the fields of its last record.
    */
-  public static TaggedFields addTo(TaggedFields fields, InstanceState ended, Status status) {
-    LongStream interrupted = status == Status.COMPLETED ? interrupted(ended) : taken(ended);
-    return with(with(fields, Field.HELD_SIGNALS, held(ended)), Field.TAKEN_SIGNALS, interrupted);
+  static TaggedFields addTo(TaggedFields fields, InstanceState ended, Status status) {
+    TakenSignals taken = ended.attempts.taken();
+    LongStream interrupted =
+        status == Status.COMPLETED ? at(taken, Stage.INTERRUPTED) : unfinished(taken);
+    return with(
+        with(fields, Field.HELD_SIGNALS, unused(ended.signals, taken)),
+        Field.TAKEN_SIGNALS,
+        interrupted);
   }
 
   private static SignalProgress atEnd(LongStream held, LongStream interrupted, long signal) {
@@ -72,18 +83,22 @@ public enum SignalProgress {
     return ids.anyMatch(id -> id == signal);
   }
 
-  private static LongStream held(InstanceState instance) {
-    return instance.signals.stream().mapToLong(Signal::id).filter(id -> id != Signal.NO_ID);
+  private static LongStream held(List<Signal> signals) {
+    return signals.stream().mapToLong(Signal::id).filter(id -> id != Signal.NO_ID);
   }
 
-  private static LongStream taken(InstanceState instance) {
-    return instance.attempts.taken().all().stream().mapToLong(Taken::id);
+  private static LongStream unused(List<Signal> held, TakenSignals taken) {
+    return LongStream.concat(held(held), at(taken, Stage.DROPPED));
   }
 
-  private static LongStream interrupted(InstanceState instance) {
-    return instance.attempts.taken().all().stream()
-        .filter(Taken::isInterrupted)
+  private static LongStream unfinished(TakenSignals taken) {
+    return taken.all().stream()
+        .filter(it -> it.isOpen() || it.stage() == Stage.INTERRUPTED)
         .mapToLong(Taken::id);
+  }
+
+  private static LongStream at(TakenSignals taken, Stage stage) {
+    return taken.all().stream().filter(it -> it.stage() == stage).mapToLong(Taken::id);
   }
 
   /** Returns whether all open steps wait, also in nested instances, and no pause holds one back. */

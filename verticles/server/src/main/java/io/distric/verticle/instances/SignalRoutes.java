@@ -65,13 +65,13 @@ record SignalRoutes(
 
   private void toInstance(Call call, StateWaits waits) {
     UUID id = PathIds.parse(call.pathParam("id"));
-    handle(call, waits, signal -> signals.toInstance(call.workflows(), id, signal));
+    handle(call, waits, false, signal -> signals.toInstance(call.workflows(), id, signal));
   }
 
   private void toBusinessKey(Call call, StateWaits waits) {
     String workflow = call.pathParam("id");
     String businessKey = businessKey(call);
-    handle(call, waits, signal -> signals.toBusinessKey(workflow, businessKey, signal));
+    handle(call, waits, true, signal -> signals.toBusinessKey(workflow, businessKey, signal));
   }
 
   private void state(Call call) {
@@ -88,12 +88,20 @@ record SignalRoutes(
     return businessKey;
   }
 
-  private void handle(Call call, StateWaits waits, Receiver receiver) {
+  private void handle(Call call, StateWaits waits, boolean byKey, Receiver receiver) {
     RefusedException.ifPresent(rates.refusalOfKey(call.client(), 1));
     String given = Parameters.idempotencyKey(call.request());
     if (!waitsForState(call)) {
       JsonBody.read(
-          call, BYTES_MAX, KEYS, threads, body -> json(call, send(call, receiver, body, given)));
+          call,
+          BYTES_MAX,
+          KEYS,
+          threads,
+          body -> {
+            Changed<InstanceRecord> sent = send(call, receiver, body, given);
+            signals.warningOfRestart(sent.value()).ifPresent(call.warningsWithoutData()::add);
+            return json(call, sent);
+          });
       return;
     }
     long timeoutMillis = InstanceRoute.timeoutMillis(call, config);
@@ -107,7 +115,8 @@ record SignalRoutes(
         body -> send(call, receiver, body, key),
         sent ->
             waits
-                .ofSignal(call.client(), sent.value(), key, timeoutMillis, call.response()::closed)
+                .ofSignal(
+                    call.client(), sent.value(), byKey, key, timeoutMillis, call.response()::closed)
                 .compose(answer -> threads.queue(() -> json(call, sent, answer)))
                 .onSuccess(json -> HttpResponses.json(call.request(), 200, json))
                 .onFailure(call::fail));

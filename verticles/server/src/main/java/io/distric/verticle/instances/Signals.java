@@ -2,17 +2,22 @@ package io.distric.verticle.instances;
 
 import io.distric.access.NamePatterns;
 import io.distric.api.InstanceRecord;
+import io.distric.api.Problem;
 import io.distric.api.ProblemCode;
+import io.distric.api.Status;
 import io.distric.command.Command;
+import io.distric.command.EngineFeature;
 import io.distric.dsl.source.Suggestion;
 import io.distric.verticle.gateway.Changed;
 import io.distric.verticle.gateway.PartitionGateway;
 import io.distric.verticle.http.Warnings;
 import io.distric.verticle.refusal.RefusedException;
 import io.distric.workflow.InstanceQueries;
+import io.distric.workflow.RestartChain;
 import io.distric.workflow.state.messages.SentSignal;
 import java.io.IOException;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -90,28 +95,84 @@ public final class Signals {
   }
 
   private Changed<InstanceRecord> sendOnce(Receiver receiver, Signal signal) throws IOException {
-    Optional<UUID> earlier = earlier(receiver, signal);
-    if (earlier.isPresent()) {
-      return new Changed<>(instances.local(earlier.get()), gateway.position());
+    if (earlier(receiver, signal).isEmpty()) {
+      UUID id = receiver.instance().get();
+      String position = submit(id, receiver, signal, false);
+      // If the leader knew the key, the first request may have reached another instance.
+      if (earlier(receiver, signal).orElse(id).equals(id)) {
+        return new Changed<>(instances.local(id), position);
+      }
     }
-    InstanceRecord instance = instances.local(receiver.instance().get());
-    OptionalInt partition = queries.partition(instance.id());
+    return repeat(receiver, signal);
+  }
+
+  /** Returns the instance that has got a repeated signal. A restart gets the signal once more. */
+  private Changed<InstanceRecord> repeat(Receiver receiver, Signal signal) throws IOException {
+    // This node may not know the restart yet.
+    Optional<Problem> unconfirmed =
+        queries.supports(EngineFeature.SIGNAL_ADVICE) ? gateway.catchUp().join() : Optional.empty();
+    RestartChain chain = RestartChain.of(queries, lastReceiver(receiver, signal));
+    InstanceRecord got = chain.receiver();
+    if (got.completedAt() != 0 && got.status() != Status.COMPLETED) {
+      RefusedException.ifPresent(unconfirmed.orElse(null));
+    }
+    Optional<UUID> successor = chain.successor(receiver.businessKey());
+    if (successor.isEmpty()) {
+      return new Changed<>(got, gateway.position());
+    }
+    String position = submit(successor.get(), receiver, signal, true);
+    UUID reached =
+        earlier(receiver, signal)
+            .filter(it -> got.parent() != null && !it.equals(got.id()))
+            .orElse(successor.get());
+    return new Changed<>(instances.local(reached), position);
+  }
+
+  /** A restart can have got the signal by another id, or by its business key. */
+  private InstanceRecord lastReceiver(Receiver receiver, Signal signal) throws IOException {
+    InstanceRecord got = instances.local(earlier(receiver, signal).orElseGet(receiver.instance()));
+    String key = Objects.requireNonNull(signal.key());
+    for (UUID restart : RestartChain.of(queries, got).restarts().reversed()) {
+      if (queries
+          .sentSignal(SentSignal.Key.of(signal.sender(), restart, key))
+          .filter(it -> it.had(signal.name(), signal.payload()))
+          .isPresent()) {
+        return instances.local(restart);
+      }
+    }
+    return got;
+  }
+
+  /** Returns the position after the signal. */
+  private String submit(UUID id, Receiver receiver, Signal signal, boolean afterRestart)
+      throws IOException {
+    InstanceRecord instance = instances.local(id);
+    OptionalInt partition = queries.partition(id);
     if (instance.completedAt() != 0 || partition.isEmpty()) {
       throw Instances.refused(instance, "takes no signals, because it has ended");
     }
-    Command command =
+    return gateway.submit(
+        partition.getAsInt(),
         new Command.SendSignal(
-            instance.id(),
+            id,
             signal.name(),
             signal.payload(),
             signal.sender(),
             signal.key(),
             receiver.businessKey(),
-            signal.roles());
-    String position = gateway.submit(partition.getAsInt(), command);
-    // If the leader knew the key, the first request may have reached another instance.
-    return new Changed<>(
-        instances.local(earlier(receiver, signal).orElse(instance.id())), position);
+            signal.roles(),
+            afterRestart));
+  }
+
+  /** Returns a warning if the instance that has got a signal was restarted without it. */
+  Optional<String> warningOfRestart(InstanceRecord got) throws IOException {
+    List<UUID> restarts =
+        got.completedAt() == 0 ? List.of() : RestartChain.of(queries, got).restarts();
+    return restarts.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            "instance %s has got this signal before a restart. The new instance %s has not got it, because it has ended or has no open receiver for it; repeat the request with wait=state to learn what to do"
+                .formatted(got.id(), restarts.getLast()));
   }
 
   /** Returns the instance that has received a signal with the same idempotency key. */

@@ -11,6 +11,9 @@ import io.distric.verticle.refusal.RefusedException;
 import io.distric.verticle.route.BlockingReads;
 import io.distric.verticle.route.InstanceWaits;
 import io.distric.workflow.InstanceQueries;
+import io.distric.workflow.RestartChain;
+import io.distric.workflow.SignalAdvice;
+import io.distric.workflow.state.SignalFate;
 import io.distric.workflow.state.SignalProgress;
 import io.distric.workflow.state.steps.Signal;
 import io.vertx.core.Future;
@@ -25,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The requests with {@code wait=state}. They take no thread while they wait: each change of their
- * instance makes them read the {@link SignalProgress} again. Confined to one event loop.
+ * instance makes them read the {@link SignalFate} again. Confined to one event loop.
  */
 public final class StateWaits {
 
@@ -43,15 +46,25 @@ public final class StateWaits {
    * @param outcome the value of the field {@code wait_outcome}
    * @param instance the instance that shows the state, or null
    * @param state null if there is none, or if the client may not read it
+   * @param advice null if the engine does not follow the signal
+   * @param failedSteps see {@link SignalFate#failedSteps}
    */
   public record Answer(
-      String outcome, @Nullable InstanceRecord instance, @Nullable ShownState state) {
+      String outcome,
+      @Nullable InstanceRecord instance,
+      @Nullable ShownState state,
+      @Nullable SignalAdvice advice,
+      List<String> failedSteps) {
 
     private static final String TIMEOUT = "timeout";
     private static final String PENDING = "pending";
 
     /** The answer if this node cannot tell how far the instance is. */
-    public static final Answer UNKNOWN = new Answer(TIMEOUT, null, null);
+    public static final Answer UNKNOWN = withoutInstance(TIMEOUT, SignalAdvice.WAIT);
+
+    private static Answer withoutInstance(String outcome, @Nullable SignalAdvice advice) {
+      return new Answer(outcome, null, null, advice, List.of());
+    }
 
     /** Returns whether it is not known yet what becomes of the signal. */
     public boolean isOpen() {
@@ -61,6 +74,12 @@ public final class StateWaits {
     /** Writes the fields into an open object. */
     public void writeTo(JsonText out) {
       out.name("wait_outcome").text(outcome);
+      if (advice != null) {
+        out.name("signal_advice").text(advice.word());
+      }
+      if (!failedSteps.isEmpty()) {
+        out.name("failed_steps").texts(failedSteps);
+      }
       if (state != null) {
         state.writeTo(out);
       }
@@ -72,8 +91,9 @@ public final class StateWaits {
    *
    * @param receiver can be a round, an element or a block
    * @param owner the instance of the workflow that contains the receiver, or the receiver itself
+   * @param byKey whether the signal names a business key, and not an id
    */
-  private record Sent(InstanceRecord receiver, UUID owner, long id) {}
+  private record Sent(InstanceRecord receiver, UUID owner, boolean byKey, long id) {}
 
   StateWaits(Vertx vertx, States states, BlockingReads reads, int waitsMax) {
     this.vertx = vertx;
@@ -91,10 +111,11 @@ public final class StateWaits {
   Future<Answer> ofSignal(
       Client client,
       InstanceRecord receiver,
+      boolean byKey,
       String key,
       long timeoutMillis,
       BooleanSupplier abandoned) {
-    Sent sent = sent(receiver, Signal.idOfKey(client.name(), key));
+    Sent sent = sent(receiver, byKey, Signal.idOfKey(client.name(), key));
     return new Wait(client, sent, abandoned).begin(timeoutMillis);
   }
 
@@ -111,12 +132,15 @@ public final class StateWaits {
             .map(SignalReceipt::instance)
             .toList();
     if (receivers.isEmpty()) {
-      boolean pending = receipt.signals().stream().anyMatch(StateWaits::canBeUsed);
-      return Future.succeededFuture(new Answer(pending ? Answer.PENDING : "unused", null, null));
+      return Future.succeededFuture(withoutReceiver(receipt.signals()));
     }
     long id = Signal.idOfMessage(client.name(), receipt.messageId());
+    // A signal can have reached its receiver after the position in the receipt of a repetition.
     return Future.fromCompletionStage(
-            states.gateway().reach(receipt.position()), vertx.getOrCreateContext())
+            receipt.duplicate()
+                ? states.gateway().confirm(receipt.partition())
+                : states.gateway().reach(receipt.position()),
+            vertx.getOrCreateContext())
         .compose(
             behind ->
                 behind.isPresent()
@@ -125,8 +149,17 @@ public final class StateWaits {
         .compose(
             receiver ->
                 receiver
-                    .map(it -> new Wait(client, sent(it, id), abandoned).begin(timeoutMillis))
+                    .map(it -> new Wait(client, sent(it, true, id), abandoned).begin(timeoutMillis))
                     .orElseGet(() -> Future.succeededFuture(Answer.UNKNOWN)));
+  }
+
+  private static Answer withoutReceiver(List<SignalReceipt> signals) {
+    if (signals.stream().anyMatch(StateWaits::canBeUsed)) {
+      boolean kept = signals.stream().anyMatch(it -> it.status() == SignalStatus.KEPT);
+      return Answer.withoutInstance(Answer.PENDING, kept ? SignalAdvice.WAIT : null);
+    }
+    boolean none = signals.stream().allMatch(SignalReceipt::cancels);
+    return Answer.withoutInstance("unused", none ? null : SignalAdvice.RESEND_NEW_ID);
   }
 
   private static boolean canBeUsed(SignalReceipt signal) {
@@ -146,10 +179,10 @@ public final class StateWaits {
     return queries.find(receivers.getFirst());
   }
 
-  private static Sent sent(InstanceRecord receiver, long id) {
+  private static Sent sent(InstanceRecord receiver, boolean byKey, long id) {
     InstanceRecord.Parent parent = receiver.parent();
     return new Sent(
-        receiver, parent != null && parent.part() ? parent.instance() : receiver.id(), id);
+        receiver, parent != null && parent.part() ? parent.instance() : receiver.id(), byKey, id);
   }
 
   /** One request. At most one of its reads runs at a time. */
@@ -166,6 +199,9 @@ public final class StateWaits {
 
     private boolean first = true;
     private boolean timedOut;
+
+    /** The outermost instance around the receiver. The first read finds it. */
+    private volatile @Nullable UUID outermost;
 
     Wait(Client client, Sent sent, BooleanSupplier abandoned) {
       this.client = client;
@@ -222,14 +258,15 @@ public final class StateWaits {
 
     /** Reads the state after the progress, so that it includes a signal that was used. */
     private Optional<Answer> look(boolean isFirst, boolean isLast) throws IOException {
-      SignalProgress progress = progress();
+      SignalFate fate = fate();
+      SignalProgress progress = fate.progress();
       if (progress == SignalProgress.PENDING && !isFirst && !isLast) {
         return Optional.empty();
       }
       InstanceRecord owner = queries.find(sent.owner).orElse(sent.receiver);
       ShownState state = queries.state(owner).orElse(null);
       if (state == null) {
-        return Optional.of(new Answer("no_state", owner, null));
+        return Optional.of(new Answer("no_state", owner, null, null, List.of()));
       }
       String outcome =
           switch (progress) {
@@ -238,17 +275,26 @@ public final class StateWaits {
             case UNUSED -> "unused";
             case INTERRUPTED -> "interrupted";
           };
-      return progress == SignalProgress.PENDING && !isLast
-          ? Optional.empty()
-          : Optional.of(new Answer(outcome, owner, states.mayRead(client, owner) ? state : null));
+      if (progress == SignalProgress.PENDING && !isLast) {
+        return Optional.empty();
+      }
+      SignalAdvice advice =
+          SignalAdvice.of(fate, RestartChain.of(queries, sent.receiver), sent.byKey);
+      ShownState shown = states.mayRead(client, owner) ? state : null;
+      return Optional.of(new Answer(outcome, owner, shown, advice, fate.failedSteps()));
     }
 
-    private SignalProgress progress() throws IOException {
+    private SignalFate fate() throws IOException {
+      UUID outer = outermost;
+      if (outer == null) {
+        outer = RestartChain.outermost(queries, sent.receiver);
+        outermost = outer;
+      }
       UUID receiver = sent.receiver.id();
-      SignalProgress own = queries.progress(receiver, sent.id).orElse(SignalProgress.PENDING);
-      return own != SignalProgress.USED || receiver.equals(sent.owner)
+      SignalFate own = queries.fate(receiver, outer, sent.id).orElse(SignalFate.UNKNOWN);
+      return own.progress() != SignalProgress.USED || receiver.equals(sent.owner)
           ? own
-          : queries.progress(sent.owner, sent.id).orElse(SignalProgress.PENDING);
+          : queries.fate(sent.owner, outer, sent.id).orElse(SignalFate.UNKNOWN);
     }
   }
 }

@@ -163,4 +163,18 @@ public record Instance(JsonMap json) implements View {
   public Optional<String> waitOutcome() {
     return json.findText("wait_outcome");
   }
+
+  /**
+   * After a wait for the state, what the sender has to do: {@code done}, {@code wait}, {@code
+   * resend_same_id}, {@code resend_new_id} or {@code check_effects}. Empty if the node does not
+   * follow the signal.
+   */
+  public Optional<String> signalAdvice() {
+    return json.findText("signal_advice");
+  }
+
+  /** After a wait for the state: the optional steps that have failed after the signal. */
+  public List<String> failedSteps() {
+    return json.texts("failed_steps");
+  }
 }

@@ -120,6 +120,9 @@ public final class Flow {
     } else if (instance.phase() == Phase.COMPENSATION) {
       instance.rules().undoFailed(instance, ordinal, cause);
     } else {
+      if (instance.phase() == Phase.MAIN) {
+        SignalWork.failed(instance, ordinal);
+      }
       continueAfter(instance, ordinal);
     }
   }

@@ -7,6 +7,7 @@ import io.distric.workflow.decide.draft.FollowUp;
 import io.distric.workflow.decide.draft.InstanceDraft;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.plan.WorkflowPlan;
+import io.distric.workflow.state.SignalFate;
 import io.distric.workflow.state.instance.InstanceState;
 import io.distric.workflow.state.instance.Lineage;
 import io.distric.workflow.state.instance.Nesting;
@@ -18,6 +19,8 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * Tracks whether the work that a signal causes has been done. A sender can wait for the {@code
@@ -54,18 +57,91 @@ public final class SignalWork {
     }
   }
 
-  /** Removes the signals whose waits come before a wait that has begun. */
+  /** Ends the signals whose waits come before a wait that has begun. */
   public static void waitBegan(Decision decision, InstanceState instance, int ordinal) {
     List<InstanceState> chain = fromOutermost(decision, instance);
     for (int depth = 0; depth < chain.size(); depth++) {
       List<InstanceState> inside = chain.subList(depth, chain.size());
       InstanceState holder = inside.getFirst();
       TakenSignals before = holder.attempts.taken();
-      TakenSignals rest = before.without(it -> follows(inside, path(inside, ordinal), it.path()));
-      if (rest.all().size() < before.all().size()) {
+      // A wait that begins again has lost its signal.
+      TakenSignals rest =
+          before
+              .interrupted(
+                  it ->
+                      decision.has(EngineFeature.SIGNAL_ADVICE)
+                          && it.path().equals(path(inside, ordinal)))
+              .used(it -> follows(inside, path(inside, ordinal), it.path()));
+      if (!rest.equals(before)) {
         decision.draft(holder).keep(holder.attempts.with(rest));
       }
     }
+  }
+
+  /** Notes an optional step that has failed, for the signals whose waits it follows or contains. */
+  static void failed(InstanceDraft instance, int ordinal) {
+    if (!instance.has(EngineFeature.SIGNAL_ADVICE) || !isInsideState(instance)) {
+      return;
+    }
+    List<InstanceState> chain = fromOutermost(instance.decision(), instance.toState());
+    for (int depth = 0; depth < chain.size(); depth++) {
+      List<InstanceState> inside = chain.subList(depth, chain.size());
+      List<Step> path = path(inside, ordinal);
+      Predicate<TakenSignals.Taken> before =
+          it -> it.isOpen() && (contains(path, it.path()) || follows(inside, path, it.path()));
+      if (inside.getFirst().attempts.taken().all().stream().anyMatch(before)) {
+        InstanceDraft holder = instance.decision().draftOnce(inside.getFirst());
+        holder.keep(
+            holder
+                .attempts()
+                .with(holder.attempts().taken().withFailed(name(inside, path), before)));
+      }
+    }
+  }
+
+  private static boolean contains(List<Step> step, List<Step> wait) {
+    int last = step.size() - 1;
+    return wait.size() > last
+        && wait.subList(0, last).equals(step.subList(0, last))
+        && wait.get(last).id().equals(step.get(last).id());
+  }
+
+  /** Returns the id of a step, after those of the child steps around it: {@code payout.send}. */
+  private static String name(List<InstanceState> chain, List<Step> path) {
+    return IntStream.range(0, path.size())
+        .filter(i -> i == path.size() - 1 || chain.get(i + 1).header.plan.body == null)
+        .mapToObj(i -> path.get(i).id())
+        .collect(Collectors.joining("."));
+  }
+
+  /**
+   * Marks the signals that a retry loses, so that they do not count as used.
+   *
+   * @param reset the state from which the retry continues
+   * @param anew the steps that run again although they may have finished
+   */
+  public static InstanceState retried(
+      Decision decision, InstanceState failed, InstanceState reset, BitSet anew) {
+    WorkflowPlan plan = reset.header.plan;
+    if (!decision.has(EngineFeature.SIGNAL_ADVICE) || plan.state == null) {
+      return reset;
+    }
+    TakenSignals taken =
+        reset
+            .attempts
+            .taken()
+            .interrupted(it -> !SignalFate.keepsWait(reset, it))
+            .withoutFailed(
+                name -> {
+                  PlanNode step = plan.named(name.split("\\.", 2)[0]);
+                  return step != null && anew.get(step.ordinal());
+                });
+    for (Signal signal : failed.signals) {
+      if (signal.id() != Signal.NO_ID && !reset.signals.contains(signal)) {
+        taken = taken.with(TakenSignals.Taken.dropped(signal.id()));
+      }
+    }
+    return reset.with(reset.attempts.with(taken));
   }
 
   /**

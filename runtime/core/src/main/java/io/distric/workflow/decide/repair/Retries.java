@@ -9,6 +9,7 @@ import io.distric.workflow.decide.draft.Decision;
 import io.distric.workflow.decide.draft.EffectRules;
 import io.distric.workflow.decide.draft.EntryContext;
 import io.distric.workflow.decide.draft.InstanceDraft;
+import io.distric.workflow.decide.flow.SignalWork;
 import io.distric.workflow.decide.flow.Starts;
 import io.distric.workflow.decide.guards.ApprovedValues;
 import io.distric.workflow.decide.guards.Guards;
@@ -110,7 +111,7 @@ public final class Retries {
               ? rules.resetUndos(decision.context(), next)
               : rules.resetSteps(decision.context(), next, anew);
       decision.consequences.addAll(ForgottenProgress.of(next, reset, decision.view(next).scope()));
-      Starts.retry(decision.draft(reset), state.keys);
+      Starts.retry(decision.draft(SignalWork.retried(decision, failed, reset, anew)), state.keys);
     }
   }
 

@@ -20,7 +20,9 @@ import io.distric.workflow.state.instance.InstanceHeader;
 import io.distric.workflow.state.instance.InstanceState;
 import io.distric.workflow.state.instance.Phase;
 import io.distric.workflow.state.messages.Broadcast;
+import io.distric.workflow.state.messages.DedupWindow;
 import io.distric.workflow.state.messages.KeptSignals;
+import io.distric.workflow.state.messages.RestartLinks;
 import io.distric.workflow.state.messages.RoutedSignal;
 import io.distric.workflow.state.steps.Signal;
 import java.util.ArrayList;
@@ -116,9 +118,7 @@ public final class RuleSignals {
           return reason;
         }
         kept += routed.bytes();
-      } else if (receiver != null
-          && !SignalDelivery.hasRoom(state, receiver, routed.signal())
-          && !SignalDelivery.isAwaited(decision, receiver, routed.signal())) {
+      } else if (receiver != null && isFull(decision, receiver, routed)) {
         return SignalDelivery.noRoom(receiver);
       }
     }
@@ -174,6 +174,76 @@ public final class RuleSignals {
         accepted.starts());
   }
 
+  /**
+   * Sends the signals of a repeated message whose receivers were restarted, and returns its
+   * receipt.
+   */
+  public Outcome.Accepted sendAgain(Outcome.Accepted first, Decider decider) {
+    Outcome.Accepted receipt = first;
+    List<Action> left = new ArrayList<>(actions);
+    for (int i = 0; i < first.signals().size() && state.has(EngineFeature.SIGNAL_ADVICE); i++) {
+      SignalReceipt earlier = first.signals().get(i);
+      RoutedSignal routed = take(left, earlier);
+      InstanceState receiver = routed == null ? null : restarted(earlier, routed);
+      if (routed != null
+          && receiver != null
+          && decider.decide(decision -> last = deliverAgain(decision, receiver, routed))
+              == Outcome.Done.DONE) {
+        receipt = receipt.withSignal(i, Objects.requireNonNull(last));
+      }
+    }
+    return receipt;
+  }
+
+  /** Removes the action that has led to a result. The rules can have changed since. */
+  private static @Nullable RoutedSignal take(List<Action> left, SignalReceipt earlier) {
+    for (int i = 0; i < left.size() && earlier.counts() == null; i++) {
+      Action action = left.get(i);
+      if (!action.reach.isBroadcast()
+          && action.routed.workflow().equals(earlier.workflow())
+          && action.routed.signal().name().equals(earlier.name())) {
+        return left.remove(i).routed;
+      }
+    }
+    return null;
+  }
+
+  /** Returns the open instance that has taken the place of the receiver of a signal, or null. */
+  private @Nullable InstanceState restarted(SignalReceipt earlier, RoutedSignal routed) {
+    if (earlier.status() != SignalStatus.DELIVERED) {
+      return null;
+    }
+    RestartLinks links = new RestartLinks(state.dedup);
+    UUID ended = links.outermost(Objects.requireNonNull(earlier.instance()), id(routed));
+    return links
+        .lastRestart(ended)
+        .flatMap(
+            restart ->
+                candidates(routed).stream()
+                    .filter(it -> SignalDelivery.outermost(state, it).equals(restart))
+                    .findFirst())
+        .orElse(null);
+  }
+
+  /** Without room in the receiver, rejects the decision, so that a later repetition tries again. */
+  private @Nullable SignalReceipt deliverAgain(
+      Decision decision, InstanceState receiver, RoutedSignal routed) {
+    String refusal = SignalAdmission.refusalAfterRestart(state, receiver, routed.signal());
+    if (refusal != null) {
+      return report(decision, routed, SignalStatus.REFUSED, receiver.header.id(), refusal);
+    }
+    if (isFull(decision, receiver, routed)) {
+      decision.reject(Outcome.Reason.OVERLOADED, SignalDelivery.noRoom(receiver));
+      return null;
+    }
+    return deliver(state, decision, receiver, routed);
+  }
+
+  private boolean isFull(Decision decision, InstanceState receiver, RoutedSignal routed) {
+    return !SignalDelivery.hasRoom(state, receiver, routed.signal())
+        && !SignalDelivery.isAwaited(decision, receiver, routed.signal());
+  }
+
   /** Returns the cancellations that the message is going to send. */
   public List<Broadcast> cancellations() {
     return actions.stream().filter(it -> it.reach.cancels()).map(this::broadcast).toList();
@@ -212,17 +282,7 @@ public final class RuleSignals {
    * the oldest one that is not ending, else the oldest one.
    */
   private @Nullable InstanceState receiver(Decision decision, RoutedSignal routed) {
-    String key = routed.key();
-    if (key == null) {
-      return null;
-    }
-    List<InstanceState> open =
-        state
-            .keys
-            .first(routed.workflow(), state.keyInUse(routed.workflow(), key), CANDIDATES_MAX)
-            .stream()
-            .map(header -> Objects.requireNonNull(state.instances.get(header.high, header.low)))
-            .toList();
+    List<InstanceState> open = candidates(routed);
     if (open.size() <= 1) {
       return open.isEmpty() ? null : open.getFirst();
     }
@@ -235,6 +295,19 @@ public final class RuleSignals {
                     .filter(it -> it.phase == Phase.MAIN || it.phase.isPending())
                     .findFirst())
         .orElse(open.getFirst());
+  }
+
+  private List<InstanceState> candidates(RoutedSignal routed) {
+    String key = routed.key();
+    if (key == null) {
+      return List.of();
+    }
+    return state
+        .keys
+        .first(routed.workflow(), state.keyInUse(routed.workflow(), key), CANDIDATES_MAX)
+        .stream()
+        .map(header -> Objects.requireNonNull(state.instances.get(header.high, header.low)))
+        .toList();
   }
 
   /** Plans {@link #handOver} for instances that open: new ones, and failed ones after a retry. */
@@ -260,7 +333,7 @@ public final class RuleSignals {
       expire(decision, state, first);
     } else {
       decision.change(kept, new KeptSignals.Removed(first));
-      var _ = deliver(state, decision, receiver, first.routed());
+      settle(decision, state, first.routed(), deliver(state, decision, receiver, first.routed()));
     }
     decision.followUps.add(new FollowUp.TakeKept(receiver.header.id()));
   }
@@ -276,13 +349,35 @@ public final class RuleSignals {
   private static void expire(Decision decision, EngineState state, KeptSignals.Kept kept) {
     decision.change(state.keptSignals, new KeptSignals.Removed(kept));
     decision.events.add(kept.routed().event(decision.now(), SignalStatus.EXPIRED, null, null));
+    RoutedSignal routed = kept.routed();
+    // Clients know no status "expired" in a receipt.
+
+    settle(
+        decision,
+        state,
+        routed,
+        new SignalReceipt(
+            routed.workflow(), routed.signal().name(), SignalStatus.UNMATCHED, null, null, null));
+  }
+
+  /** Lets a repetition of the message find out what has become of its kept signal. */
+  private static void settle(
+      Decision decision, EngineState state, RoutedSignal kept, SignalReceipt result) {
+    if (decision.has(EngineFeature.SIGNAL_ADVICE)) {
+      decision.change(
+          state.dedup, new DedupWindow.Settled(kept.signal().sender(), kept.messageId(), result));
+    }
+  }
+
+  private static long id(RoutedSignal routed) {
+    return Signal.idOfMessage(routed.signal().sender(), routed.messageId());
   }
 
   private static SignalReceipt deliver(
       EngineState state, Decision decision, InstanceState receiver, RoutedSignal routed) {
     Signal signal = routed.signal();
     if (decision.has(EngineFeature.SHOWN_STATE)) {
-      signal = signal.withId(Signal.idOfMessage(signal.sender(), routed.messageId()));
+      signal = signal.withId(id(routed));
     }
     SignalDelivery.deliver(state, decision, receiver, signal);
     UUID id = receiver.header.id();
@@ -290,6 +385,7 @@ public final class RuleSignals {
       decision.answer(Outcome.Done.DONE);
       return report(decision, routed, SignalStatus.REFUSED, id, reason);
     }
+    SignalDelivery.link(state, decision, receiver, signal);
     return report(decision, routed, SignalStatus.DELIVERED, id, null);
   }
 

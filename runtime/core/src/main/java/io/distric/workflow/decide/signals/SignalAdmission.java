@@ -70,6 +70,23 @@ public final class SignalAdmission {
         : null;
   }
 
+  /**
+   * Returns why the restart of an instance refuses a repeated signal, or null. Clients repeat their
+   * requests by themselves, so the sender of an answer may not have seen the new instance.
+   */
+  public static @Nullable String refusalAfterRestart(
+      EngineState state, InstanceState receiver, Signal signal) {
+    return new SignalAdmission(receiver, state)
+            .named(signal).stream().anyMatch(it -> it.rule().isApproval())
+        ? String.format(
+            Locale.ROOT,
+            "the signal '%s' has answered an approval before a restart; check instance %s, and"
+                + " answer it with a new idempotency key or message id",
+            signal.name(),
+            receiver.header.id())
+        : null;
+  }
+
   private void addWaits(WorkflowPlan plan) {
     for (PlanNode node : plan.nodes) {
       switch (node.work()) {

@@ -14,6 +14,7 @@ import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.state.EngineState;
 import io.distric.workflow.state.instance.InstanceState;
 import io.distric.workflow.state.instance.Lineage;
+import io.distric.workflow.state.messages.RestartLinks;
 import io.distric.workflow.state.steps.Protection;
 import io.distric.workflow.state.steps.Signal;
 import io.distric.workflow.state.steps.TaskState;
@@ -21,6 +22,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -63,6 +65,22 @@ public final class SignalDelivery {
     } else {
       decision.reject(Outcome.Reason.OVERLOADED, noRoom(receiver));
     }
+  }
+
+  /** Notes the outermost instance of a nested receiver, so that a repetition finds its restart. */
+  public static void link(
+      EngineState state, Decision decision, InstanceState receiver, Signal signal) {
+    if (receiver.header.nesting != null && decision.has(EngineFeature.SIGNAL_ADVICE)) {
+      decision.change(
+          state.dedup,
+          RestartLinks.toOutermost(
+              receiver.header.id(), signal.id(), outermost(state, receiver), decision.now()));
+    }
+  }
+
+  /** Returns the id of the outermost instance that is or contains an open one. */
+  public static UUID outermost(EngineState state, InstanceState instance) {
+    return Lineage.of(instance, state.instances::get).outermost().header.id();
   }
 
   /** Returns whether an instance can keep a signal for a later step. */

@@ -12,7 +12,7 @@ import io.distric.workflow.plan.Binding;
 import io.distric.workflow.plan.ChildPlans;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.plan.WorkflowPlan;
-import io.distric.workflow.state.SignalProgress;
+import io.distric.workflow.state.SignalFate;
 import io.distric.workflow.state.instance.InstanceState;
 import io.distric.workflow.state.steps.TaskState;
 import java.util.Optional;
@@ -54,7 +54,7 @@ public record StateScope(InstanceDraft instance) implements Scope, ChildPlans {
     if (!instance.has(EngineFeature.SHOWN_STATE) || instance.plan().source.state().isEmpty()) {
       return ended;
     }
-    TaggedFields fields = SignalProgress.addTo(ended.fields(), instance.toState(), ended.status());
+    TaggedFields fields = SignalFate.addTo(ended.fields(), instance.toState(), ended.status());
     return ended.with(compute(instance).map(state -> state.addTo(fields)).orElse(fields));
   }
 

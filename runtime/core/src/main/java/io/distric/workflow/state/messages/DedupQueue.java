@@ -13,9 +13,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DedupQueue {
 
-  /** Each key begins with no bytes, so a search for them finds a record by its hash alone. */
-  private static final byte[] NO_KEY = {};
-
   private static final int UNINDEXED_MAX = 1024;
 
   private final DedupLog log = new DedupLog();
@@ -79,15 +76,18 @@ public final class DedupQueue {
     return log.append(packed);
   }
 
-  /** Removes the values of the record with a time and a hash, if there is one. */
+  /** Removes the values of the records with a time and a hash. */
   void erase(long time, long hash) {
-    long at = index.find(hash, NO_KEY, 0);
-    if (at >= 0 && log.time(at) == time) {
-      WireWriter out = new WireWriter(64);
-      DedupRecord.readFrom(log.reader(at)).erased().writeTo(out, hash);
-      log.replace(at, out.toByteArray());
-      erased++;
-    }
+    index.forEach(
+        hash,
+        at -> {
+          if (log.time(at) == time) {
+            WireWriter out = new WireWriter(64);
+            DedupRecord.readFrom(log.reader(at)).erased().writeTo(out, hash);
+            log.replace(at, out.toByteArray());
+            erased++;
+          }
+        });
   }
 
   void removeOldest() {

@@ -1,12 +1,15 @@
 package io.distric.workflow.state.messages;
 
 import io.distric.access.Sha256;
+import io.distric.api.SignalReceipt;
+import io.distric.api.SignalStatus;
 import io.distric.codec.Slice;
 import io.distric.codec.WireReader;
 import io.distric.codec.WireWriter;
 import io.distric.message.DedupIndex;
 import io.distric.message.DedupLog;
 import io.distric.message.ForgottenIds;
+import io.distric.workflow.outcome.Outcome;
 import io.distric.workflow.plan.Mix;
 import io.distric.workflow.state.snapshot.SnapshotReader;
 import io.distric.workflow.state.snapshot.SnapshotSection;
@@ -19,6 +22,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,8 +54,15 @@ public final class DedupWindow implements StatePart<DedupWindow.Change> {
   private int keys;
   private long bytes;
 
-  /** A change of the window. A {@link DedupRecord} with a new key is added. */
-  sealed interface Change permits DedupRecord, Erased {}
+  /** A change of the window. A {@link DedupRecord} is added, and hides older ones with its key. */
+  sealed interface Change permits DedupRecord, Erased, Resent, Settled {}
+
+  /** A repeated message has sent signals to restarts, and so has another receipt. */
+  public record Resent(String client, String messageId, Outcome.Accepted receipt)
+      implements Change {}
+
+  /** A kept signal of a message was delivered or refused, or has expired. */
+  public record Settled(String client, String messageId, SignalReceipt signal) implements Change {}
 
   /**
    * Records lose their values, but still recognize repetitions.
@@ -130,7 +141,40 @@ public final class DedupWindow implements StatePart<DedupWindow.Change> {
     switch (change) {
       case DedupRecord added -> add(0, added);
       case Erased(List<UUID> ids) -> ids.forEach(this::erase);
+      case Resent it -> amend(it.client, it.messageId, _ -> it.receipt);
+      case Settled it -> amend(it.client, it.messageId, receipt -> settled(receipt, it.signal));
     }
+  }
+
+  /** Adds a record with another receipt. It keeps the time, by which an erasure finds both. */
+  private synchronized void amend(
+      String client, String messageId, UnaryOperator<Outcome.Accepted> change) {
+    long hash = key(client, messageId);
+    for (Map.Entry<Integer, DedupQueue> queue : queues.entrySet()) {
+      WireReader found = queue.getValue().find(hash, scratch.buffer(), scratch.size());
+      if (found != null) {
+        DedupRecord old = DedupRecord.readFrom(found);
+        if (!old.isErased()) {
+          add(
+              queue.getKey(),
+              new DedupRecord(
+                  client, messageId, old.bodyHash(), old.time(), change.apply(old.receipt())));
+        }
+        return;
+      }
+    }
+  }
+
+  private static Outcome.Accepted settled(Outcome.Accepted receipt, SignalReceipt result) {
+    for (int i = 0; i < receipt.signals().size(); i++) {
+      SignalReceipt signal = receipt.signals().get(i);
+      if (signal.status() == SignalStatus.KEPT
+          && signal.workflow().equals(result.workflow())
+          && signal.name().equals(result.name())) {
+        return receipt.withSignal(i, result);
+      }
+    }
+    return receipt;
   }
 
   private synchronized void erase(UUID id) {
@@ -139,7 +183,7 @@ public final class DedupWindow implements StatePart<DedupWindow.Change> {
     }
   }
 
-  /** Adds a record with a new key, which lasts for at least a number of days. */
+  /** Adds a record, which lasts for at least a number of days. */
   synchronized void add(int days, DedupRecord added) {
     long hash = key(added.client(), added.messageId());
     scratch.clear();

@@ -12,6 +12,7 @@ import io.distric.workflow.EngineRig;
 import io.distric.workflow.PartitionEngine;
 import io.distric.workflow.TestWorld;
 import io.distric.workflow.outcome.Applied;
+import io.distric.workflow.state.SignalFate;
 import io.distric.workflow.state.SignalProgress;
 import io.distric.workflow.state.steps.Signal;
 import java.util.List;
@@ -214,8 +215,8 @@ final class ShownStateTest {
     world.run(EngineRig.completion(EngineRig.only(taken), "{\"id\":7}"));
 
     // then
-    assertEquals(SignalProgress.USED, SignalProgress.of(world.end(), id("a")));
-    assertEquals(SignalProgress.UNUSED, SignalProgress.of(world.end(), id("b")));
+    assertEquals(SignalProgress.USED, SignalFate.of(world.end(), id("a")).progress());
+    assertEquals(SignalProgress.UNUSED, SignalFate.of(world.end(), id("b")).progress());
     assertEquals("{'booked':7}", text(ShownState.of(world.end()).orElseThrow()));
   }
 
@@ -285,7 +286,7 @@ final class ShownStateTest {
     // then
     assertEquals("completed", world.status());
     assertEquals("{'booked':" + booked + "}", text(ShownState.of(world.end()).orElseThrow()));
-    assertEquals(SignalProgress.USED, SignalProgress.of(world.end(), id("b")));
+    assertEquals(SignalProgress.USED, SignalFate.of(world.end(), id("b")).progress());
   }
 
   @ParameterizedTest
@@ -400,8 +401,9 @@ final class ShownStateTest {
             key ->
                 engine
                     .lists()
-                    .progress(world.instance(), id(key))
-                    .orElseGet(() -> SignalProgress.of(world.end(), id(key))))
+                    .fate(world.instance(), world.instance(), id(key))
+                    .orElseGet(() -> SignalFate.of(world.end(), id(key)))
+                    .progress())
         .toList();
   }
 

@@ -161,8 +161,13 @@ public final class MessageCommand implements CliCommand {
         Message one = Message.encoded(type, body(terminal));
         one = waitState ? one.awaitingState(WorkCommand.STATE_WAIT) : one;
         Receipts sent = send(terminal, client, wait ? one.awaitingResults() : one);
-        yield WorkCommand.exitCode(
-            sent.items().stream().findFirst().flatMap(it -> it.waitOutcome()));
+        yield sent.items().stream()
+            .findFirst()
+            .map(
+                it ->
+                    WorkCommand.exitCode(
+                        terminal, it.waitOutcome(), it.signalAdvice(), it.failedSteps()))
+            .orElse(ExitCode.OK);
       }
       case batch -> {
         Receipts receipts = send(terminal, client, Message.encoded(batchType(), body(terminal)));

@@ -27,6 +27,7 @@ import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -58,6 +59,20 @@ import picocli.CommandLine.Parameters;
 public final class WorkCommand implements CliCommand {
 
   static final Duration STATE_WAIT = Duration.ofSeconds(30);
+
+  /** The sentences for the values of {@code signal_advice}. */
+  private static final Map<String, String> ADVICE =
+      Map.of(
+          "wait",
+          "the signal can still be used; do not send it with a new key or id",
+          "resend_same_id",
+          "the instance was restarted; when the new one runs, send the signal with the same key"
+              + " or id",
+          "resend_new_id",
+          "the signal will not be used; when an instance runs, send it with a new key or id",
+          "check_effects",
+          "the signal may have had effects; check them before you send it with a new key or"
+              + " id");
 
   enum Verb {
     list,
@@ -207,7 +222,8 @@ public final class WorkCommand implements CliCommand {
       case signal -> {
         Instance answer = signal(terminal, node.client());
         show(terminal, answer);
-        return exitCode(answer.waitOutcome());
+        return exitCode(
+            terminal, answer.waitOutcome(), answer.signalAdvice(), answer.failedSteps());
       }
       case restart -> show(terminal, repair.restart(instance(node.client()), data, terminal));
       case move -> move(terminal, instance(node.client()));
@@ -215,9 +231,23 @@ public final class WorkCommand implements CliCommand {
     return ExitCode.OK;
   }
 
-  /** Returns the exit code after a signal. It fails if the command has waited in vain. */
-  static int exitCode(Optional<String> waitOutcome) {
-    return waitOutcome.orElse("used").equals("used") ? ExitCode.OK : ExitCode.FAILED;
+  /**
+   * Explains the answer to a signal. The exit code is a failure if the command has waited in vain.
+   */
+  static int exitCode(
+      Terminal terminal,
+      Optional<String> outcome,
+      Optional<String> advice,
+      List<String> failedSteps) {
+    if (!failedSteps.isEmpty()) {
+      terminal.printError(
+          VisibleText.of(
+              "warning: these optional steps have failed: " + String.join(", ", failedSteps)));
+    }
+    advice.map(ADVICE::get).ifPresent(terminal::printError);
+    return outcome.orElse("used").equals("used") && advice.orElse("done").equals("done")
+        ? ExitCode.OK
+        : ExitCode.FAILED;
   }
 
   private void logs(Terminal terminal) throws CliException, InterruptedException {

@@ -1,0 +1,196 @@
+package io.distric.qa.access;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.distric.qa.fixtures.LocalNode;
+import io.vertx.core.json.JsonObject;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A sender that follows {@code signal_advice} has each payment booked once. */
+final class SignalAdviceTest {
+
+  /** A payment of 13 fails an account that was opened without {@code lucky}. */
+  private static final String CATALOG =
+      """
+      rule paid { when type == "paid"  signal loan.paid { amount: amount } with { key: loan } }
+      rule early { when type == "early"  signal loan.paid { amount: amount } with { key: loan, keep: 1h } }
+      workflow loan {
+        key input.id
+        repeat rounds: until rounds.paid >= 100 with { max: 100 } {
+          carry paid: 0 then rounds.paid + payment.result.amount
+          wait payment: signal("paid")
+          fail unlucky: "13" after payment if payment.result.amount == 13 and input.lucky is missing
+          task note: core.fail { message: "7" } after payment if payment.result.amount == 7 with { optional: true, retry: { attempts: 1 } }
+        }
+        state { paid: rounds.paid }
+      }
+      workflow outer { workflow account: loan { id: input.id, lucky: input.lucky } }
+      """;
+
+  @TempDir private static Path dir;
+  private static ScopedNode api;
+
+  @BeforeAll
+  static void start() throws Exception {
+    api = new ScopedNode(dir);
+    api.run(0, api.admin, "apply -f " + Files.writeString(dir.resolve("loan.distric"), CATALOG));
+  }
+
+  @AfterAll
+  static void stop() {
+    api.close();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"loan, key", "loan, id", "loan, message", "outer, key", "outer, message"})
+  void shouldBookResentPaymentsOnceInEachRestart(String workflow, String way) throws Exception {
+    // given
+    String loan = workflow + way;
+    String first = open(workflow, loan);
+    Payer payer = new Payer(way, loan, first);
+    assertEquals("used done 10", payer.pay(10));
+    assertEquals("interrupted wait 10", payer.pay(13));
+
+    // when
+    String second = restart(first, loan, "");
+    assertEquals("used done 10", payer.pay(10));
+    assertEquals("used done 10", payer.pay(10));
+    assertEquals("interrupted wait 10", payer.pay(13));
+    String third = restart(second, loan, ",\"lucky\":true");
+
+    // then
+    assertEquals("used done 13", payer.pay(13));
+    assertEquals("used done 23", payer.pay(10));
+    assertEquals("used done 23", payer.pay(13));
+    api.run(0, api.admin, "instance cancel " + third);
+    open(workflow, loan);
+    assertEquals("used done 23", payer.pay(10));
+    assertEquals("used done 5", new Payer("key", loan, "").pay(5));
+  }
+
+  @Test
+  void shouldAskForTheSameKeyWhileTheRestartHasFailed() throws Exception {
+    // given
+    String first = open("loan", "a");
+    Payer payer = new Payer("key", "a", first);
+    payer.pay(10);
+    payer.pay(13);
+    String second = restart(first, "a", "");
+    payer.pay(13);
+
+    // when, then
+    assertEquals("used resend_same_id 10", payer.pay(10));
+    String command =
+        "instance signal paid --workflow loan --business-key a --idempotency-key a10 -d"
+            + " {\"amount\":10}";
+    assertTrue(api.run(0, api.admin, command).err().contains(second + " has not got it"));
+    assertTrue(api.run(1, api.admin, command + " --wait-state").err().contains("the same key"));
+    api.run(0, api.admin, "instance retry " + second + " --skip unlucky");
+    assertEquals("used done 23", payer.pay(10));
+  }
+
+  @Test
+  void shouldTellALostSignalOfARuleFromOneThatCanBeUsed() throws Exception {
+    // given
+    String instance = open("loan", "b");
+    Payer payer = new Payer("message", "b", instance);
+    assertEquals("interrupted wait 0", payer.pay(13));
+    assertEquals("unused resend_new_id", payer.pay(20));
+    assertEquals("pending wait", send("early", "b", 30, "kept"));
+
+    // when
+    api.run(0, api.admin, "instance retry " + instance + " --skip unlucky");
+
+    // then
+    assertEquals("used done 43", send("early", "b", 30, "kept"));
+    assertEquals("used done 43", payer.pay(13));
+    assertEquals("unused resend_new_id", payer.pay(20));
+    assertEquals("used done 63", send("paid", "b", 20, "another"));
+  }
+
+  @Test
+  void shouldNameAnOptionalStepThatHasFailed() throws Exception {
+    // given
+    Payer payer = new Payer("key", "c", open("loan", "c"));
+
+    // when, then
+    assertEquals("used done 7 [\"note\"]", payer.pay(7));
+    assertEquals("used done 107", payer.pay(100));
+    assertEquals("used done 107 [\"note\"]", payer.pay(7));
+  }
+
+  /** Sends payments by business key, by id or as messages. Equal amounts have equal keys. */
+  private record Payer(String way, String loan, String instance) {
+    String pay(int amount) throws Exception {
+      if (way.equals("message")) {
+        return send("paid", loan, amount, loan + amount);
+      }
+      String path =
+          way.equals("id")
+              ? "/instances/" + instance + "/signals?wait=state"
+              : "/workflows/loan/signals?wait=state&business_key=" + loan;
+      String body =
+          JsonObject.of("name", "paid", "payload", JsonObject.of("amount", amount)).encode();
+      return summary(
+          api.node.post(
+              "/api/v1" + path,
+              "application/json",
+              body.getBytes(StandardCharsets.UTF_8),
+              "X-API-Key",
+              api.admin,
+              "Idempotency-Key",
+              loan + amount));
+    }
+  }
+
+  private static String send(String type, String loan, int amount, String id) throws Exception {
+    JsonObject message =
+        JsonObject.of("type", type, "loan", loan, "amount", amount, "message_id", id);
+    return summary(api.post(api.admin, "/messages?wait=state", message.encode()));
+  }
+
+  private static String summary(HttpResponse<String> response) {
+    assertTrue(response.statusCode() < 300, response.body());
+    JsonObject answer = LocalNode.object(response);
+    Object paid = answer.getJsonObject("state", JsonObject.of()).getValue("paid");
+    return Stream.of(
+            answer.getValue("wait_outcome"),
+            answer.getValue("signal_advice"),
+            paid,
+            answer.getValue("failed_steps"))
+        .filter(Objects::nonNull)
+        .map(String::valueOf)
+        .collect(Collectors.joining(" "));
+  }
+
+  private static String open(String workflow, String loan) throws Exception {
+    return LocalNode.object(
+            api.post(api.admin, "/workflows/" + workflow + "/run", "{\"id\":\"" + loan + "\"}"))
+        .getJsonArray("instances")
+        .getString(0);
+  }
+
+  private static String restart(String instance, String loan, String more) throws Exception {
+    api.get(api.admin, "/instances/" + instance + "?wait=result");
+    HttpResponse<String> answer =
+        api.post(
+            api.admin,
+            "/instances/" + instance + "/restart",
+            "{\"input\":{\"id\":\"" + loan + "\"" + more + "}}");
+    assertEquals(200, answer.statusCode(), answer.body());
+    return LocalNode.object(answer).getString("workflow_instance_id");
+  }
+}

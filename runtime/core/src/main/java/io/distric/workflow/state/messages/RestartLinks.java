@@ -1,0 +1,58 @@
+package io.distric.workflow.state.messages;
+
+import io.distric.workflow.outcome.Outcome;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+/**
+ * The records in the dedup window that lead from the receiver of a signal to its restart. A restart
+ * is each new start for an ended instance, with the same or another input. Its record is younger
+ * than those of the signals that the ended instance has got, so the window keeps it at least as
+ * long. Thread-safe.
+ */
+public record RestartLinks(DedupWindow dedup) {
+
+  private static final String RESTART = SentSignal.client("\nrestart");
+  private static final String OUTERMOST = SentSignal.client("\noutermost");
+
+  /** Returns the record that leads from an ended instance to its restart. */
+  public static DedupRecord toRestart(UUID ended, UUID started, long now) {
+    return link(RESTART, ended.toString(), started, now);
+  }
+
+  /**
+   * Returns the record that leads from the nested receiver of a signal to its outermost instance.
+   */
+  public static DedupRecord toOutermost(UUID receiver, long signal, UUID outermost, long now) {
+    return link(OUTERMOST, receiver + "\n" + signal, outermost, now);
+  }
+
+  private static DedupRecord link(String kind, String from, UUID to, long now) {
+    return new DedupRecord(
+        kind, from, 1, now, new Outcome.Accepted(0, List.of(), List.of(to), 0, 0, false));
+  }
+
+  /** Returns the restart of an instance, if it has begun in this partition. */
+  public Optional<UUID> restart(UUID ended) {
+    return follow(RESTART, ended.toString());
+  }
+
+  /** Returns the last one in the chain of the restarts of an instance. */
+  public Optional<UUID> lastRestart(UUID ended) {
+    return Stream.iterate(restart(ended), Optional::isPresent, it -> it.flatMap(this::restart))
+        .flatMap(Optional::stream)
+        .reduce((_, later) -> later);
+  }
+
+  /** Returns the outermost instance that is or contains the receiver of a signal. */
+  public UUID outermost(UUID receiver, long signal) {
+    return follow(OUTERMOST, receiver + "\n" + signal).orElse(receiver);
+  }
+
+  private Optional<UUID> follow(String kind, String from) {
+    return Optional.ofNullable(dedup.find(kind, from))
+        .map(it -> it.receipt().instances().getFirst());
+  }
+}
