@@ -5,6 +5,7 @@ import io.distric.command.Requester;
 import io.distric.workflow.decide.draft.Decision;
 import io.distric.workflow.decide.guards.ParameterChanges.Change;
 import io.distric.workflow.decide.guards.Protections.Loss;
+import io.distric.workflow.decide.guards.ReplacedTasks.Replacement;
 import io.distric.workflow.decide.guards.ValueFlow.Source;
 import io.distric.workflow.decide.values.InputChecks;
 import io.distric.workflow.outcome.MoveEffect;
@@ -29,6 +30,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -51,6 +53,8 @@ public final class ApprovedValues {
 
   /** See {@link Aspect#APPROVED} and {@link Aspect#PARAMETERS}. */
   private final List<Protection> remembered = new ArrayList<>();
+
+  private final List<Protection> forgotten = new ArrayList<>();
 
   /**
    * Prepares a further check of an operation.
@@ -177,26 +181,55 @@ public final class ApprovedValues {
         after.unfinished.stream()
             .filter(it -> isTask(next.flow().get(it)) && !isTask(protections.flow().get(it)))
             .toList();
-    covered(before)
-        .forEach(
-            (task, approvals) -> {
-              note(before.place(task), changes.of(task), approvals, true);
-              if (!added.isEmpty() && isDropped(task, next.flow())) {
-                String change =
-                    "it replaces '"
-                        + before.place(task)
-                        + "' by '"
-                        + after.place(added.getFirst())
-                        + "'";
-                list(before.place(task), "replaced", approvals);
-                withRoles(approvals).forEach(it -> lost.add(new Loss(it, change)));
-              }
-            });
+    SortedMap<String, List<Protection>> covered = covered(before);
+    boolean remembers = decision.has(EngineFeature.REPLACED_TASKS);
+    covered.forEach(
+        (task, approvals) -> {
+          note(before.place(task), changes.of(task), approvals, true);
+          if (!remembers && !added.isEmpty() && isDropped(task, next.flow())) {
+            noteReplaced(before.place(task), after.place(added.getFirst()), "", approvals);
+          }
+        });
+    if (remembers) {
+      noteReplaced(
+          new ReplacedTasks(instance, protections.flow(), next.flow(), changes),
+          covered,
+          before,
+          after);
+    }
     List<String> refusing = added.isEmpty() ? List.of() : mayHaveRefused(family);
     added.forEach(task -> noteAdded(task, after, next, refusing));
     noteFinishes(after, next, family);
     rememberForLater(before, after, next, changes);
     return verdict("that version");
+  }
+
+  private void noteReplaced(
+      ReplacedTasks replaced,
+      SortedMap<String, List<Protection>> covered,
+      ApprovedTasks before,
+      ApprovedTasks after) {
+    Map<String, List<Replacement>> byTask =
+        replaced.find(covered).stream()
+            .collect(
+                Collectors.groupingBy(Replacement::dropped, TreeMap::new, Collectors.toList()));
+    byTask.forEach(
+        (task, all) -> {
+          Replacement first = all.getFirst();
+          noteReplaced(
+              before.place(task),
+              after.place(first.added()),
+              first.byOneMove() ? "" : ", together with an earlier move",
+              all.stream().map(Replacement::approval).toList());
+        });
+    remembered.addAll(replaced.remembered);
+    forgotten.addAll(replaced.obsolete);
+  }
+
+  private void noteReplaced(String place, String added, String how, List<Protection> approvals) {
+    String change = "it replaces '" + place + "' by '" + added + "'" + how;
+    list(place, "replaced", approvals);
+    withRoles(approvals).forEach(it -> lost.add(new Loss(it, change)));
   }
 
   private List<String> inputs(InstanceState moved) {
@@ -372,7 +405,7 @@ public final class ApprovedValues {
   }
 
   private Verdict verdict(String subject) {
-    ApprovalHistory approvals = earlier.approvals().withPassed(remembered);
+    ApprovalHistory approvals = earlier.approvals().withoutPassed(forgotten).withPassed(remembered);
     List<Loss> own =
         lost.stream()
             .map(it -> new Loss(approvals.asAnsweredBy(sender.name(), it.guard()), it.change()))

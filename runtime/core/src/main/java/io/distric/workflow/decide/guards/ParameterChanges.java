@@ -21,6 +21,9 @@ final class ParameterChanges {
   /** The values that can differ. */
   private final Set<String> changed;
 
+  /** The same without the values that differ only by new steps, such as the result of a loop. */
+  private final Set<String> altered;
+
   /**
    * The changed parameters of a task.
    *
@@ -37,6 +40,7 @@ final class ParameterChanges {
     this.before = flow;
     this.after = flow;
     this.changed = flow.dependents(replaced);
+    this.altered = changed;
   }
 
   /**
@@ -55,6 +59,7 @@ final class ParameterChanges {
         first.add(old.key);
       }
     }
+    this.altered = after.dependents(first);
     after.all().stream().filter(it -> before.get(it.key) == null).forEach(it -> first.add(it.key));
     this.changed = after.dependents(first);
   }
@@ -64,6 +69,11 @@ final class ParameterChanges {
     return now == null
         || Source.hash(old.data) != Source.hash(now.data)
         || old.condition.hash() != now.condition.hash();
+  }
+
+  /** Returns whether a value can differ for another reason than a new step. */
+  boolean affects(String value) {
+    return altered.contains(value);
   }
 
   /** Returns the change of a task. It has no names if one of the versions lacks the task. */

@@ -2,6 +2,7 @@ package io.distric.workflow.state.steps;
 
 import io.distric.codec.WireReader;
 import io.distric.codec.WireWriter;
+import java.util.Collection;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -79,6 +80,12 @@ public record ApprovalHistory(
   /** Returns a copy with more guards that were weakened after the instance had passed them. */
   public ApprovalHistory withPassed(List<Protection> more) {
     return new ApprovalHistory(answers, joined(passed, more), unidentified);
+  }
+
+  /** Returns a copy without some of {@link #passed}. */
+  public ApprovalHistory withoutPassed(Collection<Protection> obsolete) {
+    return new ApprovalHistory(
+        answers, passed.stream().filter(it -> !obsolete.contains(it)).toList(), unidentified);
   }
 
   /** Returns a copy with a wait whose sender can have a second name. */

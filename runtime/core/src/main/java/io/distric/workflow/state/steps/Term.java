@@ -28,6 +28,10 @@ public record Term(Aspect aspect, String step, long hash) {
     APPROVED,
     /** A completed task behind an approval that a move has changed. Its step is such a key too. */
     PARAMETERS,
+    /** A task that a move has added after the answer. Its step is such a key too. */
+    ADDED,
+    /** A task behind the approval that a move has removed, or can keep from running. */
+    DROPPED,
     /** A step whose result is read by the other parts, directly or through further steps. */
     SOURCE,
     /** The defaults of the input of a child. */
@@ -41,7 +45,10 @@ public record Term(Aspect aspect, String step, long hash) {
   }
 
   boolean isTask() {
-    return aspect == Aspect.APPROVED || aspect == Aspect.PARAMETERS;
+    return aspect == Aspect.APPROVED
+        || aspect == Aspect.PARAMETERS
+        || aspect == Aspect.ADDED
+        || aspect == Aspect.DROPPED;
   }
 
   /** Says what an operation does that changes this part. */
@@ -52,7 +59,7 @@ public record Term(Aspect aspect, String step, long hash) {
       case TIMEOUT -> "it changes the time-out of the optional wait '" + step + "'";
       case GATE -> "it changes or removes the condition of '" + step + "', which reads the answer";
       case READER -> "it changes or removes '" + step + "', which depends on the answer";
-      case APPROVED, PARAMETERS -> "it changes a task behind the approval";
+      case APPROVED, PARAMETERS, ADDED, DROPPED -> "it changes a task behind the approval";
       case SOURCE -> "it changes step '" + step + "', on whose result the wait depends";
       case DEFAULTS -> "it changes the defaults of the input of '" + step + "'";
       case RESULTS -> "new results of tasks decide whether the wait runs";
