@@ -35,6 +35,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SequencedMap;
@@ -252,8 +253,13 @@ final class MovedCarries {
     Expr expr = given.get(key);
     if (expr == null) {
       refuse(
-          "the loop '%s' has begun, and that version adds the carried value '%s'; say what it becomes, with --carry '%s=EXPRESSION'"
-              .formatted(loop.id(), name, key));
+          String.format(
+              Locale.ROOT,
+              "the loop '%s' has begun, and that version adds the carried value '%s'; say what it"
+                  + " becomes, with --carry '%s=EXPRESSION'",
+              loop.id(),
+              name,
+              key));
       return Value.Null.NULL;
     }
     Inspection.Result result = Probe.ofGiven(old.plan(), loop.id(), expr).inspect(old.scope());
@@ -277,8 +283,13 @@ final class MovedCarries {
     if (!given.containsKey(key)
         && given.values().stream().noneMatch(expr -> reads(expr, loop, name))) {
       refuse(
-          "the loop '%s' has begun, and that version drops the carried value '%s'; pass it on with --carry '%1$s.NEW=%3$s', or drop it with --carry '%3$s=null'"
-              .formatted(loop.id(), name, key));
+          String.format(
+              Locale.ROOT,
+              "the loop '%s' has begun, and that version drops the carried value '%s'; pass it on"
+                  + " with --carry '%1$s.NEW=%3$s', or drop it with --carry '%3$s=null'",
+              loop.id(),
+              name,
+              key));
     }
   }
 

@@ -13,6 +13,7 @@ import io.distric.workflow.plan.StepBudget;
 import io.distric.workflow.plan.WorkflowPlan;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
@@ -84,8 +85,13 @@ public record RoundValues(byte @Nullable [] json, Event.@Nullable Failure failur
                 : otherType(value, before.getOrDefault(carry.name(), Value.Null.NULL));
         if (fault != null) {
           return failed(
-              "the %s value of '%s.%s' %s; then move the instance, and retry it"
-                  .formatted(which, loop, carry.name(), fault));
+              String.format(
+                  Locale.ROOT,
+                  "the %s value of '%s.%s' %s; then move the instance, and retry it",
+                  which,
+                  loop,
+                  carry.name(),
+                  fault));
         }
         values.put(carry.name(), value);
       }
@@ -134,8 +140,11 @@ public record RoundValues(byte @Nullable [] json, Event.@Nullable Failure failur
   private static @Nullable String otherType(Value value, Value before) {
     return value == Value.Null.NULL || before == Value.Null.NULL || type(value).equals(type(before))
         ? null
-        : "is %s, but the value before is %s. Convert it, for example with number() or text()"
-            .formatted(type(value), type(before));
+        : String.format(
+            Locale.ROOT,
+            "is %s, but the value before is %s. Convert it, for example with number() or text()",
+            type(value),
+            type(before));
   }
 
   /** Times and durations are stored as texts. */
