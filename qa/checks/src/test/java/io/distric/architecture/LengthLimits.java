@@ -14,12 +14,21 @@ final class LengthLimits {
   /** Programs name its nested records and call their older constructors, so it cannot be split. */
   private static final String RELEASED_RECORDS = "io/distric/dsl/ast/Step.java";
 
+  private static final long RELEASED_LINES_MAX = 560;
+
   private LengthLimits() {}
 
   static List<Finding> check(JavaText file) {
     List<Finding> findings = new ArrayList<>();
-    if (!isTable(file) && !file.path().toString().endsWith(RELEASED_RECORDS)) {
-      check(file, 1, "file", file.lines(), FILE_LINES_MAX, findings);
+    if (!isTable(file)) {
+      boolean isReleased = file.path().toString().endsWith(RELEASED_RECORDS);
+      check(
+          file,
+          1,
+          "file",
+          file.lines(),
+          isReleased ? RELEASED_LINES_MAX : FILE_LINES_MAX,
+          findings);
     }
     for (JavaText.Method method : file.methods()) {
       String what = "method " + method.name();

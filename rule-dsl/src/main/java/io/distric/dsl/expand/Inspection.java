@@ -58,24 +58,21 @@ public final class Inspection {
   public Inspection(Expr expr, Use use, Function<Expr, String> printer) {
     InspectionCode writer = new InspectionCode(printer);
     this.use = use;
-    code =
-        switch (use) {
-          case CONDITION -> writer.condition(expr);
-          case VALUE, INNER_CONDITIONS -> writer.part(expr);
-          case PARAMETERS -> writer.passed(expr);
-        };
+    code = use == Use.CONDITION ? writer.condition(expr) : writer.part(expr);
     invariants = writer.invariants();
   }
 
   /** Returns whether an expression has a {@code ? :} or a list function with a condition. */
   public static boolean hasInnerCondition(Expr expr) {
     return expr instanceof Expr.Conditional
-        || expr instanceof Expr.Lambda
+        || (expr instanceof Expr.Call call
+            && ListExpression.isOne(call)
+            && InspectionCode.tests(call))
         || SubExpressions.of(expr).stream().anyMatch(Inspection::hasInnerCondition);
   }
 
   public Result evaluate(Scope scope) {
-    InspectionRun run = new InspectionRun(scope, invariants, use != Use.INNER_CONDITIONS);
+    InspectionRun run = new InspectionRun(scope, invariants, use);
     return new Result(code.value(run), run.faults());
   }
 }

@@ -65,6 +65,11 @@ final class InspectionCode {
     return typed(expr, Value.Bool.class, "true or false");
   }
 
+  private Part innerCondition(Expr expr) {
+    Part part = condition(expr);
+    return run -> run.condition(part);
+  }
+
   private Part typed(Expr expr, Class<? extends Value> type, String words) {
     Part part = part(expr);
     return run -> {
@@ -112,55 +117,21 @@ final class InspectionCode {
       case Expr.Binary binary -> binary(binary);
       case Expr.Between between -> not(between(between), between.negated());
       case Expr.Is is -> not(presence(is), is.negated());
-      case Expr.Conditional choice -> conditional(choice, this::part);
+      case Expr.Conditional(var condition, var then, var otherwise, _) -> {
+        Part test = innerCondition(condition);
+        Part first = part(then);
+        Part second = part(otherwise);
+        yield run -> (Truth.of(test.value(run)) == Truth.TRUE ? first : second).value(run);
+      }
       case Expr.Call call -> call(call);
-      case Expr.ListOf _, Expr.MapOf _ -> collected(expr, this::part);
+      case Expr.ListOf _ -> applied(expr, (_, values) -> Functions.list(values));
+      case Expr.MapOf(var entries, _) -> {
+        String[] keys = entries.stream().map(Expr.Entry::key).toArray(String[]::new);
+        yield applied(expr, (_, values) -> Functions.map(keys, values));
+      }
       case Expr.Template _ -> applied(expr, (_, values) -> Functions.template(values));
       case Expr.Lambda _, Expr.Literal _ -> _ -> MISSING;
     };
-  }
-
-  /** Returns a part whose value is passed on, so that null is no fault. */
-  Part passed(Expr expr) {
-    return switch (expr) {
-      case Expr.MapOf _, Expr.ListOf _ -> collected(expr, this::passed);
-      case Expr.Conditional choice -> conditional(choice, this::passed);
-      case Expr.Binary binary when binary.operator() == BinaryOperator.COALESCE ->
-          coalesce(part(binary.left()), passed(binary.right()));
-      case Expr.Call call when call.function().equals("map") && ListExpression.isOne(call) ->
-          explained(call, loop(call, this::passed));
-      case Expr _ -> allowingNull(part(expr));
-    };
-  }
-
-  private static Part allowingNull(Part part) {
-    return run -> {
-      int before = run.faults().size();
-      Value value = part.value(run);
-      run.handle(before, _ -> value == Value.Null.NULL);
-      return value;
-    };
-  }
-
-  private Part conditional(Expr.Conditional choice, Function<Expr, Part> branch) {
-    Part test = innerCondition(choice.condition());
-    Part first = branch.apply(choice.then());
-    Part second = branch.apply(choice.otherwise());
-    return run -> (Truth.of(test.value(run)) == Truth.TRUE ? first : second).value(run);
-  }
-
-  private Part innerCondition(Expr expr) {
-    Part part = condition(expr);
-    return run -> run.reporting(part);
-  }
-
-  /** Returns the part for a list or a map. */
-  private Part collected(Expr expr, Function<Expr, Part> content) {
-    if (!(expr instanceof Expr.MapOf map)) {
-      return applied(expr, content, (_, values) -> Functions.list(values));
-    }
-    String[] keys = map.entries().stream().map(Expr.Entry::key).toArray(String[]::new);
-    return applied(expr, content, (_, values) -> Functions.map(keys, values));
   }
 
   /** Reports the whole of {@code rates[currency].buy}, whichever part of it is absent. */
@@ -172,7 +143,7 @@ final class InspectionCode {
     return run -> {
       int before = run.faults().size();
       Value value = part.value(run);
-      if (Comparison.isAbsent(value) && run.faults().size() == before) {
+      if (run.lacks(value) && run.faults().size() == before) {
         run.report(value == MISSING ? missing : isNull);
       }
       return value;
@@ -216,7 +187,7 @@ final class InspectionCode {
   private Part explained(Expr expr, Part part) {
     return run -> {
       Value value = part.value(run);
-      if (Comparison.isAbsent(value) && run.faults().isEmpty()) {
+      if (run.lacks(value) && run.faults().isEmpty()) {
         run.report(new Fault(true, printer.apply(expr), "has no value"));
       }
       return value;
@@ -224,17 +195,10 @@ final class InspectionCode {
   }
 
   private Part applied(Expr expr, BiFunction<InspectionRun, Value[], Value> operation) {
-    return applied(expr, this::part, operation);
-  }
-
-  private Part applied(
-      Expr expr,
-      Function<Expr, Part> operand,
-      BiFunction<InspectionRun, Value[], Value> operation) {
     List<Expr> operands = SubExpressions.of(expr);
     Part[] parts = new Part[operands.size()];
     for (int i = 0; i < parts.length; i++) {
-      parts[i] = operand.apply(operands.get(i));
+      parts[i] = part(operands.get(i));
     }
     return explained(
         expr,
@@ -249,7 +213,7 @@ final class InspectionCode {
 
   private Part call(Expr.Call call) {
     if (ListExpression.isOne(call)) {
-      return explained(call, loop(call, this::part));
+      return explained(call, loop(call));
     }
     if (call.function().equals(TimeOperands.FUNCTION)) {
       return applied(call, (_, values) -> TimeOperands.apply(values));
@@ -260,15 +224,14 @@ final class InspectionCode {
         (run, values) -> function == null ? MISSING : function.apply(run.scope.now(), values));
   }
 
-  private Part loop(Expr.Call call, Function<Expr, Part> element) {
+  private Part loop(Expr.Call call) {
     Builtin function = Builtin.named(call.function()).orElseThrow();
     Expr.Lambda lambda = (Expr.Lambda) call.arguments().getLast();
     Part list = typed(call.arguments().getFirst(), Value.Items.class, "a list");
     int level = names.size();
     names.add(lambda.name());
     depth = Math.max(depth, names.size());
-    boolean tests = function.needsLambda() && function != Builtin.MAP;
-    Part body = tests ? innerCondition(lambda.body()) : element.apply(lambda.body());
+    Part body = tests(call) ? innerCondition(lambda.body()) : element(function, lambda.body());
     names.removeLast();
     int levels = depth;
     return run -> {
@@ -286,6 +249,17 @@ final class InspectionCode {
         run.loop = null;
       }
     };
+  }
+
+  /** Returns whether the lambda of a list function is a condition. */
+  static boolean tests(Expr.Call call) {
+    Builtin function = Builtin.named(call.function()).orElseThrow();
+    return function.needsLambda() && function != Builtin.MAP;
+  }
+
+  private Part element(Builtin function, Expr expr) {
+    Part part = part(expr);
+    return function == Builtin.MAP ? part : run -> run.term(part);
   }
 
   private Part binary(Expr.Binary binary) {
@@ -460,7 +434,7 @@ final class InspectionCode {
     return run -> {
       Value[] values = Paths.all(list.value(run), steps);
       run.spend(values.length);
-      if (Arrays.stream(values).anyMatch(Comparison::isAbsent)) {
+      if (Arrays.stream(values).anyMatch(run::lacks)) {
         run.report(fault);
       }
       return values;

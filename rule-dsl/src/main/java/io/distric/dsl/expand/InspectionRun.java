@@ -1,6 +1,8 @@
 package io.distric.dsl.expand;
 
 import io.distric.dsl.expand.Inspection.Fault;
+import io.distric.dsl.expand.Inspection.Use;
+import io.distric.dsl.value.Comparison;
 import io.distric.dsl.value.ElementSet;
 import io.distric.dsl.value.Scope;
 import io.distric.dsl.value.Value;
@@ -24,12 +26,12 @@ final class InspectionRun {
   private final @Nullable Value[] invariants;
   private final @Nullable ElementSet[] sets;
 
-  /** Whether the faults of the current part count. */
-  private boolean reports;
+  /** The use of the current part. */
+  private Use use;
 
-  InspectionRun(Scope scope, int invariants, boolean reports) {
+  InspectionRun(Scope scope, int invariants, Use use) {
     this.scope = scope;
-    this.reports = reports;
+    this.use = use;
     this.invariants = new Value[invariants];
     this.sets = new ElementSet[invariants];
   }
@@ -39,19 +41,33 @@ final class InspectionRun {
   }
 
   void report(Fault fault) {
-    if (reports && faults.size() < FAULTS_MAX && !faults.contains(fault)) {
+    if (use != Use.INNER_CONDITIONS && faults.size() < FAULTS_MAX && !faults.contains(fault)) {
       faults.add(fault);
     }
   }
 
+  /** Returns whether the current part must not have this value. */
+  boolean lacks(Value value) {
+    return use == Use.PARAMETERS ? value == Value.Missing.MISSING : Comparison.isAbsent(value);
+  }
+
   /** Evaluates the condition of a {@code ? :} or a list function, whose faults always count. */
-  Value reporting(InspectionCode.Part condition) {
-    boolean around = reports;
-    reports = true;
+  Value condition(InspectionCode.Part part) {
+    return as(Use.CONDITION, part);
+  }
+
+  /** Evaluates an element of a sum or the like, which would leave out null. */
+  Value term(InspectionCode.Part part) {
+    return as(use == Use.PARAMETERS ? Use.VALUE : use, part);
+  }
+
+  private Value as(Use inner, InspectionCode.Part part) {
+    Use around = use;
+    use = inner;
     try {
-      return condition.value(this);
+      return part.value(this);
     } finally {
-      reports = around;
+      use = around;
     }
   }
 

@@ -5,6 +5,7 @@ import io.distric.dsl.ast.Step;
 import io.distric.dsl.expand.ReadPaths;
 import io.distric.dsl.expand.SubExpressions;
 import io.distric.dsl.source.DiagnosticCode;
+import io.distric.dsl.value.Value;
 import org.jspecify.annotations.Nullable;
 
 /** Finds each {@code ??} that makes a {@code repeat} lose a change of its values, or the values. */
@@ -40,7 +41,19 @@ record RoundSlips(Flow flow, Slips slips) {
       return false;
     }
     FlowStep loop = loopAround(step, kept);
-    return loop != null && (readsRound(binary.right(), loop) || replaces(step, binary, kept));
+    return loop != null
+        && !isSetOnce(loop, kept)
+        && (readsRound(binary.right(), loop) || replaces(step, binary, kept));
+  }
+
+  /** A carried value that begins with null can wait for its one value. */
+  private static boolean isSetOnce(FlowStep loop, Expr.Path kept) {
+    return loop.source instanceof Step.Repeat repeat
+        && repeat.carries().stream()
+            .anyMatch(
+                it ->
+                    Reads.isField(kept, loop.id(), it.name())
+                        && it.first() instanceof Expr.Literal(Value.Null _, _));
   }
 
   /** Returns whether an expression of a step gives the next value of a path of its loop. */

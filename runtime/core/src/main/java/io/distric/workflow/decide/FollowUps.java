@@ -108,6 +108,7 @@ final class FollowUps {
   static void rescue(InstanceDraft instance, FollowUp followUp) {
     if (followUp instanceof FollowUp.HandOver report) {
       HandOvers.add(instance, report.run(), report.end().nested());
+      NestedEnds.rescueCarried(instance, report.end());
     } else if (followUp instanceof FollowUp.Reopen reopen) {
       Undos.abandon(instance, reopen.place(), Failures.INTERNAL.message());
     }

@@ -421,7 +421,7 @@ public final class PlanBuilder {
           PlanDraft draft = draft(undo.id(), Part.UNDO, List.of(), null);
           List<Expr> reads = ResultReads.of(undo.params(), done.id);
           draft.work = task(draft, undo.type(), undo.params(), undo.options(), reads);
-          draft.values = probes.ofParameters(undo.id(), undo.params());
+          draft.values = probes.ofTask(undo.id(), undo.params(), undo.options());
           done.undo = draft.ordinal;
         });
   }

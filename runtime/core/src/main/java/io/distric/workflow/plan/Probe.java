@@ -14,6 +14,7 @@ import io.distric.dsl.value.Scope;
 import io.distric.dsl.value.ValueBudget;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,9 +57,9 @@ public final class Probe {
     /** Returns the probe of the expressions that a step computes at its start, or null. */
     @Nullable Probe ofValues(Step step) {
       return switch (step) {
-        case Step.Task task -> ofParameters(task.id(), task.params());
-        case Step.Child child -> ofParameters(child.id(), child.params());
-        case Step.Detached start -> ofParameters(start.id(), start.params());
+        case Step.Task task -> ofTask(task.id(), task.params(), task.options());
+        case Step.Child child -> ofPassed(child.id(), values(child.params()));
+        case Step.Detached start -> ofPassed(start.id(), values(start.params()));
         case Step.Repeat loop ->
             ofPassed(loop.id(), loop.carries().stream().map(Step.Carry::first).toList());
         case Step.Foreach loop -> ofInnerConditions(loop.id(), List.of(loop.in()));
@@ -68,8 +69,11 @@ public final class Probe {
       };
     }
 
-    @Nullable Probe ofParameters(String step, List<Expr.Entry> params) {
-      return ofPassed(step, values(SecretCalls.replace(params, _ -> SecretCalls.HIDDEN)));
+    /** Without a value, the key that a task sets would be replaced by its default key. */
+    @Nullable Probe ofTask(String step, List<Expr.Entry> params, Options options) {
+      List<Expr> sent = values(SecretCalls.replace(params, _ -> SecretCalls.HIDDEN));
+      return ofPassed(
+          step, Stream.concat(sent.stream(), options.idempotencyKey().stream()).toList());
     }
 
     /** A field of an output can be missing, because its step can be skipped. */

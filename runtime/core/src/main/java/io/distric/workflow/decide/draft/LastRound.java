@@ -50,6 +50,18 @@ public final class LastRound {
         : runs.completed(RESULTS, end.result()).completed(STEPS, end.steps());
   }
 
+  /** Adds the next values of a round that has ended, if its report has them. */
+  public static NestedRuns keepCarried(NestedRuns runs, FollowUp.Ended end) {
+    Carried before = runs.carried();
+    if (end.carried() == null || before == null) {
+      return runs;
+    }
+    return runs.carrying(
+        end.status() == Status.COMPLETED
+            ? new Carried(end.carried(), end.number() + 1, end.last())
+            : before.withAfterFinish(end.carried()));
+  }
+
   /**
    * Adds the steps of a round that its own {@code finish} has ended; reports of other stopped runs
    * have none. A step that it has cancelled keeps its values from the round before.
@@ -77,7 +89,7 @@ public final class LastRound {
   /** Returns the values that a loop carries, by their names. */
   public static SequencedMap<String, Value> carried(NestedRuns runs, WorkflowLanguage language) {
     Carried carried = runs.carried();
-    return fields(carried == null ? null : carried.json(), language);
+    return fields(carried == null ? null : carried.newest(), language);
   }
 
   private static boolean isCancelled(Value step) {
@@ -93,7 +105,7 @@ public final class LastRound {
   }
 
   /** Returns a step, or {@link Value.Missing} if no round has completed. */
-  static Value step(@Nullable NestedRuns runs, String id, WorkflowLanguage language) {
+  public static Value step(@Nullable NestedRuns runs, String id, WorkflowLanguage language) {
     Value step = field(runs, STEPS, id, language);
     Value result = field(runs, RESULTS, id, language);
     if (result == Value.Missing.MISSING) {

@@ -19,6 +19,7 @@ import io.distric.workflow.state.steps.StoppedRun;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -61,7 +62,9 @@ public final class HandOvers {
             || (record.cause() != null && counts.standing() > 0 && ended.plan().body == null);
     StoppedRun steps =
         stopped == null && mayReopen ? HandOvers.stopped(ended, NO_CAUSE, null, 0) : stopped;
-    byte[] input = ended.header().input;
+    // A round reads its carried values from its loop, and an undo has its own copy.
+    boolean isRound = Objects.requireNonNull(record.place()).kind() == RunPlace.Kind.ROUND;
+    byte[] input = isRound ? InstanceDraft.NOTHING : ended.header().input;
     // A retry compares the elements of a new list with those of the record.
     boolean keepsInput =
         steps != null || ended.plan().body != null || input.length <= INPUT_BYTES_MAX;

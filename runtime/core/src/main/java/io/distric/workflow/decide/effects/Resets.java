@@ -136,7 +136,7 @@ public final class Resets {
   }
 
   /** Returns the progress with which a step continues; null: it starts from its beginning. */
-  private static @Nullable NestedRuns progress(
+  public static @Nullable NestedRuns progress(
       EntryContext context, InstanceHeader header, PlanNode node, TaskState task) {
     NestedRuns runs = task.runs();
     if (runs == null || node.work() instanceof PlanNode.Block) {

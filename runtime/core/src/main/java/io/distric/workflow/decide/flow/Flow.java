@@ -200,8 +200,10 @@ public final class Flow {
     try {
       startIfWanted(instance, node, ended);
     } catch (ValueTooLargeException | NoRoomException exceeded) {
-      Steps.failAtStart(
-          instance, node, Failures.ofFault("step '" + node.id() + "'", false, exceeded, null));
+      Event.Failure cause = Failures.ofFault("step '" + node.id() + "'", false, exceeded, null);
+      if (!NestedSteps.failsWithProgress(instance, node, cause)) {
+        Steps.failAtStart(instance, node, cause);
+      }
     }
   }
 
@@ -221,7 +223,7 @@ public final class Flow {
       ended.add(node.ordinal());
       return;
     }
-    if (failsByValue(instance, node, node.values())) {
+    if (!NestedSteps.continuesLoop(instance, node) && failsByValue(instance, node, node.values())) {
       return;
     }
     switch (node.work()) {
@@ -245,7 +247,7 @@ public final class Flow {
   private static boolean failsByValue(
       InstanceDraft instance, PlanNode node, @Nullable Probe probe) {
     Event.Failure cause = ConditionChecks.refusal(instance, probe);
-    if (cause != null) {
+    if (cause != null && !NestedSteps.failsWithProgress(instance, node, cause)) {
       instance.step(node).failAtStart(cause);
     }
     return cause != null;

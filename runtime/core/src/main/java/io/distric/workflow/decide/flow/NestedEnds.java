@@ -24,7 +24,6 @@ import io.distric.workflow.state.effects.StartedWorkflows;
 import io.distric.workflow.state.effects.Undoing;
 import io.distric.workflow.state.instance.Finishing;
 import io.distric.workflow.state.instance.Nesting;
-import io.distric.workflow.state.steps.Carried;
 import io.distric.workflow.state.steps.NestedRuns;
 import io.distric.workflow.state.steps.StoppedRun;
 import io.distric.workflow.state.steps.TaskState;
@@ -224,6 +223,14 @@ public final class NestedEnds {
     }
   }
 
+  /** Counts a round for its loop, although an exception has discarded the rest of its end. */
+  public static void rescueCarried(InstanceDraft instance, FollowUp.Ended end) {
+    NestedRuns runs = NestedRuns.of(instance.find(end.ordinal()));
+    if (runs != null && end.carried() != null && end.status() == Status.COMPLETED) {
+      instance.step(end.ordinal()).progress(LastRound.keep(LastRound.keepCarried(runs, end), end));
+    }
+  }
+
   private static NestedRuns afterUndo(NestedRuns before, FollowUp.Ended end) {
     NestedRuns runs = before.ended(end.nested());
     StoppedRun kept = runs.stopped().get(end.number());
@@ -236,10 +243,7 @@ public final class NestedEnds {
       InstanceDraft instance, PlanNode node, NestedRuns before, FollowUp.HandOver report) {
     FollowUp.Ended end = report.end();
     boolean isBlock = node.work() instanceof PlanNode.Block;
-    NestedRuns runs = before.ended(end.nested());
-    if (end.carried() != null) {
-      runs = runs.carrying(new Carried(end.carried(), end.number() + 1, end.last()));
-    }
+    NestedRuns runs = LastRound.keepCarried(before.ended(end.nested()), end);
     // A retry runs the steps of on_failure from their beginning.
     if (end.stopped() != null && (node.part() == Part.MAIN || isBlock)) {
       runs = runs.with(runs.stopped().with(end.number(), end.stopped()));

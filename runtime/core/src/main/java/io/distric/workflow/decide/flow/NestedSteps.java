@@ -30,6 +30,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the steps {@code foreach}, {@code repeat} and {@code workflow}. Each element, round or child
@@ -60,9 +61,9 @@ public final class NestedSteps {
   static void start(
       InstanceDraft instance, PlanNode node, RunNested work, ArrayDeque<Integer> ended) {
     int ordinal = node.ordinal();
-    TaskState before = instance.find(ordinal);
-    if (before != null && before.runs() != null) {
-      resume(instance, node, work, before.runs());
+    NestedRuns kept = kept(instance, node);
+    if (kept != null) {
+      resume(instance, node, work, kept);
       return;
     }
     LoopLists.Start start = beginning(instance, node, work);
@@ -75,6 +76,39 @@ public final class NestedSteps {
     } else {
       var _ = startNext(instance, ordinal, work);
     }
+  }
+
+  /** Returns the progress that a retry has kept; null if the step starts from its beginning. */
+  private static @Nullable NestedRuns kept(InstanceDraft instance, PlanNode node) {
+    NestedRuns runs = NestedRuns.of(instance.find(node.ordinal()));
+    boolean lacksFirstValues =
+        runs != null
+            && node.work() instanceof Repeat loop
+            && !loop.first().isEmpty()
+            && !runs.hasBegunRounds();
+    return lacksFirstValues ? null : runs;
+  }
+
+  /** Returns whether a loop goes on after a retry, and so computes no list and no first values. */
+  static boolean continuesLoop(InstanceDraft instance, PlanNode node) {
+    return (node.work() instanceof Repeat || node.work() instanceof Foreach)
+        && kept(instance, node) != null;
+  }
+
+  /**
+   * Fails a step that a retry cannot continue, and keeps its progress for the next retry. Returns
+   * false, and does nothing, if the step has no progress.
+   */
+  static boolean failsWithProgress(InstanceDraft instance, PlanNode node, Event.Failure cause) {
+    NestedRuns kept = kept(instance, node);
+    if (kept == null
+        || node.work() instanceof PlanNode.Block
+        || !instance.has(EngineFeature.CONTINUED_ROUNDS)) {
+      return false;
+    }
+    instance.step(node).beginNested(kept);
+    instance.step(node).failLater(cause);
+    return true;
   }
 
   private static LoopLists.Start beginning(InstanceDraft instance, PlanNode node, RunNested work) {

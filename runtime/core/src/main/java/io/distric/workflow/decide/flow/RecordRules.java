@@ -28,7 +28,10 @@ import io.distric.workflow.state.instance.InstanceHeader;
 import io.distric.workflow.state.instance.InstanceState;
 import io.distric.workflow.state.instance.KeyHistory;
 import io.distric.workflow.state.instance.Phase.Transition;
+import io.distric.workflow.state.steps.Carried;
+import io.distric.workflow.state.steps.NestedRuns;
 import io.distric.workflow.state.steps.StoppedRun;
+import io.distric.workflow.state.steps.TaskState;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
@@ -199,6 +202,16 @@ public final class RecordRules implements EffectRules {
   @Override
   public InstanceState resetSteps(EntryContext context, InstanceState failed, BitSet anew) {
     return Resets.steps(context, failed, anew);
+  }
+
+  /** A loop that an operator skips keeps its carried values for the steps after it. */
+  @Override
+  public TaskState repaired(
+      EntryContext context, PlanNode node, TaskState failed, TaskState repaired) {
+    Carried carried = failed.runs() == null ? null : failed.runs().carried();
+    return carried == null
+        ? repaired
+        : repaired.with(NestedRuns.none().carrying(carried).again(carried.rounds()));
   }
 
   @Override

@@ -1,15 +1,19 @@
 package io.distric.workflow.decide.repair;
 
+import io.distric.workflow.decide.draft.EntryContext;
+import io.distric.workflow.decide.draft.StepSet;
+import io.distric.workflow.decide.effects.Resets;
 import io.distric.workflow.outcome.MoveEffect;
 import io.distric.workflow.plan.ChildPlans;
 import io.distric.workflow.plan.PlanNode;
-import io.distric.workflow.plan.WorkflowPlan;
+import io.distric.workflow.state.instance.InstanceHeader;
 import io.distric.workflow.state.instance.InstanceState;
 import io.distric.workflow.state.steps.NestedRuns;
 import io.distric.workflow.state.steps.TaskState;
 import io.distric.workflow.state.steps.TaskState.Stage;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -19,27 +23,62 @@ import org.jspecify.annotations.Nullable;
  */
 final class ForgottenProgress {
 
-  private final WorkflowPlan plan;
+  private final StepSet steps;
   private final ChildPlans children;
-  private final List<MoveEffect> effects = new ArrayList<>();
+  private final List<MoveEffect> effects;
 
-  private ForgottenProgress(WorkflowPlan plan, ChildPlans children) {
-    this.plan = plan;
+  private ForgottenProgress(StepSet steps, ChildPlans children, List<MoveEffect> effects) {
+    this.steps = steps;
     this.children = children;
+    this.effects = effects;
   }
 
   /** Compares a dead letter with the state from which its retry continues. */
-  static List<MoveEffect> of(InstanceState failed, InstanceState reset, ChildPlans children) {
-    ForgottenProgress forgotten = new ForgottenProgress(failed.header.plan, children);
-    for (PlanNode node : failed.header.plan.nodes) {
-      TaskState before = failed.tasks[node.ordinal()];
+  static List<MoveEffect> of(EntryContext context, InstanceState failed, InstanceState reset) {
+    ChildPlans children = context.definitions().childrenOf(failed.header.fields);
+    List<MoveEffect> effects = new ArrayList<>();
+    new ForgottenProgress(StepSet.of(failed), children, effects).compareWith(reset);
+    if (reset.effects != null && reset.error == null) {
+      StepSet.of(reset)
+          .edit(
+              children,
+              steps ->
+                  new ForgottenProgress(steps, children, effects).predict(context, reset.header));
+    }
+    return effects;
+  }
+
+  private void compareWith(InstanceState reset) {
+    for (PlanNode node : steps.plan.nodes) {
+      TaskState before = steps.tasks[node.ordinal()];
       TaskState after = reset.tasks[node.ordinal()];
-      boolean runsAgain = after == null || after.stage() == Stage.RESET;
-      if (before != null && runsAgain && node.part() == PlanNode.Part.MAIN) {
-        forgotten.compare(node, before, NestedRuns.of(after));
+      if (before != null
+          && (after == null || after.stage() == Stage.RESET)
+          && node.part() == PlanNode.Part.MAIN) {
+        compare(node, before, NestedRuns.of(after));
       }
     }
-    return forgotten.effects;
+  }
+
+  /** The steps of a stopped run are only reset when it continues. */
+  private void predict(EntryContext context, InstanceHeader outermost) {
+    if (steps.outer == null || !continues(steps)) {
+      return;
+    }
+    for (PlanNode node : steps.plan.nodes) {
+      TaskState task = steps.tasks[node.ordinal()];
+      if (task != null && !task.isFinished(node) && node.part() == PlanNode.Part.MAIN) {
+        compare(node, task, Resets.progress(context, outermost, node, task));
+      }
+    }
+  }
+
+  private static boolean continues(StepSet steps) {
+    StepSet.Outer outer = steps.outer;
+    return outer == null
+        || (!Objects.requireNonNull(outer.steps().tasks[outer.node().ordinal()])
+                .isFinished(outer.node())
+            && continues(outer.steps()));
   }
 
   private void compare(PlanNode node, TaskState before, @Nullable NestedRuns kept) {
@@ -64,7 +103,7 @@ final class ForgottenProgress {
   private void addAll(PlanNode node, NestedRuns runs) {
     if (node.work() instanceof PlanNode.Repeat) {
       add(node, runs.next() == 1 ? "its round" : "its " + runs.next() + " rounds");
-      MissingValues.readsOfLastRound(plan, node)
+      MissingValues.readsOfLastRound(steps.plan, node)
           .forEach(
               path -> add(node, "the value " + node.id() + ".result." + String.join(".", path)));
       addCarried(node, node);
@@ -99,6 +138,6 @@ final class ForgottenProgress {
   }
 
   private void add(PlanNode node, String what) {
-    effects.add(new MoveEffect(MoveEffect.Kind.FORGET, node.id(), what));
+    effects.add(new MoveEffect(MoveEffect.Kind.FORGET, steps.prefix + node.id(), what));
   }
 }

@@ -51,7 +51,7 @@ record Move(Command.MoveInstance command, InstanceState instance, WorkflowPlan p
   }
 
   /** Returns the state of the instance, or of a nested one, with the plan of a new header. */
-  InstanceState carried(Decision decision, InstanceState before, InstanceHeader header) {
+  InstanceState adapted(Decision decision, InstanceState before, InstanceHeader header) {
     WorkflowPlan plan = header.plan;
     @Nullable TaskState[] tasks = new TaskState[plan.nodes.length];
     int failedTask = -1;

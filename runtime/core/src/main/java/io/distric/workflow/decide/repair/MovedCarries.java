@@ -13,6 +13,7 @@ import io.distric.dsl.value.Value;
 import io.distric.workflow.decide.draft.Decision;
 import io.distric.workflow.decide.draft.Failures;
 import io.distric.workflow.decide.draft.InstanceDraft;
+import io.distric.workflow.decide.draft.InstanceScope;
 import io.distric.workflow.decide.draft.LastRound;
 import io.distric.workflow.decide.draft.StepSet;
 import io.distric.workflow.decide.guards.Interventions;
@@ -29,6 +30,7 @@ import io.distric.workflow.state.instance.InstanceHeader;
 import io.distric.workflow.state.instance.InstanceState;
 import io.distric.workflow.state.steps.Carried;
 import io.distric.workflow.state.steps.NestedRuns;
+import io.distric.workflow.state.steps.StoppedRun;
 import io.distric.workflow.state.steps.TaskState;
 import io.distric.workflow.state.steps.TaskState.Stage;
 import java.util.ArrayList;
@@ -56,19 +58,18 @@ final class MovedCarries {
   private static final Value DROPPED = Value.Null.NULL;
 
   private final Decision oldVersion;
-  private final Interventions interventions;
+
+  /** The loops whose values the operator chooses. */
+  final Interventions chosen = new Interventions();
+
   private final Map<String, Expr> given = new TreeMap<>();
   private final List<MoveEffect> effects = new ArrayList<>();
+  private boolean usesGivenValue;
   private @Nullable String obstacle;
 
-  /**
-   * Prepares a move.
-   *
-   * @param interventions gets the loops whose values the operator chooses
-   */
-  MovedCarries(Decision decision, MoveOptions options, Interventions interventions) {
+  MovedCarries(Decision decision, MoveOptions options) {
     this.oldVersion = Decision.forReading(decision.context());
-    this.interventions = interventions;
+
     options.carry().forEach(this::read);
   }
 
@@ -94,6 +95,11 @@ final class MovedCarries {
   /** Returns the values that the move adds and drops. */
   List<MoveEffect> effects() {
     return effects;
+  }
+
+  /** Returns whether the operator has chosen a value of a loop. */
+  boolean usesGivenValue() {
+    return usesGivenValue;
   }
 
   /** Refuses a given value that no instance of the old version could use. */
@@ -151,7 +157,10 @@ final class MovedCarries {
             if (task != null
                 && node.work() instanceof PlanNode.Repeat loop
                 && hasOtherNames(old, loop, task)) {
-              steps.tasks[node.ordinal()] = task.with(carried(old, steps, node, task));
+              steps.tasks[node.ordinal()] = task.with(adapted(old, steps, node, task));
+            }
+            if (task != null && hasEnded(node, task)) {
+              checkEndedLoops(old, steps.plan, node, task);
             }
           }
         });
@@ -161,34 +170,72 @@ final class MovedCarries {
   private static boolean hasOtherNames(InstanceDraft old, PlanNode.Repeat loop, TaskState task) {
     NestedRuns runs = task.runs();
     // A loop whose first value has failed computes it again.
-    if (runs == null
-        || (runs.carried() == null && runs.next() == 0 && task.stage() != Stage.NESTED)) {
+    if (runs == null || (!runs.hasBegunRounds() && task.stage() != Stage.NESTED)) {
       return false;
     }
     return !LastRound.carried(runs, old.language()).keySet().equals(new TreeSet<>(names(loop)));
+  }
+
+  private static boolean hasEnded(PlanNode node, TaskState task) {
+    StoppedRun block = task.runs() == null ? null : task.runs().stopped().get(0);
+    return task.isFinished(node)
+        || (node.work() instanceof PlanNode.Block && block != null && block.hasCompleted());
+  }
+
+  /** A block or round that has ended has only a copy of the values of the loops inside it. */
+  private void checkEndedLoops(
+      InstanceDraft old, WorkflowPlan plan, PlanNode around, TaskState task) {
+    for (PlanNode inner : around.inside(_ -> null)) {
+      if (inner.work() instanceof PlanNode.Repeat loop
+          && !(around.work() instanceof PlanNode.Foreach)
+          && LastRound.step(task.runs(), inner.id(), old.language())
+              instanceof Value.Fields(var known)
+          && known.containsKey(InstanceScope.ROUND)) {
+        names(loop).stream()
+            .filter(name -> !known.containsKey(name) && isReadLater(plan, inner, name))
+            .forEach(
+                name ->
+                    refuse(
+                        "the loop '"
+                            + inner.id()
+                            + "' has ended inside '"
+                            + around.id()
+                            + "' without the carried value '"
+                            + name
+                            + "', which that version reads; keep the old names"));
+      }
+    }
   }
 
   private static List<String> names(PlanNode.Repeat loop) {
     return loop.first().stream().map(PlanNode.Carry::name).toList();
   }
 
-  private NestedRuns carried(InstanceDraft member, StepSet steps, PlanNode node, TaskState task) {
+  private NestedRuns adapted(InstanceDraft member, StepSet steps, PlanNode node, TaskState task) {
     NestedRuns runs = Objects.requireNonNull(task.runs());
     InstanceDraft old = oldRun(member, steps);
     if (old == null) {
       return runs;
     }
+    if (runs.carried() != null && runs.carried().afterFinish() != null) {
+      refuse(
+          "a finish has ended the loop '"
+              + node.id()
+              + "'; retry the instance before a move changes its carried values");
+    }
     String place = member.header().stepPrefix() + steps.prefix + node.id();
     boolean isRunning = !task.isFinished(node);
     SequencedMap<String, Value> before = LastRound.carried(runs, old.language());
     SequencedMap<String, Value> after = new LinkedHashMap<>();
-    for (String name : names((PlanNode.Repeat) node.work())) {
+    for (PlanNode.Carry carry : ((PlanNode.Repeat) node.work()).first()) {
+      String name = carry.name();
       if (before.containsKey(name)) {
         after.put(name, before.remove(name));
       } else if (isRunning || isReadLater(steps.plan, node, name)) {
-        after.put(name, added(old, node, name));
+        after.put(name, added(old, node, carry));
         effects.add(new MoveEffect(Kind.CARRY, place, "gets the value '" + name + "'"));
-        interventions.change(steps.plan, node);
+        chosen.change(steps.plan, node);
+        usesGivenValue = true;
       }
     }
     for (String name : isRunning ? before.keySet() : List.<String>of()) {
@@ -248,7 +295,8 @@ final class MovedCarries {
                         || path.segments().get(1).equals(new Expr.Segment.Name(name))));
   }
 
-  private Value added(InstanceDraft old, PlanNode loop, String name) {
+  private Value added(InstanceDraft old, PlanNode loop, PlanNode.Carry carry) {
+    String name = carry.name();
     String key = loop.id() + "." + name;
     Expr expr = given.get(key);
     if (expr == null) {
@@ -274,6 +322,12 @@ final class MovedCarries {
               + " cannot be computed in the old version: "
               + why
               + "; correct it, or give a fallback with ??");
+    }
+    String otherType =
+        RoundValues.otherType(
+            result.value(), carry.value().evaluate(old.scope()), "its first value");
+    if (otherType != null) {
+      refuse("the value for " + quoted(key) + " " + otherType);
     }
     return result.value();
   }

@@ -42,8 +42,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class MovedFamily {
 
-  /** The new steps that do not run in their place, and the loops that get a value. */
+  /** The new steps that do not run in their place. */
   final Interventions inserted = new Interventions();
+
+  final MovedCarries carries;
 
   /** The inputs that get a default. */
   final Interventions defaults = new Interventions();
@@ -55,7 +57,6 @@ final class MovedFamily {
   /** Has the moved instances, from which expressions in loops read. */
   private final Decision next;
 
-  private final MovedCarries carries;
   private final List<OpenInstances.Moved> members = new ArrayList<>();
   private @Nullable String obstacle;
 
@@ -65,7 +66,7 @@ final class MovedFamily {
     this.decision = decision;
     this.move = move;
     this.next = Decision.forReading(decision.context());
-    this.carries = new MovedCarries(decision, move.command().options(), inserted);
+    this.carries = new MovedCarries(decision, move.command().options());
   }
 
   /** Returns the instances before and after the move, the outermost one first. */
@@ -111,13 +112,13 @@ final class MovedFamily {
       return;
     }
     InstanceDraft old = decision.view(before);
-    InstanceState carried = move.carried(decision, before, header);
+    InstanceState adapted = move.adapted(decision, before, header);
 
     Event.Failure invalid = InputChecks.refusal(decision.context(), header);
-    invalid = invalid == null ? TimeOptions.refusal(next.view(carried)) : invalid;
+    invalid = invalid == null ? TimeOptions.refusal(next.view(adapted)) : invalid;
     refuse(before, invalid == null ? null : invalid.message());
     // In this order: an edit of the stopped runs hides which of their steps are new.
-    InstanceState withSteps = skipInserted(before, carried);
+    InstanceState withSteps = skipInserted(before, adapted);
     InstanceDraft moved = next.view(carries.move(before, withSteps, next.view(withSteps).scope()));
     refuse(before, carries.obstacle());
     updateSteps(old, moved);

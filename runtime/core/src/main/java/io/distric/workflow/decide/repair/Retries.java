@@ -110,7 +110,7 @@ public final class Retries {
           rules.retriesOnlyUndos(failed)
               ? rules.resetUndos(decision.context(), next)
               : rules.resetSteps(decision.context(), next, anew);
-      decision.consequences.addAll(ForgottenProgress.of(next, reset, decision.view(next).scope()));
+      decision.consequences.addAll(ForgottenProgress.of(decision.context(), next, reset));
       Starts.retry(decision.draft(SignalWork.retried(decision, failed, reset, anew)), state.keys);
     }
   }

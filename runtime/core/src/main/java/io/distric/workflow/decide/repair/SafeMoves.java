@@ -26,6 +26,7 @@ import io.distric.workflow.state.OpenInstances;
 import io.distric.workflow.state.instance.InstanceHeader;
 import io.distric.workflow.state.instance.InstanceState;
 import io.distric.workflow.state.instance.Phase;
+import io.distric.workflow.state.steps.ApprovalHistory;
 import io.distric.workflow.state.steps.Protection;
 import io.distric.workflow.state.steps.TaskState;
 import java.util.ArrayList;
@@ -66,7 +67,12 @@ final class SafeMoves {
       return;
     }
     state.definitions.requireAll(moved.header, added);
-    moved = moved.with(moved.attempts.with(verdict.approvals()));
+    // Whoever chooses a value counts as a starter, and so cannot approve it.
+    ApprovalHistory approvals =
+        family.carries.usesGivenValue()
+            ? verdict.approvals().withSupplier(sender.name(), sender.isUnidentified())
+            : verdict.approvals();
+    moved = moved.with(moved.attempts.with(approvals));
     if (move.open()) {
       decision.change(state.open, new OpenInstances.Moved(instance, moved));
       family.members().stream().skip(1).forEach(nested -> decision.change(state.open, nested));
@@ -101,6 +107,9 @@ final class SafeMoves {
     Protections protections = guards.protections(after.header);
     String passed = "the instance has passed the place of this step, or of one that it needs";
     List<Protections.Loss> lost = new ArrayList<>(family.inserted.affected(protections, passed));
+    lost.addAll(
+        family.carries.chosen.affected(
+            protections, "the move chooses a carried value on which the wait depends"));
     List<Protection> ahead = protections.ahead(after);
     family.defaults.affected(protections, "the wait depends on an input that changes").stream()
         .filter(loss -> ahead.contains(loss.guard()))

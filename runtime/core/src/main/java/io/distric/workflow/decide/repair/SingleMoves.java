@@ -55,7 +55,7 @@ final class SingleMoves {
     state.definitions.requireAll(header, added);
     PendingAuditEntry.add(state.values, decision, instance.header, verdict);
     InstanceState moved =
-        move.carried(decision, instance, header).with(instance.attempts.with(verdict.approvals()));
+        move.adapted(decision, instance, header).with(instance.attempts.with(verdict.approvals()));
     if (move.open()) {
       decision.change(state.open, new OpenInstances.Moved(instance, moved));
     } else {
@@ -73,7 +73,7 @@ final class SingleMoves {
     InstanceHeader header =
         instance.header.movedTo(move.plan(), move.children(), instance.header.history);
     Decision trial = Decision.trial(decision.context(), decision.instances);
-    InstanceState moved = move.carried(trial, instance, header);
+    InstanceState moved = move.adapted(trial, instance, header);
     List<OpenInstances.Moved> family =
         new ArrayList<>(List.of(new OpenInstances.Moved(instance, moved)));
     String obstacle = decision.rules(instance).move(decision, family);

@@ -1,6 +1,7 @@
 package io.distric.workflow.decide.values;
 
 import io.distric.api.Event;
+import io.distric.dsl.value.Comparison;
 import io.distric.dsl.value.Scope;
 import io.distric.dsl.value.Value;
 import io.distric.dsl.value.ValueTooLargeException;
@@ -82,7 +83,8 @@ public record RoundValues(byte @Nullable [] json, Event.@Nullable Failure failur
         String fault =
             value == Value.Missing.MISSING
                 ? whyMissing(carry, instance.scope())
-                : otherType(value, before.getOrDefault(carry.name(), Value.Null.NULL));
+                : otherType(
+                    value, before.getOrDefault(carry.name(), Value.Null.NULL), "the value before");
         if (fault != null) {
           return failed(
               String.format(
@@ -119,9 +121,7 @@ public record RoundValues(byte @Nullable [] json, Event.@Nullable Failure failur
     return instance.language().parse(json) instanceof Value.Fields
         ? new RoundValues(json, null)
         : failed(
-            "the values that '"
-                + loop
-                + "' carries are nested too deeply; add to a list instead of wrapping it");
+            "the values that '" + loop + "' carries are nested too deeply; carry a flat value");
   }
 
   private static RoundValues failed(String message) {
@@ -137,14 +137,23 @@ public record RoundValues(byte @Nullable [] json, Event.@Nullable Failure failur
     return "is missing" + cause + ". Correct the expression, for example with ?? or number()";
   }
 
-  private static @Nullable String otherType(Value value, Value before) {
-    return value == Value.Null.NULL || before == Value.Null.NULL || type(value).equals(type(before))
+  /**
+   * Returns the rest of a sentence about a value that has another type than a model, or null.
+   *
+   * @param name names the model
+   */
+  public static @Nullable String otherType(Value value, Value model, String name) {
+    return Comparison.isAbsent(value)
+            || Comparison.isAbsent(model)
+            || type(value).equals(type(model))
         ? null
-        : String.format(
-            Locale.ROOT,
-            "is %s, but the value before is %s. Convert it, for example with number() or text()",
-            type(value),
-            type(before));
+        : "is "
+            + type(value)
+            + ", but "
+            + name
+            + " is "
+            + type(model)
+            + ". Convert it, for example with number() or text()";
   }
 
   /** Times and durations are stored as texts. */

@@ -236,6 +236,7 @@ public final class NestedCodec {
         out.bytes(carried.json());
         out.varint(carried.rounds());
         out.flag(carried.isLast());
+        out.bytesOrNull(carried.afterFinish());
       }
     }
   }
@@ -271,7 +272,7 @@ public final class NestedCodec {
   }
 
   private static Carried readCarried(WireReader in) {
-    return new Carried(in.bytes(), in.varintIn(0, Integer.MAX_VALUE), in.flag());
+    return new Carried(in.bytes(), in.varintIn(0, Integer.MAX_VALUE), in.flag(), in.bytesOrNull());
   }
 
   private static void write(

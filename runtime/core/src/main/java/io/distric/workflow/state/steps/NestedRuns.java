@@ -128,6 +128,11 @@ public final class NestedRuns {
     return carried;
   }
 
+  /** Whether a {@code repeat} has its first values, or has started a round. */
+  public boolean hasBegunRounds() {
+    return carried != null || next > 0 || stopped.get(0) != null;
+  }
+
   public long resultBytes() {
     return resultBytes;
   }
@@ -170,7 +175,7 @@ public final class NestedRuns {
 
   /** Returns the estimated memory. */
   long bytes() {
-    long carriedBytes = carried == null ? 0 : TEXT_OVERHEAD + carried.json().length;
+    long carriedBytes = carried == null ? 0 : TEXT_OVERHEAD + carried.bytes();
     return OVERHEAD + itemBytes + resultBytes + stopped.bytes() + undoneBytes + carriedBytes;
   }
 
@@ -193,7 +198,8 @@ public final class NestedRuns {
 
   /** Returns the progress for a retry that continues at an instance. */
   public NestedRuns again(int number) {
-    return restored(number, List.of(), ChunkedList.empty(), null, null);
+    return restored(number, List.of(), ChunkedList.empty(), null, null)
+        .carrying(carried == null ? null : carried.withAfterFinish(null));
   }
 
   public NestedRuns started(int number, UUID instance) {

@@ -107,6 +107,7 @@ final class MovedCarriesTest {
       value = {
         "rounds.owed | rounds.balanse | cannot be computed in the old version: rounds.balanse is"
             + " missing",
+        "rounds.owed | '300' | is a text, but its first value is a number",
         "rounds.owed | 1 + | the expression for 'rounds.owed' is invalid",
         "owed | 1 | that version does not carry 'owed'; it carries rounds.owed"
       })
@@ -204,5 +205,47 @@ final class MovedCarriesTest {
 
     // then
     assertEquals("", effects);
+  }
+
+  @Test
+  void shouldRefuseANewNameInALoopOfAnEndedBlock() {
+    // given
+    UnaryOperator<String> inBlock =
+        it ->
+            it.replace("repeat", "wait end: signal(\"closed\") while { repeat")
+                .replace("state", "} wait rest: signal(\"go\") after end state");
+    MoveRig loan = paid(inBlock.apply(LOAN));
+    loan.signal("closed");
+
+    // when
+    String refusal = loan.move(inBlock.apply(RENAMED));
+
+    // then
+    assertTrue(
+        refusal.contains("has ended inside 'end[while]' without the carried value 'owed'"),
+        refusal);
+  }
+
+  @Test
+  void shouldNotLetTheSenderOfAValueGiveASeparateApproval() {
+    // given
+    UnaryOperator<String> approved =
+        it ->
+            it.replace("false", "rounds.round == 3")
+                .replace(
+                    "state",
+                    "wait ok: signal(\"approved\") after rounds with { separate: true } state");
+    MoveRig loan = paid(approved.apply(LOAN));
+    String effects =
+        loan.moveCarrying(
+            approved.apply(RENAMED), "rounds.owed", "999999", "rounds.balance", "null");
+    loan.pay(9);
+    assertEquals("{'left':999990}", loan.state(), effects);
+
+    // when
+    String answer = loan.signal("approved");
+
+    // then
+    assertTrue(answer.contains("separate") || answer.contains("another"), answer);
   }
 }

@@ -1,6 +1,7 @@
 package io.distric.workflow.decide.repair;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.command.Command;
 import io.distric.command.EngineFeature;
@@ -116,5 +117,29 @@ final class RetriedLoopsTest {
         Stream.of(failedAccount().preview(Retry.from(null)).split("; "))
             .filter(it -> it.startsWith("forget"))
             .toList());
+  }
+
+  @Test
+  void shouldNameTheValuesOfACompensatedChildInsideAnElement() {
+    // given
+    String child =
+        ACCOUNT
+            .replace("main", "account")
+            .replace("after p", "after p undo { task back: bank.back }")
+            .replace("state", "on failure { compensate } state");
+    MoveRig rig =
+        MoveRig.failing(
+            "workflow main { task note: a.note foreach each: x in [1] { workflow life: account } }"
+                + child,
+            "{}",
+            "post 3");
+    rig.signal("opened");
+    rig.pay(1, 3);
+
+    // when
+    String effects = rig.preview(Retry.from(null));
+
+    // then
+    assertTrue(effects.contains("forget each[0].life the value r.total"), effects);
   }
 }

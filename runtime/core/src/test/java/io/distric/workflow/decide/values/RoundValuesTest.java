@@ -9,6 +9,7 @@ import io.distric.command.Command;
 import io.distric.command.Requester;
 import io.distric.workflow.EngineRig;
 import io.distric.workflow.decide.MoveRig;
+import java.util.Collections;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
@@ -239,6 +240,63 @@ final class RoundValuesTest {
 
     // when
     loan.world.retry(null);
+
+    // then
+    loan.pay(1);
+    assertEquals("{'balance':39}", loan.state());
+  }
+
+  @Test
+  void shouldKeepTheValueOfALoopThatAnOperatorSkips() {
+    // given
+    MoveRig loan = new MoveRig(LOAN, "{'balance':100}");
+    loan.pay(60, "'10'");
+
+    // when
+    loan.skip("rounds");
+
+    // then
+    assertEquals("close 40", loan.world.effects.getLast());
+  }
+
+  @Test
+  void shouldKeepTheValueIfTheConditionOfTheLoopFailsARetry() {
+    // given
+    MoveRig loan = MoveRig.failing(LOAN, "{'balance':100}", "post 40");
+    loan.pay(60, 30);
+    loan.world.failing.clear();
+    loan.moveAndRetry(
+        LOAN.replace("with { max", "if input.no with { max")
+            .replace("state", "defaults { strict_values: true } state"));
+    assertEquals("failed value_invalid", loan.world.status());
+
+    // when
+    loan.moveAndRetry(
+        LOAN.replace("input.balance", "input.no")
+            .replace("state", "defaults { strict_values: \"all\" } state"));
+
+    // then
+    assertEquals("{'balance':10}", loan.state());
+  }
+
+  @Test
+  void shouldCountARoundWhoseEndCannotBeProcessed() {
+    // given
+    String tooLong =
+        "length(join(map(input.list, a => join(map(input.list, b => input.text), \"\")), \"\")) *"
+            + " 1ms";
+    String input =
+        "{'balance':100,'list':"
+            + Collections.nCopies(40, 0)
+            + ",'text':'"
+            + "x".repeat(20_000)
+            + "'}";
+    MoveRig loan = new MoveRig(LOAN.replace("max: 5000", "max: 5000, every: " + tooLong), input);
+    loan.pay(60);
+    assertEquals("failed value_too_large", loan.world.status());
+
+    // when
+    loan.moveAndRetry(LOAN);
 
     // then
     loan.pay(1);

@@ -74,7 +74,9 @@ final class StrictParametersTest {
         "sum(input.list, e => e.a ?? 0)",
         "map(input.list, e => e.a ?? e.b)",
         "secret(\"token\")",
-        "clock() + 1d"
+        "clock() + 1d",
+        "json({ note: input.nothing })",
+        "filter(map(input.list, e => { b: e.b ?? input.nothing }), e => true)"
       })
   void shouldAcceptNullAndHandledValues(String value) {
     assertEquals("completed", started(ALL + "task x: a.x { v: " + value + " }").status());
@@ -86,6 +88,8 @@ final class StrictParametersTest {
         "workflow x: other { v: input.no }",
         "workflow x: other { v: input.no } with { detached: true }",
         "task x: a.x if input.no",
+        "task x: a.x with { idempotency_key: \"pay-${input.no}\" }",
+        "task x: a.x { v: sum([input.nothing], e => e) }",
         "foreach x: e in filter(input.list, e => e.a > 0) { task t: a.t }",
         "wait x: input.no ? 1s : 2s",
         "finish x: { v: input.no ? 1 : 2 }",
