@@ -185,6 +185,35 @@ test('pauses an instance, and previews the move of one and of many', async (t) =
   await see(page, /^2 moved, 1 unchanged, 0 refused$/);
 });
 
+test('gives a loop its carried value, and shows what a retry from the loop forgets', async (t) => {
+  const tally = (carry) => `workflow tally {
+    repeat r: until r.round == 2 with { max: 9 } { ${carry} wait w: signal("go") }
+    task last: core.fail after r
+  }`;
+  await node.apply(tally(''));
+  const id = await run('tally');
+  await node.apply(tally('carry a: 0 then r.a  carry b: 0 then r.b'));
+  const page = await open(t, `instances/${id}`);
+
+  await button(page, 'Move').click();
+  await see(dialog(page), "adds the carried value 'a'");
+  await page.getByLabel('Carried values').fill('r.a=max(1, 2)\nr.b=3');
+  await press(page, 'Preview');
+  await page.getByRole('row', { name: "r a carried value changes gets the value 'b'" }).waitFor();
+  await press(page, 'Move');
+  await dialog(page).waitFor({ state: 'detached' });
+  for (let i = 0; i < 2; i++) await node.call('POST', `instances/${id}/signals`, { name: 'go' });
+  await shows(page, 'failed');
+
+  await visit(page, `instances/${id}?step=r`);
+  await button(page, 'Retry from here').click();
+  await page.getByRole('row', { name: 'r forgets its progress the value r.a' }).waitFor();
+  await assertAccessible(page);
+  assert.equal((await instance(id)).status, 'failed');
+  await press(page, 'Retry');
+  await shows(page, 'running');
+});
+
 test('lists the effects that stand, and undoes them before a new start', async (t) => {
   const id = await fail('stay');
   const page = await open(t, `instances/${id}`);

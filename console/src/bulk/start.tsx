@@ -2,11 +2,12 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { idempotencyKey, PayloadFields, readPayload } from '../instances/fields.tsx';
 import { api, type Schema } from '../shell/api.ts';
+import { dataHidden } from '../shell/session.ts';
 import { Choice, Field } from '../ui/controls.tsx';
 import { FormDialog } from '../ui/dialog.tsx';
 import { Problem } from '../ui/feedback.tsx';
 import { Outcome, ProgressDialog, stop, useProgress, type BulkAction } from './progress.tsx';
-import { ACTIONS, describeFilter, isMove, type Kind } from './words.ts';
+import { ACTIONS, CARRY_HINT, carryLines, describeFilter, isMove, type Kind } from './words.ts';
 
 type Values = (name: string) => string;
 
@@ -15,6 +16,17 @@ interface StartProps {
   kinds: readonly [Kind, ...Kind[]];
   filter: Schema<'BulkFilter'>;
   onClose: () => void;
+}
+
+function carryOf(text: string): Record<string, string> | undefined {
+  const values = new Map<string, string>();
+  for (const line of carryLines(text)) {
+    const [head = '', ...expression] = line.split('=');
+    const name = head.trim();
+    if (values.has(name)) throw new Error(`The carried value ${name} is given twice. Give it once.`);
+    values.set(name, expression.join('='));
+  }
+  return values.size > 0 ? Object.fromEntries(values) : undefined;
 }
 
 function optionsOf(kind: Kind, value: Values) {
@@ -30,7 +42,7 @@ function optionsOf(kind: Kind, value: Values) {
       return { from: text('from') };
     case 'move':
     case 'move_and_retry':
-      return { to: text('to'), run: value('run').match(/[^,\s]+/g) ?? undefined };
+      return { to: text('to'), run: value('run').match(/[^,\s]+/g) ?? undefined, carry: carryOf(value('carry')) };
     case 'discard':
     case 'resume':
       return {};
@@ -71,6 +83,11 @@ function Options({ kind }: { kind: Kind }) {
           <Field label="New steps to run (optional)" hint="Ids with commas. They run although their place has passed.">
             <input name="run" />
           </Field>
+          {!dataHidden.value && (
+            <Field label="Carried values (optional)" hint={CARRY_HINT}>
+              <textarea name="carry" rows={2} spellcheck={false} />
+            </Field>
+          )}
         </>
       )}
     </div>

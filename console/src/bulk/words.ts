@@ -57,9 +57,21 @@ export const EFFECTS: Record<string, string> = {
   cancel: 'is cancelled',
   undo: 'its undo changes',
   remain: 'its effect may remain',
+  carry: 'a carried value changes',
+  missing: 'a value is missing',
+  forget: 'forgets its progress',
+  repeat: 'its effect can happen twice',
+  compensate: 'is undone first',
+  keep: 'its instance stays',
+  outdated: 'its instance keeps the old input',
   end: 'the instance ends',
   more: 'further effects are not listed',
 };
+
+export const CARRY_HINT = 'One LOOP.NAME=EXPRESSION in each line. The expression is computed in the old version.';
+
+/** Returns the lines of the field for carried values. */
+export const carryLines = (text: string) => text.split('\n').filter((line) => line.trim() !== '');
 
 /** Returns the conditions of a filter, such as `workflow = trip, label = customer:c-7`. */
 export function describeFilter(filter: object): string {

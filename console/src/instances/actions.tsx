@@ -1,11 +1,12 @@
 // The buttons that change one instance. Each appears only if the status and the user's roles allow it.
 import { useState } from 'preact/hooks';
 import { api } from '../shell/api.ts';
-import { useAction } from '../shell/load.ts';
+import { useAction, useLoad } from '../shell/load.ts';
 import { may } from '../shell/session.ts';
 import { Button, Field } from '../ui/controls.tsx';
 import { Dialog, FormDialog } from '../ui/dialog.tsx';
-import { notify, Problem } from '../ui/feedback.tsx';
+import { Loaded, notify, Problem } from '../ui/feedback.tsx';
+import { DryRunEffects } from './dry-run.tsx';
 import { isDeadLetter, isOpen, isOutdated, type Instance, type Step } from './model.ts';
 import { MoveDialog } from './move.tsx';
 import { StartAgainDialog } from './repair.tsx';
@@ -78,8 +79,9 @@ export function Actions(props: ActionProps) {
 function Retry({ instance, onChange }: ActionProps) {
   const [dismissed, dismiss] = useState<unknown>();
   const retry = useAction(async () => {
-    await api('post', '/api/v1/instances/{id}/retry', { path: pathOf(instance) });
+    const { warnings } = await api('post', '/api/v1/instances/{id}/retry', { path: pathOf(instance) });
     notify(`The instance continues at the step that failed, with version ${instance.workflow_version}.`);
+    warnings?.forEach(notify);
     onChange();
   });
   const close = () => dismiss(retry.error);
@@ -109,20 +111,31 @@ export function RetryFrom({ instance, step, onChange }: ActionProps & { step: St
   const [open, setOpen] = useState(false);
   const possible = isDeadLetter(instance) && step.part === 'main';
   if (!possible || !step.task?.started_at || !may('retryInstance')) return null;
-  async function retry(): Promise<void> {
-    await api('post', '/api/v1/instances/{id}/retry', { path: pathOf(instance), query: { from: step.id } });
-    notify(`The instance continues at ${step.id}.`);
-    onChange();
-  }
   return (
     <>
       <Button onClick={() => setOpen(true)}>Retry from here</Button>
-      {open && (
-        <FormDialog title={`Retry from ${step.id}`} action="Retry" onSubmit={retry} onClose={() => setOpen(false)}>
-          <p>This step and all steps after it run again, also those that have completed.</p>
-        </FormDialog>
-      )}
+      {open && <RetryFromDialog instance={instance} from={step.id} onChange={onChange} onClose={() => setOpen(false)} />}
     </>
+  );
+}
+
+function RetryFromDialog({ instance, from, onChange, onClose }: DialogProps & { from: string }) {
+  const request = { path: pathOf(instance), query: { from } };
+  const preview = useLoad(() => api('post', '/api/v1/instances/{id}/retry/dry-run', request), [from]);
+  async function retry(): Promise<boolean> {
+    // After an error of the dry run, the user can still retry: an older node has no dry run.
+    if (!preview.data && !preview.error) return false;
+    await api('post', '/api/v1/instances/{id}/retry', request);
+    notify(`The instance continues at ${from}.`);
+    onChange();
+    return true;
+  }
+  const action = (preview.data ?? preview.error) ? 'Retry' : 'Preview';
+  return (
+    <FormDialog wide title={`Retry from ${from}`} action={action} onSubmit={retry} onClose={onClose}>
+      <p>This step and all steps after it run again, also those that have completed.</p>
+      <Loaded from={preview}>{({ effects }) => <DryRunEffects of={effects} />}</Loaded>
+    </FormDialog>
   );
 }
 

@@ -1,35 +1,25 @@
 // Moves one instance to another version, after a dry run has shown the effects.
 import { useState } from 'preact/hooks';
-import { EFFECTS } from '../bulk/words.ts';
-import { api, type Schema } from '../shell/api.ts';
+import { CARRY_HINT, carryLines } from '../bulk/words.ts';
+import { api } from '../shell/api.ts';
 import { useLoad } from '../shell/load.ts';
+import { dataHidden } from '../shell/session.ts';
 import { Field } from '../ui/controls.tsx';
 import { FormDialog } from '../ui/dialog.tsx';
 import { Loaded, notify } from '../ui/feedback.tsx';
-import { formatTime } from '../ui/format.tsx';
-import { Table, type Column } from '../ui/table.tsx';
+import { DryRunEffects } from './dry-run.tsx';
 import type { Instance } from './model.ts';
 
-type Effect = Schema<'MoveEffect'>;
-
-function detailsOf({ detail, from, to }: Effect): string {
-  return [detail, from && `from ${formatTime(from)}`, to && `to ${formatTime(to)}`].filter(Boolean).join(' ');
-}
-
-const COLUMNS: Column<Effect>[] = [
-  { title: 'Step', width: 170, cell: (it) => it.step },
-  { title: 'Effect', width: 190, cell: (it) => EFFECTS[it.kind] ?? it.kind },
-  { title: 'Details', cell: detailsOf },
-];
+const NO_EFFECTS = 'The move starts no step, skips none, and changes no timer.';
 
 export function MoveDialog(props: { instance: Instance; retry?: boolean; onChange: () => void; onClose: () => void }) {
   const { instance, retry, onChange, onClose } = props;
-  const [typed, setTyped] = useState({ to: '', run: '' });
+  const [typed, setTyped] = useState({ to: '', run: '', carry: '' });
   const [tried, setTried] = useState(typed);
   const move = (dry_run: boolean) =>
     api('post', '/api/v1/instances/{id}/move', {
       path: { id: instance.workflow_instance_id },
-      query: { to: tried.to, run: tried.run.replaceAll(' ', ''), retry, dry_run },
+      query: { to: tried.to, run: tried.run.replaceAll(' ', ''), carry: carryLines(tried.carry), retry, dry_run },
     });
   const preview = useLoad(() => move(true), [tried]);
   const previewed = typed === tried && preview.data !== undefined;
@@ -39,13 +29,15 @@ export function MoveDialog(props: { instance: Instance; retry?: boolean; onChang
       setTried(typed);
       return false;
     }
-    notify(`The instance has version ${(await move(false)).workflow_version} of its workflow.`);
+    const moved = await move(false);
+    notify(`The instance has version ${moved.workflow_version} of its workflow.`);
+    moved.warnings?.forEach(notify);
     onChange();
     return true;
   }
   const input = (name: keyof typeof typed) => ({
     name,
-    onInput: (event: { currentTarget: HTMLInputElement }) => setTyped({ ...typed, [name]: event.currentTarget.value }),
+    onInput: (event: { currentTarget: { value: string } }) => setTyped({ ...typed, [name]: event.currentTarget.value }),
   });
   const verb = retry ? 'Move and retry' : 'Move';
   const title = retry ? verb : 'Move to another version';
@@ -63,16 +55,14 @@ export function MoveDialog(props: { instance: Instance; retry?: boolean; onChang
           <input {...input('run')} />
         </Field>
       </div>
-      {typed === tried && <Loaded from={preview}>{({ effects }) => <Effects of={effects ?? []} />}</Loaded>}
+      {!dataHidden.value && (
+        <Field label="Carried values (optional)" hint={CARRY_HINT}>
+          <textarea rows={2} spellcheck={false} {...input('carry')} />
+        </Field>
+      )}
+      {typed === tried && (
+        <Loaded from={preview}>{({ effects }) => <DryRunEffects of={effects} none={NO_EFFECTS} />}</Loaded>
+      )}
     </FormDialog>
-  );
-}
-
-function Effects({ of }: { of: readonly Effect[] }) {
-  if (of.length === 0) return <p class="callout neutral">The move starts no step, skips none, and changes no timer.</p>;
-  return (
-    <div class="bulk">
-      <Table label="Effects" columns={COLUMNS} rows={of} rowKey={(it) => of.indexOf(it)} />
-    </div>
   );
 }

@@ -45,8 +45,10 @@ function RepairDialog({
   async function repair(value: (name: string) => string): Promise<void> {
     const place = value('step').trim() || step.id;
     const body = skip ? { skip: place } : { complete: place, result: readJson(value('result'), 'The result') };
-    await api('post', '/api/v1/instances/{id}/repair', { path: { id: instance.workflow_instance_id }, body });
+    const path = { id: instance.workflow_instance_id };
+    const { warnings } = await api('post', '/api/v1/instances/{id}/repair', { path, body });
     notify(`The instance continues after ${place}.`);
+    warnings?.forEach(notify);
     onChange();
   }
   const title = skip ? `Skip ${step.id}` : `Supply a result for ${step.id}`;
@@ -76,9 +78,11 @@ export function StartAgainDialog({ instance, onClose }: { instance: Instance; on
   async function start(value: (name: string) => string): Promise<void> {
     const path = { id: instance.workflow_instance_id };
     const input = value('input') === '' ? undefined : readJson(value('input'), 'The input');
+    // Nodes of older releases refuse fields that they do not know.
+    const flags = { ...(undo && { undo }), ...(value('keep') !== '' && { keep_detached: true }) };
     const started =
       failed || (input !== undefined && formatJson(input) !== first)
-        ? await api('post', '/api/v1/instances/{id}/restart', { path, body: undo ? { input, undo } : { input } })
+        ? await api('post', '/api/v1/instances/{id}/restart', { path, body: { input, ...flags } })
         : await api('post', '/api/v1/instances/{id}/retry', { path });
     started.warnings?.forEach(notify);
     navigate(['instances', started.workflow_instance_id]);
@@ -87,7 +91,7 @@ export function StartAgainDialog({ instance, onClose }: { instance: Instance; on
   const hiddenNote = dataHidden.value ? ' The old input is hidden, because you may not read data.' : '';
   return (
     <FormDialog title="Start again" action="Start" onSubmit={start} onClose={onClose}>
-      <p>A new instance starts with this input. All its tasks run again.</p>
+      <p>A new instance starts with this input. Its tasks run again, but detached instances stay as they are.</p>
       {!undo && (failed || effects) && (
         <p class="callout warn">
           {failed && 'The failed instance is discarded. '}Its tasks are not undone, so a payment can be made twice.{' '}
@@ -100,6 +104,9 @@ export function StartAgainDialog({ instance, onClose }: { instance: Instance; on
           the undo tasks, and start only if they succeed
         </label>
       )}
+      <label class="row">
+        <input name="keep" type="checkbox" /> Keep detached instances, also if they depend on changed values
+      </label>
       <Field label="Input" hint={`A JSON object.${hiddenNote}${keepsHidden ? ' Leave this empty to use it.' : ''}`}>
         <textarea name="input" required={!keepsHidden} rows={10} defaultValue={first} spellcheck={false} />
       </Field>

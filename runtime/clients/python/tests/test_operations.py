@@ -94,6 +94,25 @@ def test_should_preview_a_move_and_move(client):
     assert {it["workflow_id"]: it["running"] for it in client.instances.workflows()}["nap"] == 2
 
 
+def test_should_give_carried_values_in_each_kind_of_move(client):
+    tally = (
+        'workflow tally { repeat r: until false with { max: 9 } { %s wait w: signal("go") } %s }'
+    )
+    client.catalog.apply(tally % ("", ""))
+    one, _ = client.run("tally"), client.run("tally")
+    carries = "carry a: 0 then r.a  carry b: 0 then r.b"
+    client.catalog.apply(tally % (carries, "state { sum: r.a + r.b }"))
+    carry = {"r.a": "max(1, 2)", "r.b": "3"}
+
+    assert [it["kind"] for it in one.preview_move(carry=carry)] == ["carry", "carry"]
+    one.move(carry=carry)
+    assert one.get()["state"] == {"sum": 5}
+    bulk = client.bulk_actions.start("move", {"workflow": "tally"}, carry=carry, dry_run=True)
+    assert client.bulk_actions.wait(bulk)["done"] == 1
+    moved = client.instances.move_all("tally", carry=carry)
+    assert sorted(it["status"] for it in moved) == ["done", "unchanged"]
+
+
 def test_should_find_and_repair_dead_letters(client):
     skipped, completed, discarded = (failed(client, f"share-{n}") for n in range(3))
     letters = client.dead_letters
@@ -103,6 +122,8 @@ def test_should_find_and_repair_dead_letters(client):
 
     assert "skip" in [it["kind"] for it in skipped.preview_skip("divide")]
     assert completed.preview_complete("divide", 1)
+    assert "start" in [it["kind"] for it in discarded.preview_retry("divide")]
+    assert discarded.preview_restart({"people": 2}, keep_detached=True)[-1]["kind"] == "start"
     skipped.skip("divide")
     completed.complete("divide", {"given": "all"})
 

@@ -401,6 +401,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/instances/{id}/retry/dry-run": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Lists the effects that a retry would have, and changes nothing */
+        post: operations["previewRetry"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/instances/{id}/repair": {
         parameters: {
             query?: never;
@@ -2796,7 +2813,7 @@ export interface components {
             explain: components["schemas"]["Explanations"];
         };
         Instance: {
-            /** @description only in the answer to the dry run of a move or repair: what it would do at once */
+            /** @description only in the answer to the dry run of a move, repair, retry or restart: what it would do at once */
             effects?: components["schemas"]["MoveEffect"][];
             /** @description only in answers to commands: place of the change in the log */
             position?: string;
@@ -3010,7 +3027,7 @@ export interface components {
              * @description instances per second; default: 100
              */
             rate?: number;
-            /** @description true: only counts the instances; a move is also tried */
+            /** @description true: only counts the instances; a move is also tried, and a retry lists what it forgets */
             dry_run?: boolean;
             /** @description for cancel and pause */
             reason?: string;
@@ -3026,6 +3043,10 @@ export interface components {
             to?: string;
             /** @description for moves: new steps that run although their place has passed */
             run?: string[];
+            /** @description for moves: an expression for each LOOP.NAME, as in the move of one instance */
+            carry?: {
+                [key: string]: string;
+            };
         };
         /** @description The parameters of the lists of instances and of dead letters. A move needs workflow. */
         BulkFilter: {
@@ -3107,7 +3128,7 @@ export interface components {
             unknown: string[];
             /** @description the most frequent cause first */
             refusals: components["schemas"]["BulkRefusal"][];
-            /** @description only for the dry run of a move */
+            /** @description all effects of the dry run of a move; for other moves and for retries, only the kinds carry, missing and forget */
             effects: components["schemas"]["BulkEffect"][];
             warnings?: components["schemas"]["Warnings"];
         };
@@ -3345,16 +3366,20 @@ export interface components {
             input: Record<string, unknown>;
             /** @description true: first undoes the effects of a failed instance, and starts the new one only if that succeeds. If undo tasks still run after 10 seconds, the answer is DC-3008; repeat the request to start the new instance */
             undo?: boolean;
+            /** @description true: confirms that detached instances stay as they are, although they depend on the changed input. Without it, such a restart is refused */
+            keep_detached?: boolean;
+            /** @description true: only lists the effects */
+            dry_run?: boolean;
         };
         MoveEffect: {
             /**
-             * @description parameters: a task behind an answered approval gets other parameters; key: the instance keeps a business key that the new version would not compute; undo: the undo of an effect is new or gets other parameters; remain: an effect cannot be undone any more, or cannot get its new undo. Expect further kinds
+             * @description parameters: a task behind an answered approval gets other parameters; key: the instance keeps a business key that the new version would not compute; undo: the undo of an effect is new or gets other parameters; remain: an effect cannot be undone any more, or cannot get its new undo; carry: a loop gets or drops a carried value; missing: the next round lacks a value of the last one; forget: a retry forgets rounds, values or signals; repeat: an effect stands, and a new instance can have it again; compensate: a restart first undoes an effect; keep: a detached instance stays; outdated: it stays, although it depends on the changed input. Expect further kinds
              * @enum {string}
              */
-            kind: "input" | "parameters" | "violation" | "key" | "timer" | "fire" | "skip" | "start" | "complete" | "fail" | "cancel" | "undo" | "remain" | "end" | "more";
+            kind: "input" | "parameters" | "violation" | "key" | "timer" | "fire" | "skip" | "start" | "complete" | "fail" | "cancel" | "undo" | "remain" | "carry" | "missing" | "forget" | "repeat" | "compensate" | "keep" | "outdated" | "end" | "more";
             /** @description such as reminders[1].pause; absent for the instance itself */
             step?: string;
-            /** @description name of the input or timer, changed parameters with their approvals, violation, kept business key, task type, error, change of an undo, why an effect remains, or status at the end */
+            /** @description name of the input or timer, changed parameters with their approvals, violation, kept business key, task type, error, change of an undo, why an effect remains, value of a loop, id of a detached instance, or status at the end */
             detail?: string;
             /**
              * Format: date-time
@@ -5401,6 +5426,33 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
+    previewRetry: {
+        parameters: {
+            query?: {
+                /** @description id of a task that runs again with all tasks after it */
+                from?: string;
+            };
+            header?: never;
+            path: {
+                /** @description workflow_instance_id */
+                id: components["parameters"]["InstanceId"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The unchanged instance, with the effects */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Instance"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
     repairInstance: {
         parameters: {
             query?: {
@@ -5448,7 +5500,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description The new instance */
+            /** @description The new instance; after a dry run the old one, with the effects */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -5467,6 +5519,8 @@ export interface operations {
                 to?: string;
                 /** @description ids of new steps, separated by commas, that run although steps after them have started; by default they are skipped */
                 run?: string;
+                /** @description LOOP.NAME=EXPRESSION, once for each value that the new version adds to a loop that has begun. The expression is computed in the old version; null drops a value. At most 20, with 1000 bytes in all. Needs the right to read data */
+                carry?: string[];
                 /** @description true: also retries the failed instance; if that is refused, the instance is not moved */
                 retry?: boolean;
                 /** @description check the change and return its outcome, but do not apply it */
@@ -6836,6 +6890,8 @@ export interface operations {
                 to?: string;
                 /** @description ids of new steps, separated by commas, that run although steps after them have started; by default they are skipped */
                 run?: string;
+                /** @description LOOP.NAME=EXPRESSION, once for each value that the new version adds to a loop that has begun. The expression is computed in the old version; null drops a value. At most 20, with 1000 bytes in all. Needs the right to read data */
+                carry?: string[];
                 /** @description check the change and return its outcome, but do not apply it */
                 dry_run?: components["parameters"]["DryRun"];
                 /** @description maximum number of rows in a page */

@@ -10,6 +10,7 @@ export type {
   Instances,
   MoveAllOptions,
   MoveOptions,
+  RestartOptions,
   SignalOptions,
   WaitOptions,
 } from "./client/instances.js";

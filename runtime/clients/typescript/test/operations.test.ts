@@ -118,6 +118,21 @@ test("a preview shows the effects of a move, and changes nothing", async () => {
   assert.equal((await instances.workflows()).find((it) => it.workflow_id === "nap")?.running, 2);
 });
 
+test("a move gives carried values", async () => {
+  const tally = (carries: string, state: string) =>
+    `workflow tally { repeat r: until false with { max: 9 } { ${carries} wait w: signal("go") } ${state} }`;
+  await client.apply(tally("", ""));
+  const [one] = [await client.run("tally"), await client.run("tally")];
+  await client.apply(tally("carry a: 0 then r.a  carry b: 0 then r.b", "state { sum: r.a + r.b }"));
+  const carry = { "r.a": "max(1, 2)", "r.b": "3" };
+
+  await one.move({ carry });
+  const moved = await instances.moveAll("tally", { carry });
+
+  assert.deepEqual((await one.get()).state, { sum: 5 });
+  assert.deepEqual(moved.map((it) => it.status).sort(), ["done", "unchanged"]);
+});
+
 test("dead letters are found, repaired, started again and discarded", async () => {
   const [skipped, completed] = [await failed("share-1"), await failed("share-2")];
   const [restarted, discarded] = [await failed("share-3"), await failed("share-4")];
@@ -127,6 +142,8 @@ test("dead letters are found, repaired, started again and discarded", async () =
 
   assert.ok((await skipped.previewSkip("divide")).some((it) => it.kind === "skip"));
   assert.ok((await completed.previewComplete("divide", 1)).some((it) => it.kind === "complete"));
+  assert.ok((await restarted.previewRetry({ from: "divide" })).some((it) => it.kind === "start"));
+  assert.equal((await restarted.previewRestart({ people: 2 }, { keepDetached: true })).at(-1)?.kind, "start");
   await skipped.skip("divide");
   await completed.complete("divide", { given: "all" });
   const again = await restarted.restart({ people: 2 });

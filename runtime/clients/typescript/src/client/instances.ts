@@ -42,6 +42,13 @@ export interface MoveOptions extends CallOptions {
   run?: readonly string[] | undefined;
   /** Whether the instance, which must have failed, also continues. */
   retry?: boolean | undefined;
+  /** An expression for each value that the version adds to a loop, such as `{ "rounds.balance": "input.balance" }`. */
+  carry?: Readonly<Record<string, string>> | undefined;
+}
+
+export interface RestartOptions extends CallOptions {
+  /** Confirms that detached instances stay as they are, although they depend on the changed input. */
+  keepDetached?: boolean | undefined;
 }
 
 export interface MoveAllOptions extends Omit<MoveOptions, "retry"> {
@@ -128,6 +135,11 @@ export class InstanceHandle<Output = Json> {
     return this.#change({ method: "POST", path: `${this.#path}/retry`, query: { from }, signal });
   }
 
+  /** Returns what `retry` would do at once, or throws its refusal. Changes nothing. */
+  previewRetry({ from, signal }: CallOptions & { from?: string } = {}): Promise<MoveEffect[]> {
+    return this.#effects({ method: "POST", path: `${this.#path}/retry/dry-run`, query: { from }, signal });
+  }
+
   /** Lets the instance, its loops and its child workflows start nothing until `resume`. */
   pause({ reason, signal }: PauseOptions = {}): Promise<Instance> {
     return this.#change({ method: "POST", path: `${this.#path}/pause`, query: { reason }, repeatable: true, signal });
@@ -147,9 +159,7 @@ export class InstanceHandle<Output = Json> {
   /** Returns what `move` would do at once, or throws its refusal. Changes nothing. */
   async previewMove(options: MoveOptions = {}): Promise<MoveEffect[]> {
     const query = { ...moveQuery(options), retry: options.retry, dry_run: true };
-    const { signal } = options;
-    const request: Request = { method: "POST", path: `${this.#path}/move`, query, repeatable: true, signal };
-    return (await this.#transport.call<Instance>(request)).effects ?? [];
+    return this.#effects({ method: "POST", path: `${this.#path}/move`, query, signal: options.signal });
   }
 
   /** Skips a failed step, such as `charge` or `each[3].charge`, and continues the failed instance. */
@@ -173,24 +183,27 @@ export class InstanceHandle<Output = Json> {
   }
 
   /** Starts a failed, compensated or cancelled instance again with a whole new input. Returns the new instance. */
-  async restart(input: object, { signal }: CallOptions = {}): Promise<InstanceHandle<Output>> {
-    return this.#restart({ input }, signal);
+  async restart(input: object, options: RestartOptions = {}): Promise<InstanceHandle<Output>> {
+    return this.#restart(input, options);
   }
 
   /**
    * Undoes the effects of a failed instance, and then does the same as `restart`. If undo tasks still run after
    * 10 seconds, it throws the problem DC-3008; repeat the call to start the new instance.
    */
-  async undoAndRestart(input: object, { signal }: CallOptions = {}): Promise<InstanceHandle<Output>> {
-    return this.#restart({ input, undo: true }, signal);
+  async undoAndRestart(input: object, options: RestartOptions = {}): Promise<InstanceHandle<Output>> {
+    return this.#restart(input, { ...options, undo: true });
   }
 
-  async #restart(
-    restart: { input: object; undo?: true },
-    signal: CallOptions["signal"],
-  ): Promise<InstanceHandle<Output>> {
-    const body = json(restart, "restart");
-    const started = await this.#change({ method: "POST", path: `${this.#path}/restart`, body, signal });
+  /** Returns what a restart would undo, repeat and keep, or throws its refusal. Changes nothing. */
+  async previewRestart(input: object, options: RestartOptions & { undo?: boolean } = {}): Promise<MoveEffect[]> {
+    const body = json({ ...restartFields(input, options), dry_run: true }, "restart");
+    return this.#effects({ method: "POST", path: `${this.#path}/restart`, body, signal: options.signal });
+  }
+
+  async #restart(input: object, options: RestartOptions & { undo?: boolean }): Promise<InstanceHandle<Output>> {
+    const body = json(restartFields(input, options), "restart");
+    const started = await this.#change({ method: "POST", path: `${this.#path}/restart`, body, signal: options.signal });
     return new InstanceHandle(this.#transport, started.workflow_instance_id, started.position);
   }
 
@@ -200,8 +213,11 @@ export class InstanceHandle<Output = Json> {
 
   async #previewRepair(repair: Schemas["Repair"], { signal }: CallOptions): Promise<MoveEffect[]> {
     const body = json({ ...repair, dry_run: true }, "repair");
-    const request: Request = { method: "POST", path: `${this.#path}/repair`, body, repeatable: true, signal };
-    return (await this.#transport.call<Instance>(request)).effects ?? [];
+    return this.#effects({ method: "POST", path: `${this.#path}/repair`, body, signal });
+  }
+
+  async #effects(dryRun: Request): Promise<MoveEffect[]> {
+    return (await this.#transport.call<Instance>({ ...dryRun, repeatable: true })).effects ?? [];
   }
 
   #read(query: Query, wait: number, { signal }: CallOptions): Promise<Instance> {
@@ -298,8 +314,14 @@ export class Instances {
   }
 }
 
-function moveQuery({ to, run }: MoveOptions): Query {
-  return { to, run: run?.length ? run.join(",") : undefined };
+function moveQuery({ to, run, carry = {} }: MoveOptions): Query {
+  const pairs = Object.entries(carry).map(([name, expression]) => `${name}=${expression}`);
+  return { to, run: run?.length ? run.join(",") : undefined, carry: pairs };
+}
+
+/** Has only the flags that are set, because nodes of older releases refuse unknown fields. */
+function restartFields(input: object, { undo, keepDetached }: RestartOptions & { undo?: boolean }): object {
+  return { input, ...(undo && { undo }), ...(keepDetached && { keep_detached: true }) };
 }
 
 function signalRequest(path: string, name: string, payload: unknown, options: SignalOptions): Request {

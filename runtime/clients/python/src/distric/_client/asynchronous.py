@@ -84,6 +84,8 @@ class AsyncInstanceHandle:
         self.complete = calls.awaitable(handle.complete)
         self.preview_skip = calls.awaitable(handle.preview_skip)
         self.preview_complete = calls.awaitable(handle.preview_complete)
+        self.preview_retry = calls.awaitable(handle.preview_retry)
+        self.preview_restart = calls.awaitable(handle.preview_restart)
         self.restart = calls.wrapped(handle.restart, self._other)
         self._handle = handle
         self._calls = calls

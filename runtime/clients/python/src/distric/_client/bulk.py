@@ -2,7 +2,7 @@
 
 import builtins
 import time
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from typing import Literal
 
 from ..models import BulkAction
@@ -40,6 +40,7 @@ class BulkActions:
         from_step: str | None = None,
         to: int | str | None = None,
         run: str | Sequence[str] = (),
+        carry: Mapping[str, str] | None = None,
     ) -> BulkAction:
         """Starts an action, which the cluster runs. Without a condition, it needs `all`.
 
@@ -59,6 +60,7 @@ class BulkActions:
             "from": from_step,
             "to": None if to is None else str(to),
             "run": ([run] if isinstance(run, str) else list(run)) or None,
+            "carry": dict(carry) if carry else None,
         }
         body = json_body({key: it for key, it in fields.items() if it is not None}, "action")
         headers = {ID_HEADER: id_or_new(id)}

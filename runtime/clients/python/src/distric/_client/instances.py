@@ -23,7 +23,7 @@ from ..models import (
 )
 from .filters import label_texts
 from .messages import ID_HEADER, id_or_new
-from .request import Request, json_body, path
+from .request import Repeated, Request, json_body, path
 from .transport import Transport
 
 T = TypeVar("T")
@@ -92,6 +92,11 @@ class InstanceHandle:
         """Continues a failed instance, at its failed tasks or from a step."""
         return self._change(Request("POST", f"{self._path}/retry", {"from": from_step}))
 
+    def preview_retry(self, from_step: str | None = None) -> list[MoveEffect]:
+        """Returns what `retry` would do at once, or raises its refusal. Changes nothing."""
+        target = f"{self._path}/retry/dry-run"
+        return self._effects(Request("POST", target, {"from": from_step}, repeatable=True))
+
     def pause(self, reason: str | None = None) -> Instance:
         """Lets the instance, its loops and its child workflows start nothing until `resume`."""
         query = {"reason": reason}
@@ -102,23 +107,33 @@ class InstanceHandle:
         return self._change(Request("POST", f"{self._path}/resume", repeatable=True))
 
     def move(
-        self, to: int | str = "latest", *, run: str | Sequence[str] = (), retry: bool = False
+        self,
+        to: int | str = "latest",
+        *,
+        run: str | Sequence[str] = (),
+        retry: bool = False,
+        carry: Mapping[str, str] | None = None,
     ) -> Instance:
         """Moves an open or failed instance to another version of its workflow.
 
         New steps whose place has passed are skipped, unless `run` names them. With `retry`, a
-        failed instance also continues.
+        failed instance also continues. `carry` has an expression for each value that the version
+        adds to a loop, such as `{"rounds.balance": "input.balance"}`.
         """
-        query = {"to": to, "run": run or None, "retry": retry or None}
+        query = {**_move_query(to, run, carry), "retry": retry or None}
         return self._change(Request("POST", f"{self._path}/move", query))
 
     def preview_move(
-        self, to: int | str = "latest", *, run: str | Sequence[str] = (), retry: bool = False
+        self,
+        to: int | str = "latest",
+        *,
+        run: str | Sequence[str] = (),
+        retry: bool = False,
+        carry: Mapping[str, str] | None = None,
     ) -> list[MoveEffect]:
         """Returns what `move` would do at once, or raises its refusal. Changes nothing."""
-        query = {"to": to, "run": run or None, "retry": retry or None, "dry_run": True}
-        request = Request("POST", f"{self._path}/move", query, repeatable=True)
-        return list(self._transport.call(request).get("effects", ()))
+        query = {**_move_query(to, run, carry), "retry": retry or None, "dry_run": True}
+        return self._effects(Request("POST", f"{self._path}/move", query, repeatable=True))
 
     def skip(self, step: str) -> Instance:
         """Skips a failed step, such as `charge` or `each[3].charge`, and continues the instance."""
@@ -136,17 +151,26 @@ class InstanceHandle:
         """Returns what `complete` would do at once, or raises its refusal. Changes nothing."""
         return self._preview_repair({"complete": step, "result": result})
 
-    def restart(self, input: object, *, undo: bool = False) -> "InstanceHandle":
+    def restart(
+        self, input: object, *, undo: bool = False, keep_detached: bool = False
+    ) -> "InstanceHandle":
         """Starts a failed, compensated or cancelled instance again with a whole new input.
 
         Returns the handle of the new instance. With `undo`, it starts only after the effects of
         the failed one are undone. If undo tasks still run after 10 seconds, the call raises the
-        problem DC-3008; repeat it to start the new instance.
+        problem DC-3008; repeat it to start the new instance. `keep_detached` confirms that
+        detached instances stay as they are, although they depend on the changed input.
         """
-        # Nodes of older releases refuse the field "undo".
-        body = json_body({"input": input, "undo": True} if undo else {"input": input}, "restart")
+        body = _restart(input, undo=undo, keep_detached=keep_detached)
         new = self._change(Request("POST", f"{self._path}/restart", body=body))
         return InstanceHandle(self._transport, new["workflow_instance_id"], new.get("position"))
+
+    def preview_restart(
+        self, input: object, *, undo: bool = False, keep_detached: bool = False
+    ) -> list[MoveEffect]:
+        """Returns what `restart` would undo, repeat and keep, or raises its refusal."""
+        body = _restart(input, undo=undo, keep_detached=keep_detached, dry_run=True)
+        return self._effects(Request("POST", f"{self._path}/restart", body=body, repeatable=True))
 
     def _repair(self, repair: dict[str, object]) -> Instance:
         body = json_body(repair, "repair")
@@ -154,7 +178,9 @@ class InstanceHandle:
 
     def _preview_repair(self, repair: dict[str, object]) -> list[MoveEffect]:
         body = json_body({**repair, "dry_run": True}, "repair")
-        request = Request("POST", f"{self._path}/repair", body=body, repeatable=True)
+        return self._effects(Request("POST", f"{self._path}/repair", body=body, repeatable=True))
+
+    def _effects(self, request: Request) -> list[MoveEffect]:
         return list(self._transport.call(request).get("effects", ()))
 
     def _read(self, wait: float | None, *, decimals: bool) -> Instance:
@@ -288,9 +314,10 @@ class Instances:
         *,
         run: str | Sequence[str] = (),
         dry_run: bool = False,
+        carry: Mapping[str, str] | None = None,
     ) -> builtins.list[MoveResult]:
         """Moves the open instances of a workflow. A refused one has an `error` in its result."""
-        query = {"to": to, "run": run or None, "dry_run": dry_run or None}
+        query = {**_move_query(to, run, carry), "dry_run": dry_run or None}
         request = Request("POST", path("/workflows/{}/move", workflow), query, repeatable=True)
         results: list[MoveResult] = []
         while True:
@@ -326,6 +353,18 @@ class Instances:
         request = Request("GET", path("/workflows/{}/state", workflow), query)
         state: InstanceState = self._transport.call(request)
         return state
+
+
+def _move_query(
+    to: int | str, run: str | Sequence[str], carry: Mapping[str, str] | None
+) -> dict[str, object]:
+    pairs = Repeated(f"{name}={expression}" for name, expression in (carry or {}).items())
+    return {"to": to, "run": run or None, "carry": pairs}
+
+
+def _restart(input: object, **flags: bool) -> bytes:
+    """Has only the flags that are set, because nodes of older releases refuse unknown fields."""
+    return json_body({"input": input, **{name: True for name in flags if flags[name]}}, "restart")
 
 
 def _awaiting_state(signal: Request, seconds: float | None) -> Request:

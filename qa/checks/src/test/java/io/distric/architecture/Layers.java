@@ -44,7 +44,7 @@ record Layers(String parent, List<Set<String>> layers) {
                 "stream",
                 "webhooks"),
             Set.of("catalog", "instances"),
-            Set.of("facts", "workers"),
+            Set.of("facts", "repair", "workers"),
             Set.of("running"),
             Set.of("entrance", "login"),
             Set.of("authoring", "cluster", "diagnosis", "gateway", "route"),

@@ -31,6 +31,7 @@ record ErrorShapes(Workflow workflow, CatalogShapes catalog, ShapeWarnings warni
   /** The codes that are no {@link TaskError}: those of the engine, and two of HTTP tasks. */
   private static final List<String> OTHER_CODES =
       List.of(
+          "already_running",
           "cancelled",
           "carry_invalid",
           "compensation_failed",
@@ -41,6 +42,7 @@ record ErrorShapes(Workflow workflow, CatalogShapes catalog, ShapeWarnings warni
           "input_invalid",
           "internal",
           "interrupted",
+          "key_missing",
           "no_room",
           "not_started",
           "not_undone",
@@ -55,6 +57,7 @@ record ErrorShapes(Workflow workflow, CatalogShapes catalog, ShapeWarnings warni
           "wait_no_time",
           "workflow_invalid",
           "workflow_missing",
+          "wrong_partition",
           "http_3xx",
           "unexpected_status");
 

@@ -132,7 +132,7 @@ final class WorkflowChecker {
       case Step.Fail failure -> new FailChecker(expressions, diagnostics).check(failure);
       case Step.Finish end -> finish(end);
       case Step.Child child -> start(child, child.workflow(), child.params());
-      case Step.Detached start -> start(start, start.workflow(), start.params());
+      case Step.Detached start -> detached(start);
     }
   }
 
@@ -176,6 +176,19 @@ final class WorkflowChecker {
           "'%s' cannot complete workflow '%s', because it runs after a failure"
               .formatted(end.id(), workflow.id()),
           "make the step that can fail optional, and put the 'finish' after it");
+    }
+  }
+
+  private void detached(Step.Detached start) {
+    start(start, start.workflow(), start.params());
+    if (start.onRunning().isPresent()
+        && declared.workflow(start.workflow()).filter(it -> it.key().isEmpty()).isPresent()) {
+      diagnostics.error(
+          DiagnosticCode.RECEIVER_WITHOUT_KEY,
+          start.span(),
+          "'%s' has on_running, but workflow '%s' has no business key by which it could find an instance"
+              .formatted(start.id(), start.workflow()),
+          "add a key to workflow '%s', as in key input.id".formatted(start.workflow()));
     }
   }
 

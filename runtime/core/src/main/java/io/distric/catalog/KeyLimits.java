@@ -11,6 +11,8 @@ import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.Rule;
 import io.distric.dsl.ast.StartOptions;
+import io.distric.dsl.ast.Step;
+import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.source.Diagnostic;
 import io.distric.dsl.source.Span;
 import io.distric.dsl.task.SchedulingOptions;
@@ -76,6 +78,7 @@ final class KeyLimits {
                         "send all messages of a key with the same header Message-Key"));
               }
             });
+    plan.model().workflows().forEach(it -> warnings.addAll(ofDetachedStarts(it, plan, partitions)));
     for (Rule rule : plan.model().rules()) {
       ItemKey key = new ItemKey(ItemKind.RULE, rule.id());
       if (plan.edits().containsKey(key) && hasLimit(rule)) {
@@ -100,6 +103,27 @@ final class KeyLimits {
       }
     }
     return warnings;
+  }
+
+  private static List<Diagnostic> ofDetachedStarts(
+      Workflow workflow, ChangePlan plan, int partitions) {
+    ItemKey key = new ItemKey(ItemKind.WORKFLOW, workflow.id());
+    if (!plan.edits().containsKey(key)) {
+      return List.of();
+    }
+    return workflow.allSteps().stream()
+        .filter(step -> step instanceof Step.Detached start && start.onRunning().isPresent())
+        .map(
+            step ->
+                CatalogFault.LIMIT_PER_PARTITION.at(
+                    plan.files().getOrDefault(key, "catalog"),
+                    step.span(),
+                    "'%s' in %s has on_running, but each of the %d partitions knows only its own instances"
+                        .formatted(step.id(), key, partitions),
+                    "send each message that starts either workflow with the business key of the"
+                        + " detached one as header Message-Key; otherwise the step fails with"
+                        + " wrong_partition"))
+        .toList();
   }
 
   private static boolean hasLimit(Rule rule) {

@@ -3,6 +3,7 @@ package io.distric.command;
 import io.distric.command.TaggedFields.Field;
 import java.util.Arrays;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -14,6 +15,9 @@ import org.jspecify.annotations.Nullable;
  * @param parallel the maximum, at least 1
  */
 public record KeyLimit(OnRunning onRunning, int parallel) {
+
+  /** A partition has this value if there are others, whose business keys it does not know. */
+  private static final String SEVERAL_PARTITIONS = "several-partitions";
 
   /** The effect on a new instance if the maximum is reached. */
   public enum OnRunning {
@@ -52,5 +56,15 @@ public record KeyLimit(OnRunning onRunning, int parallel) {
     return OnRunning.of(text.substring(0, space))
         .map(word -> new KeyLimit(word, Integer.parseInt(text, space + 1, text.length(), 10)))
         .orElse(null);
+  }
+
+  /** Returns whether the values of a partition say that there are other partitions. */
+  public static boolean isPerPartition(Map<String, byte[]> values) {
+    return values.containsKey(SEVERAL_PARTITIONS);
+  }
+
+  /** Returns the command that tells a partition that there are others. */
+  public static Command perPartition() {
+    return new Command.SetValue(SEVERAL_PARTITIONS, new byte[] {1}, null);
   }
 }

@@ -144,7 +144,7 @@ final class EntrancesTest {
           tryMessage addCoordinator removeCoordinator transferLeader drainCoordinator scaleWorker
           pauseTaskType resumeTaskType pauseConnection resumeConnection pauseSchedule resumeSchedule
           pauseWorkflow resumeWorkflow pauseInstance
-          releaseTask
+          releaseTask previewRetry
           limitTasks removeTaskLimit finishUpgrade releaseCluster createWebhook deleteWebhook createToken
           revokeToken createTicket Subscribe openStream
           createNamespace placeNamespace limitNamespace recoverNamespace deleteNamespace

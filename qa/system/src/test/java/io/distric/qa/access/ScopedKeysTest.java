@@ -258,6 +258,7 @@ final class ScopedKeysTest {
       expect(404, other, api.post(shop, "/instances/" + other + "/" + action, "{\"name\":\"go\"}"));
     }
     expect(404, other, api.post(shop, "/instances/" + other + "/move?dry_run=true", ""));
+    expect(404, other, api.post(shop, "/instances/" + other + "/retry/dry-run", ""));
     expect(404, other, api.post(shop, "/instances/" + other + "/repair", "{\"skip\":\"a\"}"));
     expect(404, other, api.post(shop, "/instances/" + other + "/restart", "{\"input\":{}}"));
     for (String list : List.of("/instances", "/tasks", "/tasks?cursor=" + cursor)) {

@@ -98,6 +98,8 @@ final class OpenApiAnswersTest {
       200 DELETE /api/v1/tables/blocked/rows
       200 GET /api/v1/dead-letters
       200 GET /api/v1/dead-letters/instances
+      200 POST /api/v1/instances/FAILED/retry/dry-run
+      200 POST /api/v1/instances/FAILED/restart {"input": {}, "dry_run": true}
       200 POST /api/v1/dead-letters/retry {"instances": ["FAILED"]}
       200 POST /api/v1/bulk-actions {"action": "retry", "all": true, "dry_run": true}
       200 GET /api/v1/bulk-actions

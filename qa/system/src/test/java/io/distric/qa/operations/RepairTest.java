@@ -97,7 +97,7 @@ final class RepairTest {
 
     // when
     String listed = run(0, repair + " --dry-run").out();
-    run(2, "instance retry " + id + " --dry-run");
+    run(2, "instance cancel " + id + " --dry-run");
     Status unchanged = client.instance(id).get().status();
     run(0, repair);
 

@@ -59,7 +59,8 @@ public final class BulkRequest {
     String run = options.get("run");
     return of(move.retries() ? "move_and_retry" : "move")
         .with("to", options.get("to"))
-        .with("run", run == null ? null : List.of(run.split(",", -1)));
+        .with("run", run == null ? null : List.of(run.split(",", -1)))
+        .with("carry", move.carried().isEmpty() ? null : move.carried());
   }
 
   /** Pauses open instances. */

@@ -8,7 +8,9 @@ import io.distric.client.model.Status;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +30,14 @@ public final class InstanceHandle {
 
   /** Has the position of the last change. */
   private volatile Transport transport;
+
+  /** Changes how an instance starts again. */
+  public enum RestartOption {
+    /** First undoes the effects of the failed instance, as {@link #undoAndRestart} does. */
+    UNDO,
+    /** Confirms that detached instances stay as they are, although they depend on changed input. */
+    KEEP_DETACHED
+  }
 
   InstanceHandle(Transport transport, String id) {
     this.transport = transport;
@@ -156,6 +166,16 @@ public final class InstanceHandle {
   }
 
   /**
+   * Returns what {@link #retry} or {@link #retryFrom} would do at once, and changes nothing.
+   *
+   * @param from the step that runs again, or null
+   * @throws ProblemException if the retry would be refused
+   */
+  public List<MoveEffect> previewRetry(@Nullable String from) {
+    return effects(Request.post("/instances/{}/retry/dry-run", id).query("from", from));
+  }
+
+  /**
    * Moves an open or failed instance to another version of its workflow.
    *
    * @param version a number, or {@code latest}
@@ -177,8 +197,7 @@ public final class InstanceHandle {
   public List<MoveEffect> previewMove(Move move) {
     Request request =
         Request.post("/instances/{}/move", id).query(move.parameters()).query("dry_run", true);
-    return transport.call(
-        request.withoutEffect(), json -> json.objects("effects", MoveEffect::new));
+    return effects(request);
   }
 
   /**
@@ -226,8 +245,7 @@ public final class InstanceHandle {
     // A node of an older release would ignore the query parameter, and repair the instance.
     body.put("dry_run", true);
     Request request = Request.post("/instances/{}/repair", id).json(body);
-    return transport.call(
-        request.withoutEffect(), json -> json.objects("effects", MoveEffect::new));
+    return effects(request);
   }
 
   /**
@@ -252,6 +270,35 @@ public final class InstanceHandle {
   public Instance undoAndRestart(Object input) {
     return call(
         Request.post("/instances/{}/restart", id).json(Map.of("input", input, "undo", true)));
+  }
+
+  /** Does the same as {@link #restart(Object)}, with options. */
+  public Instance restart(Object input, Set<RestartOption> options) {
+    return call(Request.post("/instances/{}/restart", id).json(restartBody(input, options)));
+  }
+
+  /**
+   * Returns the effects that a restart would undo or repeat, and the detached instances that it
+   * would keep. Changes nothing.
+   *
+   * @throws ProblemException if the restart would be refused
+   */
+  public List<MoveEffect> previewRestart(Object input, Set<RestartOption> options) {
+    Map<String, Object> body = restartBody(input, options);
+    body.put("dry_run", true);
+    return effects(Request.post("/instances/{}/restart", id).json(body));
+  }
+
+  /** Has only the fields that are set, because nodes of older releases refuse unknown ones. */
+  private static Map<String, Object> restartBody(Object input, Set<RestartOption> options) {
+    Map<String, Object> body = new LinkedHashMap<>();
+    body.put("input", input);
+    options.forEach(option -> body.put(option.name().toLowerCase(Locale.ROOT), true));
+    return body;
+  }
+
+  private List<MoveEffect> effects(Request dryRun) {
+    return transport.call(dryRun.withoutEffect(), json -> json.objects("effects", MoveEffect::new));
   }
 
   private Instance call(Request request) {

@@ -132,6 +132,9 @@ final class ApiContractTest {
         instance.complete("s", 1),
         instance.previewSkip("s"),
         instance.previewComplete("s", 1),
+        instance.previewRetry("s"),
+        instance.move(Move.to("latest").carry("r.a", "1")),
+        instance.previewRestart(Map.of(), Set.of(InstanceHandle.RestartOption.values())),
         instance.undoAndRestart(Map.of()),
         instance.restart(Map.of()));
   }

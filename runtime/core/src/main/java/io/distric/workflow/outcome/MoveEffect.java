@@ -3,7 +3,7 @@ package io.distric.workflow.outcome;
 import java.util.Locale;
 
 /**
- * Something that happens to an instance at a move.
+ * Something that happens to an instance at a move, a repair, a retry or a restart.
  *
  * @param step the step, such as {@code reminders[1].pause}; empty for the instance itself
  * @param detail depends on the kind; can be empty
@@ -11,6 +11,10 @@ import java.util.Locale;
  * @param to a timer's time after the move; 0: none
  */
 public record MoveEffect(Kind kind, String step, String detail, long from, long to) {
+
+  private static final String BEFORE_MISSING = "the next round reads ";
+  private static final String AFTER_MISSING =
+      ", which is missing; a ?? after it gives its fallback, as in the first round";
 
   /** Kinds of effects. */
   public enum Kind {
@@ -46,6 +50,14 @@ public record MoveEffect(Kind kind, String step, String detail, long from, long 
     MISSING,
     /** A retry forgets rounds, carried values or signals. The detail names them. */
     FORGET,
+    /** A new instance runs a task again whose effect stands. */
+    REPEAT,
+    /** A restart first undoes an effect. The detail names the undo task. */
+    COMPENSATE,
+    /** A detached instance stays beside the new instance. The detail names it. */
+    KEEP,
+    /** The same, but it has started with values that the restart changes. */
+    OUTDATED,
     /** The instance ends. The detail is its status. */
     END,
     /** The list is incomplete. The detail says why. */
@@ -60,5 +72,19 @@ public record MoveEffect(Kind kind, String step, String detail, long from, long 
   /** Creates an effect without times. */
   public MoveEffect(Kind kind, String step, String detail) {
     this(kind, step, detail, 0, 0);
+  }
+
+  /**
+   * Returns the effect of the kind {@link Kind#MISSING} for a value, such as {@code r.result.a}.
+   */
+  public static MoveEffect missing(String loop, String value) {
+    return new MoveEffect(Kind.MISSING, loop, BEFORE_MISSING + value + AFTER_MISSING);
+  }
+
+  /** Returns the detail, but for the kind {@link Kind#MISSING} only the name of the value. */
+  public String subject() {
+    return kind == Kind.MISSING
+        ? detail.replace(BEFORE_MISSING, "").replace(AFTER_MISSING, "")
+        : detail;
   }
 }

@@ -329,7 +329,8 @@ public final class PlanBuilder {
     PlanDraft draft = draft(start, part, within);
     Supplier<Binding> input = bind(draft, start.params());
     ownNames.addNames(List.of(WorkflowPlan.MESSAGE));
-    draft.work = () -> new PlanNode.Detach(start.workflow(), input.get());
+    draft.work =
+        () -> new PlanNode.Detach(start.workflow(), input.get(), start.onRunning().orElse(null));
   }
 
   private void addChild(Step.Child child, Part part, @Nullable Branch within) {

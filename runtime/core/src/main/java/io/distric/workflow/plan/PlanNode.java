@@ -4,6 +4,7 @@ import io.distric.api.Event;
 import io.distric.api.TaskDemand;
 import io.distric.dsl.ast.ComputedTimes;
 import io.distric.dsl.ast.Options;
+import io.distric.dsl.ast.Step;
 import io.distric.dsl.compile.CompiledExpression;
 import io.distric.dsl.value.Scope;
 import java.util.ArrayList;
@@ -238,8 +239,13 @@ public record PlanNode(
   /** Completes the workflow. The engine does this without a worker. */
   public record Finish(Binding output) implements Work {}
 
-  /** Starts a workflow that lives on its own. The engine does this without a worker. */
-  public record Detach(String workflow, Binding input) implements Work {}
+  /**
+   * Starts a workflow that lives on its own. The engine does this without a worker.
+   *
+   * @param onRunning null: it does not look for other instances with the business key
+   */
+  public record Detach(String workflow, Binding input, Step.@Nullable OnRunning onRunning)
+      implements Work {}
 
   /** Runs nested instances. */
   public sealed interface RunNested extends Work {

@@ -258,6 +258,17 @@ public final class DeadLetters implements StatePart<DeadLetters.Change> {
         .or(() -> Optional.ofNullable(instances.get(instance)).map(DeadLetter::of));
   }
 
+  /** Returns the id of the oldest dead letter with a business key, or null. */
+  @Nullable UUID withKey(String workflow, String key) {
+    return index
+        .candidates(workflow, key)
+        .map(this::letter)
+        .filter(it -> it.workflow().equals(workflow) && key.equals(it.businessKey()))
+        .map(DeadLetter::instance)
+        .findFirst()
+        .orElse(null);
+  }
+
   /** Returns one group for each cause that matches. */
   public List<DeadLetterGroup> groups(DeadLetterFilter filter) {
     return index

@@ -124,6 +124,9 @@ public final class EngineState {
   /** Number of applied entries. */
   public long entries;
 
+  /** The state of which this one is a {@link TrialState}, or null. */
+  @Nullable EngineState original;
+
   /** Hash of the results of all applied entries. Equal on all replicas. */
   public long hash;
 
@@ -205,6 +208,13 @@ public final class EngineState {
             || cooldowns.find(new Cooldowns.Key(plan.workflow, key), now) != null
         ? key
         : standard;
+  }
+
+  /** Returns an open instance with a business key, or else a dead letter with it, or null. */
+  public @Nullable UUID openOrFailedWithKey(String workflow, String key) {
+    UUID open = keys.find(workflow, key);
+    UUID found = open == null ? deadLetters.withKey(workflow, key) : open;
+    return found == null && original != null ? original.openOrFailedWithKey(workflow, key) : found;
   }
 
   /** Returns the business key of the open instances that a search for a key finds. */

@@ -27,6 +27,7 @@ public final class TrialState {
       List<InstanceState> family,
       List<DefinitionTable.Use> definitions) {
     EngineState trial = new EngineState(language);
+    trial.original = real;
     trial.level = real.level;
     trial.limits = real.limits;
     trial.index = real.index;

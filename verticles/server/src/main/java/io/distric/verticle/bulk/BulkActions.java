@@ -10,6 +10,7 @@ import io.distric.verticle.gateway.Changed;
 import io.distric.verticle.gateway.ClusterTable;
 import io.distric.verticle.gateway.PartitionGateway;
 import io.distric.verticle.refusal.RefusedException;
+import io.distric.verticle.repair.GivenValues;
 import io.distric.workflow.state.instance.InstanceIds;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -121,6 +122,9 @@ final class BulkActions {
           ProblemCode.UPGRADE_UNFINISHED.problem(
               "a condition that is false needs a finished upgrade; run 'distric cluster"
                   + " finish-upgrade'"));
+    }
+    if (request.operation() instanceof BulkOperation.Move move) {
+      GivenValues.requireLevel(move.options(), commands.queries());
     }
     String unique =
         sender.name() + '\n' + sender.workflows() + '\n' + (key == null ? UUID.randomUUID() : key);

@@ -11,6 +11,7 @@ import io.distric.verticle.instances.Exclusions;
 import io.distric.verticle.instances.PageRequest;
 import io.distric.verticle.instances.WorkflowMoves;
 import io.distric.verticle.refusal.RefusedException;
+import io.distric.verticle.repair.GivenValues;
 import io.distric.verticle.route.JsonBody;
 import io.distric.verticle.route.Parameters;
 import java.math.BigDecimal;
@@ -23,6 +24,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -62,16 +65,20 @@ final class BulkBody {
 
   private final JsonBody body;
 
+  /** Whether the body can have erased values. */
+  private final boolean isStored;
+
   /** The keys that have a meaning for the action. */
   private final Set<String> known = new TreeSet<>(SHARED);
 
-  private BulkBody(JsonBody body) {
+  private BulkBody(JsonBody body, boolean isStored) {
     this.body = body;
+    this.isStored = isStored;
   }
 
   /** Reads a body that a node has stored. */
   static BulkRequest parse(String json) {
-    return read(new JsonBody(object(json)));
+    return new BulkBody(new JsonBody(object(json)), true).request();
   }
 
   private static Value.Fields object(String json) {
@@ -97,7 +104,7 @@ final class BulkBody {
   }
 
   static BulkRequest read(JsonBody body) {
-    return new BulkBody(body).request();
+    return new BulkBody(body, false).request();
   }
 
   private BulkRequest request() {
@@ -223,7 +230,22 @@ final class BulkBody {
             ? new String(body.json("to"), StandardCharsets.UTF_8)
             : optionalText("to");
     return new BulkOperation.Move(
-        workflow, WorkflowMoves.parseVersion(version), new MoveOptions(steps, retry));
+        workflow, WorkflowMoves.parseVersion(version), new MoveOptions(steps, retry, carry()));
+  }
+
+  private SortedMap<String, String> carry() {
+    Value carry = value(GivenValues.CARRY);
+    SortedMap<String, String> values = new TreeMap<>();
+    if (carry == null || (isStored && carry.equals(BulkValues.ERASED))) {
+      return values;
+    }
+    if (!(carry instanceof Value.Fields(var given))) {
+      throw RefusedException.badParameter(
+          "\"carry\" must be an object, such as {\"rounds.balance\": \"input.balance\"}",
+          GivenValues.CARRY);
+    }
+    given.forEach((name, expression) -> values.put(name, text(name, expression)));
+    return GivenValues.checked(values);
   }
 
   private String reason(String otherwise) {

@@ -7,10 +7,12 @@ import io.distric.api.InstanceRecord;
 import io.distric.api.Status;
 import io.distric.command.Entry;
 import io.distric.command.PauseMark;
+import io.distric.command.Retry;
 import io.distric.verticle.instances.DeadLetters;
 import io.distric.verticle.instances.Instances;
 import io.distric.verticle.instances.Signals;
 import io.distric.verticle.instances.WorkflowMoves;
+import io.distric.verticle.repair.Losses;
 import io.distric.workflow.InstanceQueries;
 import io.distric.workflow.outcome.MoveEffect;
 import io.distric.workflow.state.messages.SentSignal;
@@ -95,14 +97,16 @@ record BulkCommands(
   /**
    * Changes an instance, unless an earlier call has done so.
    *
+   * @return the {@link Losses} that a dry run has found immediately before
    * @throws RefusedException if the change is refused, or its outcome is unknown
    */
-  void apply(BulkOrder order, BulkOperation operation, BulkProgress.Target target)
+  List<MoveEffect> apply(BulkOrder order, BulkOperation operation, BulkProgress.Target target)
       throws IOException {
     UUID id = target.id();
     if (hasEffect(order, operation, instances.local(id), target.failedAt())) {
-      return;
+      return List.of();
     }
+    List<MoveEffect> losses = Losses.among(Losses.expected(() -> preview(order, operation, id)));
     Client client = order.sender().client();
     var _ =
         switch (operation) {
@@ -115,6 +119,7 @@ record BulkCommands(
           case BulkOperation.Pause it -> instances.pause(id, it.reason(), client);
           case BulkOperation.Resume _ -> instances.resume(id);
         };
+    return losses;
   }
 
   private static Signals.Signal signal(BulkOrder order, BulkOperation.Signal signal) {
@@ -127,13 +132,19 @@ record BulkCommands(
   }
 
   /**
-   * Returns the effects that a move would have. Other operations have no preview.
+   * Returns the effects that a move would have, or the {@link Losses} of a retry. Other operations
+   * have no preview.
    *
    * @throws RefusedException if the move would be refused
    */
   List<MoveEffect> preview(BulkOrder order, BulkOperation operation, UUID id) throws IOException {
+    Client client = order.sender().client();
+    if (operation instanceof BulkOperation.Retry it) {
+      return Losses.among(
+          Losses.expected(() -> instances.previewOfDeadLetter(id, Retry.from(it.from()), client)));
+    }
     return operation instanceof BulkOperation.Move it
-        ? instances.previewMove(id, it.to(), it.options(), order.sender().client())
+        ? instances.previewMove(id, it.to(), it.options(), client)
         : List.of();
   }
 }

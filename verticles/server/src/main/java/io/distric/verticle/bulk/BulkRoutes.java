@@ -87,6 +87,11 @@ record BulkRoutes(
     if (call.client().hidesData() && failed != null && failed.errorText() != null) {
       throw DataAccess.refusal("the filter 'error_text'");
     }
+    if (call.client().hidesData()
+        && request.operation() instanceof BulkOperation.Move move
+        && !move.options().carry().isEmpty()) {
+      throw DataAccess.refusal("the key 'carry'");
+    }
     if (request.operation() instanceof BulkOperation.Signal signal) {
       if (scope.rate() != null) {
         // The rate of a key counts each signal, which an action in the background cannot do.

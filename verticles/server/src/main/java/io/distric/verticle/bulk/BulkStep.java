@@ -151,10 +151,7 @@ record BulkStep(
     if (request.dryRun()) {
       return () -> commands.preview(order, request.operation(), target.id());
     }
-    return () -> {
-      commands.apply(order, request.operation(), target);
-      return List.of();
-    };
+    return () -> commands.apply(order, request.operation(), target);
   }
 
   private static @Nullable Problem problem(Future<?> result) {

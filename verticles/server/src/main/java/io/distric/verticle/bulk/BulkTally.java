@@ -33,6 +33,7 @@ final class BulkTally {
       Pattern.compile(
           "\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}|\\d{4}-\\d\\d-\\d\\dT[\\d:.]+Z");
 
+  private static final Pattern NUMBER = Pattern.compile("(?<= )\\d+\\b");
   private static final Pattern ELEMENT = Pattern.compile("\\[\\d+]");
 
   private final Map<List<String>, Group> refusals = new LinkedHashMap<>();
@@ -96,8 +97,7 @@ final class BulkTally {
     for (MoveEffect effect : found) {
       String step =
           StoredText.shortened(ELEMENT.matcher(effect.step()).replaceAll(""), NAME_LENGTH_MAX);
-      // Each instance has a key of its own.
-      String text = effect.kind() == MoveEffect.Kind.KEY ? "" : effect.detail();
+      String text = sharedDetail(effect);
       String detail =
           StoredText.shortened(PARTICULARS.matcher(text).replaceAll("…"), NAME_LENGTH_MAX);
       Group one = new Group(effect.kind().word(), step, detail, 1, List.of(instance));
@@ -108,6 +108,14 @@ final class BulkTally {
         add(effects, one);
       }
     }
+  }
+
+  /** Each instance has a key of its own, and its own number of rounds. */
+  private static String sharedDetail(MoveEffect effect) {
+    if (effect.kind() == MoveEffect.Kind.FORGET) {
+      return NUMBER.matcher(effect.detail()).replaceAll("…");
+    }
+    return effect.kind() == MoveEffect.Kind.KEY ? "" : effect.subject();
   }
 
   private static void add(Map<List<String>, Group> groups, Group more) {

@@ -5,6 +5,7 @@ import io.distric.dsl.value.Json;
 import io.distric.dsl.value.Value;
 import io.distric.erasure.copies.AuditErasure;
 import io.distric.erasure.copies.Mentions;
+import io.distric.verticle.repair.GivenValues;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.SequencedMap;
@@ -14,13 +15,13 @@ import java.util.function.BiFunction;
 /** The parts of a bulk action's request that can be personal data. */
 final class BulkValues {
 
-  private static final Set<String> OF_BODY = Set.of("reason", "payload");
+  private static final Set<String> OF_BODY = Set.of("reason", "payload", GivenValues.CARRY);
   private static final Set<String> OF_FILTER =
       Set.of("label", "business_key", "message", "search", "error_text");
   private static final String FILTER = "filter";
 
   /** Stands in a stored request for an erased value. It is also valid as a label. */
-  private static final Value ERASED = new Value.Text("erased:value");
+  static final Value ERASED = new Value.Text("erased:value");
 
   private static final Value ELSEWHERE = new Value.Text("…");
 

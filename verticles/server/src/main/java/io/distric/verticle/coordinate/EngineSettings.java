@@ -4,6 +4,7 @@ import io.distric.command.AgeLimits;
 import io.distric.command.Command;
 import io.distric.command.EngineFeature;
 import io.distric.command.EngineLimits;
+import io.distric.command.KeyLimit;
 import io.distric.config.CoordinateConfig;
 import io.distric.config.NodeConfig;
 import io.distric.config.RetentionSetting;
@@ -76,6 +77,19 @@ final class EngineSettings {
     }
     deadLetterLimit(state).ifPresent(changes::add);
     return changes;
+  }
+
+  /**
+   * Returns the command that tells the engine of the other partitions, unless it knows of them.
+   *
+   * @param level engine level that the partition has, or is about to get
+   */
+  Optional<Command> partitions(Map<String, byte[]> values, int level) {
+    return config.coordinate().partitions() > 1
+            && EngineFeature.DETACHED_ON_RUNNING.isIn(level)
+            && !KeyLimit.isPerPartition(values)
+        ? Optional.of(KeyLimit.perPartition())
+        : Optional.empty();
   }
 
   /**

@@ -15,7 +15,9 @@ import io.distric.command.TaggedFields.Field;
 import io.distric.verticle.gateway.Changed;
 import io.distric.verticle.gateway.PartitionGateway;
 import io.distric.verticle.refusal.RefusedException;
+import io.distric.verticle.repair.RestartEffects;
 import io.distric.workflow.InstanceQueries;
+import io.distric.workflow.outcome.MoveEffect;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -24,7 +26,6 @@ import java.util.OptionalInt;
 import java.util.UUID;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 
 /**
  * Starts a new instance with a changed input, for a dead letter or an instance that was undone or
@@ -40,9 +41,6 @@ final class InstanceRestarts {
 
   private static final Duration POLL = Duration.ofMillis(50);
 
-  /** Maximum number of effects that a message names. */
-  private static final int NAMED_MAX = 10;
-
   private static final String NOT_STARTED = "the new instance has not started";
 
   private static final String REUSED = "was already started again with another input";
@@ -51,26 +49,35 @@ final class InstanceRestarts {
   private final PartitionGateway gateway;
   private final InstanceQueries queries;
   private final byte[] input;
+  private final boolean keepsDetached;
   private final Client client;
   private final Consumer<String> warnings;
 
   /**
-   * Creates the restart.
+   * The wishes of the operator.
    *
    * @param input the whole input, a JSON object
+   * @param keepsDetached whether detached instances may stay although they depend on changed input
+   */
+  record Order(byte[] input, boolean keepsDetached) {}
+
+  /**
+   * Creates the restart.
+   *
    * @param warnings is told which effects can happen twice
    */
   InstanceRestarts(
       Instances instances,
       PartitionGateway gateway,
       InstanceQueries queries,
-      byte[] input,
+      Order order,
       Client client,
       Consumer<String> warnings) {
     this.instances = instances;
     this.gateway = gateway;
     this.queries = queries;
-    this.input = input;
+    this.input = order.input();
+    this.keepsDetached = order.keepsDetached();
     this.client = client;
     this.warnings = warnings;
   }
@@ -118,6 +125,29 @@ final class InstanceRestarts {
     }
   }
 
+  /**
+   * Returns the effects that the restart would have, and changes nothing.
+   *
+   * @throws RefusedException if the restart would be refused
+   */
+  List<MoveEffect> preview(UUID id, boolean undo) throws IOException {
+    return gateway.confirmed(() -> preview(instances.outermost(id, "restart"), undo));
+  }
+
+  private List<MoveEffect> preview(InstanceRecord ended, boolean undo) throws IOException {
+    instances.requireTrials(ended);
+    boolean isUndone = isUndoneOrCancelled(ended);
+    InstanceRecord source = isUndone ? ended : deadLetter(ended).forNewStart;
+    RestartEffects effects = confirmedEffects(source, ended);
+    Instances.requireFirst(send(source, Instances.TRIAL), ended, "cannot start again");
+    if (undo && isUndone) {
+      requireUndone(ended);
+    } else if (undo) {
+      var _ = instances.previewOfDeadLetter(ended.id(), new Retry.UndoOnly(), client);
+    }
+    return effects.list(undo);
+  }
+
   private InstanceRecord beginUndo(InstanceRecord instance) {
     if (!queries.supports(EngineFeature.RESTARTS_AFTER_UNDO)) {
       throw Instances.refused(instance, "cannot be undone before 'distric cluster finish-upgrade'");
@@ -126,13 +156,8 @@ final class InstanceRestarts {
       return instance;
     }
     DeadLetter failed = deadLetter(instance);
-    Receipt trial = send(failed.forNewStart, TaggedFields.NONE.with(Field.TRIAL_START, ""));
-    if (!trial.instances().isEmpty()) {
-      throw Instances.refused(
-          instance,
-          "was not undone, because instance %s has already taken its place, or is open with its business key"
-              .formatted(trial.instances().getFirst()));
-    }
+    var _ = confirmedEffects(failed.forNewStart, instance);
+    Instances.requireFirst(send(failed.forNewStart, Instances.TRIAL), instance, "was not undone");
     try {
       gateway.submit(
           failed.partition,
@@ -171,13 +196,13 @@ final class InstanceRestarts {
       throw Instances.refused(
           instance,
           "was not undone, so %s; these effects stand: %s. Remove the cause and repeat this request, or undo them by hand and skip their undo tasks"
-              .formatted(NOT_STARTED, named(effects)));
+              .formatted(NOT_STARTED, RestartEffects.named(effects)));
     }
     if (effects.undoable()) {
       throw Instances.refused(
           instance,
           "cannot be undone any more, so %s; these effects stand: %s. Undo them by hand, and restart it without 'undo'"
-              .formatted(NOT_STARTED, named(effects)));
+              .formatted(NOT_STARTED, RestartEffects.named(effects)));
     }
   }
 
@@ -206,6 +231,7 @@ final class InstanceRestarts {
    */
   private Changed<InstanceRecord> start(InstanceRecord source, InstanceRecord shown)
       throws IOException {
+    RestartEffects effects = confirmedEffects(source, shown);
     Changed<InstanceRecord> started = instances.started(send(source, TaggedFields.NONE));
     if (!started.value().messageId().equals(Instances.retryId(source))) {
       throw new RefusedException(
@@ -213,8 +239,21 @@ final class InstanceRestarts {
               "instance %s was not started again, because instance %s with its business key is open"
                   .formatted(source.id(), started.value().id())));
     }
-    warningOfEffects(shown, client).ifPresent(warnings);
+    effects.warnings().forEach(warnings);
     return started;
+  }
+
+  /** Returns the effects of the new start, or refuses it because it lacks a confirmation. */
+  private RestartEffects confirmedEffects(InstanceRecord source, InstanceRecord shown) {
+    RestartEffects effects = instances.effectsOfNewStart(source, shown, input, client);
+    String outdated = effects.outdated().orElse(null);
+    if (outdated != null && !keepsDetached && queries.supports(EngineFeature.DETACHED_ON_RUNNING)) {
+      throw Instances.refused(
+          shown,
+          "cannot start again without a confirmation, because these detached instances depend on the changed input, but stay as they are: %s. Add --keep-detached (\"keep_detached\": true), and correct or cancel them yourself"
+              .formatted(outdated));
+    }
+    return effects;
   }
 
   private Receipt send(InstanceRecord ended, TaggedFields more) {
@@ -247,49 +286,5 @@ final class InstanceRestarts {
             problem.retryAfterSeconds(),
             problem.outcomeUnknown(),
             problem.diagnostics()));
-  }
-
-  /** Returns the warning for an instance that has started again, if it can have left effects. */
-  static Optional<String> warningOfEffects(InstanceRecord ended, Client client) {
-    String again = "all tasks run again with new idempotency keys";
-    StandingEffects effects = StandingEffects.of(InstanceRoutes.visibleTo(client, ended));
-    if (effects != null) {
-      return effects.listed().isEmpty() && effects.more() == 0
-          ? Optional.empty()
-          : Optional.of(
-              "%s, and these effects of instance %s were not undone: %s"
-                  .formatted(again, ended.id(), named(effects)));
-    }
-    List<String> started =
-        ended.tasks().stream()
-            .filter(task -> task.startedAt() != 0)
-            .map(InstanceRecord.TaskRecord::step)
-            .toList();
-    return ended.status() == Status.COMPENSATED || started.isEmpty()
-        ? Optional.empty()
-        : Optional.of(
-            "a restart undoes nothing, and %s; check whether these steps of instance %s have left effects: %s"
-                .formatted(again, ended.id(), String.join(", ", started)));
-  }
-
-  private static String named(StandingEffects effects) {
-    String names =
-        effects.listed().stream()
-            .limit(NAMED_MAX)
-            .map(InstanceRestarts::named)
-            .collect(Collectors.joining(", "));
-    long more = effects.more() + Math.max(0, effects.listed().size() - NAMED_MAX);
-    if (names.isEmpty()) {
-      return more + " without details";
-    }
-    return more == 0 ? names : names + " and " + more + " more";
-  }
-
-  private static String named(StandingEffects.Listed effect) {
-    if (!effect.undoError().isEmpty()) {
-      return "%s (its undo '%s' has failed: %s)"
-          .formatted(effect.step(), effect.undo(), effect.undoError());
-    }
-    return effect.certain() ? effect.step() : effect.step() + " (possible)";
   }
 }

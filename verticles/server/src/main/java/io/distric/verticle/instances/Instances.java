@@ -20,10 +20,14 @@ import io.distric.command.Retry.Repair;
 import io.distric.command.Starter;
 import io.distric.command.TaggedFields;
 import io.distric.command.TaggedFields.Field;
+import io.distric.partition.DefinitionReader;
 import io.distric.protocol.InboundMessage;
 import io.distric.verticle.gateway.Changed;
 import io.distric.verticle.gateway.PartitionGateway;
 import io.distric.verticle.refusal.RefusedException;
+import io.distric.verticle.repair.GivenValues;
+import io.distric.verticle.repair.RestartEffects;
+import io.distric.workflow.DetachedInstances;
 import io.distric.workflow.InstanceQueries;
 import io.distric.workflow.outcome.MoveEffect;
 import io.distric.workflow.outcome.MovePreview;
@@ -34,6 +38,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -44,6 +49,9 @@ import org.jspecify.annotations.Nullable;
  * has acknowledged is never reported as missing. Thread-safe.
  */
 public final class Instances {
+
+  /** Lets the engine only check a start. */
+  static final TaggedFields TRIAL = TaggedFields.NONE.with(Field.TRIAL_START, "");
 
   private final PartitionGateway gateway;
   private final InstanceQueries queries;
@@ -211,24 +219,39 @@ public final class Instances {
 
   private Changed<InstanceRecord> retry(InstanceRecord failed, @Nullable String from, Client client)
       throws IOException {
-    UUID id = failed.id();
-
-    boolean undone = failed.status() == Status.COMPENSATED || failed.status() == Status.CANCELLED;
-    if (undone && from == null) {
+    if (isUndone(failed) && from == null) {
       return started(startAgain(failed, failed.input(), TaggedFields.NONE, client));
     }
-    OptionalInt partition = queries.deadLetterPartition(id);
-    if (partition.isEmpty()) {
-      throw refused(
-          failed,
-          undone
-              ? "can only be retried from its beginning; leave out 'from'"
-              : "cannot be retried, because it is not in the list of dead letters");
+    Command retry = new Command.RetryInstance(failed.id(), client.requester(), Retry.from(from));
+    return submit(retriable(failed), retry, failed.id());
+  }
+
+  /**
+   * Returns the effects that {@link #retry} would have, and changes nothing.
+   *
+   * @throws RefusedException if the retry would be refused
+   */
+  List<MoveEffect> previewRetry(UUID id, @Nullable String from, Client client) throws IOException {
+    InstanceRecord failed = gateway.confirmed(() -> outermost(id, "retry"));
+    requireTrials(failed);
+    if (!isUndone(failed) || from != null) {
+      return previewOfDeadLetter(id, Retry.from(from), client);
     }
-    return submit(
-        partition.getAsInt(),
-        new Command.RetryInstance(id, client.requester(), Retry.from(from)),
-        id);
+    requireFirst(startAgain(failed, failed.input(), TRIAL, client), failed, "cannot start again");
+    return effectsOfNewStart(failed, failed, failed.input(), client).list(false);
+  }
+
+  private static boolean isUndone(InstanceRecord instance) {
+    return instance.status() == Status.COMPENSATED || instance.status() == Status.CANCELLED;
+  }
+
+  /** Returns the partition of a dead letter. */
+  private int retriable(InstanceRecord failed) {
+    String why =
+        isUndone(failed)
+            ? "can only be retried from its beginning; leave out 'from'"
+            : "cannot be retried, because it is not in the list of dead letters";
+    return queries.deadLetterPartition(failed.id()).orElseThrow(() -> refused(failed, why));
   }
 
   /** Skips a failed step of a dead letter or supplies its result, and continues the instance. */
@@ -238,14 +261,19 @@ public final class Instances {
   }
 
   /**
-   * Returns the effects that {@link #repair} would have, and changes nothing.
+   * Returns the effects that a retry or a repair of a dead letter would have, and changes nothing.
    *
-   * @throws RefusedException if the repair would be refused
+   * @throws RefusedException if it would be refused
    */
-  List<MoveEffect> previewRepair(UUID id, Repair repair, Client client) throws IOException {
-    Command.RetryInstance retry = new Command.RetryInstance(id, client.requester(), repair);
+  public List<MoveEffect> previewOfDeadLetter(UUID id, Retry way, Client client)
+      throws IOException {
+    Command.RetryInstance retry = new Command.RetryInstance(id, client.requester(), way);
     return gateway.confirmed(
-        () -> effects(queries.previewRepair(repairable(id), retry, clock.millis())));
+        () -> {
+          int partition =
+              way instanceof Repair ? repairable(id) : retriable(outermost(id, "retry"));
+          return effects(queries.previewRepair(partition, retry, clock.millis()));
+        });
   }
 
   /** Returns the partition of a dead letter. */
@@ -260,8 +288,43 @@ public final class Instances {
   }
 
   /** Returns the restart with a changed input, see {@link InstanceRestarts}. */
-  InstanceRestarts restarts(byte[] input, Client client, Consumer<String> warnings) {
-    return new InstanceRestarts(this, gateway, queries, input, client, warnings);
+  InstanceRestarts restarts(
+      InstanceRestarts.Order order, Client client, Consumer<String> warnings) {
+    return new InstanceRestarts(this, gateway, queries, order, client, warnings);
+  }
+
+  /**
+   * Returns the effects of a new start with an input.
+   *
+   * @param source has the fields that a new start needs
+   * @param shown the same instance as users see it
+   */
+  RestartEffects effectsOfNewStart(
+      InstanceRecord source, InstanceRecord shown, byte[] input, Client client) {
+    List<String> detached = DetachedInstances.of(source);
+    Set<String> reached =
+        detached.isEmpty()
+            ? Set.of()
+            : DetachedInstances.reachedBy(
+                workflows.apply(source.workflow()), DefinitionReader::read, source.input(), input);
+    return new RestartEffects(shown, InstanceRoutes.visibleTo(client, shown), detached, reached);
+  }
+
+  /** An engine of a lower level would take a {@link #TRIAL} for a real start. */
+  void requireTrials(InstanceRecord instance) {
+    if (!queries.supports(EngineFeature.RESTARTS_AFTER_UNDO)) {
+      throw refused(instance, "has no dry run before 'distric cluster finish-upgrade'");
+    }
+  }
+
+  /** Throws if the receipt of a {@link #TRIAL} names an instance that prevents the start. */
+  static void requireFirst(Receipt trial, InstanceRecord ended, String consequence) {
+    if (!trial.instances().isEmpty()) {
+      throw refused(
+          ended,
+          "%s, because instance %s has already taken its place, or is open with its business key"
+              .formatted(consequence, trial.instances().getFirst()));
+    }
   }
 
   static String retryId(InstanceRecord ended) {
@@ -361,6 +424,7 @@ public final class Instances {
 
   private Move prepare(
       InstanceRecord instance, OptionalLong to, MoveOptions options, Client client) {
+    GivenValues.requireLevel(options, queries);
     UUID id = instance.id();
     List<Entry.Definition> latest = workflows.apply(instance.workflow());
     if (latest.isEmpty()) {

@@ -4,6 +4,8 @@ import io.distric.api.Problem;
 import io.distric.codec.JsonText;
 import io.distric.verticle.gateway.Changed;
 import io.distric.verticle.instances.WorkflowMoves.Effect;
+import io.distric.verticle.repair.GivenValues;
+import io.distric.verticle.repair.Losses;
 import io.distric.verticle.route.AuditedActions;
 import io.distric.verticle.route.BlockingReads;
 import io.distric.verticle.route.Call;
@@ -33,7 +35,7 @@ record MoveAllRoute(WorkflowMoves moves, BlockingReads threads) implements Route
         new WorkflowMoves.Request(
             call.pathParam("id"),
             WorkflowMoves.parseVersion(http.getParam("to")),
-            OperatorRoutes.stepsToRun(http),
+            OperatorRoutes.moveOptions(http, false),
             Parameters.flag(http, "dry_run"),
             Objects.requireNonNullElse(http.getParam("cursor"), ""),
             Parameters.pageLimit(http));
@@ -44,7 +46,9 @@ record MoveAllRoute(WorkflowMoves moves, BlockingReads threads) implements Route
     Changed<WorkflowMoves.Page> changed = moves.move(request, call.client());
     WorkflowMoves.Page page = changed.value();
     if (!request.dryRun()) {
-      audit(call, request.workflow(), page);
+      audit(call, request, page);
+      Losses.warnings(page.results().stream().flatMap(it -> it.effects().stream()).toList())
+          .forEach(call.warnings()::add);
     }
     JsonText out = new JsonText(4096).object();
     out.name("workflow_id").text(request.workflow());
@@ -56,14 +60,16 @@ record MoveAllRoute(WorkflowMoves moves, BlockingReads threads) implements Route
     return out.name("position").text(changed.position()).endObject();
   }
 
-  private static void audit(Call call, String workflow, WorkflowMoves.Page page) {
+  private static void audit(Call call, WorkflowMoves.Request request, WorkflowMoves.Page page) {
     Map<UUID, Optional<Problem>> outcomes = new LinkedHashMap<>();
     page.results().stream()
         .filter(result -> result.effect() != Effect.UNCHANGED)
         .forEach(it -> outcomes.put(it.instance(), Optional.ofNullable(it.problem())));
     if (!outcomes.isEmpty()) {
       String action =
-          "move instances of workflow %s to version %d:".formatted(workflow, page.version());
+          "move instances of workflow %s to version %d%s:"
+              .formatted(
+                  request.workflow(), page.version(), GivenValues.forAudit(request.options()));
       AuditedActions.describe(call, action, outcomes);
     }
   }

@@ -3,10 +3,13 @@ package io.distric.verticle.instances;
 import io.distric.api.InstanceRecord;
 import io.distric.codec.JsonText;
 import io.distric.command.MoveOptions;
+import io.distric.command.Retry;
 import io.distric.command.Retry.Repair;
 import io.distric.dsl.value.Value;
 import io.distric.verticle.gateway.Changed;
 import io.distric.verticle.refusal.RefusedException;
+import io.distric.verticle.repair.GivenValues;
+import io.distric.verticle.repair.Losses;
 import io.distric.verticle.route.AuditedActions;
 import io.distric.verticle.route.BlockingReads;
 import io.distric.verticle.route.Call;
@@ -45,11 +48,13 @@ record OperatorRoutes(
   private static final int STEPS_MAX = 100;
 
   private static final String DRY_RUN = "dry_run";
+  private static final String KEEP_DETACHED = "keep_detached";
 
   @Override
   public void bind(Handlers handlers) {
     handlers.on("cancelInstance", this::cancel);
     handlers.on("retryInstance", this::retry);
+    handlers.on("previewRetry", this::previewRetry);
     handlers.on("moveInstance", this::move);
     handlers.on("repairInstance", this::repair);
     handlers.on("restartInstance", this::restart);
@@ -72,19 +77,36 @@ record OperatorRoutes(
   }
 
   private JsonText retry(Call call, UUID id, @Nullable String from) throws IOException {
+    List<MoveEffect> effects =
+        Losses.expected(() -> instances.previewOfDeadLetter(id, Retry.from(from), call.client()));
     Changed<InstanceRecord> retried = instances.retry(id, from, call.client());
     if (!retried.value().id().equals(id)) {
-      InstanceRestarts.warningOfEffects(instances.local(id), call.client())
-          .ifPresent(call.warnings()::add);
+      InstanceRecord ended = instances.local(id);
+      instances
+          .effectsOfNewStart(ended, ended, ended.input(), call.client())
+          .warnings()
+          .forEach(call.warnings()::add);
     }
+    Losses.warnings(effects).forEach(call.warnings()::add);
     return answers.json(call, retried);
+  }
+
+  /** Has its own path, because an older node ignores a further parameter or a body of a retry. */
+  private void previewRetry(Call call) {
+    UUID id = PathIds.parse(call.pathParam("id"));
+    String from = call.request().getParam("from");
+    threads.json(
+        call,
+        () -> {
+          List<MoveEffect> effects = instances.previewRetry(within(call, id), from, call.client());
+          return MoveEffectJson.add(answers.json(call, instances.find(id)), effects);
+        });
   }
 
   private void move(Call call) {
     UUID id = PathIds.parse(call.pathParam("id"));
     OptionalLong to = WorkflowMoves.parseVersion(call.request().getParam("to"));
-    MoveOptions options =
-        new MoveOptions(stepsToRun(call.request()), Parameters.flag(call.request(), "retry"));
+    MoveOptions options = moveOptions(call.request(), Parameters.flag(call.request(), "retry"));
     if (Parameters.flag(call.request(), DRY_RUN)) {
       threads.json(call, () -> preview(call, within(call, id), to, options));
     } else {
@@ -95,14 +117,14 @@ record OperatorRoutes(
   /** Warns of a business key that stays, because the moved instance does not show this effect. */
   private JsonText move(Call call, UUID id, OptionalLong to, MoveOptions options)
       throws IOException {
-    List<MoveEffect> effects;
-    try {
-      effects = instances.previewMove(id, to, options, call.client());
-    } catch (RefusedException refused) {
-      // This node may lag behind. The leader decides whether the move is possible.
-      effects = List.of();
-    }
+    List<MoveEffect> effects =
+        Losses.expected(() -> instances.previewMove(id, to, options, call.client()));
     JsonText moved = answers.json(call, instances.move(id, to, options, call.client()));
+    if (!options.carry().isEmpty()) {
+      String what = "done: move instance " + id + " to another workflow version";
+      AuditedActions.describe(call, List.of(what + GivenValues.forAudit(options)));
+    }
+    Losses.warnings(effects).forEach(call.warnings()::add);
     for (MoveEffect effect : effects) {
       if (effect.kind() == MoveEffect.Kind.KEY) {
         String subject = effect.step().isEmpty() ? "the instance" : "'" + effect.step() + "'";
@@ -132,8 +154,11 @@ record OperatorRoutes(
           if (flag(body, DRY_RUN) || dryRun) {
             return preview(call, within(call, id), repair);
           }
-          Changed<InstanceRecord> changed =
-              instances.repair(within(call, id), repair, call.client());
+          UUID allowed = within(call, id);
+          List<MoveEffect> effects =
+              Losses.expected(() -> instances.previewOfDeadLetter(allowed, repair, call.client()));
+          Changed<InstanceRecord> changed = instances.repair(allowed, repair, call.client());
+          Losses.warnings(effects).forEach(call.warnings()::add);
           warnings.ofRepair(changed.value(), repair).ifPresent(call.warningsWithoutData()::add);
           String what = repair.result() == null ? "skip" : "supply the result of";
           AuditedActions.describe(
@@ -152,7 +177,7 @@ record OperatorRoutes(
   }
 
   private JsonText preview(Call call, UUID id, Repair repair) throws IOException {
-    List<MoveEffect> effects = instances.previewRepair(id, repair, call.client());
+    List<MoveEffect> effects = instances.previewOfDeadLetter(id, repair, call.client());
     InstanceRecord failed = instances.find(id);
     warnings.ofRepair(failed, repair).ifPresent(call.warningsWithoutData()::add);
     AuditedActions.describe(call, List.of("done: dry run of a repair of instance " + id));
@@ -175,33 +200,44 @@ record OperatorRoutes(
 
   private void restart(Call call) {
     UUID id = PathIds.parse(call.pathParam("id"));
-    JsonBody.read(
-        call,
-        BYTES_MAX,
-        Set.of("input", "undo"),
-        threads,
-        body -> {
-          if (!(body.fields().fields().get("input") instanceof Value.Fields)) {
-            throw RefusedException.badParameter(
-                "the body needs \"input\", an object with the whole new input", "input");
-          }
-          InstanceRecord ended = instances.find(within(call, id));
-          boolean undo = flag(body, "undo");
-          InstanceRestarts restart =
-              instances.restarts(body.json("input"), call.client(), call.warnings()::add);
-          Changed<InstanceRecord> started = undo ? restart.afterUndo(id) : restart.atOnce(id);
-          warnings.ofRestart(ended).ifPresent(call.warningsWithoutData()::add);
-          AuditedActions.describe(
-              call,
-              List.of(
-                  "done: %s instance %s with a changed input as %s"
-                      .formatted(undo ? "undo and restart" : "restart", id, started.value().id())));
-          return answers.json(call, started);
-        });
+    Set<String> keys = Set.of("input", "undo", KEEP_DETACHED, DRY_RUN);
+    JsonBody.read(call, BYTES_MAX, keys, threads, body -> restart(call, id, body));
+  }
+
+  private JsonText restart(Call call, UUID id, JsonBody body) throws IOException {
+    if (!(body.fields().fields().get("input") instanceof Value.Fields)) {
+      throw RefusedException.badParameter(
+          "the body needs \"input\", an object with the whole new input", "input");
+    }
+    InstanceRecord ended = instances.find(within(call, id));
+    boolean undo = flag(body, "undo");
+    InstanceRestarts.Order order =
+        new InstanceRestarts.Order(body.json("input"), flag(body, KEEP_DETACHED));
+    InstanceRestarts restart = instances.restarts(order, call.client(), call.warnings()::add);
+    if (flag(body, DRY_RUN)) {
+      List<MoveEffect> effects = restart.preview(id, undo);
+      warnings.ofRestart(ended).ifPresent(call.warningsWithoutData()::add);
+      AuditedActions.describe(call, List.of("done: dry run of a restart of instance " + id));
+      return MoveEffectJson.add(answers.json(call, ended), effects);
+    }
+    Changed<InstanceRecord> started = undo ? restart.afterUndo(id) : restart.atOnce(id);
+    warnings.ofRestart(ended).ifPresent(call.warningsWithoutData()::add);
+    String what =
+        "done: %s instance %s with a changed input as %s"
+            .formatted(undo ? "undo and restart" : "restart", id, started.value().id());
+    AuditedActions.describe(
+        call, List.of(what + (order.keepsDetached() ? ", and keep its detached instances" : "")));
+    return answers.json(call, started);
+  }
+
+  /** Reads the options of a move. */
+  static MoveOptions moveOptions(HttpServerRequest request, boolean retry) {
+    return new MoveOptions(
+        stepsToRun(request), retry, GivenValues.parse(request.params().getAll(GivenValues.CARRY)));
   }
 
   /** Reads the inserted steps that a move runs. */
-  static List<String> stepsToRun(HttpServerRequest request) {
+  private static List<String> stepsToRun(HttpServerRequest request) {
     List<String> steps =
         request.params().getAll("run").stream()
             .flatMap(list -> Arrays.stream(list.split(",", -1)))

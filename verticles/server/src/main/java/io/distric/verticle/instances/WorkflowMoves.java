@@ -13,6 +13,7 @@ import io.distric.protocol.CommandResult;
 import io.distric.verticle.gateway.Changed;
 import io.distric.verticle.gateway.PartitionGateway;
 import io.distric.verticle.refusal.RefusedException;
+import io.distric.verticle.repair.GivenValues;
 import io.distric.verticle.route.Parameters;
 import io.distric.workflow.InstanceQueries;
 import io.distric.workflow.outcome.MoveEffect;
@@ -67,7 +68,7 @@ public final class WorkflowMoves {
    * Selects a page of instances and their new version.
    *
    * @param to the version; empty: the latest one
-   * @param run ids of new steps that run although an instance has passed their place
+   * @param options apply to each instance
    * @param dryRun true: only finds out what would happen
    * @param cursor empty for the first page, else {@link Page#next} of the previous one
    * @param limit maximum number of instances
@@ -75,7 +76,7 @@ public final class WorkflowMoves {
   public record Request(
       String workflow,
       OptionalLong to,
-      List<String> run,
+      MoveOptions options,
       boolean dryRun,
       String cursor,
       int limit) {}
@@ -158,6 +159,7 @@ public final class WorkflowMoves {
   public Changed<Page> move(Request request, Client client) throws IOException {
     // Without this, a follower would leave out instances that were just acknowledged.
     RefusedException.ifPresent(gateway.catchUp().join().orElse(null));
+    GivenValues.requireLevel(request.options(), queries);
     if (!request.dryRun() && queries.isAuditBehind()) {
       throw new RefusedException(
           ProblemCode.OVERLOADED.retry(
@@ -178,7 +180,7 @@ public final class WorkflowMoves {
                     target.version(),
                     target.definitions(),
                     client.requester(),
-                    new MoveOptions(request.run(), false)));
+                    request.options()));
       }
     }
     Map<UUID, MovePreview> previews = preview(moves);

@@ -84,7 +84,9 @@ public record BulkAction(JsonMap json) implements View {
     return json.findObject("erasure").map(Erasure::new);
   }
 
-  /** The effects that the dry run of a move has found. */
+  /**
+   * The effects of the dry run of a move; else the values that moves and retries change or lose.
+   */
   public List<Effect> effects() {
     return json.objects("effects", Effect::new);
   }

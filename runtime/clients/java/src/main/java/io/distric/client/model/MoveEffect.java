@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Something that happens to an instance at a move.
+ * Something that happens to an instance at a move, a repair, a retry or a restart.
  *
  * @param json the object as the node sent it
  */
@@ -14,7 +14,9 @@ public record MoveEffect(JsonMap json) implements View {
   /**
    * One of {@code input}, {@code parameters}, {@code violation}, {@code key}, {@code timer}, {@code
    * fire}, {@code skip}, {@code start}, {@code complete}, {@code fail}, {@code cancel}, {@code
-   * undo}, {@code remain}, {@code end} and {@code more}. Newer nodes can send other kinds.
+   * undo}, {@code remain}, {@code carry}, {@code missing}, {@code forget}, {@code repeat}, {@code
+   * compensate}, {@code keep}, {@code outdated}, {@code end} and {@code more}. Newer nodes can send
+   * other kinds.
    */
   public String kind() {
     return json.text("kind");

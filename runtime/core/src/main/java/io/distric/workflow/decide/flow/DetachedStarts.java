@@ -2,10 +2,13 @@ package io.distric.workflow.decide.flow;
 
 import io.distric.api.Event;
 import io.distric.command.ChildWorkflows;
+import io.distric.command.EngineFeature;
+import io.distric.command.KeyLimit;
 import io.distric.command.Starter;
 import io.distric.command.TaggedFields;
 import io.distric.command.TaggedFields.Field;
 import io.distric.dsl.ast.Options;
+import io.distric.dsl.ast.Step;
 import io.distric.dsl.check.WorkflowCalls;
 import io.distric.workflow.decide.draft.EntryContext;
 import io.distric.workflow.decide.draft.FollowUp;
@@ -58,6 +61,9 @@ public final class DetachedStarts {
           Field.TRACE,
           Field.CLIENT_TRACE);
 
+  /** With this limit, the new instance cannot start again beside another one with its key. */
+  private static final String ONLY_ONE = new KeyLimit(KeyLimit.OnRunning.SKIP, 1).toText();
+
   private final EngineState state;
 
   public DetachedStarts(EngineState state) {
@@ -86,6 +92,9 @@ public final class DetachedStarts {
         return;
       }
       start = startOnce(outer, node, header(outer, node, plan), lineage);
+      if (start == null) {
+        return;
+      }
     }
     outer.keep(outer.record().with(start.ofCurrentRun()));
     String id = start.request().key();
@@ -140,8 +149,12 @@ public final class DetachedStarts {
         .filter(effect -> effect.is(Effect.START) && effect.step().equals(node.id()));
   }
 
-  /** Starts an instance, unless an earlier run has done so. Returns the entry for the record. */
-  private Effect startOnce(
+  /**
+   * Starts an instance, unless an earlier run has done so, or {@code on_running} prevents it.
+   *
+   * @return the entry for the record; null if the step has failed
+   */
+  private @Nullable Effect startOnce(
       InstanceDraft outer, PlanNode node, InstanceHeader header, Lineage lineage) {
     long identity = identity(lineage, node, header);
     EarlierStarts earlier = new EarlierStarts(state.instances, lineage);
@@ -158,17 +171,37 @@ public final class DetachedStarts {
       return own.get();
     }
     String id = earlier.find(identity);
+    Step.OnRunning onRunning = onRunning(outer, node);
+    if (id == null && onRunning != null) {
+      KeyOwner owner = KeyOwner.find(state, header, lineage.outermost().header);
+      Event.Failure failure = owner.failure(node.id(), onRunning);
+      if (failure != null) {
+        Flow.failed(outer, node.ordinal(), failure);
+        return null;
+      }
+      id = owner.id();
+    }
     if (id == null) {
       id = header.id().toString();
-      outer.decision().growth.requireRoom(outer, 0);
-      outer.decision().growth.keep(outer, header.input.length);
-      InstanceDraft started = outer.decision().draft(header);
-      ApprovalHistory before = lineage.outermost().attempts.approvals();
-      started.keep(new ApprovalHistory(before.answers(), List.of(), before.unidentified()));
-      Starts.begin(started);
+      begin(outer, header, lineage);
     }
     boolean onFailure = node.part() == PlanNode.Part.ON_FAILURE;
     return Effect.ofStart(node.id(), id, identity, outer.record().position() + 1, onFailure);
+  }
+
+  private static Step.@Nullable OnRunning onRunning(InstanceDraft outer, PlanNode node) {
+    return outer.has(EngineFeature.DETACHED_ON_RUNNING)
+        ? ((PlanNode.Detach) node.work()).onRunning()
+        : null;
+  }
+
+  private static void begin(InstanceDraft outer, InstanceHeader header, Lineage lineage) {
+    outer.decision().growth.requireRoom(outer, 0);
+    outer.decision().growth.keep(outer, header.input.length);
+    InstanceDraft started = outer.decision().draft(header);
+    ApprovalHistory before = lineage.outermost().attempts.approvals();
+    started.keep(new ApprovalHistory(before.answers(), List.of(), before.unidentified()));
+    Starts.begin(started);
   }
 
   /**
@@ -219,7 +252,8 @@ public final class DetachedStarts {
         context.now(),
         limit == Long.MAX_VALUE ? limit : context.now() + limit,
         DeclaredLabels.replace(fields, plan, context.level(), context.language(), start)
-            .with(Field.BUSINESS_KEY, key == null ? null : state.keyOfStart(plan, key)),
+            .with(Field.BUSINESS_KEY, key == null ? null : state.keyOfStart(plan, key))
+            .with(Field.KEY_LIMIT, onRunning(outer, node) == null ? null : ONLY_ONE),
         null,
         KeyHistory.NONE);
   }

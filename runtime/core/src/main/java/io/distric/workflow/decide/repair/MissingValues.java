@@ -86,13 +86,7 @@ final class MissingValues {
   }
 
   private static MoveEffect effect(String place, PlanNode loop, List<String> path) {
-    String value = loop.id() + ".result." + String.join(".", path);
-    return new MoveEffect(
-        MoveEffect.Kind.MISSING,
-        place,
-        "the next round reads "
-            + value
-            + ", which is missing; a ?? after it gives its fallback, as in the first round");
+    return MoveEffect.missing(place, loop.id() + ".result." + String.join(".", path));
   }
 
   /** Returns the paths below {@code LOOP.result} that the rounds of a loop read. */

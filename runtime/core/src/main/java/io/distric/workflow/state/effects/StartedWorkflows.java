@@ -29,6 +29,17 @@ public final class StartedWorkflows {
     return ids;
   }
 
+  /** Returns the ids of all instances that an ended one and its predecessors have started. */
+  public static List<String> all(TaggedFields ended) {
+    return ended
+        .textOrEmpty(Field.DETACHED_STARTS)
+        .lines()
+        .map(line -> line.substring(line.indexOf(' ') + 1))
+        .distinct()
+        .sorted()
+        .toList();
+  }
+
   /** Returns the ids of the instances in a record that no step of its current run has returned. */
   public static List<String> findUnused(EffectRecord record, long identity) {
     List<String> ids = new ArrayList<>();

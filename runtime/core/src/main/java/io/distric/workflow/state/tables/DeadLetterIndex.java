@@ -1,6 +1,7 @@
 package io.distric.workflow.state.tables;
 
 import io.distric.api.Status;
+import io.distric.workflow.plan.Mix;
 import io.distric.workflow.state.collections.SortedList;
 import io.distric.workflow.state.collections.SortedMerge;
 import io.distric.workflow.state.instance.InstanceState;
@@ -39,6 +40,10 @@ public final class DeadLetterIndex {
   private final SortedList<Entry> byRemoval =
       new SortedList<>(Comparator.comparing(Entry::kind).thenComparing(BY_AGE));
 
+  /** Only the dead letters with a business key. */
+  private final SortedList<Entry> byKey =
+      new SortedList<>(Comparator.comparingLong(Entry::keyHash).thenComparing(BY_ID));
+
   /** No list is empty. */
   private final SortedMap<DeadLetter.Cause, SortedList<Entry>> byCause =
       new TreeMap<>(DeadLetter.Cause.ORDER);
@@ -47,16 +52,17 @@ public final class DeadLetterIndex {
    * A dead letter. Its natural order is that of {@link DeadLetter.Position}.
    *
    * @param bytes the value of {@link InstanceState#bytes}
+   * @param keyHash follows from its workflow and its business key
    */
   public record Entry(
-      long high, long low, long sequence, long failedAt, FailureKind kind, long bytes)
+      long high, long low, long sequence, long failedAt, FailureKind kind, long bytes, long keyHash)
       implements Comparable<Entry> {
 
     /** Returns an entry that only marks a place in a list. */
     private static Entry at(UUID id, long sequence, long failedAt) {
       long high = id.getMostSignificantBits();
       return new Entry(
-          high, id.getLeastSignificantBits(), sequence, failedAt, FailureKind.ERROR, 0);
+          high, id.getLeastSignificantBits(), sequence, failedAt, FailureKind.ERROR, 0, 0);
     }
 
     public UUID id() {
@@ -79,9 +85,20 @@ public final class DeadLetterIndex {
 
   public Entry add(InstanceState failed, DeadLetter letter) {
     FailureKind kind = FailureKind.of(failed);
+    String key = letter.businessKey();
+    long hash = key == null ? 0 : hash(letter.workflow(), key);
     Entry entry =
         new Entry(
-            failed.high, failed.low, letter.sequence(), letter.failedAt(), kind, failed.bytes);
+            failed.high,
+            failed.low,
+            letter.sequence(),
+            letter.failedAt(),
+            kind,
+            failed.bytes,
+            hash);
+    if (key != null) {
+      byKey.add(entry);
+    }
     byId.add(entry);
     byCreation.add(entry);
     byRemoval.add(entry);
@@ -93,11 +110,26 @@ public final class DeadLetterIndex {
     return byId.find(Entry.at(id, 0, 0));
   }
 
+  /** Returns the entries that can have a business key, by their ids. */
+  public Stream<Entry> candidates(String workflow, String key) {
+    long hash = hash(workflow, key);
+    Entry start = new Entry(Long.MIN_VALUE, Long.MIN_VALUE, 0, 0, FailureKind.ERROR, 0, hash);
+    Iterable<Entry> rest = () -> byKey.after(start);
+    return StreamSupport.stream(rest.spliterator(), false).takeWhile(it -> it.keyHash == hash);
+  }
+
+  private static long hash(String workflow, String key) {
+    return Mix.mix(Mix.mix(0, workflow), key);
+  }
+
   public Entry remove(DeadLetter letter) {
     Entry entry = Objects.requireNonNull(find(letter.instance()));
     byId.remove(entry);
     byCreation.remove(entry);
     byRemoval.remove(entry);
+    if (letter.businessKey() != null) {
+      byKey.remove(entry);
+    }
     SortedList<Entry> others = Objects.requireNonNull(byCause.get(letter.cause()));
     others.remove(entry);
     if (others.size() == 0) {
@@ -113,7 +145,7 @@ public final class DeadLetterIndex {
 
   /** Returns the entries of a kind, the first failure first. */
   public Stream<Entry> ofKind(FailureKind kind) {
-    Iterable<Entry> rest = () -> byRemoval.after(new Entry(0, 0, 0, Long.MIN_VALUE, kind, 0));
+    Iterable<Entry> rest = () -> byRemoval.after(new Entry(0, 0, 0, Long.MIN_VALUE, kind, 0, 0));
     return StreamSupport.stream(rest.spliterator(), false).takeWhile(it -> it.kind == kind);
   }
 

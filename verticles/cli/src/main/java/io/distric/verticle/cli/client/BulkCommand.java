@@ -3,7 +3,6 @@ package io.distric.verticle.cli.client;
 import io.distric.client.BulkActions;
 import io.distric.client.BulkRequest;
 import io.distric.client.InstanceFilter;
-import io.distric.client.Move;
 import io.distric.client.Signal;
 import io.distric.client.json.Json;
 import io.distric.verticle.cli.session.CliCommand;
@@ -40,14 +39,24 @@ public final class BulkCommand implements CliCommand {
   /** The options that do not select instances, with the verbs for which they are. */
   private static final Map<String, Set<Verb>> OWN_OPTIONS =
       Map.of(
-          "--reason", Set.of(Verb.cancel, Verb.pause),
-          "--now", Set.of(Verb.cancel),
-          "--body", Set.of(Verb.signal),
-          "--file", Set.of(Verb.signal),
-          "--from", Set.of(Verb.retry),
-          "--to", Set.of(Verb.move),
-          "--run", Set.of(Verb.move),
-          "--retry", Set.of(Verb.move));
+          "--reason",
+          Set.of(Verb.cancel, Verb.pause),
+          "--now",
+          Set.of(Verb.cancel),
+          "--body",
+          Set.of(Verb.signal),
+          "--file",
+          Set.of(Verb.signal),
+          "--from",
+          Set.of(Verb.retry),
+          "--to",
+          Set.of(Verb.move),
+          "--run",
+          Set.of(Verb.move),
+          "--carry",
+          Set.of(Verb.move),
+          "--retry",
+          Set.of(Verb.move));
 
   enum Verb {
     cancel,
@@ -85,7 +94,9 @@ public final class BulkCommand implements CliCommand {
 
   @Option(
       names = "--dry-run",
-      description = "Only count the instances; for move also refusals and effects.")
+      description =
+          "Only count the instances; for move also refusals and effects, for retry what it"
+              + " forgets.")
   private boolean dryRun;
 
   @Option(names = "--rate", description = "Maximum number of instances per second; default: 100.")
@@ -130,6 +141,12 @@ public final class BulkCommand implements CliCommand {
   private List<String> run = new ArrayList<>();
 
   @Option(
+      names = "--carry",
+      paramLabel = RepairOptions.CARRY_LABEL,
+      description = RepairOptions.CARRY_DESCRIPTION)
+  private List<String> carry = new ArrayList<>();
+
+  @Option(
       names = "--retry",
       description = "For move: select only dead letters, and also retry them.")
   private boolean retry;
@@ -148,10 +165,7 @@ public final class BulkCommand implements CliCommand {
               report, BulkRequest.signal(new Signal(name("NAME"), Json.raw(data.read(terminal)))));
       case retry -> start(report, BulkRequest.retry(from));
       case discard -> start(report, BulkRequest.discard());
-      case move ->
-          start(
-              report,
-              BulkRequest.move(retry ? Move.to(to).run(run).andRetry() : Move.to(to).run(run)));
+      case move -> start(report, BulkRequest.move(RepairOptions.move(to, run, carry, retry)));
       case pause -> start(report, BulkRequest.pause(reason));
       case resume -> start(report, BulkRequest.resume());
       case list -> report.list();

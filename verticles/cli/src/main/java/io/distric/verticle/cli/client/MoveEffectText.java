@@ -16,12 +16,29 @@ final class MoveEffectText {
 
   /** The kinds whose word does not say what happens. */
   private static final Map<String, String> MEANINGS =
-      Map.of(
-          "parameters", "a task behind an answered approval gets other parameters",
-          "key",
-              "the instance keeps its business key, although the new version computes another one",
-          "undo", "the undo of an effect is new or changes, or keeps an old value",
-          "remain", "an effect may remain, because it cannot be undone or gets a second one");
+      Map.ofEntries(
+          Map.entry("parameters", "a task behind an answered approval gets other parameters"),
+          Map.entry(
+              "key",
+              "the instance keeps its business key, although the new version computes another one"),
+          Map.entry("undo", "the undo of an effect is new or changes, or keeps an old value"),
+          Map.entry(
+              "remain", "an effect may remain, because it cannot be undone or gets a second one"),
+          Map.entry("carry", "a loop gets or drops a value that it carries from round to round"),
+          Map.entry(
+              "missing",
+              "the next round does not get a value of the last one, so a balance can start again"
+                  + " from its first value"),
+          Map.entry(
+              "forget",
+              "the step starts again without these rounds, values or signals; send the signals"
+                  + " again that still apply"),
+          Map.entry("repeat", "this effect stands, and the new instance can have it a second time"),
+          Map.entry("compensate", "the undo task of this effect runs first"),
+          Map.entry("keep", "this detached instance stays as it is"),
+          Map.entry(
+              "outdated",
+              "this detached instance stays as it is, although it depends on the changed input"));
 
   private MoveEffectText() {}
 

@@ -1,22 +1,32 @@
 package io.distric.verticle.cli.client;
 
 import io.distric.client.InstanceHandle;
+import io.distric.client.InstanceHandle.RestartOption;
 import io.distric.client.Move;
 import io.distric.client.json.Json;
 import io.distric.client.model.Instance;
 import io.distric.client.model.MoveEffect;
 import io.distric.verticle.cli.session.CliException;
+import io.distric.verticle.cli.session.OutputOption;
 import io.distric.verticle.cli.session.Terminal;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The options with which an instance is moved, retried or repaired. */
 final class RepairOptions {
+
+  static final String CARRY_LABEL = "LOOP.NAME=EXPRESSION";
+  static final String CARRY_DESCRIPTION =
+      "For move: a value that the new version adds to a loop, computed in the old version; null"
+          + " drops a value. Can be repeated.";
 
   @Option(
       names = "--from",
@@ -49,6 +59,9 @@ final class RepairOptions {
       description = "For move: run these new steps, also if the instance has passed their place.")
   private List<String> run = new ArrayList<>();
 
+  @Option(names = "--carry", paramLabel = CARRY_LABEL, description = CARRY_DESCRIPTION)
+  private List<String> carry = new ArrayList<>();
+
   @Option(names = "--retry", description = "For move: also retry the failed instance.")
   private boolean retry;
 
@@ -57,10 +70,22 @@ final class RepairOptions {
       description = "For restart: first undo the effects of the failed instance.")
   private boolean undo;
 
+  @Option(
+      names = "--keep-detached",
+      description =
+          "For restart: let detached instances stay, although they depend on changed input.")
+  private boolean keepDetached;
+
   /** Refuses options that would have no effect, unless released versions have ignored them. */
   void check(boolean isMove, boolean isRetry, boolean isRestart) throws CliException {
     if (undo && !isRestart) {
       throw CliException.usage("--undo is only for 'distric instance restart'");
+    }
+    if (keepDetached && !isRestart) {
+      throw CliException.usage("--keep-detached is only for 'distric instance restart'");
+    }
+    if (!isMove && !carry.isEmpty()) {
+      throw CliException.usage("--carry is only for 'distric instance move'");
     }
     if (!isMove && (retry || !run.isEmpty())) {
       throw CliException.usage("--run and --retry are only for 'distric instance move'");
@@ -77,25 +102,50 @@ final class RepairOptions {
     }
   }
 
-  Move move() {
-    Move move = Move.to(to == null ? "latest" : to).run(run);
+  Move move() throws CliException {
+    return move(to == null ? "latest" : to, run, carry, retry);
+  }
+
+  /** Returns the move for the options of a command. */
+  static Move move(String to, List<String> run, List<String> carry, boolean retry)
+      throws CliException {
+    Move move = Move.to(to).run(run);
+    Set<String> names = new HashSet<>();
+    for (String pair : carry) {
+      int sign = pair.indexOf('=');
+      if (sign < 0) {
+        throw CliException.usage("write --carry '%s', but got '%s'".formatted(CARRY_LABEL, pair));
+      }
+      String name = pair.substring(0, sign).strip();
+      if (!names.add(name)) {
+        throw CliException.usage("--carry gives '%s' twice; give it once".formatted(name));
+      }
+      move = move.carry(name, pair.substring(sign + 1));
+    }
     return retry ? move.andRetry() : move;
   }
 
-  boolean isRepair() {
+  private boolean isRepair() {
     return skip != null || complete != null;
   }
 
-  /** Returns the effects of a repair. */
-  List<MoveEffect> preview(InstanceHandle instance, DataOption data, Terminal terminal)
+  /** Prints the effects of a retry or a repair. */
+  void previewRetry(
+      InstanceHandle instance, DataOption data, Terminal terminal, OutputOption output)
       throws CliException, IOException {
-    checkRepair(data);
-    return complete == null
-        ? instance.previewSkip(Objects.requireNonNull(skip))
-        : instance.previewComplete(complete, Json.raw(data.read(terminal)));
+    checkRetry(data, terminal);
+    if (!isRepair()) {
+      MoveEffectText.print(terminal, output, instance.previewRetry(from), "retried");
+      return;
+    }
+    List<MoveEffect> effects =
+        complete == null
+            ? instance.previewSkip(Objects.requireNonNull(skip))
+            : instance.previewComplete(complete, Json.raw(data.read(terminal)));
+    MoveEffectText.print(terminal, output, effects, "repaired");
   }
 
-  private void checkRepair(DataOption data) throws CliException {
+  private void checkRetry(DataOption data, Terminal terminal) throws CliException {
     if (complete != null && !data.isGiven()) {
       throw CliException.usage("--complete needs the result of the step in --body or --file");
     }
@@ -105,11 +155,6 @@ final class RepairOptions {
     if (to != null && isRepair()) {
       throw CliException.usage("a repair does not change the version; move the instance first");
     }
-  }
-
-  Instance retry(InstanceHandle instance, DataOption data, Terminal terminal)
-      throws CliException, IOException {
-    checkRepair(data);
     if (to != null) {
       terminal.printError(
           "warning: a retry ignores --to; for another version, run 'distric instance move ID"
@@ -120,21 +165,53 @@ final class RepairOptions {
           "warning: a retry ignores --body and --file; for a result, add --complete STEP; for"
               + " another input, run 'distric instance restart'");
     }
+  }
+
+  Instance retry(InstanceHandle instance, DataOption data, Terminal terminal)
+      throws CliException, IOException {
+    checkRetry(data, terminal);
     if (complete != null) {
       return instance.complete(complete, Json.raw(data.read(terminal)));
     }
     if (skip != null) {
       return instance.skip(skip);
     }
-    return from == null ? instance.retry() : instance.retryFrom(from);
+    if (from != null) {
+      return instance.retryFrom(from);
+    }
+    StandingEffectText.warnBeforeRetry(terminal, instance);
+    return instance.retry();
   }
 
   Instance restart(InstanceHandle instance, DataOption data, Terminal terminal)
       throws CliException, IOException {
+    return instance.restart(input(data, terminal), restartOptions());
+  }
+
+  /** Prints the effects of a restart. */
+  void previewRestart(
+      InstanceHandle instance, DataOption data, Terminal terminal, OutputOption output)
+      throws CliException, IOException {
+    List<MoveEffect> effects = instance.previewRestart(input(data, terminal), restartOptions());
+    MoveEffectText.print(terminal, output, effects, "restarted");
+  }
+
+  private static Json.Raw input(DataOption data, Terminal terminal)
+      throws CliException, IOException {
     if (!data.isGiven()) {
       throw CliException.usage("give the whole new input with --body or --file");
     }
-    Json.Raw input = Json.raw(data.read(terminal));
-    return undo ? instance.undoAndRestart(input) : instance.restart(input);
+    return Json.raw(data.read(terminal));
+  }
+
+  private Set<RestartOption> restartOptions() {
+    Set<RestartOption> options = EnumSet.noneOf(RestartOption.class);
+    if (undo) {
+      options.add(RestartOption.UNDO);
+    }
+    if (keepDetached) {
+      options.add(RestartOption.KEEP_DETACHED);
+    }
+    return options;
   }
 }

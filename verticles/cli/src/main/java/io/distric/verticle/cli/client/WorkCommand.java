@@ -10,7 +10,6 @@ import io.distric.client.ProblemException;
 import io.distric.client.Signal;
 import io.distric.client.json.Json;
 import io.distric.client.model.Instance;
-import io.distric.client.model.MoveEffect;
 import io.distric.client.model.Task;
 import io.distric.client.model.View;
 import io.distric.verticle.cli.session.AnswerJson;
@@ -47,8 +46,8 @@ import picocli.CommandLine.Parameters;
       "why: shows what an instance or task waits for, and its attempts.",
       "instance cancel: stops an instance and undoes its tasks.",
       "instance retry: continues a failed instance; it can skip or complete the failed step.",
-      "instance restart: starts an ended instance again with the input in --body or --file."
-          + " All tasks run again; only --undo undoes their effects first.",
+      "instance restart: starts an ended instance again with the input in --body or --file. Its"
+          + " tasks run again; only --undo undoes their effects first. Detached instances stay.",
       "instance move: moves an instance to a corrected version of its workflow.",
       "instance move --workflow ID --all: moves all open instances of a workflow.",
       "instance count: counts the open instances and dead letters of each workflow.",
@@ -154,7 +153,7 @@ public final class WorkCommand implements CliCommand {
 
   @Option(
       names = "--dry-run",
-      description = "For move, --skip and --complete: only print what would happen.")
+      description = "For move, retry and restart: only print what would happen.")
   private boolean dryRun;
 
   /** {@code instance} or {@code task}. */
@@ -198,9 +197,12 @@ public final class WorkCommand implements CliCommand {
       throw CliException.usage(
           "--follow is only for 'task logs', and --worker only for 'task list'");
     }
-    if (dryRun && !all && repair.isRepair()) {
-      List<MoveEffect> effects = repair.preview(instance(node.client()), data, terminal);
-      MoveEffectText.print(terminal, output, effects, "repaired");
+    if (dryRun && !all && verb == Verb.retry) {
+      repair.previewRetry(instance(node.client()), data, terminal, output);
+      return ExitCode.OK;
+    }
+    if (dryRun && !all && verb == Verb.restart) {
+      repair.previewRestart(instance(node.client()), data, terminal, output);
       return ExitCode.OK;
     }
     if (all || (dryRun && (verb != Verb.move || id == null))) {
@@ -289,7 +291,7 @@ public final class WorkCommand implements CliCommand {
     terminal.print(VisibleText.of(AnswerJson.of(state).encode()));
   }
 
-  private void move(Terminal terminal, InstanceHandle instance) {
+  private void move(Terminal terminal, InstanceHandle instance) throws CliException {
     if (dryRun) {
       MoveEffectText.print(terminal, output, instance.previewMove(repair.move()), "moved");
     } else {
@@ -302,7 +304,7 @@ public final class WorkCommand implements CliCommand {
     if (isTask() || verb != Verb.move || !all || id != null || workflow == null) {
       throw CliException.usage(
           "--all is only for 'distric instance move --workflow ID --all'; --dry-run is only for a"
-              + " move, and for a retry with --skip or --complete");
+              + " move, a retry and a restart");
     }
     WorkflowInstances instances =
         new WorkflowInstances(terminal, output, node.client().instances());

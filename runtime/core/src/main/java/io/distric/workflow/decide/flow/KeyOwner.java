@@ -1,0 +1,63 @@
+package io.distric.workflow.decide.flow;
+
+import io.distric.api.Event;
+import io.distric.command.KeyLimit;
+import io.distric.command.TaggedFields.Field;
+import io.distric.dsl.ast.Step;
+import io.distric.workflow.decide.draft.Failures;
+import io.distric.workflow.state.EngineState;
+import io.distric.workflow.state.instance.InstanceHeader;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The instance that already has the business key of a detached start with {@code on_running}.
+ *
+ * <p>A detached instance lives in the partition of its starter, and no partition knows the keys of
+ * another one. So all starters of a key must meet in one partition. This is certain only if the
+ * business key has chosen their partition; each other start fails.
+ *
+ * @param started the instance that the step would start
+ * @param id the instance that is open or a dead letter; null if there is none
+ * @param isCertain whether other partitions cannot have a detached instance with this key
+ */
+record KeyOwner(InstanceHeader started, @Nullable String id, boolean isCertain) {
+
+  /** Maximum length of a key in a message. */
+  private static final int KEY_LENGTH_MAX = 100;
+
+  /** Searches the partition of the outermost instance that runs the step. */
+  static KeyOwner find(EngineState state, InstanceHeader started, InstanceHeader starter) {
+    String key = started.start.key();
+    if (key == null) {
+      return new KeyOwner(started, null, false);
+    }
+    UUID owner = state.openOrFailedWithKey(started.plan.workflow, key);
+    boolean isCertain =
+        !KeyLimit.isPerPartition(state.values.all())
+            || key.equals(starter.fields.text(Field.MESSAGE_KEY));
+    return new KeyOwner(started, owner == null ? null : owner.toString(), isCertain);
+  }
+
+  /** Returns why a step fails, or null. */
+  Event.@Nullable Failure failure(String step, Step.OnRunning onRunning) {
+    String head =
+        "'" + step + "' does not start workflow '" + started.plan.workflow + "', because ";
+    String key = started.start.key();
+    if (key == null) {
+      String why = "on_running needs its business key, which has no value";
+      return new Event.Failure("key_missing", head + why + "; pass the input that the key reads");
+    }
+    String named = "the business key '" + Failures.shortened(key, KEY_LENGTH_MAX) + "'";
+    if (!isCertain) {
+      String why = "another partition can have an instance with " + named;
+      String advice = "; send the message that starts this workflow with this key as Message-Key";
+      return new Event.Failure("wrong_partition", head + why + advice);
+    }
+    if (id == null || onRunning == Step.OnRunning.SKIP) {
+      return null;
+    }
+    String why = "instance " + id + " has " + named + ", and is open or waits for its retry";
+    return new Event.Failure("already_running", head + why);
+  }
+}

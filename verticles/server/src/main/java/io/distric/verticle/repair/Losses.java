@@ -1,0 +1,76 @@
+package io.distric.verticle.repair;
+
+import io.distric.verticle.refusal.RefusedException;
+import io.distric.workflow.outcome.MoveEffect;
+import io.distric.workflow.outcome.MoveEffect.Kind;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+
+/** The effects of a dry run of which the real move, repair or retry warns too. */
+public final class Losses {
+
+  /** Leaves room for the other words within the length of a warning. */
+  private static final int LIST_LENGTH_MAX = 250;
+
+  private Losses() {}
+
+  /** Finds effects. */
+  @FunctionalInterface
+  public interface DryRun {
+    /** Returns the effects, or throws the refusal. */
+    List<MoveEffect> effects() throws IOException;
+  }
+
+  /** Returns the effects of an operation that is about to be sent; none if it seems impossible. */
+  public static List<MoveEffect> expected(DryRun dryRun) throws IOException {
+    try {
+      return dryRun.effects();
+    } catch (RefusedException _) {
+      // This node may lag behind. The leader decides whether the operation is possible.
+      return List.of();
+    }
+  }
+
+  /** Returns the effects that add, drop or forget values of loops, or signals. */
+  public static List<MoveEffect> among(List<MoveEffect> effects) {
+    Set<Kind> kinds = EnumSet.of(Kind.CARRY, Kind.MISSING, Kind.FORGET);
+    return effects.stream().filter(it -> kinds.contains(it.kind())).toList();
+  }
+
+  /** Returns at most two warnings, since an answer has only room for a few. */
+  public static List<String> warnings(List<MoveEffect> effects) {
+    List<String> warnings = new ArrayList<>();
+    List<String> missing = texts(effects, Kind.MISSING, MoveEffect::subject);
+    if (!missing.isEmpty()) {
+      warnings.add(
+          "the next round misses these values of the last one, and ?? gives their fallbacks as in"
+              + " the first round: "
+              + joined(missing, ", "));
+    }
+    List<String> forgotten =
+        texts(effects, Kind.FORGET, it -> "'" + it.step() + "' forgets " + it.detail());
+    if (!forgotten.isEmpty()) {
+      warnings.add("in this retry, " + joined(forgotten, "; "));
+    }
+    return warnings;
+  }
+
+  private static List<String> texts(
+      List<MoveEffect> effects, Kind kind, Function<MoveEffect, String> text) {
+    return effects.stream().filter(it -> it.kind() == kind).map(text).distinct().toList();
+  }
+
+  /** Joins the first texts, and counts those for which a warning has no room. */
+  static String joined(List<String> texts, String separator) {
+    StringBuilder list = new StringBuilder(texts.getFirst());
+    int named = 1;
+    while (named < texts.size() && list.length() + texts.get(named).length() < LIST_LENGTH_MAX) {
+      list.append(separator).append(texts.get(named++));
+    }
+    return list + (named == texts.size() ? "" : " and " + (texts.size() - named) + " more");
+  }
+}

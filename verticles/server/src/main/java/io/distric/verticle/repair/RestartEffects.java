@@ -1,0 +1,201 @@
+package io.distric.verticle.repair;
+
+import io.distric.api.InstanceRecord;
+import io.distric.api.StandingEffects;
+import io.distric.api.Status;
+import io.distric.workflow.outcome.MoveEffect;
+import io.distric.workflow.outcome.MoveEffect.Kind;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The effects that a new start of an ended instance repeats, and the detached instances that it
+ * keeps. Immutable.
+ */
+public final class RestartEffects {
+
+  /** Maximum number of effects that a message names. */
+  private static final int NAMED_MAX = 10;
+
+  /** Maximum number of detached instances that a dry run lists. */
+  private static final int LISTED_MAX = 1000;
+
+  private final InstanceRecord ended;
+
+  /** Without the detached starts; null if the instance has no record of its effects. */
+  private final @Nullable StandingEffects standing;
+
+  private final List<MoveEffect> kept;
+
+  /**
+   * Describes a new start.
+   *
+   * @param ended the instance with all its effects
+   * @param visible the same instance as the client may see it
+   * @param detached the ids of its detached instances
+   * @param reached the ids of the detached steps that the changed input reaches
+   */
+  public RestartEffects(
+      InstanceRecord ended, InstanceRecord visible, List<String> detached, Set<String> reached) {
+    this.ended = ended;
+    Set<String> ids = Set.copyOf(detached);
+    StandingEffects all = StandingEffects.of(visible);
+    this.standing =
+        all == null
+            ? null
+            : new StandingEffects(
+                all.listed().stream().filter(it -> !ids.contains(it.key())).toList(),
+                all.more(),
+                all.undoable());
+    Map<String, List<String>> places = places(ended);
+    Map<String, List<String>> shown = places(visible);
+    this.kept =
+        detached.stream()
+            .map(
+                id ->
+                    kept(
+                        id,
+                        isReached(places.getOrDefault(id, List.of()), reached),
+                        shown.getOrDefault(id, List.of())))
+            .sorted(Comparator.comparing(it -> it.kind() == Kind.KEEP))
+            .toList();
+  }
+
+  /**
+   * Returns the places of the effects by their keys. The key of a start is the id of its instance.
+   */
+  private static Map<String, List<String>> places(InstanceRecord instance) {
+    return Stream.ofNullable(StandingEffects.of(instance))
+        .flatMap(effects -> effects.listed().stream())
+        .collect(
+            Collectors.groupingBy(
+                StandingEffects.Listed::key,
+                Collectors.mapping(StandingEffects.Listed::step, Collectors.toList())));
+  }
+
+  /** A start that is not listed can belong to each step. */
+  private static boolean isReached(List<String> places, Set<String> reached) {
+    return places.isEmpty()
+        ? !reached.isEmpty()
+        : places.stream().anyMatch(it -> reached.contains(it.substring(it.lastIndexOf('.') + 1)));
+  }
+
+  private static MoveEffect kept(String id, boolean isReached, List<String> places) {
+    String place = places.isEmpty() ? "" : places.getFirst();
+    return new MoveEffect(isReached ? Kind.OUTDATED : Kind.KEEP, place, id);
+  }
+
+  /**
+   * Returns the answer to a dry run.
+   *
+   * @param undo whether the undo tasks run first
+   */
+  public List<MoveEffect> list(boolean undo) {
+    List<MoveEffect> effects = new ArrayList<>(kept.stream().limit(LISTED_MAX).toList());
+    if (kept.size() > LISTED_MAX) {
+      effects.add(more((kept.size() - LISTED_MAX) + " more detached instances are not listed"));
+    }
+    if (standing == null) {
+      startedSteps().forEach(step -> effects.add(new MoveEffect(Kind.REPEAT, step, "possible")));
+    } else {
+      standing.listed().forEach(effect -> effects.add(effect(effect, undo)));
+      if (standing.more() > 0) {
+        effects.add(more(standing.more() + " more effects stand"));
+      }
+    }
+    effects.add(new MoveEffect(Kind.START, "", "a new instance"));
+    return effects;
+  }
+
+  private static MoveEffect effect(StandingEffects.Listed effect, boolean undo) {
+    return undo && !effect.undo().isEmpty()
+        ? new MoveEffect(Kind.COMPENSATE, effect.step(), effect.undo())
+        : new MoveEffect(Kind.REPEAT, effect.step(), effect.certain() ? "" : "possible");
+  }
+
+  private static MoveEffect more(String text) {
+    return new MoveEffect(Kind.MORE, "", text);
+  }
+
+  /** Names the detached instances that depend on the changed input; empty if there is none. */
+  public Optional<String> outdated() {
+    return listOf(Kind.OUTDATED);
+  }
+
+  /** Returns the warnings for the answer to the new start. */
+  public List<String> warnings() {
+    return Stream.of(
+            outdated()
+                .map(
+                    list ->
+                        "these detached instances stay, and do not get the changed input: " + list),
+            listOf(Kind.KEEP).map(list -> "these detached instances stay as they are: " + list),
+            warningOfEffects())
+        .flatMap(Optional::stream)
+        .toList();
+  }
+
+  private Optional<String> listOf(Kind kind) {
+    List<String> names =
+        kept.stream()
+            .filter(it -> it.kind() == kind)
+            .map(it -> it.step().isEmpty() ? it.detail() : it.detail() + " (" + it.step() + ")")
+            .toList();
+    return names.isEmpty() ? Optional.empty() : Optional.of(Losses.joined(names, ", "));
+  }
+
+  private Optional<String> warningOfEffects() {
+    String tasks = kept.isEmpty() ? "all tasks" : "the tasks outside the detached instances";
+    String again = tasks + " run again with new idempotency keys";
+    if (standing != null) {
+      return standing.listed().isEmpty() && standing.more() == 0
+          ? Optional.empty()
+          : Optional.of(
+              "%s, and these effects of instance %s were not undone: %s"
+                  .formatted(again, ended.id(), named(standing)));
+    }
+    List<String> started = startedSteps();
+    return started.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            "a restart undoes nothing, and %s; check whether these steps of instance %s have left effects: %s"
+                .formatted(again, ended.id(), String.join(", ", started)));
+  }
+
+  /** Returns the steps that can have left effects, for an instance without a record of them. */
+  private List<String> startedSteps() {
+    return ended.tasks().stream()
+        .filter(task -> task.startedAt() != 0 && ended.status() != Status.COMPENSATED)
+        .map(InstanceRecord.TaskRecord::step)
+        .toList();
+  }
+
+  /** Names the first effects in a message. */
+  public static String named(StandingEffects effects) {
+    String names =
+        effects.listed().stream()
+            .limit(NAMED_MAX)
+            .map(RestartEffects::named)
+            .collect(Collectors.joining(", "));
+    long more = effects.more() + Math.max(0, effects.listed().size() - NAMED_MAX);
+    if (names.isEmpty()) {
+      return more + " without details";
+    }
+    return more == 0 ? names : names + " and " + more + " more";
+  }
+
+  private static String named(StandingEffects.Listed effect) {
+    if (!effect.undoError().isEmpty()) {
+      return "%s (its undo '%s' has failed: %s)"
+          .formatted(effect.step(), effect.undo(), effect.undoError());
+    }
+    return effect.certain() ? effect.step() : effect.step() + " (possible)";
+  }
+}
