@@ -548,6 +548,12 @@ public enum EngineFeature {
   /** The leader stores the log lines of an attempt whose worker was lost. */
   KEPT_LIVE_LOGS(9),
 
+  /** A record of effects keeps the keys of the effects that it only counts, and their elements. */
+  COUNTED_KEYS(9),
+
+  /** The limit of a record of effects is at least {@link Room#recordBytes}. */
+  LARGE_RECORDS(9),
+
   /** A {@code repeat} can carry values, and a move can give them. */
   CARRIED_VALUES(9),
 

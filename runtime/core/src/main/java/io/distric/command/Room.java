@@ -13,8 +13,10 @@ import java.util.Map;
  * @param valueBytesMax the {@link ValueBudget} of a step
  * @param earlierBytes the largest earlier room; 0 if no instance has started with another one
  * @param changedAt the time up to which instances have started with an earlier room
+ * @param recordBytes the size that a record of effects can have also in a small room; 0: none
  */
-public record Room(long bytes, long valueBytesMax, long earlierBytes, long changedAt) {
+public record Room(
+    long bytes, long valueBytesMax, long earlierBytes, long changedAt, long recordBytes) {
 
   /** The room until a leader stores one. */
   public static final Room INITIAL = new Room(512 << 20, ValueBudget.BYTES_MIN);
@@ -24,7 +26,7 @@ public record Room(long bytes, long valueBytesMax, long earlierBytes, long chang
 
   /** Creates the room of a partition without instances. */
   public Room(long bytes, long valueBytesMax) {
-    this(bytes, valueBytesMax, 0, 0);
+    this(bytes, valueBytesMax, 0, 0, 0);
   }
 
   /** Returns the room that the values of a partition contain. */
@@ -34,12 +36,18 @@ public record Room(long bytes, long valueBytesMax, long earlierBytes, long chang
       return INITIAL;
     }
     ByteBuffer numbers = ByteBuffer.wrap(stored);
-    return new Room(numbers.getLong(), numbers.getLong(), numbers.getLong(), numbers.getLong());
+    return new Room(
+        numbers.getLong(),
+        numbers.getLong(),
+        numbers.getLong(),
+        numbers.getLong(),
+        numbers.hasRemaining() ? numbers.getLong() : 0);
   }
 
   /** Returns this room as the successor of another one, with which instances have started. */
   public Room after(Room earlier, long now) {
-    return new Room(bytes, valueBytesMax, Math.max(earlier.bytes, earlier.earlierBytes), now);
+    return new Room(
+        bytes, valueBytesMax, Math.max(earlier.bytes, earlier.earlierBytes), now, recordBytes);
   }
 
   /**
@@ -59,13 +67,11 @@ public record Room(long bytes, long valueBytesMax, long earlierBytes, long chang
 
   /** Returns the command that stores this room. */
   public Command.SetValue toCommand() {
-    byte[] value =
-        ByteBuffer.allocate(NUMBERS * Long.BYTES)
-            .putLong(bytes)
-            .putLong(valueBytesMax)
-            .putLong(earlierBytes)
-            .putLong(changedAt)
-            .array();
-    return new Command.SetValue(KEY, value, null);
+    ByteBuffer value = ByteBuffer.allocate((NUMBERS + (recordBytes == 0 ? 0 : 1)) * Long.BYTES);
+    value.putLong(bytes).putLong(valueBytesMax).putLong(earlierBytes).putLong(changedAt);
+    if (recordBytes != 0) {
+      value.putLong(recordBytes);
+    }
+    return new Command.SetValue(KEY, value.array(), null);
   }
 }

@@ -22,6 +22,11 @@ final class RoomSetting {
   private static final Logger LOG = LoggerFactory.getLogger(RoomSetting.class);
   private static final long WARNING_NANOS = TimeUnit.MINUTES.toNanos(10);
 
+  /**
+   * A record of effects can have as much in each namespace as in one with the whole default room.
+   */
+  private static final int RECORDS_PER_HEAP = 10;
+
   private long warnsAt = System.nanoTime();
 
   /**
@@ -35,8 +40,17 @@ final class RoomSetting {
     }
     long inputBytes =
         Math.max(config.ingest().messageBytesMax(), config.execute().resultBytesMax());
+    long recordBytes =
+        EngineFeature.LARGE_RECORDS.isIn(level)
+            ? Runtime.getRuntime().maxMemory() / RECORDS_PER_HEAP
+            : 0;
     Room room =
-        new Room(StorageLimits.openBytesMax(config.coordinate()), ValueBudget.bytesMax(inputBytes));
+        new Room(
+            StorageLimits.openBytesMax(config.coordinate()),
+            ValueBudget.bytesMax(inputBytes),
+            0,
+            0,
+            recordBytes);
     if (engine.isRoomFull() && System.nanoTime() - warnsAt >= 0) {
       warnsAt = System.nanoTime() + WARNING_NANOS;
       LOG.warn(
@@ -47,7 +61,9 @@ final class RoomSetting {
           config.coordinate().openBytesMax().scope().memoryHint());
     }
     Room stored = Room.of(engine.values());
-    if (room.bytes() == stored.bytes() && room.valueBytesMax() == stored.valueBytesMax()) {
+    if (room.bytes() == stored.bytes()
+        && room.valueBytesMax() == stored.valueBytesMax()
+        && recordBytes == stored.recordBytes()) {
       return List.of();
     }
     boolean hasInstances = state.openInstances() + state.deadLetters() > 0;

@@ -6,6 +6,7 @@ import io.distric.command.Room;
 import io.distric.protocol.Assignment;
 import io.distric.workflow.outcome.Outcome;
 import io.distric.workflow.state.EngineState;
+import io.distric.workflow.state.effects.RecordLimits;
 import io.distric.workflow.state.instance.InstanceHeader;
 import io.distric.workflow.state.instance.InstanceState;
 import io.distric.workflow.state.steps.NestedRuns;
@@ -99,10 +100,24 @@ public final class Growth {
     return bytesMax(room.bytesFor(instance.header().receivedAt));
   }
 
-  /** Returns the size of a record of effects above which its loops start nothing more. */
-  public long recordBytesMax(InstanceDraft instance) {
+  /** Returns the limits beyond which a record of effects keeps less. */
+  public RecordLimits recordLimits() {
+    return entry == null ? RecordLimits.STANDARD : RecordLimits.of(entry.state.values.all());
+  }
+
+  /** Returns the part of the room for a record of effects, in bytes. */
+  public long recordRoom(InstanceDraft instance) {
     long half = room.bytesFor(instance.header().receivedAt) / 2;
     return Math.min(RECORD_BYTES_MAX, Math.max(half, room.valueBytesMax()));
+  }
+
+  /**
+   * Returns the size of a record of effects above which its loops start nothing more. It can exceed
+   * a small room, because effects that have an undo cannot be dropped.
+   */
+  public long recordBytesMax(InstanceDraft instance) {
+    long large = instance.has(EngineFeature.LARGE_RECORDS) ? room.recordBytes() : 0;
+    return Math.clamp(large, recordRoom(instance), RECORD_BYTES_MAX);
   }
 
   /** Returns false for a command that can compute values, if the entry has enough of them. */
@@ -230,7 +245,7 @@ public final class Growth {
     }
     InstanceState state = instance.toState();
     instance.decision().stoppedBytes += state.bytes + state.elementBytes();
-    return stoppedBytes + instance.decision().stoppedBytes <= recordBytesMax(instance) / 2;
+    return stoppedBytes + instance.decision().stoppedBytes <= recordRoom(instance) / 2;
   }
 
   /** Counts the values of a decision that is applied. */

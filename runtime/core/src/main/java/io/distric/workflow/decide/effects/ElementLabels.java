@@ -6,7 +6,6 @@ import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.plan.ReadParts;
 import io.distric.workflow.plan.WorkflowPlan;
 import io.distric.workflow.state.collections.ChunkedList;
-import io.distric.workflow.state.effects.CountedEffects;
 import io.distric.workflow.state.effects.EffectRecord;
 import io.distric.workflow.state.effects.EndedRun;
 import io.distric.workflow.state.steps.NestedRuns;
@@ -19,7 +18,6 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -53,7 +51,7 @@ public final class ElementLabels {
     List<Value> elements = compared(parts, list);
     List<Value> computed = compared(parts, firstList(instance, loop));
     List<Value> known = compared(parts, list(instance, recorded));
-    boolean complete = !recorded.isEmpty() && !hasCounted(instance.record(), node);
+    boolean complete = !recorded.isEmpty() && !EarlierRuns.lackKeys(instance, node);
     if (!complete
         && !IntStream.range(0, known.size()).allMatch(i -> fits(known.get(i), computed, i))) {
       return null;
@@ -93,14 +91,9 @@ public final class ElementLabels {
         || (position < list.size() && list.get(position).equals(element));
   }
 
-  private static boolean hasCounted(EffectRecord record, PlanNode node) {
-    return record.counted().keySet().stream()
-        .anyMatch(path -> path.startsWith(node.id() + CountedEffects.INSIDE));
-  }
-
   /** Returns the elements of earlier runs that the record has, by their labels. */
   private static Map<String, byte[]> recorded(InstanceDraft instance, PlanNode node) {
-    Map<String, byte[]> elements = new TreeMap<>();
+    Map<String, byte[]> elements = EarlierRuns.elements(instance, node);
     EffectRecord record = instance.effects();
     for (EndedRun run : record == null ? List.<EndedRun>of() : record.ended().list()) {
       if (run.place().step().equals(node.id()) && run.input() != null) {

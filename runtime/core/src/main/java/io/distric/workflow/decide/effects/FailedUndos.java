@@ -5,6 +5,7 @@ import io.distric.workflow.decide.draft.Causes;
 import io.distric.workflow.decide.draft.Failures;
 import io.distric.workflow.decide.draft.InstanceDraft;
 import io.distric.workflow.plan.PlanNode;
+import io.distric.workflow.state.effects.CountedEffects;
 import io.distric.workflow.state.effects.Effect;
 import io.distric.workflow.state.effects.EffectRecord;
 import io.distric.workflow.state.effects.EndedRun;
@@ -92,6 +93,24 @@ public final class FailedUndos {
                     ? run.with(abandoned(run.record(), why))
                     : run)
         .with(Undoing.UNFINISHED);
+  }
+
+  /**
+   * Fails the undos of the effects inside a step that are only counted. Returns whether some stand.
+   */
+  public static boolean failCounted(InstanceDraft instance, PlanNode node) {
+    String prefix = node.id() + CountedEffects.INSIDE;
+    String why = "the record has only counted its effects; check them and undo them by hand";
+    instance.keep(
+        instance
+            .record()
+            .mapOwn(
+                it ->
+                    it.step().startsWith(prefix) && it.awaitsUndo()
+                        ? it.withUndo(it.requireUndo().failed(why))
+                        : it));
+    return instance.record().own().stream()
+        .anyMatch(it -> it.step().startsWith(prefix) && it.hasFailedUndo());
   }
 
   /**

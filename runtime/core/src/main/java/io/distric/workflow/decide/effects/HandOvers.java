@@ -5,12 +5,12 @@ import io.distric.workflow.decide.draft.Causes;
 import io.distric.workflow.decide.draft.InstanceDraft;
 import io.distric.workflow.decide.values.SentValues;
 import io.distric.workflow.plan.PlanNode;
-import io.distric.workflow.state.effects.CountedEffects;
 import io.distric.workflow.state.effects.Effect;
 import io.distric.workflow.state.effects.EffectCounts;
 import io.distric.workflow.state.effects.EffectRecord;
 import io.distric.workflow.state.effects.EndedRun;
 import io.distric.workflow.state.effects.KeptValues;
+import io.distric.workflow.state.effects.RecordLimits;
 import io.distric.workflow.state.effects.RunPlace;
 import io.distric.workflow.state.effects.StartedWorkflows;
 import io.distric.workflow.state.effects.Undoing;
@@ -18,9 +18,6 @@ import io.distric.workflow.state.steps.AttemptHistory;
 import io.distric.workflow.state.steps.StoppedRun;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -30,15 +27,10 @@ import org.jspecify.annotations.Nullable;
  * children.
  *
  * <p>A loop with a million elements must not keep a million records. Beyond a limit, a record with
- * nothing to undo is reduced to counts, such as "the task send has had 999 000 effects".
+ * nothing to undo is reduced to counts, such as "the task send has had 999 000 effects", see {@link
+ * CountedRuns}.
  */
 public final class HandOvers {
-
-  /** Number of nested instances, at all depths, up to which a record has all details. */
-  static final int RUNS_MAX = 1000;
-
-  /** Number of the first elements or rounds of each loop of which a record has all details. */
-  private static final int FIRST_RUNS = 20;
 
   /** Size up to which the input of a child workflow without undo tasks is kept, in bytes. */
   private static final int INPUT_BYTES_MAX = 1 << 10;
@@ -95,7 +87,7 @@ public final class HandOvers {
       return;
     }
     if (old == null ? isOnlyCounted(outer, ended) : isDoneForGood(outer, ended)) {
-      outer.keep(counted(old == null ? record : record.without(old), ended));
+      outer.keep(CountedRuns.add(outer, old == null ? record : record.without(old), ended));
       return;
     }
     // The position in the outer record from which an effect of the run has been waiting for its
@@ -114,6 +106,7 @@ public final class HandOvers {
     if (old != null && source.equals(old) && inner.undoing() == Undoing.NONE) {
       inner = inner.withCause(old.record().cause()).handled(old.record().isHandled());
     }
+    inner = CountedRuns.withinLimit(outer, old, inner);
     outer.keep(
         record.with(
             new EndedRun(
@@ -155,13 +148,15 @@ public final class HandOvers {
   }
 
   private static boolean isOnlyCounted(InstanceDraft outer, EndedRun run) {
-    if (run.place().number() < FIRST_RUNS || mayContinue(run)) {
+    RecordLimits limits = outer.decision().growth.recordLimits();
+    if (run.place().number() < limits.firstRuns() || mayContinue(run)) {
       return false;
     }
     EffectCounts counts = run.counts();
     boolean full =
-        outer.record().ended().runs() + counts.runs() > RUNS_MAX
-            || outer.record().bytes() > outer.decision().growth.recordBytesMax(outer) / 2;
+        outer.record().ended().runs() + counts.runs() > limits.runsMax()
+            || outer.record().bytes() - outer.record().keyBytes()
+                > outer.decision().growth.recordRoom(outer) / 2;
     if (counts.needed() == 0) {
       return full || run.place().kind() == RunPlace.Kind.ROUND;
     }
@@ -179,61 +174,10 @@ public final class HandOvers {
   private static boolean isDoneForGood(InstanceDraft outer, EndedRun run) {
     return outer.header().nesting == null
         && outer.record().undoing().isUnfinished()
-        && outer.record().ended().runs() > RUNS_MAX
+        && outer.record().ended().runs() > outer.decision().growth.recordLimits().runsMax()
         && run.record().undoing() == Undoing.FINISHED
         && !run.counts().hasUndos()
         && !StartedWorkflows.areIn(run.record());
-  }
-
-  private static EffectRecord counted(EffectRecord outer, EndedRun run) {
-    SortedMap<String, CountedEffects> all = new TreeMap<>(outer.counted());
-    Map<String, String> undos = new TreeMap<>();
-    count(all, undos, run, "", outer.position() + 1, false);
-    EffectRecord record = outer.withCounted(all);
-    for (Map.Entry<String, String> undo : undos.entrySet()) {
-      if (record.last(undo.getKey()) == null) {
-        record = record.with(Effect.ofMany(undo.getKey(), undo.getValue(), record.position() + 1));
-      }
-    }
-    return record;
-  }
-
-  /**
-   * Adds the effects of a run to the counts.
-   *
-   * @param undos gets the undo tasks of the effects that stand, by the paths of their tasks
-   */
-  private static void count(
-      Map<String, CountedEffects> all,
-      Map<String, String> undos,
-      EndedRun run,
-      String outside,
-      int order,
-      boolean failure) {
-    String prefix = outside + run.place().step() + CountedEffects.INSIDE;
-    boolean onFailure = failure || run.place().onFailure();
-    EffectRecord record = run.record();
-    for (Effect effect : record.own()) {
-      boolean hasUndo = effect.awaitsUndo() && !onFailure;
-      if (hasUndo) {
-        undos.put(prefix + effect.step(), effect.requireUndo().step());
-      }
-      CountedEffects one =
-          CountedEffects.NONE.with(
-              effect.stands() && !hasUndo ? 1 : 0,
-              order,
-              onFailure || effect.is(Effect.ON_FAILURE));
-      all.merge(prefix + effect.step(), one, CountedEffects::plus);
-    }
-    record
-        .counted()
-        .forEach(
-            (path, some) ->
-                all.merge(
-                    prefix + path,
-                    some.with(some.count(), order, onFailure || some.onFailure()),
-                    CountedEffects::plus));
-    record.ended().list().forEach(inner -> count(all, undos, inner, prefix, order, onFailure));
   }
 
   /**

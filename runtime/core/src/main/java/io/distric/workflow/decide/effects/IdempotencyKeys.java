@@ -1,5 +1,6 @@
 package io.distric.workflow.decide.effects;
 
+import io.distric.command.EngineFeature;
 import io.distric.command.KeyText;
 import io.distric.command.TaggedFields;
 import io.distric.dsl.compile.CompiledExpression;
@@ -16,6 +17,7 @@ import io.distric.workflow.plan.UrlTemplate;
 import io.distric.workflow.plan.WorkflowLanguage;
 import io.distric.workflow.plan.WorkflowPlan;
 import io.distric.workflow.state.effects.CountedEffects;
+import io.distric.workflow.state.effects.CountedKey;
 import io.distric.workflow.state.effects.Effect;
 import io.distric.workflow.state.effects.EffectRecord;
 import io.distric.workflow.state.effects.Request;
@@ -25,13 +27,16 @@ import io.distric.workflow.state.instance.InstanceState;
 import io.distric.workflow.state.instance.KeyHistory;
 import io.distric.workflow.state.instance.Phase;
 import io.distric.workflow.state.steps.TaskState;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,9 +50,6 @@ public final class IdempotencyKeys {
 
   /** Headers of HTTP tasks are not compared, because a new access token is no new effect. */
   private static final String HEADERS = "headers";
-
-  /** Tells the keys of {@code on_failure} from all that it can have sent without a record. */
-  private static final String UPGRADED = ":upgraded";
 
   private IdempotencyKeys() {}
 
@@ -88,25 +90,57 @@ public final class IdempotencyKeys {
     return null;
   }
 
-  /** Returns the request of a new effect. */
+  /** Returns the request of an effect that the record of its instance does not have. */
   static Request of(InstanceDraft instance, PlanNode node, @Nullable String ownKey, long body) {
-    EffectRecord record = instance.record();
-    CountedEffects counted = record.counted().getOrDefault(node.id(), CountedEffects.NONE);
-    int superseded = counted.superseded();
-    List<String> used = new ArrayList<>(0);
-    for (Effect effect : record.own()) {
+    Map<String, Boolean> superseded = new TreeMap<>();
+    List<CountedKey> counted = ownKey == null ? EarlierRuns.keys(instance, node) : List.of();
+    counted.forEach(key -> superseded.merge(suffix(key), key.superseded(), Boolean::logicalOr));
+    int again = 0;
+    Set<String> used = new TreeSet<>(superseded.keySet());
+    for (Effect effect : instance.record().own()) {
       if (effect.step().equals(node.id())) {
-        superseded += effect.is(Effect.SUPERSEDED) ? 1 : 0;
+        again += effect.is(Effect.SUPERSEDED) ? 1 : 0;
         used.add(effect.request().suffix());
+        superseded.remove(effect.request().suffix());
       }
     }
-    String suffix =
-        (mayRepeatOnFailure(instance) ? UPGRADED : "")
-            + (superseded == 0 ? "" : ":again" + superseded);
-    if (used.contains(suffix) || counted.changed() || differsFromFirstRun(instance, node)) {
-      suffix += ":" + Long.toHexString(ownKey == null ? body : Mix.mix(body, ownKey));
+    for (CountedKey key : counted) {
+      if (key.body() == body && !superseded.getOrDefault(suffix(key), true)) {
+        return new Request(key(instance, node, suffix(key)), suffix(key), body);
+      }
     }
+    again += Collections.frequency(superseded.values(), true);
+    String suffix =
+        newSuffix(instance, node, used, again, ownKey == null ? body : Mix.mix(body, ownKey));
     return new Request(ownKey == null ? key(instance, node, suffix) : ownKey, suffix, body);
+  }
+
+  private static String suffix(CountedKey key) {
+    return KeySuffix.of(key).text(key.body());
+  }
+
+  /**
+   * Returns the suffix of a new effect.
+   *
+   * @param used the suffixes of the earlier effects of the task
+   * @param superseded how many of these were superseded
+   */
+  private static String newSuffix(
+      InstanceDraft instance, PlanNode node, Set<String> used, int superseded, long hash) {
+    CountedEffects counted =
+        instance.record().counted().getOrDefault(node.id(), CountedEffects.NONE);
+    boolean upgraded = mayRepeatOnFailure(instance);
+    int again = superseded + counted.superseded();
+    boolean hashed =
+        used.contains(new KeySuffix(upgraded, again, false).text(hash))
+            || counted.changed()
+            || differsFromFirstRun(instance, node);
+    // An earlier run can have had a higher number, from an estimate for counted effects.
+    while (instance.has(EngineFeature.COUNTED_KEYS)
+        && used.contains(new KeySuffix(upgraded, again, hashed).text(hash))) {
+      again++;
+    }
+    return new KeySuffix(upgraded, again, hashed).text(hash);
   }
 
   /**
@@ -154,7 +188,7 @@ public final class IdempotencyKeys {
   }
 
   /**
-   * The record may have only counted the first run of a nested instance. Its parameters are then
+   * The record may lack the key of the first run of a nested instance. Its parameters are then
    * computed again, see {@link InstanceScope#first}.
    */
   private static boolean differsFromFirstRun(InstanceDraft instance, PlanNode node) {

@@ -13,6 +13,7 @@ import io.distric.workflow.state.effects.CountedEffects;
 import io.distric.workflow.state.effects.Effect;
 import io.distric.workflow.state.effects.EffectRecord;
 import io.distric.workflow.state.effects.EndedRun;
+import io.distric.workflow.state.effects.RecordLimits;
 import io.distric.workflow.state.effects.RunPlace;
 import io.distric.workflow.state.effects.Undoing;
 import io.distric.workflow.state.instance.InstanceHeader;
@@ -221,7 +222,7 @@ public final class MovedRecords {
       }
       return run;
     }
-    if (++visited > Families.NESTED_MAX + HandOvers.RUNS_MAX) {
+    if (++visited > Families.NESTED_MAX + RecordLimits.STANDARD.runsMax()) {
       refuse(Families.TOO_MANY);
       return run;
     }

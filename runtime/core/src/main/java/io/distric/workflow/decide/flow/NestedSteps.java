@@ -7,6 +7,7 @@ import io.distric.workflow.decide.draft.Failures;
 import io.distric.workflow.decide.draft.FollowUp;
 import io.distric.workflow.decide.draft.InstanceDraft;
 import io.distric.workflow.decide.draft.Turn;
+import io.distric.workflow.decide.effects.CountedRuns;
 import io.distric.workflow.decide.effects.HandOvers;
 import io.distric.workflow.decide.effects.Resets;
 import io.distric.workflow.decide.values.RoundValues;
@@ -65,6 +66,7 @@ public final class NestedSteps {
       resume(instance, node, work, before.runs());
       return;
     }
+    CountedRuns.beginAgain(instance, node);
     LoopLists.Start start = beginning(instance, node, work);
     instance.step(ordinal).beginNested(start.runs());
     if (start.failure() != null) {
@@ -227,7 +229,8 @@ public final class NestedSteps {
 
   private static boolean isFull(InstanceDraft instance) {
     EffectRecord record = instance.effects();
-    return record != null && record.bytes() > instance.decision().growth.recordBytesMax(instance);
+    return record != null
+        && record.bytes() - record.keyBytes() > instance.decision().growth.recordBytesMax(instance);
   }
 
   /** Adds the failure of an undo inside a step to the failure of the step. */

@@ -1,6 +1,7 @@
 package io.distric.workflow.decide.flow;
 
 import io.distric.api.Event;
+import io.distric.command.EngineFeature;
 import io.distric.dsl.value.Scope;
 import io.distric.workflow.decide.draft.Causes;
 import io.distric.workflow.decide.draft.Decision;
@@ -158,6 +159,11 @@ public final class RecordRules implements EffectRules {
     if (run != null
         && run.counts().failed() > 0
         && (run.record().cause() != null || Blocks.hasUndoSignal(instance, node))) {
+      return false;
+    }
+    if (instance.has(EngineFeature.COUNTED_KEYS)
+        && Blocks.hasUndoSignal(instance, node)
+        && FailedUndos.failCounted(instance, node)) {
       return false;
     }
     Blocks.forgetRun(instance, node.ordinal());

@@ -4,6 +4,10 @@ import io.distric.api.Event;
 import io.distric.codec.WireReader;
 import io.distric.codec.WireWriter;
 import io.distric.workflow.state.effects.CountedEffects;
+import io.distric.workflow.state.effects.CountedEffects.Gap;
+import io.distric.workflow.state.effects.CountedElements;
+import io.distric.workflow.state.effects.CountedKey;
+import io.distric.workflow.state.effects.CountedKeys;
 import io.distric.workflow.state.effects.Effect;
 import io.distric.workflow.state.effects.EffectRecord;
 import io.distric.workflow.state.effects.EndedRun;
@@ -24,6 +28,18 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("EnumOrdinal") // constants are only appended, because the format has ordinals
 final class EffectCodec {
 
+  /** Flag of a record that is open only for undos. */
+  private static final int REOPENED = 1;
+
+  /** Flag of a record whose counted elements follow its counted effects. */
+  private static final int ELEMENTS = 2;
+
+  /** Flag for {@link CountedEffects#changed}. */
+  private static final int CHANGED = 1;
+
+  /** Flag of counted effects that end with their gap and their keys. */
+  private static final int KEYS = 2;
+
   private EffectCodec() {}
 
   /**
@@ -43,7 +59,8 @@ final class EffectCodec {
     out.varint(record.position());
     out.u8(record.undoing().ordinal());
     out.flag(record.isHandled());
-    out.flag(record.isReopened());
+    List<CountedElements.Element> elements = record.elements().list();
+    out.u8((record.isReopened() ? REOPENED : 0) + (elements.isEmpty() ? 0 : ELEMENTS));
     EffectRecord.Cause cause = record.cause();
     FailureCodec.write(out, cause == null ? null : cause.failure(), words);
     if (cause != null) {
@@ -67,6 +84,10 @@ final class EffectCodec {
             });
     out.varint(record.counted().size());
     record.counted().forEach((path, counted) -> write(out, path, counted));
+    if (!elements.isEmpty()) {
+      out.varint(elements.size());
+      elements.forEach(element -> write(out, element));
+    }
     List<EndedRun> runs = record.ended().list();
     out.varint(runs.size());
     for (EndedRun run : runs) {
@@ -131,8 +152,29 @@ final class EffectCodec {
     out.varint(counted.count());
     out.varint(counted.order());
     out.varint(counted.superseded());
-    out.flag(counted.changed());
+    boolean hasKeys = counted.gap() != Gap.EARLIER_LEVEL || counted.keys().size() > 0;
+    out.u8((counted.changed() ? CHANGED : 0) + (hasKeys ? KEYS : 0));
     out.flag(counted.onFailure());
+    if (hasKeys) {
+      out.u8(counted.gap().ordinal());
+      out.varint(counted.keys().size());
+      counted.keys().list().forEach(key -> write(out, key));
+    }
+  }
+
+  private static void write(WireWriter out, CountedKey key) {
+    out.i64(key.place());
+    out.i64(key.body());
+    out.varint(key.ending());
+    out.varint(key.order());
+    out.varint(key.number());
+    out.flag(key.superseded());
+  }
+
+  private static void write(WireWriter out, CountedElements.Element element) {
+    out.i64(element.loop());
+    out.text(element.label());
+    out.bytes(element.json());
   }
 
   static EffectRecord read(
@@ -142,8 +184,9 @@ final class EffectCodec {
             .at(in.flag() ? readPlace(in, words) : null)
             .withOwn(in.list(10, () -> readEffect(in, words)), number(in))
             .with(constant(in, Undoing.values()))
-            .handled(in.flag())
-            .reopened(in.flag());
+            .handled(in.flag());
+    int flags = in.varintIn(0, REOPENED + ELEMENTS);
+    record = record.reopened((flags & REOPENED) != 0);
     Event.Failure cause = FailureCodec.read(in, words);
     record = cause == null ? record : record.withCause(new EffectRecord.Cause(cause, words.get()));
     for (int left = in.count(2); left > 0; left--) {
@@ -154,10 +197,15 @@ final class EffectCodec {
     }
     SortedMap<String, CountedEffects> counted = new TreeMap<>();
     for (int left = in.count(6); left > 0; left--) {
-      counted.put(
-          in.text(), new CountedEffects(in.varint(), number(in), number(in), in.flag(), in.flag()));
+      counted.put(in.text(), readCounted(in));
     }
     record = record.withCounted(counted);
+    if ((flags & ELEMENTS) != 0) {
+      record =
+          record.with(
+              CountedElements.NONE.with(
+                  in.list(10, () -> new CountedElements.Element(in.i64(), in.text(), in.bytes()))));
+    }
     for (int left = in.count(10); left > 0; left--) {
       EffectRecord inner = read(in, words, tasks);
       if (inner.place() == null) {
@@ -169,6 +217,29 @@ final class EffectCodec {
                   inner, number(in), number(in), NestedCodec.readRun(in, tasks), in.bytesOrNull()));
     }
     return record;
+  }
+
+  private static CountedEffects readCounted(WireReader in) {
+    long count = in.varint();
+    int order = number(in);
+    int superseded = number(in);
+    int flags = in.varintIn(0, CHANGED + KEYS);
+    boolean onFailure = in.flag();
+    boolean hasKeys = (flags & KEYS) != 0;
+    Gap gap = hasKeys ? constant(in, Gap.values()) : Gap.EARLIER_LEVEL;
+    List<CountedKey> keys = hasKeys ? in.list(20, () -> readKey(in)) : List.of();
+    return new CountedEffects(
+        count,
+        order,
+        superseded,
+        (flags & CHANGED) != 0,
+        onFailure,
+        CountedKeys.NONE.with(keys),
+        gap);
+  }
+
+  private static CountedKey readKey(WireReader in) {
+    return new CountedKey(in.i64(), in.i64(), number(in), number(in), number(in), in.flag());
   }
 
   private static RunPlace readPlace(WireReader in, Supplier<String> words) {

@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -31,12 +32,14 @@ public final class EffectRecord {
   private SortedMap<String, CountedEffects> counted = Collections.emptySortedMap();
   private SortedMap<String, Integer> undoneSince = Collections.emptySortedMap();
   private SortedMap<String, Long> clocks = Collections.emptySortedMap();
+  private CountedElements elements = CountedElements.NONE;
   private int position;
   private Undoing undoing = Undoing.NONE;
   private @Nullable Cause cause;
   private boolean handled;
   private boolean reopened;
   private long bytes;
+  private long keyBytes;
 
   /**
    * The failure or cancellation that has ended an instance, without the failures of undos.
@@ -64,6 +67,11 @@ public final class EffectRecord {
   /** Effects without details, by the path of their task, such as {@code rounds[*].book}. */
   public SortedMap<String, CountedEffects> counted() {
     return counted;
+  }
+
+  /** The elements of lists in which counted effects were made. */
+  public CountedElements elements() {
+    return elements;
   }
 
   /**
@@ -106,6 +114,13 @@ public final class EffectRecord {
   /** Returns the estimated memory in bytes. */
   public long bytes() {
     return bytes;
+  }
+
+  /**
+   * Returns the part of {@link #bytes} for the keys and elements of counted effects, at any depth.
+   */
+  public long keyBytes() {
+    return keyBytes;
   }
 
   public EffectCounts counts() {
@@ -161,7 +176,9 @@ public final class EffectRecord {
     counted.forEach(
         (path, effects) -> {
           if (effects.affectsKeys() && path.startsWith(prefix)) {
-            known.put(path.substring(prefix.length()), effects.with(0, 0, false));
+            known.put(
+                path.substring(prefix.length()),
+                effects.with(0, 0, false).with(CountedKeys.NONE, effects.gap()));
           }
         });
     return EMPTY.at(nested).withCounted(known);
@@ -201,6 +218,10 @@ public final class EffectRecord {
 
   public EffectRecord withCause(@Nullable Cause other) {
     return change(copy -> copy.cause = other);
+  }
+
+  public EffectRecord with(CountedElements all) {
+    return change(copy -> copy.elements = all);
   }
 
   public EffectRecord withCounted(SortedMap<String, CountedEffects> all) {
@@ -254,6 +275,13 @@ public final class EffectRecord {
     return changed.equals(own) ? this : withOwn(changed, 0);
   }
 
+  /** Changes the counted effects, which a function gets with their paths. */
+  public EffectRecord mapCounted(BiFunction<String, CountedEffects, CountedEffects> change) {
+    SortedMap<String, CountedEffects> all = new TreeMap<>(counted);
+    all.replaceAll(change);
+    return all.equals(counted) ? this : withCounted(all);
+  }
+
   /** Changes the runs of its nested instances. */
   public EffectRecord mapEnded(UnaryOperator<EndedRun> change) {
     EndedRuns changed = ended.map(change);
@@ -280,6 +308,7 @@ public final class EffectRecord {
     copy.own = own;
     copy.ended = ended;
     copy.counted = counted;
+    copy.elements = elements;
     copy.undoneSince = undoneSince;
     copy.clocks = clocks;
     copy.position = position;
@@ -292,6 +321,12 @@ public final class EffectRecord {
     for (Effect effect : copy.own) {
       copy.bytes += effect.bytes();
     }
+    long ownKeys = copy.elements.bytes();
+    for (CountedEffects effects : copy.counted.values()) {
+      ownKeys += effects.keys().bytes();
+    }
+    copy.bytes += ownKeys;
+    copy.keyBytes = ownKeys + copy.ended.keyBytes();
     return copy;
   }
 }

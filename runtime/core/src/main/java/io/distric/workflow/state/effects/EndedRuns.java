@@ -25,6 +25,7 @@ public final class EndedRuns {
   private final EffectCounts counts;
   private final StartIndex starts;
   private final long bytes;
+  private final long keyBytes;
 
   private EndedRuns() {
     byPlace = new SortedTree<>();
@@ -34,6 +35,7 @@ public final class EndedRuns {
     counts = EffectCounts.NONE;
     starts = StartIndex.NONE;
     bytes = 0;
+    keyBytes = 0;
   }
 
   /** Copies runs, and adds one to them, or with the sign -1 removes it. */
@@ -47,6 +49,7 @@ public final class EndedRuns {
     counts = runs.counts.plus(sign, own);
     starts = own.needed() == 0 ? runs.starts : runs.starts.plus(sign, StartIndex.of(run.record()));
     bytes = runs.bytes + sign * run.bytes();
+    keyBytes = runs.keyBytes + sign * run.record().keyBytes();
   }
 
   public @Nullable EndedRun get(RunPlace place) {
@@ -110,5 +113,9 @@ public final class EndedRuns {
 
   long bytes() {
     return bytes;
+  }
+
+  long keyBytes() {
+    return keyBytes;
   }
 }
