@@ -4,28 +4,61 @@ import io.distric.command.Entry;
 import io.distric.dsl.ast.Workflow;
 import io.distric.workflow.EngineRig;
 import io.distric.workflow.TestWorld;
-import io.distric.workflow.plan.WorkflowLanguage;
+import io.distric.workflow.state.effects.RecordLimits;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
+import org.jspecify.annotations.Nullable;
 
 /** Random workflows in several versions. Many stories share them, so that they are parsed once. */
-final class Catalog implements WorkflowLanguage {
+final class Catalog implements Plot {
 
   static final String MAIN = "main";
   static final int VERSIONS = 3;
 
   final Set<Repairing> repairs;
 
+  /**
+   * Limits with which the record only counts the effects of short loops; null: the standard ones.
+   */
+  final @Nullable RecordLimits limits;
+
+  /** Number of the rounds of a loop that no lookup ends. */
+  private final int rounds;
+
   private final Map<String, Step> steps;
   private final Map<Long, List<Workflow>> parsed = new HashMap<>();
 
   Catalog(SplittableRandom random, Set<Repairing> repairs, int level) {
+    this(RandomSteps.of(random, repairs, level), repairs, null, 2);
+  }
+
+  private Catalog(
+      Map<String, Step> steps, Set<Repairing> repairs, @Nullable RecordLimits limits, int rounds) {
+    this.steps = steps;
     this.repairs = repairs;
-    this.steps = RandomSteps.of(random, repairs, level);
+    this.limits = limits;
+    this.rounds = rounds;
+  }
+
+  /** Returns workflows with a loop, whose record has the details of few rounds and elements. */
+  static Catalog counted(SplittableRandom random, Set<Repairing> repairs, int level) {
+    Map<String, Step> steps = RandomSteps.of(random, repairs, level);
+    while (steps.values().stream()
+        .noneMatch(it -> it.kind == Step.Kind.FOREACH || it.kind == Step.Kind.REPEAT)) {
+      steps = RandomSteps.of(random, repairs, level);
+    }
+    RecordLimits limits =
+        new RecordLimits(1, random.nextBoolean() ? 0 : 3, RecordLimits.STANDARD.keyBytesMax());
+    return new Catalog(steps, repairs, limits, 2 + random.nextInt(2));
+  }
+
+  @Override
+  public Journal tell(Partition partition, SplittableRandom random, int firstLevel, int lastLevel) {
+    return new Story(this, partition, random, firstLevel, lastLevel).run();
   }
 
   Step step(String id) {
@@ -36,9 +69,10 @@ final class Catalog implements WorkflowLanguage {
     return List.copyOf(steps.values());
   }
 
-  String text(int version) {
+  @Override
+  public String text(int version) {
     int fee = repairs.contains(Repairing.MOVE_TO_OTHER_CONSTANT) ? 100 * version : 100;
-    return CatalogText.of(steps.values(), version, fee);
+    return CatalogText.of(steps.values(), version, fee, rounds);
   }
 
   /** Returns the definitions of a version, that of the outermost workflow first. */

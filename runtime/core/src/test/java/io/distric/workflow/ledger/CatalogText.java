@@ -13,13 +13,15 @@ final class CatalogText {
 
   private final StringBuilder text = new StringBuilder();
   private final int version;
+  private final int rounds;
 
-  private CatalogText(int version) {
+  private CatalogText(int version, int rounds) {
+    this.rounds = rounds;
     this.version = version;
   }
 
-  static String of(Collection<Step> all, int version, int fee) {
-    CatalogText writer = new CatalogText(version);
+  static String of(Collection<Step> all, int version, int fee, int rounds) {
+    CatalogText writer = new CatalogText(version, rounds);
     writer.line("", "const FEE = " + fee);
     all.stream().filter(it -> it.kind == Step.Kind.WORKFLOW).forEach(writer::workflow);
     all.stream()
@@ -71,10 +73,11 @@ final class CatalogText {
       case REPEAT -> {
         String until =
             step.source == null
-                ? id + ".round == 2"
+                ? id + ".round == " + rounds
                 : "(" + step.source.id + ".result.n ?? 1) == 1";
         String head = "repeat " + id + ": until " + until;
-        nested(step, indent, head, "every: 1s, max: 2" + optional, at + ":${" + id + ".round}");
+        String options = "every: 1s, max: " + (step.source == null ? rounds : 2) + optional;
+        nested(step, indent, head, options, at + ":${" + id + ".round}");
       }
       case BLOCK -> {
         String options = "timeout: 10m, optional: true, undo_on: [\"paid\"]";

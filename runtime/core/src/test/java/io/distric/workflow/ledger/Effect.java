@@ -22,7 +22,7 @@ final class Effect {
   /** The version in which the engine has first accepted its result. */
   int answeredIn = Step.NEVER;
 
-  /** Whether {@code cancel --now} has ended its instance, which had no record of effects. */
+  /** Whether the engine has left it to the operator, because it has no details of it. */
   boolean forgotten;
 
   /** Whether an undo was sent whose success the engine has not learned. */

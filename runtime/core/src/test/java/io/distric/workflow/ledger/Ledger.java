@@ -258,6 +258,11 @@ final class Ledger {
     effects.stream().filter(it -> it.place.isIn(outer)).forEach(it -> it.forgotten = true);
   }
 
+  /** Notes that the engine has named the effects of a task, which it may not undo. */
+  void forget(Step task) {
+    effects.stream().filter(it -> it.place.step().equals(task)).forEach(it -> it.forgotten = true);
+  }
+
   /** Returns the undone effects without which a workflow cannot complete. */
   List<Effect> missing(Place workflow) {
     return lastByPlace.values().stream()

@@ -18,6 +18,16 @@ final class LedgerSimulationTest {
   }
 
   @Test
+  void shouldKeepTheRulesOfCountedEffects() {
+    Stories.ofCountedEffects(EngineFeature.LEVEL_MAX).expectNoFault(first, Cases.of(500, 15_000));
+  }
+
+  @Test
+  void shouldKeepTheRulesOfAccounts() {
+    Stories.ofAccounts(EngineFeature.LEVEL_MAX).expectNoFault(first, Cases.of(500, 10_000));
+  }
+
+  @Test
   void shouldKeepTheRulesOfEffectsForInstancesFromLevel7() {
     new Stories(7, EngineFeature.LEVEL_MAX, EnumSet.allOf(Repairing.class))
         .expectNoFault(first, Cases.of(300, 10_000));
@@ -45,5 +55,11 @@ final class LedgerSimulationTest {
   void shouldKeepTheKeyOfAnUndoFromLevel7WhenAMoveChangesAnUnrelatedTask() {
     new Stories(7, EngineFeature.LEVEL_MAX, EnumSet.allOf(Repairing.class))
         .expectNoFault(62_012_029_008_834L, 1);
+  }
+
+  @Test
+  void shouldFailAnUndoOnIfItsBlockFromLevel7WasOnlyCounted() {
+    new Stories(7, EngineFeature.LEVEL_MAX, EnumSet.allOf(Repairing.class))
+        .expectNoFault(-4_603_189_915_654_509_180L, 1);
   }
 }

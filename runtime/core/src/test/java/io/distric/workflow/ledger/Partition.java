@@ -5,6 +5,7 @@ import io.distric.command.Entry;
 import io.distric.workflow.EngineRig;
 import io.distric.workflow.PartitionEngine;
 import io.distric.workflow.outcome.Applied;
+import io.distric.workflow.outcome.MoveEffect;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -26,9 +27,9 @@ final class Partition {
   private final Consumer<Applied> observer;
   private long index;
 
-  Partition(Catalog catalog, Consumer<Applied> observer) {
+  Partition(Plot plot, Consumer<Applied> observer) {
     this.observer = observer;
-    this.engine = new PartitionEngine(0, catalog);
+    this.engine = new PartitionEngine(0, plot);
   }
 
   Applied apply(Command command, List<Entry.Definition> definitions, long seed) {
@@ -37,6 +38,16 @@ final class Partition {
     Applied applied = engine.apply(++index, entry);
     observer.accept(applied);
     return applied;
+  }
+
+  /** Returns what the dry run of a retry or a move lists; nothing for other commands. */
+  List<MoveEffect> dryRun(Command command) {
+    if (command instanceof Command.MoveInstance move) {
+      return engine.previewMoves(List.of(move), now).getFirst().effects();
+    }
+    return command instanceof Command.RetryInstance retry
+        ? engine.previewRepair(retry, now).effects()
+        : List.of();
   }
 
   void load(byte[] snapshot) {

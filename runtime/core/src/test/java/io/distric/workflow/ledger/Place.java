@@ -54,7 +54,8 @@ record Place(String text, List<Part> parts) {
     Part own = parts.get(fork);
     Part others = other.parts.get(fork);
     return own.step.equals(others.step)
-        ? own.step.kind == Kind.REPEAT && own.label.compareTo(others.label) > 0
+        ? own.step.kind == Kind.REPEAT
+            && Integer.parseInt(own.label) > Integer.parseInt(others.label)
         : own.step.follows(others.step);
   }
 

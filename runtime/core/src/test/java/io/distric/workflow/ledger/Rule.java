@@ -42,6 +42,10 @@ enum Rule {
   DETACHED_LOST,
   /** A task was sent again with another value of {@code clock()}. */
   CLOCK_CHANGED,
+  /** A balance is not the sum of the used payments, and no dry run has said so. */
+  WRONG_BALANCE,
+  /** A retry after {@code repeat_max} has run a round with effects again. */
+  LOOP_WENT_BACK,
   /** A move has another outcome than its dry run. */
   DRY_RUN_DIFFERS,
   /** The instance does not end although all requests succeed. */

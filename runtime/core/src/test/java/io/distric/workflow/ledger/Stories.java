@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,8 +26,8 @@ final class Stories {
 
   private final int firstLevel;
   private final int lastLevel;
-  private final Set<Repairing> repairs;
-  private @Nullable Catalog catalog;
+  private final Function<SplittableRandom, Plot> plots;
+  private @Nullable Plot catalog;
   private @Nullable Partition partition;
   private long catalogNumber;
   private Consumer<Applied> observer = _ -> {};
@@ -34,9 +35,23 @@ final class Stories {
   private record Told(long number, Journal journal) {}
 
   Stories(int firstLevel, int lastLevel, Set<Repairing> repairs) {
+    this(firstLevel, lastLevel, random -> new Catalog(random, some(repairs, random), firstLevel));
+  }
+
+  private Stories(int firstLevel, int lastLevel, Function<SplittableRandom, Plot> plots) {
     this.firstLevel = firstLevel;
     this.lastLevel = lastLevel;
-    this.repairs = repairs;
+    this.plots = plots;
+  }
+
+  /** Returns stories with all repairs, whose loops exceed the limits of the record. */
+  static Stories ofCountedEffects(int level) {
+    Set<Repairing> all = EnumSet.allOf(Repairing.class);
+    return new Stories(level, level, random -> Catalog.counted(random, some(all, random), level));
+  }
+
+  static Stories ofAccounts(int level) {
+    return new Stories(level, level, random -> new Account(random, level));
   }
 
   /** Fails with the shortest story for each rule that a story has broken first. */
@@ -108,12 +123,12 @@ final class Stories {
   }
 
   private Journal run(long number) {
-    Catalog workflows = catalog(number);
+    Plot workflows = catalog(number);
     if (partition == null || Math.floorMod(number, STORIES_PER_CATALOG) == 0) {
       partition = new Partition(workflows, observer);
     }
     SplittableRandom random = new SplittableRandom(number);
-    Journal journal = new Story(workflows, partition, random, firstLevel, lastLevel).run();
+    Journal journal = workflows.tell(partition, random, firstLevel, lastLevel);
     if (firstLevel < lastLevel
         || journal.broken.contains(Rule.NO_END)
         || journal.broken.contains(Rule.INTERNAL_ERROR)) {
@@ -122,18 +137,18 @@ final class Stories {
     return journal;
   }
 
-  private Catalog catalog(long story) {
+  private Plot catalog(long story) {
     long number = Math.floorDiv(story, STORIES_PER_CATALOG);
     if (catalog == null || catalogNumber != number) {
       SplittableRandom random = new SplittableRandom(number).split();
-      catalog = new Catalog(random, some(random), firstLevel);
+      catalog = plots.apply(random);
       catalogNumber = number;
     }
     return catalog;
   }
 
   /** Leaves out some of many repairs, so that the others meet more often. */
-  private Set<Repairing> some(SplittableRandom random) {
+  private static Set<Repairing> some(Set<Repairing> repairs, SplittableRandom random) {
     Set<Repairing> some = EnumSet.noneOf(Repairing.class);
     some.addAll(repairs);
     if (some.size() > 2) {

@@ -52,6 +52,9 @@ final class Story {
 
   private void tell() {
     raiseLevel(firstLevel);
+    if (catalog.limits != null) {
+      world.apply(catalog.limits.toString(), catalog.limits.toCommand());
+    }
     boolean hasId = EngineFeature.KEYS_OF_MESSAGES.isIn(firstLevel) && random.nextBoolean();
     boolean restores = firstLevel == lastLevel && random.nextInt(25) == 0;
     boolean forgetsMessage = restores && hasId && random.nextBoolean();

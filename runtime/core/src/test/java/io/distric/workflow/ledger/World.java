@@ -11,7 +11,9 @@ import io.distric.dsl.ast.Options;
 import io.distric.protocol.Assignment;
 import io.distric.workflow.EngineRig;
 import io.distric.workflow.outcome.Applied;
+import io.distric.workflow.outcome.MoveEffect;
 import io.distric.workflow.outcome.Outcome;
+import io.distric.workflow.state.effects.CountedEffects;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -112,6 +114,7 @@ final class World {
    * @param ifAccepted runs before the checks see the results of the command
    */
   boolean apply(String name, Command command, Runnable ifAccepted) {
+    List<MoveEffect> named = catalog.limits == null ? List.of() : partition.dryRun(command);
     Applied applied = partition.apply(command, List.of(), random.nextLong());
     if (applied.outcomes().getFirst() instanceof Outcome.Rejection(var reason, String message)) {
       journal.add(name + " -> " + reason + ": " + message);
@@ -122,9 +125,19 @@ final class World {
       return false;
     }
     journal.add(name);
+    named.forEach(this::named);
     ifAccepted.run();
     read(applied, command instanceof Command.CancelInstance cancel && cancel.now());
     return true;
+  }
+
+  /** A dry run leaves the counted effects that it names to the operator. */
+  private void named(MoveEffect effect) {
+    List<String> path = CountedEffects.steps(effect.step());
+    if (path.size() > 1) {
+      journal.add("    the dry run names " + effect.step() + ": " + effect.detail());
+      ledger.forget(catalog.step(path.getLast()));
+    }
   }
 
   private void read(Applied applied, boolean cancelsNow) {

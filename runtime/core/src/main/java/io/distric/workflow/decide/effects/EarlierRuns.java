@@ -132,10 +132,10 @@ public final class EarlierRuns {
               if (stands && many != null && many.undo() != null) {
                 doubts.add(
                     new MoveEffect(
-                        MoveEffect.Kind.REMAIN,
+                        MoveEffect.Kind.FORGET,
                         prefix + path,
-                        "the record has only counted these effects, so the new run undoes only"
-                            + " those that it sends again"));
+                        "the details of its counted effects, so it undoes only those that it sends"
+                            + " again"));
               }
               if (counted.lacksKeys() && (stands || counted.count() > 0)) {
                 doubts.add(
@@ -154,6 +154,6 @@ public final class EarlierRuns {
     return gap == Gap.LIMIT
         ? "the keys of its effects beyond the limit of the record, so these can take effect twice"
         : "the parameters of its effects from before the upgrade, so changed ones can get an old"
-              + " key";
+            + " key";
   }
 }

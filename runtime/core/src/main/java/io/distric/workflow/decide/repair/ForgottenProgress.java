@@ -1,15 +1,22 @@
 package io.distric.workflow.decide.repair;
 
+import io.distric.workflow.decide.draft.StepSet;
+import io.distric.workflow.decide.effects.EarlierRuns;
 import io.distric.workflow.outcome.MoveEffect;
 import io.distric.workflow.plan.ChildPlans;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.plan.WorkflowPlan;
+import io.distric.workflow.state.effects.EffectRecord;
+import io.distric.workflow.state.effects.EndedRun;
+import io.distric.workflow.state.effects.RunPlace;
 import io.distric.workflow.state.instance.InstanceState;
 import io.distric.workflow.state.steps.NestedRuns;
 import io.distric.workflow.state.steps.TaskState;
 import io.distric.workflow.state.steps.TaskState.Stage;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -21,16 +28,21 @@ final class ForgottenProgress {
 
   private final WorkflowPlan plan;
   private final ChildPlans children;
+  private final String prefix;
+  private final @Nullable EffectRecord record;
   private final List<MoveEffect> effects = new ArrayList<>();
 
-  private ForgottenProgress(WorkflowPlan plan, ChildPlans children) {
-    this.plan = plan;
+  private ForgottenProgress(StepSet steps, @Nullable EffectRecord record, ChildPlans children) {
+    this.plan = steps.plan;
+    this.prefix = steps.prefix;
+    this.record = record;
     this.children = children;
   }
 
   /** Compares a dead letter with the state from which its retry continues. */
   static List<MoveEffect> of(InstanceState failed, InstanceState reset, ChildPlans children) {
-    ForgottenProgress forgotten = new ForgottenProgress(failed.header.plan, children);
+    ForgottenProgress forgotten =
+        new ForgottenProgress(StepSet.of(failed), failed.effects, children);
     for (PlanNode node : failed.header.plan.nodes) {
       TaskState before = failed.tasks[node.ordinal()];
       TaskState after = reset.tasks[node.ordinal()];
@@ -39,7 +51,67 @@ final class ForgottenProgress {
         forgotten.compare(node, before, NestedRuns.of(after));
       }
     }
+    StepSet.of(reset)
+        .edit(
+            children, steps -> forgotten.effects.addAll(ofStopped(steps, reset.effects, children)));
     return forgotten.effects;
+  }
+
+  /** In a run that the retry continues, a child workflow without a stopped state begins again. */
+  private static List<MoveEffect> ofStopped(
+      StepSet steps, @Nullable EffectRecord outermost, ChildPlans children) {
+    List<PlanNode> again =
+        Arrays.stream(steps.plan.nodes).filter(node -> beginsAgain(steps, node)).toList();
+    if (steps.outer == null || again.isEmpty() || !continues(steps)) {
+      return List.of();
+    }
+    ForgottenProgress forgotten = new ForgottenProgress(steps, record(steps, outermost), children);
+    again.forEach(node -> forgotten.addAll(node, NestedRuns.none()));
+    return forgotten.effects;
+  }
+
+  private static boolean beginsAgain(StepSet steps, PlanNode node) {
+    TaskState task = steps.tasks[node.ordinal()];
+    NestedRuns runs = NestedRuns.of(task);
+    return node.work() instanceof PlanNode.RunWorkflow
+        && node.part() == PlanNode.Part.MAIN
+        && task != null
+        && !task.isFinished(node)
+        && runs != null
+        && runs.next() > 0
+        && runs.stopped().get(0) == null;
+  }
+
+  private static boolean continues(StepSet steps) {
+    StepSet.Outer outer = steps.outer;
+    if (outer == null) {
+      return true;
+    }
+    TaskState around = Objects.requireNonNull(outer.steps().tasks[outer.node().ordinal()]);
+    boolean runs =
+        outer.steps().outer == null
+            ? around.stage() == Stage.RESET
+            : !around.isFinished(outer.node());
+    return runs && continues(outer.steps());
+  }
+
+  private static @Nullable EffectRecord record(StepSet steps, @Nullable EffectRecord outermost) {
+    StepSet.Outer outer = steps.outer;
+    if (outer == null) {
+      return outermost;
+    }
+    EffectRecord around = record(outer.steps(), outermost);
+    NestedRuns runs = NestedRuns.of(outer.steps().tasks[outer.node().ordinal()]);
+    if (around == null || runs == null) {
+      return null;
+    }
+    EndedRun run =
+        around
+            .ended()
+            .get(
+                RunPlace.of(
+                    outer.steps().plan, outer.node(), runs.label(outer.number()), outer.number()));
+    return run == null ? null : run.record();
   }
 
   private void compare(PlanNode node, TaskState before, @Nullable NestedRuns kept) {
@@ -76,6 +148,9 @@ final class ForgottenProgress {
       }
     }
     addSignals(node, signalsInside(node), "its steps have");
+    if (record != null) {
+      effects.addAll(EarlierRuns.doubts(record, prefix, node.id()));
+    }
   }
 
   private void addCarried(PlanNode node, PlanNode loop) {
@@ -99,6 +174,6 @@ final class ForgottenProgress {
   }
 
   private void add(PlanNode node, String what) {
-    effects.add(new MoveEffect(MoveEffect.Kind.FORGET, node.id(), what));
+    effects.add(new MoveEffect(MoveEffect.Kind.FORGET, prefix + node.id(), what));
   }
 }
