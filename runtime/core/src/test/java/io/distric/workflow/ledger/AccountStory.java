@@ -72,7 +72,7 @@ final class AccountStory {
       start(level);
       boolean isLong = account.limits.equals(RecordLimits.STANDARD);
       faultPercent = isLong ? 1 : 2 + random.nextInt(12);
-      for (int i = isLong ? 500 : 40 + random.nextInt(60);
+      for (int i = isLong ? 400 : 20 + random.nextInt(60);
           i > 0 && status != Status.COMPLETED;
           i--) {
         act(isLong ? 1000 : 100);

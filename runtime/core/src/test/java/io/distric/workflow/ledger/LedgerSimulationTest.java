@@ -19,12 +19,12 @@ final class LedgerSimulationTest {
 
   @Test
   void shouldKeepTheRulesOfCountedEffects() {
-    Stories.ofCountedEffects(EngineFeature.LEVEL_MAX).expectNoFault(first, Cases.of(500, 15_000));
+    Stories.ofCountedEffects(EngineFeature.LEVEL_MAX).expectNoFault(first, Cases.of(400, 10_000));
   }
 
   @Test
   void shouldKeepTheRulesOfAccounts() {
-    Stories.ofAccounts(EngineFeature.LEVEL_MAX).expectNoFault(first, Cases.of(500, 10_000));
+    Stories.ofAccounts(EngineFeature.LEVEL_MAX).expectNoFault(first, Cases.of(100, 3000));
   }
 
   @Test

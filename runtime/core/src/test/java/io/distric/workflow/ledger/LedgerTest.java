@@ -36,6 +36,15 @@ final class LedgerTest {
     assertTrue(stories.anyBreaks(rule, first, 20_000), fault);
   }
 
+  @ParameterizedTest(name = "{0}")
+  @CsvSource({
+    "a retry after repeat_max starts at round 1, LOOP_WENT_BACK, 0",
+    "a counted round sends its old key with another body, KEY_WITH_TWO_BODIES, 0"
+  })
+  void shouldFindTheFaultsOfLoopsAtLevel8(String fault, Rule rule, long first) {
+    assertTrue(Stories.ofAccounts(8).anyBreaks(rule, first, 5000), fault);
+  }
+
   @Test
   void shouldFindThatUndoOnRepeatsOnFailureWithItsKeyAtLevel7() {
     Stories stories = new Stories(LEVEL, LEVEL, Set.of());

@@ -1,5 +1,6 @@
 package io.distric.workflow.decide.effects;
 
+import io.distric.command.EngineFeature;
 import io.distric.dsl.value.Value;
 import io.distric.workflow.decide.draft.InstanceDraft;
 import io.distric.workflow.plan.PlanNode;
@@ -18,6 +19,8 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -25,8 +28,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Keeps the idempotency keys in a {@code foreach} stable when a retry or a move computes another
  * list. The keys of an element contain its label, see {@link NestedRuns#labels}. An element of the
- * first list keeps its old position as label, and a new one gets a hash. Only the parts that
- * expressions read are compared.
+ * first list keeps its old position as label, and a new one gets a hash, which it keeps in later
+ * lists. Only the parts that expressions read are compared.
  *
  * <p>An element that has changed is recognized by a field that identifies the elements. Its label
  * also has the first element as JSON, after a space, so that each task can compare its own input.
@@ -56,34 +59,64 @@ public final class ElementLabels {
         && !IntStream.range(0, known.size()).allMatch(i -> fits(known.get(i), computed, i))) {
       return null;
     }
-    List<Value> first = complete ? known : computed;
+    List<Value> first = new ArrayList<>(complete ? known : computed);
+    int numbered = first.size();
+    List<String> names =
+        new ArrayList<>(IntStream.range(0, numbered).mapToObj(Integer::toString).toList());
+    if (complete && instance.has(EngineFeature.COUNTED_KEYS)) {
+      List<String> later = recorded.keySet().stream().filter(ElementLabels::isHash).toList();
+      names.addAll(later);
+      first.addAll(
+          compared(
+              parts,
+              later.stream().map(it -> instance.language().parse(recorded.get(it))).toList()));
+    }
     int[] numbers = equalElements(first, elements, complete);
-    addChangedElements(first, elements, numbers);
+    if (!addChangedElements(first, elements, numbers) && numbered < first.size()) {
+      var _ = addChangedElements(first.subList(0, numbered), elements, numbers);
+    }
+    Set<String> taken = new TreeSet<>();
+    Arrays.stream(numbers).filter(it -> it >= numbered).forEach(it -> taken.add(names.get(it)));
     Map<String, Integer> copies = new LinkedHashMap<>();
     List<@Nullable String> labels = new ArrayList<>();
     for (int i = 0; i < numbers.length; i++) {
-      int number = numbers[i];
-      if (number < 0) {
-        String hash = IdempotencyKeys.hash(instance, elements.get(i));
-        String label = hash + "-" + copies.merge(hash, 1, Integer::sum);
+      String own = Integer.toString(i);
+      String label;
+      if (numbers[i] < 0) {
+        label = newLabel(IdempotencyKeys.hash(instance, elements.get(i)), copies, taken);
         // An element of the first list that has sent nothing keeps its number.
         boolean unused =
             complete
                 && fits(elements.get(i), computed, i)
                 && !recorded.containsKey(label)
-                && !recorded.containsKey(Integer.toString(i));
-        labels.add(unused ? null : label);
-      } else if (first.get(number).equals(elements.get(i))) {
-        labels.add(number == i ? null : Integer.toString(number));
+                && !recorded.containsKey(own);
+        label = unused ? own : label;
       } else {
-        byte[] json = instance.language().print(first.get(number));
-        labels.add(
-            Integer.toString(number)
-                + NestedRuns.LABEL_SEPARATOR
-                + new String(json, StandardCharsets.UTF_8));
+        label = names.get(numbers[i]) + change(instance, first.get(numbers[i]), elements.get(i));
       }
+      labels.add(label.equals(own) ? null : label);
     }
     return ChunkedList.of(labels);
+  }
+
+  private static String newLabel(String hash, Map<String, Integer> copies, Set<String> taken) {
+    String label;
+    do {
+      label = hash + "-" + copies.merge(hash, 1, Integer::sum);
+    } while (taken.contains(label));
+    return label;
+  }
+
+  private static boolean isHash(String label) {
+    return label.indexOf('-') >= 0;
+  }
+
+  /** Returns the end of the label of an element that was another one before. */
+  private static String change(InstanceDraft instance, Value before, Value element) {
+    return before.equals(element)
+        ? ""
+        : NestedRuns.LABEL_SEPARATOR
+            + new String(instance.language().print(before), StandardCharsets.UTF_8);
   }
 
   private static boolean fits(Value element, List<Value> list, int position) {
@@ -108,7 +141,7 @@ public final class ElementLabels {
     List<Value> list = new ArrayList<>();
     recorded.forEach(
         (label, element) -> {
-          if (label.indexOf('-') < 0) {
+          if (!isHash(label)) {
             int number = Integer.parseInt(label);
             list.addAll(
                 Collections.nCopies(Math.max(0, number + 1 - list.size()), Value.Missing.MISSING));
@@ -160,15 +193,19 @@ public final class ElementLabels {
     return numbers;
   }
 
-  /** Uses the first field that is unique in each list, and has a value that both lists contain. */
-  private static void addChangedElements(List<Value> first, List<Value> elements, int[] numbers) {
+  /**
+   * Uses the first field that is unique in each list, and has a value that both lists contain.
+   * Returns whether there is one.
+   */
+  private static boolean addChangedElements(
+      List<Value> first, List<Value> elements, int[] numbers) {
     Value sample =
         first.stream()
             .filter(it -> it != Value.Missing.MISSING)
             .findFirst()
             .orElse(Value.Null.NULL);
     if (!(sample instanceof Value.Fields(var fields))) {
-      return;
+      return false;
     }
     BitSet used = new BitSet();
     Arrays.stream(numbers).filter(number -> number >= 0).forEach(used::set);
@@ -183,9 +220,10 @@ public final class ElementLabels {
                 numbers[position] = number;
               }
             });
-        return;
+        return true;
       }
     }
+    return false;
   }
 
   /** Returns the positions of elements by a field; none if the field does not identify them all. */

@@ -16,6 +16,7 @@ import io.distric.workflow.EngineRig;
 import io.distric.workflow.TestWorld;
 import io.distric.workflow.decide.MoveRig;
 import io.distric.workflow.outcome.Applied;
+import io.distric.workflow.state.effects.RecordLimits;
 import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.List;
@@ -241,9 +242,10 @@ final class EffectRecordTest {
   }
 
   @Test
-  void shouldNotGrowInALoopWithoutUndos() {
+  void shouldNotGrowBeyondTheLimitOfKeysInALoopWithoutUndos() {
     // given
     EngineRig rig = rig("repeat all: until false with { every: 1s, max: 20000 } { task a: t.a }");
+    rig.apply(new RecordLimits(20, 1000, 960).toCommand());
     Applied applied = rig.start("main", "{}");
     long early = 0;
 
@@ -322,6 +324,7 @@ final class EffectRecordTest {
     // given
     EngineRig rig = rig("");
     TestWorld.read(PAYMENTS).forEach(it -> rig.workflows.put(it.id(), it));
+    rig.apply(new RecordLimits(20, 1000, 0).toCommand());
     List<String> list = IntStream.range(0, 1100).mapToObj(n -> "{\"n\":" + n + "}").toList();
     UUID instance = runAll(rig, startWithChild(rig), list.toString());
 
