@@ -45,8 +45,8 @@ final class CountedRunsTest {
       workflow payroll {
         task wages: t.wages
         foreach each: wage in wages.result with { parallel: 10 } {
-          task fee: t.fee { id: wage.id }
-          task pay: t.pay { id: wage.id, fee: fee.result } after fee
+          task fee: t.fee { id: wage }
+          task pay: t.pay { id: wage, fee: fee.result } after fee
         }
       }
       """;
@@ -66,7 +66,7 @@ final class CountedRunsTest {
       workflow main {
         task wages: t.wages
         foreach each: wage in wages.result with { parallel: 10 } {
-          task pay: t.pay { id: wage.id } undo { task refund: t.refund { id: wage.id } }
+          task pay: t.pay { id: wage } undo { task refund: t.refund { id: wage } }
         }
         on failure { compensate }
       }
@@ -237,12 +237,13 @@ final class CountedRunsTest {
   }
 
   @Test
-  @Tag("all")
+  @Tag("long")
   void shouldKeepTheKeysOfFiftyThousandRoundsInLittleMemory() {
     // given
     start(ACCOUNT.formatted(50_000), EngineFeature.LEVEL_MAX);
-    numbers(1, 50_000).forEach(this::signal);
-    long bytes = rig.engine.gauges().deadLetterBytes();
+    numbers(1, 49_999).forEach(this::signal);
+    long bytes = rig.engine.gauges().openBytes();
+    signal(50_000);
     paid.clear();
 
     // when
@@ -252,7 +253,7 @@ final class CountedRunsTest {
 
     // then
     assertEquals(List.of("{id:0}"), paid);
-    assertTrue(bytes < 2 << 20, "bytes: " + bytes);
+    assertTrue(bytes < 2_000_000, "bytes: " + bytes);
   }
 
   private static List<Integer> numbers(int first, int last) {
@@ -317,7 +318,7 @@ final class CountedRunsTest {
     }
     String result =
         switch (task.step()) {
-          case "wages" -> wages.stream().map(id -> "{\"id\":" + id + "}").toList().toString();
+          case "wages" -> wages.toString();
           case "fee" -> withFee.stream().anyMatch(id -> body.equals("{id:" + id + "}")) ? "1" : "0";
           default -> "{\"status\":200,\"body\":\"" + "x".repeat(100) + "\"}";
         };
