@@ -142,8 +142,8 @@ final class Account implements Plot {
               "receive",
               lines(
                   "wait got: signal(\"paid\")",
-                  "task ack: bank.make { at: \"ack\", round: input.round, amount: got.result.amount"
-                      + " } after got",
+                  "task ack: bank.make { at: \"ack\", step: input.step, round: input.round, amount:"
+                      + " got.result.amount } after got",
                   "output { amount: got.result.amount, parts: got.result.parts }")));
     }
     if (postIsIn == Around.CHILD) {
@@ -169,7 +169,8 @@ final class Account implements Plot {
         switch (source) {
           case SIGNAL -> "wait " + version.payment + ": signal(\"paid\")";
           case SIGNAL_IN_CHILD ->
-              "workflow " + version.payment + ": receive { round: rounds.round }";
+              "workflow %s: receive { step: \"%<s\", round: rounds.round }"
+                  .formatted(version.payment);
           case QUEUE -> task(version.payment, "take", "");
         });
     steps.add(task("fee", "fee", "") + " after " + version.payment);

@@ -46,6 +46,11 @@ final class LedgerTest {
   }
 
   @Test
+  void shouldFindThatACountedEffectSendsAnotherBodyAtLevel8() {
+    assertTrue(Stories.ofCountedEffects(8).anyBreaks(Rule.KEY_WITH_TWO_BODIES, 0, 600));
+  }
+
+  @Test
   void shouldFindThatUndoOnRepeatsOnFailureWithItsKeyAtLevel7() {
     Stories stories = new Stories(LEVEL, LEVEL, Set.of());
 

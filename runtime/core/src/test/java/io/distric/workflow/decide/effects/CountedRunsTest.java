@@ -20,6 +20,7 @@ import io.distric.workflow.TestWorld;
 import io.distric.workflow.decide.flow.LoopLists;
 import io.distric.workflow.outcome.Applied;
 import io.distric.workflow.outcome.MoveEffect;
+import io.distric.workflow.outcome.MovePreview;
 import io.distric.workflow.outcome.Outcome;
 import io.distric.workflow.state.effects.RecordLimits;
 import java.util.ArrayList;
@@ -202,6 +203,64 @@ final class CountedRunsTest {
 
     // then
     assertEquals(List.of("pay 1", "mail 1", "pay 2", "mail 2", "ship"), world.effects);
+  }
+
+  @Test
+  void shouldRecognizeAChangedElementThatTheFirstListDidNotHave() {
+    // given
+    TestWorld world =
+        new TestWorld(
+            """
+            workflow main {
+              task fetch: t.fetch
+              foreach each: item in fetch.result {
+                task mail: t.mail { id: item.id }
+                task pay: t.pay { id: item.id, n: item.n }
+              }
+              fail stop: "no" after each
+            }
+            """);
+    world.reads.put("fetch", "[{'id':'a','n':1}]");
+    world.start("{}");
+    world.reads.put("fetch", "[{'id':'b','n':2},{'id':'a','n':1}]");
+    world.retry("fetch");
+    world.effects.clear();
+
+    // when
+    world.reads.put("fetch", "[{'id':'b','n':3}]");
+    world.retry("fetch");
+
+    // then
+    assertEquals(List.of("pay b 3"), world.effects);
+  }
+
+  @Test
+  void shouldNameTheSignalsOfAChildThatBeginsAgainInsideARound() {
+    // given
+    start(
+        """
+        workflow main { repeat rounds: until false with { max: 9 } { workflow payment: receive } }
+        workflow receive { wait got: signal("paid")  wait pause: 1h after got }
+        """,
+        EngineFeature.LEVEL_MAX);
+    signal(1);
+    UUID child =
+        EngineRig.open(rig.engine).stream()
+            .filter(it -> it.workflow().equals("receive"))
+            .findFirst()
+            .orElseThrow()
+            .id();
+    run(new Command.CancelInstance(child, "hangs", true, Requester.UNKNOWN));
+
+    // when
+    MovePreview dryRun =
+        rig.engine.previewRepair(new Command.RetryInstance(instance, Retry.from(null)), rig.now);
+
+    // then
+    String signals = "each signal 'paid' that its steps have taken";
+    assertEquals(
+        new MoveEffect(MoveEffect.Kind.FORGET, "rounds[0].payment", signals),
+        dryRun.effects().getFirst());
   }
 
   @ParameterizedTest
