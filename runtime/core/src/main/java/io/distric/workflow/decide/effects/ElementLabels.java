@@ -20,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
@@ -64,12 +65,11 @@ public final class ElementLabels {
     List<String> names =
         new ArrayList<>(IntStream.range(0, numbered).mapToObj(Integer::toString).toList());
     if (complete && instance.has(EngineFeature.COUNTED_KEYS)) {
-      List<String> later = recorded.keySet().stream().filter(ElementLabels::isHash).toList();
-      names.addAll(later);
+      Map<String, byte[]> later = new TreeMap<>(recorded);
+      later.keySet().removeIf(label -> !isHash(label));
+      names.addAll(later.keySet());
       first.addAll(
-          compared(
-              parts,
-              later.stream().map(it -> instance.language().parse(recorded.get(it))).toList()));
+          compared(parts, later.values().stream().map(instance.language()::parse).toList()));
     }
     int[] numbers = equalElements(first, elements, complete);
     if (!addChangedElements(first, elements, numbers) && numbered < first.size()) {
