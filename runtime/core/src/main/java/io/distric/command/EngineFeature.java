@@ -556,6 +556,11 @@ public enum EngineFeature {
 
   /** A move cannot complete the replacement of an approved task that an earlier move has begun. */
   REPLACED_TASKS(9),
+  /** A record of effects keeps the keys of the effects that it only counts, and their elements. */
+  COUNTED_KEYS(9),
+
+  /** The limit of a record of effects is at least {@link Room#recordBytes}. */
+  LARGE_RECORDS(9),
 
   /** A {@code repeat} can carry values, and a move can give them. */
   CARRIED_VALUES(9),
