@@ -62,4 +62,9 @@ final class LedgerSimulationTest {
     new Stories(7, EngineFeature.LEVEL_MAX, EnumSet.allOf(Repairing.class))
         .expectNoFault(-4_603_189_915_654_509_180L, 1);
   }
+
+  @Test
+  void shouldKeepTheClockOfACountedRun() {
+    Stories.ofCountedEffects(EngineFeature.LEVEL_MAX).expectNoFault(10_155, 1);
+  }
 }

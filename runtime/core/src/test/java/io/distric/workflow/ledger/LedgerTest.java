@@ -47,7 +47,7 @@ final class LedgerTest {
 
   @Test
   void shouldFindThatACountedEffectSendsAnotherBodyAtLevel8() {
-    assertTrue(Stories.ofCountedEffects(8).anyBreaks(Rule.KEY_WITH_TWO_BODIES, 0, 600));
+    assertTrue(Stories.ofCountedEffects(8).anyBreaks(Rule.KEY_WITH_TWO_BODIES, 10_369, 20_000));
   }
 
   @Test

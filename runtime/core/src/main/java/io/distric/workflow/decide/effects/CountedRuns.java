@@ -116,6 +116,9 @@ public final class CountedRuns {
     if (keys > keysBefore && input != null && place.kind() == RunPlace.Kind.ELEMENT) {
       elements.add(new CountedElements.Element(EarlierRuns.hash(loop), place.label(), input));
     }
+    if (keys > keysBefore && !onFailure) {
+      record.clocks().forEach((step, time) -> elements.add(EarlierRuns.clock(key, step, time)));
+    }
   }
 
   private void count(Effect effect, String prefix, String runKey, boolean failure) {

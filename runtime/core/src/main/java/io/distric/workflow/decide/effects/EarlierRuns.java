@@ -7,6 +7,7 @@ import io.distric.workflow.plan.Mix;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.state.effects.CountedEffects;
 import io.distric.workflow.state.effects.CountedEffects.Gap;
+import io.distric.workflow.state.effects.CountedElements;
 import io.distric.workflow.state.effects.CountedKey;
 import io.distric.workflow.state.effects.Effect;
 import io.distric.workflow.state.effects.EffectRecord;
@@ -15,10 +16,12 @@ import io.distric.workflow.state.effects.RunPlace;
 import io.distric.workflow.state.instance.InstanceHeader;
 import io.distric.workflow.state.instance.InstanceState;
 import io.distric.workflow.state.instance.Nesting;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -28,6 +31,9 @@ import java.util.function.Predicate;
  * {@link CountedRuns}.
  */
 public final class EarlierRuns {
+
+  /** Ends the name under which the times of a run are kept like the elements of a list. */
+  private static final String CLOCKS = " clock()";
 
   /**
    * A record that may have counted the effects of a step.
@@ -76,6 +82,30 @@ public final class EarlierRuns {
           .forEach(it -> elements.putIfAbsent(it.label(), it.json()));
     }
     return elements;
+  }
+
+  /** Returns the form in which a record keeps the value of {@code clock()} in a counted run. */
+  static CountedElements.Element clock(String runKey, String step, long time) {
+    return new CountedElements.Element(
+        hash(runKey + CLOCKS), step, Long.toString(time).getBytes(StandardCharsets.UTF_8));
+  }
+
+  /**
+   * Gives a nested instance the times of its counted run: other times would make other requests.
+   */
+  public static EffectRecord withClocks(
+      InstanceDraft outer, InstanceHeader nested, EffectRecord record) {
+    EffectRecord timed = record;
+    long run = hash(key(nested) + CLOCKS);
+    for (Source source :
+        sources(outer, outer.node(Objects.requireNonNull(nested.nesting).ordinal()))) {
+      for (CountedElements.Element clock : source.record.elements().of(run)) {
+        timed =
+            timed.withClock(
+                clock.label(), Long.parseLong(new String(clock.json(), StandardCharsets.UTF_8)));
+      }
+    }
+    return timed;
   }
 
   /** Returns whether effects inside a step were counted without their keys. */

@@ -9,6 +9,7 @@ import io.distric.workflow.decide.draft.EffectRules;
 import io.distric.workflow.decide.draft.EntryContext;
 import io.distric.workflow.decide.draft.InstanceDraft;
 import io.distric.workflow.decide.effects.Aborts;
+import io.distric.workflow.decide.effects.EarlierRuns;
 import io.distric.workflow.decide.effects.FailedUndos;
 import io.distric.workflow.decide.effects.HandOvers;
 import io.distric.workflow.decide.effects.IdempotencyKeys;
@@ -118,7 +119,8 @@ public final class RecordRules implements EffectRules {
     RunPlace place = NestedHeaders.place(outer, header);
     if (stopped == null) {
       InstanceDraft nested = outer.decision().draft(header);
-      nested.keep(HandOvers.forNewRun(outer.record(), place));
+      nested.keep(
+          EarlierRuns.withClocks(outer, header, HandOvers.forNewRun(outer.record(), place)));
       Flow.start(nested);
     } else {
       InstanceState failed =

@@ -6,7 +6,8 @@ import java.util.Objects;
 
 /**
  * The elements of lists whose effects an {@link EffectRecord} only counts. A retry compares a new
- * list with them. A change takes logarithmic time. Immutable.
+ * list with them. The values of {@code clock()} in a counted run are kept in the same way. A change
+ * takes logarithmic time. Immutable.
  */
 public final class CountedElements {
 

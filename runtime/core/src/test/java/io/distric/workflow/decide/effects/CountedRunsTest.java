@@ -136,6 +136,22 @@ final class CountedRunsTest {
   }
 
   @Test
+  void shouldKeepTheClockOfACountedRound() {
+    // given
+    String timed = ACCOUNT.formatted(22).replace("payment.result.id", "clock()");
+    start(timed, EngineFeature.LEVEL_MAX);
+    numbers(1, 22).forEach(this::signal);
+
+    // when
+    retry("open");
+    numbers(1, 22).forEach(this::signal);
+
+    // then
+    assertEquals(22, paid.size());
+    assertEquals(List.of(), dropped);
+  }
+
+  @Test
   void shouldNotPayEffectsTwiceThatLevel8HasCounted() {
     // given
     start(PAYROLL, 8);
