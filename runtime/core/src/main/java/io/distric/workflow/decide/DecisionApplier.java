@@ -55,7 +55,9 @@ final class DecisionApplier {
     decision.changes.forEach(Decision.Change::apply);
     for (UnendedAttempt attempt : decision.givenUp) {
       state.unended.apply(new UnendedAttempts.GivenUp(attempt));
-      awaited.add(new Applied.Awaited(attempt.worker().session(), attempt.id()));
+      if (attempt.awaitsWorker()) {
+        awaited.add(new Applied.Awaited(attempt.worker().session(), attempt.id()));
+      }
     }
     Assignment assignment = decision.assignment();
     if (assignment != null) {

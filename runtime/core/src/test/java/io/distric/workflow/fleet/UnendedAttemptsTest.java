@@ -132,6 +132,32 @@ workflow main {
   }
 
   @Test
+  void shouldUndoACancelledRequestOnlyAfterItsTimeLimit() {
+    // given
+    FleetRig fleet =
+        new FleetRig(
+            """
+            rule r { when true run main }
+            workflow main {
+              task charge: http.post { url: "https://a.example" } with { timeout: 60s } undo { task refund: back }
+              task mail: t
+            }
+            """);
+    UUID id = fleet.send("{}");
+    Applied failed =
+        fleet.apply(new Command.FailTask(fleet.last().task(), 1, "bounced", "no", false));
+
+    // when
+    fleet.apply(new Command.RetryInstance(id, new Retry.UndoOnly()));
+
+    // then
+    assertEquals(List.of(), failed.awaited());
+    assertEquals(List.of(), fleet.advance(59_999));
+    assertTrue(fleet.waitingFor(id, "refund").contains("whose request can take until"));
+    assertEquals(List.of("refund"), fleet.advance(1));
+  }
+
+  @Test
   void shouldUndoAHangingAttemptAfterItsTimeLimitAndALease() {
     // given
     FleetRig fleet = new FleetRig(PAYMENT);

@@ -5,6 +5,7 @@ import io.distric.protocol.AttemptId;
 import io.distric.verticle.vertx.Delivery;
 import io.distric.workflow.outcome.Applied;
 import io.distric.workflow.state.EngineGauges;
+import io.distric.workflow.state.steps.UnendedAttempt;
 import io.vertx.core.eventbus.EventBus;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -42,6 +43,7 @@ final class AwaitedEnds {
       repeatedAt = nanos;
       ask(
           state.unended().values().stream()
+              .filter(UnendedAttempt::awaitsWorker)
               .map(it -> new Applied.Awaited(it.worker().session(), it.id()))
               .toList(),
           term);

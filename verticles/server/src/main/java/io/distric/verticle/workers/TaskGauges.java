@@ -60,7 +60,7 @@ final class TaskGauges {
     hanging.set(
         partitions.stream()
             .flatMap(state -> state.unended().values().stream())
-            .filter(attempt -> !attempt.isLost() && millis - attempt.since() >= HANGS_MILLIS)
+            .filter(attempt -> !attempt.endsByTime() && millis - attempt.since() >= HANGS_MILLIS)
             .sorted(
                 Comparator.comparingLong(UnendedAttempt::since).thenComparing(UnendedAttempt::id))
             .limit(NAMED_MAX)

@@ -5,6 +5,7 @@ import io.distric.api.Status;
 import io.distric.command.EngineFeature;
 import io.distric.protocol.AttemptId;
 import io.distric.workflow.plan.PlanNode;
+import io.distric.workflow.plan.UrlTemplate;
 import io.distric.workflow.state.instance.InstanceHeader;
 import io.distric.workflow.state.instance.KeyClaims;
 import io.distric.workflow.state.steps.NestedRuns;
@@ -76,7 +77,19 @@ public final class StepDraft {
   /** Tells the worker to stop the current attempt. */
   public void interrupt() {
     instance.decision().cancellations.add(instance.header().taskId(ordinal));
-    awaitEnd();
+    giveUp(mayOvertakeRequest() ? state().mark() : NEVER);
+  }
+
+  /**
+   * A worker stops an HTTP task at once, but the receiver can go on with the request. So its undo
+   * has to wait for the time limit of the attempt.
+   */
+  private boolean mayOvertakeRequest() {
+    String type = node().task().type();
+    return node().undo() >= 0
+        && UrlTemplate.isHttp(type)
+        && instance.context().isBuiltIn(type)
+        && instance.now() < state().mark();
   }
 
   /** Does the same as {@link #giveUp} for an attempt whose worker is not lost. */
@@ -88,7 +101,8 @@ public final class StepDraft {
    * Lets the current attempt count for all limits until its worker confirms its end. Its undo waits
    * too, but at most for the time limit of the attempt and one lease.
    *
-   * @param stoppedAt when a lost worker must have stopped the attempt; else {@link Long#MAX_VALUE}
+   * @param stoppedAt when the attempt has ended if no worker can confirm it; else {@link
+   *     Long#MAX_VALUE}
    */
   public void giveUp(long stoppedAt) {
     TaskState task = state();

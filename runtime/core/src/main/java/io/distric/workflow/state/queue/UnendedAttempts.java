@@ -112,7 +112,7 @@ public final class UnendedAttempts implements StatePart<UnendedAttempts.Change> 
   private void add(UnendedAttempt attempt) {
     all = all.with(attempt.id(), attempt);
     timers.add(attempt);
-    if (!attempt.isLost()) {
+    if (!attempt.endsByTime()) {
       bySession.computeIfAbsent(attempt.worker().session(), _ -> new TreeSet<>()).add(attempt.id());
     }
     count(attempt, 1);

@@ -1,6 +1,7 @@
 package io.distric.workflow.state.steps;
 
 import io.distric.protocol.AttemptId;
+import io.distric.workflow.plan.UrlTemplate;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -16,8 +17,8 @@ import java.util.stream.Stream;
  * @param keys the keys that it claims until its end
  * @param undoKey the key that keeps its undo waiting, until {@code undoUntil}
  * @param undoUntil {@link #NEVER} if no undo waits for it
- * @param stoppedAt when its lost worker must have stopped it; {@link #NEVER} if the worker is not
- *     lost
+ * @param stoppedAt when it must have ended, if its worker is lost or cannot know the end of its
+ *     request; else {@link #NEVER}
  */
 public record UnendedAttempt(
     AttemptId id,
@@ -35,8 +36,14 @@ public record UnendedAttempt(
 
   public static final long NEVER = Long.MAX_VALUE;
 
-  public boolean isLost() {
+  /** Returns whether it ends at {@link #stoppedAt}, and not with a report of its worker. */
+  public boolean endsByTime() {
     return stoppedAt != NEVER;
+  }
+
+  /** Returns whether a report of its worker ends it. That of a lost worker can still arrive. */
+  public boolean awaitsWorker() {
+    return !endsByTime() || !UrlTemplate.isHttp(type);
   }
 
   /** Returns all keys that it claims at present. */

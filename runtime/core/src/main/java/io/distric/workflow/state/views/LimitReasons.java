@@ -1,6 +1,7 @@
 package io.distric.workflow.state.views;
 
 import io.distric.workflow.plan.PlanNode;
+import io.distric.workflow.plan.UrlTemplate;
 import io.distric.workflow.state.collections.SortedTree;
 import io.distric.workflow.state.instance.InstanceHeader;
 import io.distric.workflow.state.instance.KeyClaims;
@@ -80,7 +81,10 @@ public record LimitReasons(
             + attempt.step()
             + "')";
     String worker = "worker '" + attempt.worker().worker() + "'";
-    return attempt.isLost()
+    if (attempt.endsByTime() && UrlTemplate.isHttp(attempt.type())) {
+      return name + ", whose request can take until " + WaitingFor.time(attempt.stoppedAt());
+    }
+    return attempt.endsByTime()
         ? name
             + ", which the lost "
             + worker
