@@ -3,28 +3,21 @@ package io.distric.workflow.decide.repair;
 import io.distric.command.MoveOptions;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Step;
-import io.distric.dsl.expand.Inspection;
 import io.distric.dsl.expand.ReadPaths;
 import io.distric.dsl.expand.WorkflowConstants;
-import io.distric.dsl.read.ExpressionReader;
-import io.distric.dsl.read.ReadLimits;
-import io.distric.dsl.source.Diagnostics;
 import io.distric.dsl.value.Value;
 import io.distric.workflow.decide.draft.Decision;
-import io.distric.workflow.decide.draft.Failures;
 import io.distric.workflow.decide.draft.InstanceDraft;
 import io.distric.workflow.decide.draft.InstanceScope;
 import io.distric.workflow.decide.draft.LastRound;
 import io.distric.workflow.decide.draft.StepSet;
 import io.distric.workflow.decide.guards.Interventions;
-import io.distric.workflow.decide.values.ConditionChecks;
 import io.distric.workflow.decide.values.NestedHeaders;
 import io.distric.workflow.decide.values.RoundValues;
 import io.distric.workflow.outcome.MoveEffect;
 import io.distric.workflow.outcome.MoveEffect.Kind;
 import io.distric.workflow.plan.ChildPlans;
 import io.distric.workflow.plan.PlanNode;
-import io.distric.workflow.plan.Probe;
 import io.distric.workflow.plan.WorkflowPlan;
 import io.distric.workflow.state.instance.InstanceHeader;
 import io.distric.workflow.state.instance.InstanceState;
@@ -34,15 +27,10 @@ import io.distric.workflow.state.steps.StoppedRun;
 import io.distric.workflow.state.steps.TaskState;
 import io.distric.workflow.state.steps.TaskState.Stage;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import java.util.Objects;
 import java.util.SequencedMap;
-import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -54,15 +42,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class MovedCarries {
 
-  /** The expression that drops a value. */
-  private static final Value DROPPED = Value.Null.NULL;
+  /** The values that the operator gives. */
+  final GivenValues given;
 
   private final Decision oldVersion;
 
   /** The loops whose values the operator chooses. */
   final Interventions chosen = new Interventions();
 
-  private final Map<String, Expr> given = new TreeMap<>();
   private final List<MoveEffect> effects = new ArrayList<>();
   private boolean usesGivenValue;
   private @Nullable String obstacle;
@@ -70,21 +57,7 @@ final class MovedCarries {
   MovedCarries(Decision decision, MoveOptions options) {
     this.oldVersion = Decision.forReading(decision.context());
 
-    options.carry().forEach(this::read);
-  }
-
-  private void read(String name, String text) {
-    Diagnostics problems = new Diagnostics("", 1);
-    new ExpressionReader(ReadLimits.STANDARD)
-        .read(text, problems)
-        .ifPresentOrElse(
-            expr -> given.put(name, expr),
-            () ->
-                refuse(
-                    "the expression for "
-                        + quoted(name)
-                        + " is invalid: "
-                        + problems.list().getFirst().message()));
+    this.given = new GivenValues(options, decision.context().definitions(), this::refuse);
   }
 
   /** Returns why the move is impossible, or null. */
@@ -100,44 +73,6 @@ final class MovedCarries {
   /** Returns whether the operator has chosen a value of a loop. */
   boolean usesGivenValue() {
     return usesGivenValue;
-  }
-
-  /** Refuses a given value that no instance of the old version could use. */
-  void checkNames(InstanceHeader old, InstanceHeader moved) {
-    if (given.isEmpty()) {
-      return;
-    }
-    Set<String> before = names(old);
-    Set<String> after = names(moved);
-    given.forEach(
-        (name, value) -> {
-          if (after.contains(name) && before.contains(name)) {
-            refuse(
-                "both versions carry "
-                    + quoted(name)
-                    + ", so it keeps its value; do not give it one");
-          } else if (!after.contains(name) && !isDrop(value)) {
-            refuse(
-                "that version does not carry "
-                    + quoted(name)
-                    + (after.isEmpty() ? "" : "; it carries " + String.join(", ", after)));
-          }
-        });
-  }
-
-  /** Returns the values of all loops of an instance, also of those in its child workflows. */
-  private Set<String> names(InstanceHeader header) {
-    ChildPlans children = oldVersion.context().definitions().childrenOf(header.fields);
-    Set<String> names = new TreeSet<>();
-    Arrays.stream(header.plan.nodes)
-        .flatMap(node -> Stream.concat(Stream.of(node), node.inside(children).stream()))
-        .forEach(
-            node -> {
-              if (node.work() instanceof PlanNode.Repeat loop) {
-                names(loop).forEach(name -> names.add(node.id() + "." + name));
-              }
-            });
-    return names;
   }
 
   /**
@@ -207,7 +142,7 @@ final class MovedCarries {
     }
   }
 
-  private static List<String> names(PlanNode.Repeat loop) {
+  static List<String> names(PlanNode.Repeat loop) {
     return loop.first().stream().map(PlanNode.Carry::name).toList();
   }
 
@@ -232,14 +167,14 @@ final class MovedCarries {
       if (before.containsKey(name)) {
         after.put(name, before.remove(name));
       } else if (isRunning || isReadLater(steps.plan, node, name)) {
-        after.put(name, added(old, node, carry));
+        after.put(name, given.added(old, node, carry, runs));
         effects.add(new MoveEffect(Kind.CARRY, place, "gets the value '" + name + "'"));
         chosen.change(steps.plan, node);
         usesGivenValue = true;
       }
     }
     for (String name : isRunning ? before.keySet() : List.<String>of()) {
-      checkDropped(node, name);
+      given.checkDropped(node, name);
       effects.add(new MoveEffect(Kind.CARRY, place, "drops the value '" + name + "'"));
     }
     RoundValues values = RoundValues.of(old, node.id(), after);
@@ -286,69 +221,13 @@ final class MovedCarries {
     return Stream.concat(ofSteps, shown).anyMatch(expr -> reads(expr, loop, name));
   }
 
-  private static boolean reads(Expr expr, PlanNode loop, String name) {
+  static boolean reads(Expr expr, PlanNode loop, String name) {
     return ReadPaths.of(expr).stream()
         .anyMatch(
             path ->
                 path.head().equals(loop.id())
                     && (path.segments().size() == 1
                         || path.segments().get(1).equals(new Expr.Segment.Name(name))));
-  }
-
-  private Value added(InstanceDraft old, PlanNode loop, PlanNode.Carry carry) {
-    String name = carry.name();
-    String key = loop.id() + "." + name;
-    Expr expr = given.get(key);
-    if (expr == null) {
-      refuse(
-          String.format(
-              Locale.ROOT,
-              "the loop '%s' has begun, and that version adds the carried value '%s'; say what it"
-                  + " becomes, with --carry '%s=EXPRESSION'",
-              loop.id(),
-              name,
-              key));
-      return Value.Null.NULL;
-    }
-    Inspection.Result result = Probe.ofGiven(old.plan(), loop.id(), expr).inspect(old.scope());
-    if (!result.faults().isEmpty() || result.value() == Value.Missing.MISSING) {
-      String why =
-          result.faults().isEmpty()
-              ? "it has no value"
-              : ConditionChecks.text(result.faults().getFirst());
-      refuse(
-          "the expression for "
-              + quoted(key)
-              + " cannot be computed in the old version: "
-              + why
-              + "; correct it, or give a fallback with ??");
-    }
-    String otherType =
-        RoundValues.otherType(
-            result.value(), carry.value().evaluate(old.scope()), "its first value");
-    if (otherType != null) {
-      refuse("the value for " + quoted(key) + " " + otherType);
-    }
-    return result.value();
-  }
-
-  private void checkDropped(PlanNode loop, String name) {
-    String key = loop.id() + "." + name;
-    if (!given.containsKey(key)
-        && given.values().stream().noneMatch(expr -> reads(expr, loop, name))) {
-      refuse(
-          String.format(
-              Locale.ROOT,
-              "the loop '%s' has begun, and that version drops the carried value '%s'; pass it on"
-                  + " with --carry '%1$s.NEW=%3$s', or drop it with --carry '%3$s=null'",
-              loop.id(),
-              name,
-              key));
-    }
-  }
-
-  private static boolean isDrop(Expr expr) {
-    return expr instanceof Expr.Literal(Value value, _) && value.equals(DROPPED);
   }
 
   /** Returns the number of the rounds that have completed. */
@@ -361,10 +240,6 @@ final class MovedCarries {
             || runs.failure() != null
             || (runs.next() > 0 && runs.stopped().get(runs.next() - 1) != null);
     return Math.max(0, runs.next() - (isInRound ? 1 : 0));
-  }
-
-  private static String quoted(String name) {
-    return "'" + Failures.shortened(name, 300) + "'";
   }
 
   /** Keeps the first reason. */

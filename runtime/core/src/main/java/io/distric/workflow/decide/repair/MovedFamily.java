@@ -83,7 +83,7 @@ final class MovedFamily {
     InstanceHeader old = instance.header;
     byte[] input = move.plan().inputDefaults.complete(old.input, decision.context().language());
     InstanceHeader target = old.movedTo(move.plan(), move.children(), old.history).withInput(input);
-    carries.checkNames(old, target);
+    carries.given.checkNames(old, target);
     obstacle = carries.obstacle();
     add(instance, target);
     if (obstacle == null) {

@@ -67,7 +67,7 @@ final class MovedCarriesTest {
     assertTrue(
         refusal.endsWith(
             "adds the carried value 'owed'; say what it becomes, with --carry"
-                + " 'rounds.owed=EXPRESSION'"),
+                + " 'rounds.owed=rounds.balance'"),
         refusal);
   }
 
@@ -108,6 +108,10 @@ final class MovedCarriesTest {
         "rounds.owed | rounds.balanse | cannot be computed in the old version: rounds.balanse is"
             + " missing",
         "rounds.owed | '300' | is a text, but its first value is a number",
+        "rounds.owed | rounds.result.book.balance ?? input.balance | although the loop has finished"
+            + " rounds",
+        "rounds.owed | book.result.balance ?? input.balance | although the loop has finished"
+            + " rounds",
         "rounds.owed | 1 + | the expression for 'rounds.owed' is invalid",
         "owed | 1 | that version does not carry 'owed'; it carries rounds.owed"
       })
