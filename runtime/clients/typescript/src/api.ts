@@ -2985,7 +2985,7 @@ export interface components {
          */
         WaitOutcome: "used" | "unused" | "interrupted" | "timeout" | "pending" | "no_state";
         /**
-         * @description only with wait=state: what the sender has to do. done: the signal was used. wait: it can still be used; repeat the request to learn more. resend_same_id: the instance was restarted; repeat the request when the new one runs. resend_new_id: it will not be used; send it with a new idempotency key or message id. check_effects: it will not be used, but may have had effects; check them first. Missing with no_state, for a message without a signal, and for a signal by labels that has receivers
+         * @description only with wait=state: what the sender has to do. done: the signal was used. wait: it can still be used; repeat the request to learn more. resend_same_id: the instance was restarted; repeat the request when the new one runs. resend_new_id: it will not be used; send it with a new idempotency key or message id. check_effects: it will not be used, but may have had effects; check them first. Repeat a request only within coordinate.dedupWindow of the first one; later it is a second signal, so read the state instead. Missing with no_state, for a message without a signal, for a repeated approval that a restart refuses, and for a signal by labels that has receivers
          * @enum {string}
          */
         SignalAdvice: "done" | "wait" | "resend_same_id" | "resend_new_id" | "check_effects";

@@ -22,6 +22,9 @@ public record SignalReceipt(
     @Nullable String reason,
     @Nullable Counts counts) {
 
+  /** The beginning of the reason for which a restart refuses a repeated answer. It is stored. */
+  public static final String REPEATED_ANSWER = "a repetition does not answer an approval: ";
+
   private static final SignalStatus[] STATUSES = SignalStatus.values();
 
   /** Is stored instead of the status {@code REFUSED} if a reason follows. */
@@ -42,6 +45,11 @@ public record SignalReceipt(
   /** Returns whether the action is a cancellation. */
   public boolean cancels() {
     return counts != null && counts.cancels;
+  }
+
+  /** Returns whether a restart has refused the signal, because it would answer an approval. */
+  public boolean isRepeatedAnswer() {
+    return reason != null && reason.startsWith(REPEATED_ANSWER);
   }
 
   /** Writes the signals of a receipt. Writes nothing if there are none. */

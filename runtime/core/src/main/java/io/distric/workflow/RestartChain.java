@@ -20,14 +20,32 @@ public record RestartChain(InstanceQueries queries, InstanceRecord receiver, Lis
   /** Reads the restarts of the outermost instance that is or contains a receiver. */
   public static RestartChain of(InstanceQueries queries, InstanceRecord receiver)
       throws IOException {
-    List<UUID> restarts =
-        Stream.iterate(
-                queries.restartOf(outermost(queries, receiver)),
-                Optional::isPresent,
-                it -> it.flatMap(queries::restartOf))
-            .flatMap(Optional::stream)
-            .toList();
-    return new RestartChain(queries, receiver, restarts);
+    return new RestartChain(queries, receiver, restartsOf(queries, outermost(queries, receiver)));
+  }
+
+  /** Returns the restarts of an outermost instance, the oldest first. It needs no record. */
+  public static List<UUID> restartsOf(InstanceQueries queries, UUID ended) {
+    return Stream.iterate(
+            queries.restartOf(ended), Optional::isPresent, it -> it.flatMap(queries::restartOf))
+        .flatMap(Optional::stream)
+        .toList();
+  }
+
+  /**
+   * Does the same as {@link #successor} for an outermost receiver whose record was removed.
+   *
+   * @param businessKey the business key that the signal names, or null
+   */
+  public static Optional<UUID> successorOfRemoved(
+      InstanceQueries queries, UUID receiver, @Nullable String businessKey) throws IOException {
+    List<UUID> restarts = restartsOf(queries, receiver);
+    InstanceRecord last = restarts.isEmpty() ? null : queries.find(restarts.getLast()).orElse(null);
+    if (last == null || last.completedAt() != 0) {
+      return Optional.empty();
+    }
+    return businessKey == null
+        ? Optional.of(last.id())
+        : queries.withKey(last.workflow(), businessKey).filter(last.id()::equals);
   }
 
   /** Returns the id of the outermost instance that is or contains one. */

@@ -3,6 +3,7 @@ package io.distric.qa.access;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.distric.qa.fixtures.LocalCluster;
 import io.distric.qa.fixtures.LocalNode;
 import io.vertx.core.json.JsonObject;
 import java.net.http.HttpResponse;
@@ -36,6 +37,32 @@ final class SignalAdviceTest {
           task note: core.fail { message: "7" } after payment if payment.result.amount == 7 with { optional: true, retry: { attempts: 1 } }
         }
         state { paid: rounds.paid }
+      }
+      rule booked { when type == "booked"  signal ledger.paid { amount: amount } with { key: loan, keep: 1h } }
+      rule signed { when type == "signed"  signal contract.signed {} with { key: loan } }
+      workflow ledger {
+        key input.id
+        repeat rounds: until false with { max: 100 } {
+          carry paid: 0 then rounds.paid + book.result.amount
+          wait payment: signal("paid")
+          task book: core.echo { amount: payment.result.amount } after payment
+        }
+        state { paid: rounds.paid }
+      }
+      workflow brief {
+        defaults { retention: 3s }
+        key input.id
+        repeat rounds: until false with { max: 100 } {
+          carry paid: 0 then rounds.paid + payment.result.amount
+          wait payment: signal("paid")
+        }
+        state { paid: rounds.paid }
+      }
+      workflow contract {
+        key input.id
+        wait ok: signal("signed") with { roles: ["admin"] }
+        wait end: 1h after ok
+        state { paid: 0 }
       }
       workflow outer { workflow account: loan { id: input.id, lucky: input.lucky } }
       """;
@@ -130,6 +157,56 @@ final class SignalAdviceTest {
     assertEquals("used done 7 [\"note\"]", payer.pay(7));
     assertEquals("used done 107", payer.pay(100));
     assertEquals("used done 107 [\"note\"]", payer.pay(7));
+  }
+
+  @Test
+  void shouldCallAPaymentUsedThatWasKeptUntilItsAccountOpened() throws Exception {
+    // given
+    assertEquals("pending wait", send("booked", "d", 30, "before"));
+
+    // when
+    open("ledger", "d");
+
+    // then
+    assertEquals("used done 30", send("booked", "d", 30, "before"));
+  }
+
+  @Test
+  void shouldNotAdviseToSendAnApprovalToARestart() throws Exception {
+    // given
+    String first = open("contract", "e");
+    assertEquals("used done 0", send("signed", "e", 0, "yes"));
+
+    // when
+    api.run(0, api.admin, "instance cancel " + first);
+    restart(first, "e", "");
+
+    // then
+    assertEquals("unused", send("signed", "e", 0, "yes"));
+  }
+
+  @Test
+  void shouldReachARestartAfterTheOldRecordWasRemoved() throws Exception {
+    // given
+    String first = open("brief", "f");
+    String command =
+        "instance signal paid --workflow brief --business-key f --idempotency-key f10 --wait-state"
+            + " -o json -d {\"amount\":10}";
+    api.run(0, api.admin, command);
+    api.run(0, api.admin, "instance cancel " + first);
+    String second = restart(first, "f", "");
+
+    // when
+    LocalCluster.await(
+        "the record is removed",
+        () -> api.get(api.admin, "/instances/" + first).statusCode() == 404);
+
+    // then
+    for (int i = 0; i < 2; i++) {
+      JsonObject answer = new JsonObject(api.run(0, api.admin, command).out());
+      assertEquals(second, answer.getString("workflow_instance_id"));
+      assertEquals(JsonObject.of("paid", 10), answer.getJsonObject("state"));
+    }
   }
 
   /** Sends payments by business key, by id or as messages. Equal amounts have equal keys. */

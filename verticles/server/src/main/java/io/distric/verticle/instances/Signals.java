@@ -111,7 +111,16 @@ public final class Signals {
     // This node may not know the restart yet.
     Optional<Problem> unconfirmed =
         queries.supports(EngineFeature.SIGNAL_ADVICE) ? gateway.catchUp().join() : Optional.empty();
-    RestartChain chain = RestartChain.of(queries, lastReceiver(receiver, signal));
+    UUID last = lastReceiver(receiver, signal);
+    Optional<UUID> restart =
+        queries.find(last).isPresent()
+            ? Optional.empty()
+            : RestartChain.successorOfRemoved(queries, last, receiver.businessKey());
+    if (restart.isPresent()) {
+      String position = submit(restart.get(), receiver, signal, true);
+      return new Changed<>(instances.local(restart.get()), position);
+    }
+    RestartChain chain = RestartChain.of(queries, instances.local(last));
     InstanceRecord got = chain.receiver();
     if (got.completedAt() != 0 && got.status() != Status.COMPLETED) {
       RefusedException.ifPresent(unconfirmed.orElse(null));
@@ -129,15 +138,17 @@ public final class Signals {
   }
 
   /** A restart can have got the signal by another id, or by its business key. */
-  private InstanceRecord lastReceiver(Receiver receiver, Signal signal) throws IOException {
-    InstanceRecord got = instances.local(earlier(receiver, signal).orElseGet(receiver.instance()));
+  private UUID lastReceiver(Receiver receiver, Signal signal) throws IOException {
+    UUID got = earlier(receiver, signal).orElseGet(receiver.instance());
+    Optional<InstanceRecord> known = queries.find(got);
+    UUID outermost = known.isEmpty() ? got : RestartChain.outermost(queries, known.get());
     String key = Objects.requireNonNull(signal.key());
-    for (UUID restart : RestartChain.of(queries, got).restarts().reversed()) {
+    for (UUID restart : RestartChain.restartsOf(queries, outermost).reversed()) {
       if (queries
           .sentSignal(SentSignal.Key.of(signal.sender(), restart, key))
           .filter(it -> it.had(signal.name(), signal.payload()))
           .isPresent()) {
-        return instances.local(restart);
+        return restart;
       }
     }
     return got;

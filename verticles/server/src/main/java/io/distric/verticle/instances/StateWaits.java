@@ -46,7 +46,7 @@ public final class StateWaits {
    * @param outcome the value of the field {@code wait_outcome}
    * @param instance the instance that shows the state, or null
    * @param state null if there is none, or if the client may not read it
-   * @param advice null if the engine does not follow the signal
+   * @param advice null if the engine does not follow the signal, or if a person has to decide
    * @param failedSteps see {@link SignalFate#failedSteps}
    */
   public record Answer(
@@ -158,7 +158,10 @@ public final class StateWaits {
       boolean kept = signals.stream().anyMatch(it -> it.status() == SignalStatus.KEPT);
       return Answer.withoutInstance(Answer.PENDING, kept ? SignalAdvice.WAIT : null);
     }
-    boolean none = signals.stream().allMatch(SignalReceipt::cancels);
+    // Only a person who has seen the new instance may answer its approval.
+    boolean none =
+        signals.stream().allMatch(SignalReceipt::cancels)
+            || signals.stream().anyMatch(SignalReceipt::isRepeatedAnswer);
     return Answer.withoutInstance("unused", none ? null : SignalAdvice.RESEND_NEW_ID);
   }
 

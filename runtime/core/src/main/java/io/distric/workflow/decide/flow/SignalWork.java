@@ -14,6 +14,7 @@ import io.distric.workflow.state.instance.Nesting;
 import io.distric.workflow.state.steps.Signal;
 import io.distric.workflow.state.steps.TakenSignals;
 import io.distric.workflow.state.steps.TakenSignals.Step;
+import io.distric.workflow.state.steps.TaskState;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -64,18 +65,27 @@ public final class SignalWork {
       List<InstanceState> inside = chain.subList(depth, chain.size());
       InstanceState holder = inside.getFirst();
       TakenSignals before = holder.attempts.taken();
-      // A wait that begins again has lost its signal.
+      if (before.isEmpty()) {
+        continue;
+      }
+      List<Step> path = path(inside, ordinal);
+      boolean advises = decision.has(EngineFeature.SIGNAL_ADVICE);
+      // A kept signal of a rule can have ended the wait before this follow-up.
+      TakenSignals.Taken own = advises && hasEnded(instance, ordinal) ? before.lastAt(path) : null;
+      // A wait that begins again has lost its earlier signal.
       TakenSignals rest =
           before
-              .interrupted(
-                  it ->
-                      decision.has(EngineFeature.SIGNAL_ADVICE)
-                          && it.path().equals(path(inside, ordinal)))
-              .used(it -> follows(inside, path(inside, ordinal), it.path()));
+              .interrupted(it -> advises && !it.equals(own) && it.path().equals(path))
+              .used(it -> !it.equals(own) && follows(inside, path, it.path()));
       if (!rest.equals(before)) {
         decision.draft(holder).keep(holder.attempts.with(rest));
       }
     }
+  }
+
+  private static boolean hasEnded(InstanceState instance, int ordinal) {
+    TaskState task = instance.tasks[ordinal];
+    return task != null && task.stage().ended();
   }
 
   /** Notes an optional step that has failed, for the signals whose waits it follows or contains. */

@@ -148,7 +148,8 @@ public final class RuleSignals {
         receipts.add(broadcasts.begin(broadcast(action)));
         continue;
       }
-      if (decider.decide(decision -> last = route(decision, routed))
+      int place = state.has(EngineFeature.SIGNAL_ADVICE) ? receipts.size() : 0;
+      if (decider.decide(decision -> last = route(decision, routed, place))
           instanceof Outcome.Rejection(var _, String reason)) {
         // An internal error has discarded the decision.
         var _ =
@@ -260,7 +261,7 @@ public final class RuleSignals {
     return Broadcast.of(routed, action.reach, end, state.now);
   }
 
-  private SignalReceipt route(Decision decision, RoutedSignal routed) {
+  private SignalReceipt route(Decision decision, RoutedSignal routed, int place) {
     InstanceState receiver = receiver(decision, routed);
     if (receiver != null) {
       return deliver(state, decision, receiver, routed);
@@ -273,7 +274,7 @@ public final class RuleSignals {
     if (noRoom != null) {
       return report(decision, routed, SignalStatus.REFUSED, null, noRoom);
     }
-    decision.change(state.keptSignals, state.keptSignals.keeping(routed));
+    decision.change(state.keptSignals, state.keptSignals.keeping(routed, place));
     return report(decision, routed, SignalStatus.KEPT, null, null);
   }
 
@@ -333,7 +334,7 @@ public final class RuleSignals {
       expire(decision, state, first);
     } else {
       decision.change(kept, new KeptSignals.Removed(first));
-      settle(decision, state, first.routed(), deliver(state, decision, receiver, first.routed()));
+      settle(decision, state, first, deliver(state, decision, receiver, first.routed()));
     }
     decision.followUps.add(new FollowUp.TakeKept(receiver.header.id()));
   }
@@ -355,17 +356,20 @@ public final class RuleSignals {
     settle(
         decision,
         state,
-        routed,
+        kept,
         new SignalReceipt(
             routed.workflow(), routed.signal().name(), SignalStatus.UNMATCHED, null, null, null));
   }
 
   /** Lets a repetition of the message find out what has become of its kept signal. */
   private static void settle(
-      Decision decision, EngineState state, RoutedSignal kept, SignalReceipt result) {
+      Decision decision, EngineState state, KeptSignals.Kept kept, SignalReceipt result) {
     if (decision.has(EngineFeature.SIGNAL_ADVICE)) {
+      RoutedSignal routed = kept.routed();
       decision.change(
-          state.dedup, new DedupWindow.Settled(kept.signal().sender(), kept.messageId(), result));
+          state.dedup,
+          new DedupWindow.Settled(
+              routed.signal().sender(), routed.messageId(), kept.place(), result));
     }
   }
 

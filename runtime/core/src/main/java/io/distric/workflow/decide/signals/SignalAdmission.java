@@ -1,5 +1,6 @@
 package io.distric.workflow.decide.signals;
 
+import io.distric.api.SignalReceipt;
 import io.distric.command.Requester;
 import io.distric.dsl.match.Violation;
 import io.distric.workflow.decide.draft.Definitions;
@@ -80,8 +81,9 @@ public final class SignalAdmission {
             .named(signal).stream().anyMatch(it -> it.rule().isApproval())
         ? String.format(
             Locale.ROOT,
-            "the signal '%s' has answered an approval before a restart; check instance %s, and"
+            "%sthe signal '%s' was sent before a restart; check instance %s, and"
                 + " answer it with a new idempotency key or message id",
+            SignalReceipt.REPEATED_ANSWER,
             signal.name(),
             receiver.header.id())
         : null;

@@ -61,8 +61,13 @@ public final class DedupWindow implements StatePart<DedupWindow.Change> {
   public record Resent(String client, String messageId, Outcome.Accepted receipt)
       implements Change {}
 
-  /** A kept signal of a message was delivered or refused, or has expired. */
-  public record Settled(String client, String messageId, SignalReceipt signal) implements Change {}
+  /**
+   * A kept signal of a message was delivered or refused, or has expired.
+   *
+   * @param place see {@link KeptSignals.Kept}
+   */
+  public record Settled(String client, String messageId, int place, SignalReceipt signal)
+      implements Change {}
 
   /**
    * Records lose their values, but still recognize repetitions.
@@ -142,7 +147,8 @@ public final class DedupWindow implements StatePart<DedupWindow.Change> {
       case DedupRecord added -> add(0, added);
       case Erased(List<UUID> ids) -> ids.forEach(this::erase);
       case Resent it -> amend(it.client, it.messageId, _ -> it.receipt);
-      case Settled it -> amend(it.client, it.messageId, receipt -> settled(receipt, it.signal));
+      case Settled it ->
+          amend(it.client, it.messageId, receipt -> settled(receipt, it.place, it.signal));
     }
   }
 
@@ -165,8 +171,10 @@ public final class DedupWindow implements StatePart<DedupWindow.Change> {
     }
   }
 
-  private static Outcome.Accepted settled(Outcome.Accepted receipt, SignalReceipt result) {
-    for (int i = 0; i < receipt.signals().size(); i++) {
+  private static Outcome.Accepted settled(
+      Outcome.Accepted receipt, int place, SignalReceipt result) {
+    // A signal that was kept below level 9 does not know its place.
+    for (int i = place; i < receipt.signals().size(); i++) {
       SignalReceipt signal = receipt.signals().get(i);
       if (signal.status() == SignalStatus.KEPT
           && signal.workflow().equals(result.workflow())

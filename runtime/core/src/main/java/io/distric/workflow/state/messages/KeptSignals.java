@@ -42,8 +42,12 @@ public final class KeptSignals implements StatePart<KeptSignals.Change> {
   /** A change of the kept signals. */
   sealed interface Change {}
 
-  /** A kept signal. As a change, it is added. */
-  public record Kept(Position position, RoutedSignal routed) implements Change {
+  /**
+   * A kept signal. As a change, it is added.
+   *
+   * @param place its index among the signals in the receipt of its message; 0 below level 9
+   */
+  public record Kept(Position position, RoutedSignal routed, int place) implements Change {
 
     /** Returns its id for {@link Erased}. Snapshots do not keep the position. */
     public UUID id() {
@@ -182,11 +186,11 @@ public final class KeptSignals implements StatePart<KeptSignals.Change> {
   }
 
   /** Returns the change that keeps a signal with a key. A decision can contain only one. */
-  public Kept keeping(RoutedSignal routed) {
+  public Kept keeping(RoutedSignal routed, int place) {
     String key = Objects.requireNonNull(routed.key());
     var last = of(routed.workflow(), key).lastEntry();
     long number = last == null ? 0 : last.getKey().number + 1;
-    return new Kept(new Position(routed.workflow(), key, number), routed);
+    return new Kept(new Position(routed.workflow(), key, number), routed, place);
   }
 
   /** Returns the first signals whose time has passed, at most {@code max}. */
@@ -220,9 +224,9 @@ public final class KeptSignals implements StatePart<KeptSignals.Change> {
 
   private void erase(UUID id) {
     long expiresAt = id.getMostSignificantBits();
-    RoutedSignal place =
+    RoutedSignal first =
         new RoutedSignal(new Signal("", new byte[0], "", List.of()), "", "", "", "", expiresAt);
-    byExpiry.tailSet(new Kept(new Position("", "", 0), place)).stream()
+    byExpiry.tailSet(new Kept(new Position("", "", 0), first, 0)).stream()
         .takeWhile(kept -> kept.routed.expiresAt() == expiresAt)
         .filter(kept -> kept.id().equals(id))
         .toList()
@@ -250,6 +254,9 @@ public final class KeptSignals implements StatePart<KeptSignals.Change> {
   private static byte[] encode(Kept kept) {
     WireWriter out = new WireWriter(128);
     kept.routed.writeTo(out);
+    if (kept.place > 0) {
+      out.varint(kept.place);
+    }
     return out.toByteArray();
   }
 
@@ -260,6 +267,6 @@ public final class KeptSignals implements StatePart<KeptSignals.Change> {
     if (routed.key() == null) {
       throw in.damaged("a kept signal has no business key");
     }
-    apply(keeping(routed));
+    apply(keeping(routed, in.remaining() == 0 ? 0 : in.varintIn(1, Integer.MAX_VALUE)));
   }
 }

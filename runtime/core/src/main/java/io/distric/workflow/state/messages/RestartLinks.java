@@ -8,9 +8,9 @@ import java.util.stream.Stream;
 
 /**
  * The records in the dedup window that lead from the receiver of a signal to its restart. A restart
- * is each new start for an ended instance, with the same or another input. Its record is younger
- * than those of the signals that the ended instance has got, so the window keeps it at least as
- * long. Thread-safe.
+ * is each new start for an ended instance, with the same or another input. Its record lasts for
+ * {@code coordinate.dedupWindow}. The {@link LastingIds} of endpoints can last longer; their
+ * repetitions then stay duplicates, and reach no restart. Thread-safe.
  */
 public record RestartLinks(DedupWindow dedup) {
 

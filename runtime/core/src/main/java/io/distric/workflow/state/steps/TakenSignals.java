@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The signals that waits of an instance have taken, and after which no further wait has begun.
@@ -82,6 +83,11 @@ public record TakenSignals(List<Taken> all) {
 
   public boolean isEmpty() {
     return all.isEmpty();
+  }
+
+  /** Returns the newest open signal that a wait has taken, or null. */
+  public @Nullable Taken lastAt(List<Step> wait) {
+    return all.reversed().stream().filter(it -> it.path.equals(wait)).findFirst().orElse(null);
   }
 
   public TakenSignals with(Taken signal) {

@@ -104,6 +104,30 @@ final class ResentSignalsTest {
   }
 
   @Test
+  void shouldKeepTheResultsOfKeptSignalsInTheirPlaces() {
+    // given
+    Command message =
+        rig.message(
+            List.of(), signal("paid", "M", "{'n':1}", HOUR), signal("paid", "L", "{'n':2}", HOUR));
+    rig.world.run(message);
+    UUID first = start();
+    assertEquals(List.of("kept", "delivered"), statuses(rig.world.run(message)));
+
+    // when
+    UUID second = restart(first);
+
+    // then
+    assertEquals(second, receipt(rig.world.run(message)).signals().getLast().instance());
+    assertEquals(2, rig.world.requests.size());
+    Command.AcceptMessage other =
+        rig.message(List.of(), signal("paid", "N", "{}", HOUR), signal("paid", "O", "{}", HOUR));
+    rig.world.run(other);
+    rig.world.rig.engine = rig.world.rig.restored();
+    rig.start("O");
+    assertEquals(List.of("kept", "delivered"), statuses(rig.world.run(other)));
+  }
+
+  @Test
   void shouldTellARepetitionThatItsKeptSignalsHaveExpired() {
     // given
     Command message =

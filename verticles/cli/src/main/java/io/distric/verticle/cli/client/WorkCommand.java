@@ -63,7 +63,8 @@ public final class WorkCommand implements CliCommand {
   private static final Map<String, String> ADVICE =
       Map.of(
           "wait",
-          "the signal can still be used; do not send it with a new key or id",
+          "the signal can still be used; do not send it with a new key or id. Repeat it only within"
+              + " coordinate.dedupWindow (24 hours by default); afterwards read the state",
           "resend_same_id",
           "the instance was restarted; when the new one runs, send the signal with the same key"
               + " or id",
