@@ -31,7 +31,15 @@ public record StandingEffects(List<Listed> listed, long more, boolean undoable) 
    * @param undo id of its undo task; empty if it has none
    * @param undoError why the undo has failed; empty if it has not
    */
-  public record Listed(String step, String key, boolean certain, String undo, String undoError) {}
+  public record Listed(String step, String key, boolean certain, String undo, String undoError) {
+
+    /**
+     * Returns whether the entry represents effects that were only counted, and cannot be undone.
+     */
+    public boolean isCounted() {
+      return step.contains("[*].");
+    }
+  }
 
   public StandingEffects {
     listed = List.copyOf(listed);

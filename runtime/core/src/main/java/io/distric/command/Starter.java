@@ -103,7 +103,8 @@ public final class Starter {
             .with(Field.STARTED_BY, starter == null ? "" : starter)
             .with(Field.STARTER_UNIDENTIFIED, ended.text(Field.STARTER_UNIDENTIFIED))
             .with(Field.RETRIED_BY, retriedBy);
-    for (Field field : List.of(Field.PROTECTIONS, Field.BATCH_SENDERS, Field.DETACHED_STARTS)) {
+    for (Field field :
+        List.of(Field.PROTECTIONS, Field.BATCH_SENDERS, Field.DETACHED_STARTS, Field.KEY_OWNER)) {
       byte[] value = ended.bytes(field);
       fields = value == null ? fields : fields.withBytes(field, value);
     }

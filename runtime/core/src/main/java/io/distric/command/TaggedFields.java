@@ -120,6 +120,11 @@ public final class TaggedFields {
     EFFECTS(180),
     /** The detached starts of an ended instance and of those before it, which a restart omits. */
     DETACHED_STARTS(190),
+    /**
+     * Present if a detached start with {@code on_running} has opened an instance, or one it
+     * repeats.
+     */
+    KEY_OWNER(191),
     /** The state of an ended instance as JSON, see {@code ShownState}. */
     STATE(210),
     /** Why the state of an ended instance could not be computed. */

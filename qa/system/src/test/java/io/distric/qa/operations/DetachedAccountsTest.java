@@ -17,6 +17,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -29,7 +31,19 @@ final class DetachedAccountsTest {
 
   private static final String WORKFLOWS =
       """
-      workflow account { key input.loan  wait paid: signal("paid") }
+      workflow account { key input.loan  wait paid: signal("paid")  fail lost: "lost" after paid }
+      workflow unsure {
+        defaults { strict_values: "all" }
+        task book: core.echo undo { task free: core.echo { id: book.result.id } }
+        fail no: "no" after book
+      }
+      workflow many {
+        foreach each: item in input.all with { parallel: 50 } {
+          task book: core.echo undo { task free: core.echo }
+        }
+        task last: core.echo after each undo { task back: core.echo }
+        fail no: "no" after last
+      }
       workflow opening {
         workflow life: account { loan: input.loan } with { detached: true, on_running: "skip" }
         output { id: life.result }
@@ -143,6 +157,91 @@ final class DetachedAccountsTest {
     assertHas(warnings.getFirst(), "although these effects stand: note, pay, life");
     assertHas(warnings.get(1), accounts("L3").getFirst());
     assertHas(run(5, retry + " --dry-run").err(), "has already taken its place");
+  }
+
+  @Test
+  void shouldRestartAnAccountOnlyWithItsKey() {
+    // given
+    String account = opened("K1");
+    client.instance(account).cancelNow("test");
+    String restart = "instance restart " + account + " --body ";
+
+    // when
+    String refused = run(5, restart + input("K2", 1)).err();
+    run(0, restart + input("K1", 1));
+
+    // then
+    assertHas(refused, "cannot start again with another business key", "Message-Key");
+    assertEquals(List.of(), accounts("K2"));
+    String second = opened("K1");
+    client.instance(second).cancelNow("test");
+    run(5, "instance restart " + second + " --body " + input("K2", 1));
+  }
+
+  @Test
+  void shouldRestartOtherInstancesWithAnotherKey() {
+    // given
+    failed("K3");
+    String account = accounts("K3").getFirst();
+    client.instance(account).cancelNow("test");
+
+    // when
+    run(0, "instance restart " + account + " --body " + input("K4", 1));
+
+    // then
+    assertEquals(1, accounts("K4").size());
+  }
+
+  @Test
+  void shouldNotStartAnAccountAgainBesideADeadLetter() {
+    // given
+    String cancelled = opened("K5");
+    client.instance(cancelled).cancelNow("test");
+    InstanceHandle failed = client.instance(opened("K5"));
+    failed.signal("paid", Map.of());
+    assertEquals(Status.FAILED, failed.await(LONG).status());
+
+    // when
+    String refused = run(5, "instance retry " + cancelled).err();
+
+    // then
+    assertHas(refused, failed.id() + " with its business key is a dead letter");
+    run(0, "instance restart " + failed.id() + " --body " + input("K5", 1));
+  }
+
+  @Test
+  void shouldPredictThatAnUndoPreventsARestart() {
+    // given
+    InstanceHandle old = client.run("unsure", Map.of());
+    assertEquals(Status.FAILED, old.await(LONG).status());
+    String restart = "instance restart " + old.id() + " --undo --body {}";
+
+    // when
+    String predicted = run(5, restart + " --dry-run").err();
+
+    // then
+    assertHas(predicted, "would not start again, because these undos would fail");
+    assertEquals("no", old.get().error().orElseThrow().code());
+    assertHas(run(5, restart).err(), "was not undone");
+  }
+
+  @Test
+  void shouldPredictThatCountedEffectsPreventARestartAfterUndo() {
+    // given
+    InstanceHandle old =
+        client.run("many", Map.of("all", IntStream.range(0, 1010).boxed().toList()));
+    assertEquals(Status.FAILED, old.await(LONG).status());
+
+    // when
+    String predicted = run(5, "instance restart " + old.id() + " --undo --body {} --dry-run").err();
+
+    // then
+    assertHas(predicted, "each[*].book (only counted)");
+  }
+
+  private static String opened(String loan) {
+    return String.valueOf(
+        ((Map<?, ?>) Objects.requireNonNull(open(loan, loan).result(LONG))).get("id"));
   }
 
   private static InstanceHandle open(String loan, String messageKey) {

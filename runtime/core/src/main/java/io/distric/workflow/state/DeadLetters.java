@@ -258,15 +258,13 @@ public final class DeadLetters implements StatePart<DeadLetters.Change> {
         .or(() -> Optional.ofNullable(instances.get(instance)).map(DeadLetter::of));
   }
 
-  /** Returns the id of the oldest dead letter with a business key, or null. */
-  @Nullable UUID withKey(String workflow, String key) {
+  /** Returns the dead letters with a business key, by their ids. */
+  public Stream<UUID> withKey(String workflow, String key) {
     return index
         .candidates(workflow, key)
         .map(this::letter)
         .filter(it -> it.workflow().equals(workflow) && key.equals(it.businessKey()))
-        .map(DeadLetter::instance)
-        .findFirst()
-        .orElse(null);
+        .map(DeadLetter::instance);
   }
 
   /** Returns one group for each cause that matches. */

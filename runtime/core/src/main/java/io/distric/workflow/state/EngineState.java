@@ -213,7 +213,7 @@ public final class EngineState {
   /** Returns an open instance with a business key, or else a dead letter with it, or null. */
   public @Nullable UUID openOrFailedWithKey(String workflow, String key) {
     UUID open = keys.find(workflow, key);
-    UUID found = open == null ? deadLetters.withKey(workflow, key) : open;
+    UUID found = open == null ? deadLetters.withKey(workflow, key).findFirst().orElse(null) : open;
     return found == null && original != null ? original.openOrFailedWithKey(workflow, key) : found;
   }
 

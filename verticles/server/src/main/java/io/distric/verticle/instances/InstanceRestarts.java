@@ -143,9 +143,21 @@ final class InstanceRestarts {
     if (undo && isUndone) {
       requireUndone(ended);
     } else if (undo) {
-      var _ = instances.previewOfDeadLetter(ended.id(), new Retry.UndoOnly(), client);
+      requireUndoable(
+          ended, effects, instances.previewOfDeadLetter(ended.id(), new Retry.UndoOnly(), client));
     }
     return effects.list(undo);
+  }
+
+  private static void requireUndoable(
+      InstanceRecord failed, RestartEffects effects, List<MoveEffect> undoing) {
+    String why = effects.obstacleToUndo(undoing).orElse(null);
+    if (why != null) {
+      throw Instances.refused(
+          failed,
+          "would not start again, because %s. The real command undoes the other effects, and is then refused; undo these by hand, and skip their undo tasks"
+              .formatted(why));
+    }
   }
 
   private InstanceRecord beginUndo(InstanceRecord instance) {

@@ -72,12 +72,15 @@ public final class RestartEffects {
    * Returns the places of the effects by their keys. The key of a start is the id of its instance.
    */
   private static Map<String, List<String>> places(InstanceRecord instance) {
-    return Stream.ofNullable(StandingEffects.of(instance))
-        .flatMap(effects -> effects.listed().stream())
+    return listed(StandingEffects.of(instance))
         .collect(
             Collectors.groupingBy(
                 StandingEffects.Listed::key,
                 Collectors.mapping(StandingEffects.Listed::step, Collectors.toList())));
+  }
+
+  private static Stream<StandingEffects.Listed> listed(@Nullable StandingEffects effects) {
+    return effects == null ? Stream.empty() : effects.listed().stream();
   }
 
   /** A start that is not listed can belong to each step. */
@@ -122,6 +125,29 @@ public final class RestartEffects {
 
   private static MoveEffect more(String text) {
     return new MoveEffect(Kind.MORE, "", text);
+  }
+
+  /**
+   * Returns why the undo before the new start is certain to fail; empty if it can succeed.
+   *
+   * @param undoing the dry run of the undo, which ends at the first task that needs a worker
+   */
+  public Optional<String> obstacleToUndo(List<MoveEffect> undoing) {
+    List<String> steps =
+        Stream.concat(
+                listed(standing)
+                    .filter(it -> it.isCounted() && !it.undo().isEmpty())
+                    .map(it -> it.step() + " (only counted)"),
+                undoing.stream()
+                    .filter(it -> it.kind() == Kind.FAIL)
+                    .map(it -> it.step() + " (" + it.detail() + ")"))
+            .toList();
+    if (!steps.isEmpty()) {
+      return Optional.of("these undos would fail: " + Losses.joined(steps, ", "));
+    }
+    return undoing.contains(new MoveEffect(Kind.END, "", Status.FAILED.word()))
+        ? Optional.of("some of its effects cannot be undone")
+        : Optional.empty();
   }
 
   /** Names the detached instances that depend on the changed input; empty if there is none. */

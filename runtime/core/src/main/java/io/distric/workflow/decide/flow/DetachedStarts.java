@@ -253,7 +253,8 @@ public final class DetachedStarts {
         limit == Long.MAX_VALUE ? limit : context.now() + limit,
         DeclaredLabels.replace(fields, plan, context.level(), context.language(), start)
             .with(Field.BUSINESS_KEY, key == null ? null : state.keyOfStart(plan, key))
-            .with(Field.KEY_LIMIT, onRunning(outer, node) == null ? null : ONLY_ONE),
+            .with(Field.KEY_LIMIT, onRunning(outer, node) == null ? null : ONLY_ONE)
+            .with(Field.KEY_OWNER, onRunning(outer, node) == null ? null : ""),
         null,
         KeyHistory.NONE);
   }

@@ -51,7 +51,9 @@ record KeyOwner(InstanceHeader started, @Nullable String id, boolean isCertain) 
     String named = "the business key '" + Failures.shortened(key, KEY_LENGTH_MAX) + "'";
     if (!isCertain) {
       String why = "another partition can have an instance with " + named;
-      String advice = "; send the message that starts this workflow with this key as Message-Key";
+      String advice =
+          "; start this workflow by a new message with this key as Message-Key, since a retry or a"
+              + " restart stays in this partition";
       return new Event.Failure("wrong_partition", head + why + advice);
     }
     if (id == null || onRunning == Step.OnRunning.SKIP) {

@@ -103,6 +103,11 @@ public final class MessageStarts {
         decision.reject(Outcome.Reason.START_NOT_ALLOWED, why);
         return false;
       }
+      String second = OwnerRestarts.refusal(state, message, run, header);
+      if (second != null) {
+        decision.reject(Outcome.Reason.NOT_POSSIBLE, second);
+        return false;
+      }
       Verdict verdict = new Guards(decision.context()).start(header, message, run);
       if (verdict.refusal() != null) {
         boolean retry = run.fields().text(Field.RETRIED_BY) != null;
