@@ -192,8 +192,7 @@ public final class ApprovedValues {
         });
     if (remembers) {
       noteReplaced(
-          new ReplacedTasks(instance, protections.flow(), next.flow(), changes),
-          covered,
+          new ReplacedTasks(instance, protections.flow(), next.flow(), changes).find(covered),
           before,
           after);
     }
@@ -205,12 +204,9 @@ public final class ApprovedValues {
   }
 
   private void noteReplaced(
-      ReplacedTasks replaced,
-      SortedMap<String, List<Protection>> covered,
-      ApprovedTasks before,
-      ApprovedTasks after) {
+      ReplacedTasks.Findings replaced, ApprovedTasks before, ApprovedTasks after) {
     Map<String, List<Replacement>> byTask =
-        replaced.find(covered).stream()
+        replaced.replacements().stream()
             .collect(
                 Collectors.groupingBy(Replacement::dropped, TreeMap::new, Collectors.toList()));
     byTask.forEach(
@@ -222,8 +218,8 @@ public final class ApprovedValues {
               first.byOneMove() ? "" : ", together with an earlier move",
               all.stream().map(Replacement::approval).toList());
         });
-    remembered.addAll(replaced.remembered);
-    forgotten.addAll(replaced.obsolete);
+    remembered.addAll(replaced.remembered());
+    forgotten.addAll(replaced.obsolete());
   }
 
   private void noteReplaced(String place, String added, String how, List<Protection> approvals) {

@@ -32,16 +32,19 @@ final class ReplacedTasks {
   /** The notes of the earlier moves. Each is an approval with one term. */
   private final List<Protection> notes;
 
-  /** The notes that the instance gets. */
-  final List<Protection> remembered = new ArrayList<>();
-
-  /** The notes that the instance loses. */
-  final List<Protection> obsolete = new ArrayList<>();
-
   /**
    * A task behind an approval, and the task that takes its place. Both are {@link Protection#key}s.
    */
   record Replacement(Protection approval, String dropped, String added, boolean byOneMove) {}
+
+  /**
+   * The result of the search.
+   *
+   * @param remembered the notes that the instance gets
+   * @param obsolete the notes that the instance loses
+   */
+  record Findings(
+      List<Replacement> replacements, List<Protection> remembered, List<Protection> obsolete) {}
 
   ReplacedTasks(
       InstanceState instance, ValueFlow before, ValueFlow after, ParameterChanges changes) {
@@ -56,11 +59,11 @@ final class ReplacedTasks {
   }
 
   /**
-   * Returns the replacements that the move completes.
+   * Returns the replacements that the move completes, and the changes of the notes.
    *
    * @param covered the answered approvals before each task that has yet to complete
    */
-  List<Replacement> find(SortedMap<String, List<Protection>> covered) {
+  Findings find(SortedMap<String, List<Protection>> covered) {
     SortedMap<String, Protection> approvals = new TreeMap<>();
     notes.forEach(it -> approvals.put(it.key(), it.only(List.of())));
     covered.values().forEach(all -> all.forEach(it -> approvals.put(it.key(), it)));
@@ -70,7 +73,7 @@ final class ReplacedTasks {
             .map(it -> it.key)
             .toList();
     List<String> dropped = covered.keySet().stream().filter(this::isDropped).toList();
-    List<Replacement> found = new ArrayList<>();
+    List<Findings> found = new ArrayList<>();
     for (Protection approval : approvals.values()) {
       List<String> behind =
           dropped.stream()
@@ -79,13 +82,15 @@ final class ReplacedTasks {
                       covered.getOrDefault(task, List.of()).stream()
                           .anyMatch(it -> it.key().equals(approval.key())))
               .toList();
-      found.addAll(replacements(approval, added, behind));
+      found.add(ofApproval(approval, added, behind));
     }
-    return found;
+    return new Findings(
+        found.stream().flatMap(it -> it.replacements.stream()).toList(),
+        found.stream().flatMap(it -> it.remembered.stream()).toList(),
+        found.stream().flatMap(it -> it.obsolete.stream()).toList());
   }
 
-  private List<Replacement> replacements(
-      Protection approval, List<String> added, List<String> dropped) {
+  private Findings ofApproval(Protection approval, List<String> added, List<String> dropped) {
     List<Protection> own = notes.stream().filter(it -> it.key().equals(approval.key())).toList();
     List<Protection> reverted =
         own.stream().filter(it -> is(it, Aspect.ADDED) && isReverted(task(it))).toList();
@@ -98,6 +103,9 @@ final class ReplacedTasks {
     List<Replacement> found = new ArrayList<>();
     // Without a new task, only the tasks that this move drops are its responsibility.
     for (String task : added.isEmpty() ? lost : joined(lost, standing, Aspect.DROPPED)) {
+      // Dropping a task that an earlier move has added replaces nothing. But a new task that gets
+      // the
+      // id of a dropped one can do something else.
       allAdded.stream()
           .filter(it -> !it.equals(task) || added.contains(it))
           .findFirst()
@@ -107,13 +115,16 @@ final class ReplacedTasks {
                       new Replacement(
                           approval, task, it, lost.contains(task) && added.contains(it))));
     }
-    // The sender of a replacement could answer, and so approves the tasks of the new version.
-    obsolete.addAll(found.isEmpty() ? reverted : own);
-    if (found.isEmpty()) {
-      added.forEach(task -> remembered.add(note(approval, Aspect.ADDED, task)));
-      lost.forEach(task -> remembered.add(note(approval, Aspect.DROPPED, task)));
+    if (!found.isEmpty()) {
+      // The sender of a replacement could answer, and so approves the tasks of the new version.
+      return new Findings(found, List.of(), own);
     }
-    return found;
+    List<Protection> remembered =
+        Stream.concat(
+                added.stream().map(task -> note(approval, Aspect.ADDED, task)),
+                lost.stream().map(task -> note(approval, Aspect.DROPPED, task)))
+            .toList();
+    return new Findings(List.of(), remembered, reverted);
   }
 
   /** Returns whether the move removes a task that has never begun, also in no round or child. */
