@@ -154,10 +154,11 @@ final class LoopRepairsTest {
     assertHas(tried.out(), "forget rounds (its 2 rounds)", "rounds.result.book.balance", "'paid'");
     assertHas(tried.err(), "nothing was changed", "forget: the step starts again");
     assertFalse(plain.contains("forget"), plain);
-    assertTrue(counted.matches("(?s).*2 +forget +rounds +its … rounds.*"), counted);
+    assertTrue(counted.matches("(?s).*2 +forget +rounds +its rounds.*"), counted);
     assertEquals(Status.FAILED, before);
+    assertHas(warned + tried.err(), "need new keys or ids", "with new keys or ids");
     assertHas(warned, "'rounds' forgets its 2 rounds", "rounds.result.book.balance", "'paid'");
-    assertTrue(reported.matches("(?s).*1 +forget +rounds +its … rounds.*"), reported);
+    assertTrue(reported.matches("(?s).*1 +forget +rounds +its rounds.*"), reported);
     assertHas(run(5, retry + " --dry-run").err(), "not in the list of dead letters");
   }
 

@@ -9,12 +9,11 @@ import java.util.Locale;
  * @param detail depends on the kind; can be empty
  * @param from a timer's time before the move, in milliseconds since the epoch; 0: none
  * @param to a timer's time after the move; 0: none
+ * @param subject a short form of the detail that is the same for all instances, such as the name of
+ *     a missing value; empty if there is none
  */
-public record MoveEffect(Kind kind, String step, String detail, long from, long to) {
-
-  private static final String BEFORE_MISSING = "the next round reads ";
-  private static final String AFTER_MISSING =
-      ", which is missing; a ?? after it gives its fallback, as in the first round";
+public record MoveEffect(
+    Kind kind, String step, String detail, long from, long to, String subject) {
 
   /** Kinds of effects. */
   public enum Kind {
@@ -69,6 +68,11 @@ public record MoveEffect(Kind kind, String step, String detail, long from, long 
     }
   }
 
+  /** Creates an effect without a subject. */
+  public MoveEffect(Kind kind, String step, String detail, long from, long to) {
+    this(kind, step, detail, from, to, "");
+  }
+
   /** Creates an effect without times. */
   public MoveEffect(Kind kind, String step, String detail) {
     this(kind, step, detail, 0, 0);
@@ -78,13 +82,10 @@ public record MoveEffect(Kind kind, String step, String detail, long from, long 
    * Returns the effect of the kind {@link Kind#MISSING} for a value, such as {@code r.result.a}.
    */
   public static MoveEffect missing(String loop, String value) {
-    return new MoveEffect(Kind.MISSING, loop, BEFORE_MISSING + value + AFTER_MISSING);
-  }
-
-  /** Returns the detail, but for the kind {@link Kind#MISSING} only the name of the value. */
-  public String subject() {
-    return kind == Kind.MISSING
-        ? detail.replace(BEFORE_MISSING, "").replace(AFTER_MISSING, "")
-        : detail;
+    String detail =
+        "the next round reads "
+            + value
+            + ", which is missing; a ?? after it gives its fallback, as in the first round";
+    return new MoveEffect(Kind.MISSING, loop, detail, 0, 0, value);
   }
 }

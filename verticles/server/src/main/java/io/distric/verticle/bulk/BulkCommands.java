@@ -103,10 +103,15 @@ record BulkCommands(
   List<MoveEffect> apply(BulkOrder order, BulkOperation operation, BulkProgress.Target target)
       throws IOException {
     UUID id = target.id();
-    if (hasEffect(order, operation, instances.local(id), target.failedAt())) {
+    InstanceRecord instance = instances.local(id);
+    if (hasEffect(order, operation, instance, target.failedAt())) {
       return List.of();
     }
-    List<MoveEffect> losses = Losses.among(Losses.expected(() -> preview(order, operation, id)));
+    boolean retries = !(operation instanceof BulkOperation.Move move) || move.options().retry();
+    List<MoveEffect> losses =
+        Losses.arePossible(instance, retries)
+            ? Losses.among(Losses.expected(() -> preview(order, operation, id)))
+            : List.of();
     Client client = order.sender().client();
     var _ =
         switch (operation) {

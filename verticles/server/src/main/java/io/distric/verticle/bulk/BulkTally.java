@@ -33,7 +33,6 @@ final class BulkTally {
       Pattern.compile(
           "\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}|\\d{4}-\\d\\d-\\d\\dT[\\d:.]+Z");
 
-  private static final Pattern NUMBER = Pattern.compile("(?<= )\\d+\\b");
   private static final Pattern ELEMENT = Pattern.compile("\\[\\d+]");
 
   private final Map<List<String>, Group> refusals = new LinkedHashMap<>();
@@ -110,12 +109,12 @@ final class BulkTally {
     }
   }
 
-  /** Each instance has a key of its own, and its own number of rounds. */
+  /** Each instance has a key of its own. */
   private static String sharedDetail(MoveEffect effect) {
-    if (effect.kind() == MoveEffect.Kind.FORGET) {
-      return NUMBER.matcher(effect.detail()).replaceAll("…");
+    if (effect.kind() == MoveEffect.Kind.KEY) {
+      return "";
     }
-    return effect.kind() == MoveEffect.Kind.KEY ? "" : effect.subject();
+    return effect.subject().isEmpty() ? effect.detail() : effect.subject();
   }
 
   private static void add(Map<List<String>, Group> groups, Group more) {

@@ -1,5 +1,6 @@
 package io.distric.verticle.repair;
 
+import io.distric.api.InstanceRecord;
 import io.distric.verticle.refusal.RefusedException;
 import io.distric.workflow.outcome.MoveEffect;
 import io.distric.workflow.outcome.MoveEffect.Kind;
@@ -15,6 +16,9 @@ public final class Losses {
 
   /** Leaves room for the other words within the length of a warning. */
   private static final int LIST_LENGTH_MAX = 250;
+
+  /** The types of the steps that are or can contain a loop. */
+  private static final Set<String> NESTING = Set.of("repeat", "foreach", "while", "workflow");
 
   private Losses() {}
 
@@ -33,6 +37,16 @@ public final class Losses {
       // This node may lag behind. The leader decides whether the operation is possible.
       return List.of();
     }
+  }
+
+  /**
+   * Returns whether a move or a retry can find anything to lose in an instance. This is much
+   * cheaper than a dry run.
+   */
+  public static boolean arePossible(InstanceRecord instance, boolean retries) {
+    return instance.tasks().stream()
+        .map(InstanceRecord.TaskRecord::type)
+        .anyMatch(type -> NESTING.contains(type) || (retries && type.equals("wait")));
   }
 
   /** Returns the effects that add, drop or forget values of loops, or signals. */
@@ -54,7 +68,10 @@ public final class Losses {
     List<String> forgotten =
         texts(effects, Kind.FORGET, it -> "'" + it.step() + "' forgets " + it.detail());
     if (!forgotten.isEmpty()) {
-      warnings.add("in this retry, " + joined(forgotten, "; "));
+      warnings.add(
+          "in this retry, "
+              + joined(forgotten, "; ")
+              + ". Forgotten signals need new keys or ids if you send them again");
     }
     return warnings;
   }

@@ -128,14 +128,14 @@ final class ForgottenProgress {
     } else if (node.work() instanceof PlanNode.Repeat
         && kept.next() < runs.next()
         && kept.stopped().get(kept.next()) == null) {
-      add(node, "round " + kept.next() + ", which begins again");
+      add(node, "round " + kept.next() + ", which begins again", "a round, which begins again");
       addSignals(node, signalsInside(node), "this round has");
     }
   }
 
   private void addAll(PlanNode node, NestedRuns runs) {
     if (node.work() instanceof PlanNode.Repeat) {
-      add(node, runs.next() == 1 ? "its round" : "its " + runs.next() + " rounds");
+      add(node, runs.next() == 1 ? "its round" : "its " + runs.next() + " rounds", "its rounds");
       MissingValues.readsOfLastRound(plan, node)
           .forEach(
               path -> add(node, "the value " + node.id() + ".result." + String.join(".", path)));
@@ -174,6 +174,10 @@ final class ForgottenProgress {
   }
 
   private void add(PlanNode node, String what) {
-    effects.add(new MoveEffect(MoveEffect.Kind.FORGET, prefix + node.id(), what));
+    add(node, what, "");
+  }
+
+  private void add(PlanNode node, String what, String subject) {
+    effects.add(new MoveEffect(MoveEffect.Kind.FORGET, prefix + node.id(), what, 0, 0, subject));
   }
 }

@@ -31,8 +31,9 @@ final class MoveEffectText {
                   + " from its first value"),
           Map.entry(
               "forget",
-              "the step starts again without these rounds, values or signals; send the signals"
-                  + " again that still apply"),
+              "the step starts again without these rounds, values or signals; send those signals"
+                  + " that still apply with new keys or ids, because the old ones count as"
+                  + " duplicates"),
           Map.entry("repeat", "this effect stands, and the new instance can have it a second time"),
           Map.entry("compensate", "the undo task of this effect runs first"),
           Map.entry("keep", "this detached instance stays as it is"),
