@@ -377,7 +377,7 @@ final class RandomModels {
             after,
             condition,
             random.nextBoolean(),
-            maybe(() -> Step.OnRunning.values()[random.nextInt(2)]),
+            maybe(() -> random.nextBoolean() ? Step.OnRunning.SKIP : Step.OnRunning.FAIL),
             Span.NONE);
   }
 

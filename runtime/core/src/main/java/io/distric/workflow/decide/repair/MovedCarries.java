@@ -43,7 +43,7 @@ import org.jspecify.annotations.Nullable;
 final class MovedCarries {
 
   /** The values that the operator gives. */
-  final GivenValues given;
+  final GivenCarries given;
 
   private final Decision oldVersion;
 
@@ -57,7 +57,7 @@ final class MovedCarries {
   MovedCarries(Decision decision, MoveOptions options) {
     this.oldVersion = Decision.forReading(decision.context());
 
-    this.given = new GivenValues(options, decision.context().definitions(), this::refuse);
+    this.given = new GivenCarries(options, decision.context().definitions(), this::refuse);
   }
 
   /** Returns why the move is impossible, or null. */

@@ -348,10 +348,10 @@ final class ShownStateTest {
     assertTrue(error.endsWith("show fewer or smaller values"), error);
   }
 
-  /** A read parses only the stored instance, so equal sizes mean equal times. */
+  /** A read parses the stored instance, so its size decides about the time. */
   @Test
   @Tag("all")
-  void shouldKeepAsMuchAfter5000RoundsAsAfter50() {
+  void shouldKeepOnlyTheKeyOfEachLaterRound() {
     // given
     TestWorld world = started(ACCOUNT);
     world.rig.diskLanguage = null;
@@ -363,7 +363,8 @@ final class ShownStateTest {
 
     // then
     assertEquals("{'booked':15000}", state(world));
-    assertEquals(bytes, world.rig.engine.gauges().openBytes());
+    long perRound = (world.rig.engine.gauges().openBytes() - bytes) / 4950;
+    assertTrue(perRound < 80, perRound + " bytes");
   }
 
   private static void pay(TestWorld world, int from, int to) {

@@ -34,7 +34,7 @@ import java.util.stream.Stream;
  * The expressions with which an operator says what the carried values become in a move, see {@link
  * MoveOptions#carry}. They are computed in the old version. Used once.
  */
-final class GivenValues {
+final class GivenCarries {
 
   private final Map<String, Expr> given = new TreeMap<>();
   private final Definitions definitions;
@@ -45,7 +45,7 @@ final class GivenValues {
    *
    * @param refusals gets each reason for which the move is impossible
    */
-  GivenValues(MoveOptions options, Definitions definitions, Consumer<String> refusals) {
+  GivenCarries(MoveOptions options, Definitions definitions, Consumer<String> refusals) {
     this.definitions = definitions;
     this.refusals = refusals;
     options.carry().forEach(this::read);
