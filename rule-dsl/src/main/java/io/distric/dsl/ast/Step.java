@@ -504,7 +504,7 @@ public sealed interface Step {
     }
   }
 
-  /** What a {@link Detached} step does if an instance already has the business key. */
+  /** The behaviour of a {@link Detached} step if an instance already has the business key. */
   enum OnRunning {
     /** It starts nothing. Its result is the id of that instance. */
     SKIP,

@@ -126,9 +126,7 @@ public final class InstanceLists {
     return AwaitedSignals.includesApproval(instance, state.instances::get);
   }
 
-  /**
-   * Returns what has become of a signal, see {@link SignalFate#of(UUID, UUID, long, EngineState)}.
-   */
+  /** Returns the fate of a signal, see {@link SignalFate#of(UUID, UUID, long, EngineState)}. */
   public Optional<SignalFate> fate(UUID instance, UUID outermost, long signal) {
     return SignalFate.of(instance, outermost, signal, state);
   }

@@ -95,8 +95,8 @@ public interface InstanceQueries {
   }
 
   /**
-   * Returns what has become of a signal that an instance has got; empty if the instance is unknown.
-   * This node must have applied the entry with the signal.
+   * Returns the fate of a signal that an instance has got; empty if the instance is unknown. This
+   * node must have applied the entry with the signal.
    *
    * @param outermost the instance itself, or the outermost one that contains it
    */

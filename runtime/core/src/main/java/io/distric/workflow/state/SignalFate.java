@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What has become of a signal that an instance has got.
+ * The fate of a signal that an instance has got: whether it was used, or can still be used.
  *
  * @param awaitsRetry whether the instance has failed, and a retry would continue with the signal
  * @param failedSteps the optional steps after its wait that have failed

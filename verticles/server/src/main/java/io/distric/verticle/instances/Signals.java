@@ -90,7 +90,8 @@ public final class Signals {
             () ->
                 new RefusedException(
                     ProblemCode.INSTANCE_NOT_FOUND.problem(
-                        "workflow '%s' has no open instance with the business key '%s'"
+                        ("workflow '%s' has no open instance with the business key '%s'; if its"
+                             + " instance has failed, send the signal again after its retry")
                             .formatted(workflow, key))));
   }
 

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Which loops a retry continues, and what its dry run says about the others. */
+/** Tests the retries of loops, and their dry runs. */
 final class RetriedLoopsTest {
 
   private static final String CHILDREN =
