@@ -70,6 +70,7 @@ final class StatePartTest {
     others.removeAll(FROM_INSTANCES);
     others.remove("unusedSignals"); // empty between log entries
     others.remove("identity"); // differs between replicas
+    others.remove("original"); // only the copy for a dry run has one
     assertEquals(Set.of("unknownSections"), others, "a new field must be a StatePart");
   }
 

@@ -75,7 +75,7 @@ final class StrictParametersTest {
         "map(input.list, e => e.a ?? e.b)",
         "secret(\"token\")",
         "clock() + 1d",
-        "json({ note: input.nothing })",
+        "length([input.nothing])",
         "filter(map(input.list, e => { b: e.b ?? input.nothing }), e => true)"
       })
   void shouldAcceptNullAndHandledValues(String value) {
