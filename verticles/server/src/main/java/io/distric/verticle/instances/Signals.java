@@ -91,7 +91,7 @@ public final class Signals {
                 new RefusedException(
                     ProblemCode.INSTANCE_NOT_FOUND.problem(
                         ("workflow '%s' has no open instance with the business key '%s'; if its"
-                             + " instance has failed, send the signal again after its retry")
+                                + " instance has failed, send the signal again after its retry")
                             .formatted(workflow, key))));
   }
 
