@@ -183,7 +183,7 @@ export class InstanceHandle<Output = Json> {
   }
 
   /** Starts a failed, compensated or cancelled instance again with a whole new input. Returns the new instance. */
-  async restart(input: object, options: RestartOptions = {}): Promise<InstanceHandle<Output>> {
+  async restart(input: object, options: CallOptions | RestartOptions = {}): Promise<InstanceHandle<Output>> {
     return this.#restart(input, options);
   }
 
@@ -191,7 +191,7 @@ export class InstanceHandle<Output = Json> {
    * Undoes the effects of a failed instance, and then does the same as `restart`. If undo tasks still run after
    * 10 seconds, it throws the problem DC-3008; repeat the call to start the new instance.
    */
-  async undoAndRestart(input: object, options: RestartOptions = {}): Promise<InstanceHandle<Output>> {
+  async undoAndRestart(input: object, options: CallOptions | RestartOptions = {}): Promise<InstanceHandle<Output>> {
     return this.#restart(input, { ...options, undo: true });
   }
 
