@@ -5,7 +5,7 @@ import io.distric.workflow.state.SignalProgress;
 import java.io.IOException;
 import java.util.Locale;
 
-/** What the sender of a signal has to do, so that the signal has its effect once. */
+/** Advice for the sender of a signal. Following it gives the signal one effect. */
 public enum SignalAdvice {
   /** The instance has used the signal. */
   DONE,

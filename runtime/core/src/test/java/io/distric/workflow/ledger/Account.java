@@ -31,7 +31,7 @@ final class Account implements Plot {
     QUEUE
   }
 
-  /** What surrounds some steps. */
+  /** The context of some steps. */
   private enum Around {
     NOTHING,
     CHILD,
@@ -39,7 +39,7 @@ final class Account implements Plot {
   }
 
   /**
-   * What can differ between the versions.
+   * The parts that can differ between the versions.
    *
    * @param carries whether the balance is carried. If not, a round reads it from the one before
    * @param balance the name of the carried value, or of the field
