@@ -577,7 +577,25 @@ public enum EngineFeature {
   PARAMETER_FAULTS(9),
 
   /** A detached start can have {@code on_running}. */
-  DETACHED_ON_RUNNING(9);
+  DETACHED_ON_RUNNING(9),
+
+  /** Items of the catalog and versions of workflows store the release whose results they give. */
+  STORED_MEANINGS(9),
+
+  /** The declaration of a DMN file can name the engine that it follows. */
+  NAMED_DMN_ENGINES(9),
+
+  /** The values of a partition say which default idempotency keys new instances get. */
+  CHOSEN_KEYS(9),
+
+  /** A confirmed retry continues a dead letter whose effects have no record. */
+  CONFIRMED_RETRIES(9),
+
+  /** The list of erasures in a backup target has what each erasure has found. */
+  ERASED_IDS(9),
+
+  /** The free texts in audit records and bulk actions are erased with their customer. */
+  ERASED_REASONS(9);
 
   /** The level of a new partition, before its first leader raises it. */
   public static final int LEVEL_MIN = 1;
