@@ -1,4 +1,6 @@
 package io.distric.dsl.ast;
+import io.distric.dsl.meaning.Meaning;
+import io.distric.dsl.meaning.Counting;
 
 import io.distric.dsl.source.Span;
 import io.distric.dsl.value.Value;
@@ -67,14 +69,55 @@ public sealed interface Expr {
    */
   record At(Expr target, Expr key, Span span) implements Expr {
 
-    /** Whether the key begins with a minus sign, and so may count from the end. */
-    public boolean countsFromEnd() {
-      Expr first = key;
+    /**
+     * Begins the name of a call that wraps the key, and stores a {@link Counting}. Authors cannot
+     * write it. A further component would break the record patterns of other programs.
+     */
+    private static final String MARK = "'";
+
+    /** The position or name. */
+    @Override
+    public Expr key() {
+      return key instanceof Call(var name, var wrapped, _) && name.startsWith(MARK)
+          ? wrapped.getFirst()
+          : key;
+    }
+
+    /** The first operand of the key: {@code a} in {@code xs[a - 1]}. */
+    public Expr firstOperand() {
+      Expr first = key();
       while (first instanceof Binary binary) {
         first = binary.left();
       }
-      return (first instanceof Unary unary && unary.operator() == UnaryOperator.NEGATE)
-          || (first instanceof Literal(Value.Num(var number), _) && number.signum() < 0);
+      return first;
+    }
+
+    /** Whether a negative position counts from the end. */
+    public boolean countsFromEnd() {
+      return counting().isFromEnd(Meaning.CURRENT);
+    }
+
+    /** The counting that {@link #with} has set, or else that of the written key. */
+    public Counting counting() {
+      return key instanceof Call(var name, _, _) && name.startsWith(MARK)
+          ? Counting.valueOf(name.substring(MARK.length()))
+          : written();
+    }
+
+    /** The counting by the text alone, in which constants look like other names. */
+    public Counting written() {
+      Expr first = firstOperand();
+      boolean signed =
+          (first instanceof Unary unary && unary.operator() == UnaryOperator.NEGATE)
+              || (first instanceof Literal(Value.Num(var number), _) && number.signum() < 0);
+      return signed ? Counting.SIGNED : Counting.UNSIGNED;
+    }
+
+    /** Returns the same expression with another counting. It is printed as before. */
+    public At with(Counting counting) {
+      Expr marked =
+          counting == written() ? key() : new Call(MARK + counting, List.of(key()), key.span());
+      return new At(target, marked, span);
     }
   }
 

@@ -1,4 +1,5 @@
 package io.distric.dsl.compile;
+import io.distric.dsl.meaning.Counting;
 
 import io.distric.dsl.expand.ListExpression;
 import io.distric.dsl.feel.FeelCall;
@@ -39,6 +40,7 @@ final class ClassDescriptors {
   static final ClassDesc PATHS = of(Paths.class);
   static final ClassDesc PATTERN = of(TextPattern.class);
   static final ClassDesc TRUTH = of(Truth.class);
+ static final ClassDesc COUNTING = of(Counting.class);
   static final ClassDesc ELEMENT_TEST = of(ElementTest.class);
   static final ClassDesc MVEL = of(MvelExpression.class);
   static final ClassDesc FEEL_CALL = of(FeelCall.class);

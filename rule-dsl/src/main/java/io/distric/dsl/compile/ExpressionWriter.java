@@ -139,10 +139,8 @@ final class ExpressionWriter {
     switch (expr) {
       case Expr.Literal(var value, _) -> constant(value, VALUE);
       case Expr.Path path -> path(path);
-      case Expr.At at ->
-          binary(
-              ClassDescriptors.PATHS, at.countsFromEnd() ? "fromEnd" : "at", at.target(), at.key());
-      case Expr.Member(var target, var name, _) -> {
+      case Expr.At at -> at(at);
+case Expr.Member(var target, var name, _) -> {
         value(target);
         PathSteps.walk(code, List.of(new Expr.Segment.Name(name)));
       }
@@ -188,6 +186,13 @@ final class ExpressionWriter {
         invoke(ClassDescriptors.ARITHMETIC, "negate", VALUE, VALUE);
       }
     }
+  }
+
+  private void at(Expr.At at) {
+    value(at.target());
+    value(at.key());
+    code.getstatic(ClassDescriptors.COUNTING, at.counting().name(), ClassDescriptors.COUNTING);
+    invoke(ClassDescriptors.PATHS, "at", VALUE, VALUE, VALUE, ClassDescriptors.COUNTING);
   }
 
   private void binary(Expr.Binary binary) {

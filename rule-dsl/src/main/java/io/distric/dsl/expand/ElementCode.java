@@ -1,4 +1,5 @@
 package io.distric.dsl.expand;
+import io.distric.dsl.meaning.Counting;
 
 import static io.distric.dsl.value.Value.Missing.MISSING;
 
@@ -302,8 +303,7 @@ final class ElementCode {
   private Part at(Expr.At at) {
     Part whole = part(at.target());
     Part selector = part(at.key());
-    return at.countsFromEnd()
-        ? run -> Paths.fromEnd(whole.value(run), run.paid(selector.value(run)))
-        : run -> Paths.at(whole.value(run), run.paid(selector.value(run)));
+    Counting counting = at.counting();
+return run -> Paths.at(whole.value(run), run.paid(selector.value(run)), counting);
   }
 }

@@ -1,4 +1,5 @@
 package io.distric.dsl.expand;
+import io.distric.dsl.tree.NegativeConstants;
 
 import io.distric.dsl.ast.Decision;
 import io.distric.dsl.ast.Expr;
@@ -21,7 +22,7 @@ import java.util.Set;
 /**
  * Expands macros, so that other classes need not support them. Also converts table rows such as
  * {@code fx[978]}, where the number is a key and not a position. The name of a decision table
- * becomes a call with the values of its columns, see {@link FactNames#ofDecision}.
+ * becomes a call with the values of its columns, see {@link FactNames#ofDecision}. Positions that begin with a negative constant are marked.
  *
  * <p>Names in a macro refer to the declarations around the macro, not to those of its caller. To
  * ensure this, variables of the caller with the same names are renamed, and so are all parameters.
@@ -40,10 +41,12 @@ public final class Expansion {
   private final Set<String> tablesWithSeveralKeys = new HashSet<>();
   private final Map<String, Decision> decisions = new HashMap<>();
   private final DecisionReads reads;
+private final NegativeConstants constants;
   private final Map<String, Expr> bodies = new HashMap<>();
   private final Map<String, Set<String>> freeNames = new HashMap<>();
 
-  private Expansion(Model model) {
+  private Expansion(Model model, NegativeConstants constants) {
+this.constants = constants;
     reads = new DecisionReads(model);
     model.decisionsAndModels().stream()
         .filter(reads::canExpand)
@@ -63,13 +66,14 @@ public final class Expansion {
    * @param model a checked model, whose macros do not call each other in a cycle
    */
   public static Model of(Model model) {
-    if (model.macros().isEmpty()
+    NegativeConstants constants = new NegativeConstants(model.constants());
+if (!constants.mayHaveAny() && model.macros().isEmpty()
         && model.tables().isEmpty()
         && model.decisions().isEmpty()
         && model.models().isEmpty()) {
       return model;
     }
-    Expansion expansion = new Expansion(model);
+    Expansion expansion = new Expansion(model, constants);
     List<Rule> rules = model.rules().stream().map(expansion::rule).toList();
     return model
         .withRules(rules)
@@ -96,7 +100,7 @@ public final class Expansion {
   private Rule rule(Rule rule) {
     Set<String> called = Calls.names(rule);
     called.retainAll(macros.keySet());
-    if (called.isEmpty() && !readsTableRow(rule)) {
+    if (called.isEmpty() && !readsTableRow(rule) && !mayHaveConstantPosition(rule)) {
       return rule;
     }
     Set<String> lets = new HashSet<>(rule.lets().stream().map(Expr.Entry::key).toList());
@@ -111,6 +115,13 @@ public final class Expansion {
     // After the renaming, these variables hide no tables.
     lets.removeAll(captured);
     return new ExpressionRewriter(expr -> expand(expr, lets)).rule(renamed);
+  }
+
+  private boolean mayHaveConstantPosition(Rule rule) {
+    return constants.mayHaveAny()
+        && SubExpressions.of(rule, _ -> true).stream()
+            .flatMap(whole -> SubExpressions.deep(whole).stream())
+            .anyMatch(Expr.At.class::isInstance);
   }
 
   private boolean readsTableRow(Rule rule) {
@@ -152,7 +163,7 @@ public final class Expansion {
       Decision decision = hidden.contains(path.head()) ? null : decisions.get(path.head());
       return decision == null ? tableRow(path, hidden) : decided(decision, path);
     }
-    Expr inside = ExpressionRewriter.parts(expr, part -> expand(part, hidden));
+    Expr inside = ExpressionRewriter.parts(constants.marked(expr, hidden), part -> expand(part, hidden));
     if (!(inside instanceof Expr.Call(var function, var arguments, var span))) {
       return withRowKey(inside, hidden);
     }

@@ -1,4 +1,6 @@
 package io.distric.dsl.expand;
+import java.util.function.Function;
+import io.distric.dsl.meaning.Counting;
 
 import io.distric.dsl.ast.Effect;
 import io.distric.dsl.ast.Expr;
@@ -23,13 +25,25 @@ public record ExpressionRewriter(UnaryOperator<Expr> change) {
     return parts(expr, expr.span(), change);
   }
 
+  /** Changes each {@link Expr.At} at any depth. An expression without one is not copied. */
+  public static Expr positions(Expr expr, Function<Expr.At, Expr> change) {
+    return SubExpressions.deep(expr).stream().anyMatch(Expr.At.class::isInstance)
+        ? withPositions(expr, change)
+        : expr;
+  }
+
+  private static Expr withPositions(Expr expr, Function<Expr.At, Expr> change) {
+    Expr inside = parts(expr, part -> withPositions(part, change));
+    return inside instanceof Expr.At at ? change.apply(at) : inside;
+  }
+
   /** Does the same, and gives the expression another source position. */
   static Expr parts(Expr expr, Span span, UnaryOperator<Expr> change) {
     return switch (expr) {
       case Expr.Literal(var value, _) -> new Expr.Literal(value, span);
       case Expr.Path(var segments, _) -> new Expr.Path(segments, span);
       case Expr.At at ->
-          withSign(at, new Expr.At(change.apply(at.target()), change.apply(at.key()), span));
+          withCounting(at, new Expr.At(change.apply(at.target()), change.apply(at.key()), span));
       case Expr.Member(var target, var name, _) ->
           new Expr.Member(change.apply(target), name, span);
       case Expr.Unary(var operator, var operand, _) ->
@@ -58,7 +72,17 @@ public record ExpressionRewriter(UnaryOperator<Expr> change) {
   }
 
   /** Only the written key decides whether a position counts from the end, not a let or argument. */
-  private static Expr withSign(Expr.At written, Expr.At changed) {
+  private static Expr withCounting(Expr.At written, Expr.At changed) {
+    Counting counting = written.counting();
+    return switch (counting) {
+      case CONSTANT, FROM_END -> changed.with(counting);
+      case FROM_START -> withSign(written, changed).with(counting);
+      case SIGNED, UNSIGNED -> withSign(written, changed);
+    };
+  }
+
+  /** The printed key identifies the data of a window, so its text has to stay as it is. */
+  private static Expr.At withSign(Expr.At written, Expr.At changed) {
     Expr key = changed.key();
     if (written.countsFromEnd() == changed.countsFromEnd()
         || (written.countsFromEnd() && key instanceof Expr.Literal)) {

@@ -1,4 +1,5 @@
 package io.distric.dsl.expand;
+import io.distric.dsl.meaning.Counting;
 
 import static io.distric.dsl.value.Value.Missing.MISSING;
 
@@ -176,9 +177,8 @@ final class InspectionCode {
     if (expr instanceof Expr.At at) {
       Part whole = followed(at.target());
       Part selector = part(at.key());
-      return at.countsFromEnd()
-          ? run -> Paths.fromEnd(whole.value(run), run.paid(selector.value(run)))
-          : run -> Paths.at(whole.value(run), run.paid(selector.value(run)));
+      Counting counting = at.counting();
+return run -> Paths.at(whole.value(run), run.paid(selector.value(run)), counting);
     }
     return part(expr);
   }

@@ -1,4 +1,6 @@
 package io.distric.dsl.expand;
+import io.distric.dsl.tree.DeclarationTree;
+import io.distric.dsl.tree.NegativeConstants;
 
 import io.distric.dsl.ast.ComputedTimes;
 import io.distric.dsl.ast.Expr;
@@ -32,9 +34,24 @@ public final class WorkflowConstants {
     this.model = model;
   }
 
-  /** Returns a workflow with its {@link Workflow#constants}. */
+  /** Returns a workflow with its {@link Workflow#constants}, and marks the positions that they give. */
   public Workflow bind(Workflow workflow) {
-    return workflow.withConstants(of(workflow));
+    List<Expr.Entry> read = of(workflow);
+    NegativeConstants constants = new NegativeConstants(read);
+    if (!constants.mayHaveAny()) {
+      return workflow.withConstants(read);
+    }
+    Set<String> hidden = new HashSet<>(read.stream().map(Expr.Entry::key).toList());
+    hidden.removeAll(names(workflow));
+    for (Step step : workflow.allSteps()) {
+      if (step instanceof Step.Foreach loop) {
+        hidden.add(loop.as());
+      }
+    }
+    return DeclarationTree.rewritten(
+            workflow,
+            whole -> ExpressionRewriter.positions(whole, at -> constants.marked(at, hidden)))
+        .withConstants(read);
   }
 
   /**

@@ -30,8 +30,7 @@ record Evaluator(RuleVariables names) {
       case Expr.Literal(var value, _) -> value;
       case Expr.Path path ->
           RuleVariables.isMany(path) ? Paths.present(names.all(path)) : names.value(path);
-      case Expr.At at when at.countsFromEnd() -> Paths.fromEnd(value(at.target()), value(at.key()));
-      case Expr.At(var target, var key, _) -> Paths.at(value(target), value(key));
+      case Expr.At at -> Paths.at(value(at.target()), value(at.key()), at.counting());
       case Expr.Member(var target, var name, _) -> Paths.field(value(target), name);
       case Expr.Unary(var operator, var operand, _) ->
           switch (operator) {

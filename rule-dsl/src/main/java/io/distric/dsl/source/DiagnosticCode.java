@@ -238,7 +238,8 @@ public enum DiagnosticCode {
   BOOKING_STOPPED("R807", "a wait or finish can stop a booking that has no undo"),
   ID_OF_CHILD("R808", "an effect depends on the id of a child instance"),
   TIME_OF_STARTER("R809", "a workflow that starts late reads the time of the first message"),
-  CARRY_SUGGESTED("R810", "a loop passes a value on without carry");
+  CARRY_SUGGESTED("R810", "a loop passes a value on without carry"),
+  EARLIER_MEANING("R820", "a stored item keeps the results of an earlier release");
 
   private final String code;
   private final String title;

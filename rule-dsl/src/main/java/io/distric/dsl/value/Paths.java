@@ -1,4 +1,5 @@
 package io.distric.dsl.value;
+import io.distric.dsl.meaning.Counting;
 
 import static io.distric.dsl.value.Value.Missing.MISSING;
 
@@ -37,24 +38,25 @@ public final class Paths {
    * negative position is missing.
    */
   public static Value at(Value target, Value key) {
-    return at(target, key, false);
+    return at(target, key, Counting.UNSIGNED);
   }
 
-  /** Does the same for a key with a minus sign: the position -1 is the last element. */
-  public static Value fromEnd(Value target, Value key) {
-    return at(target, key, true);
-  }
-
-  private static Value at(Value target, Value key, boolean hasSign) {
+    /** Does the same with the meaning of this thread, see {@link EarlierMeaning}. */
+  public static Value at(Value target, Value key, Counting counting) {
     return switch (key) {
       case Text name -> field(target, name.value());
       case Num number when target instanceof Fields ->
           field(target, JsonWriter.spell(number.value()));
       case Num position when isIndex(position) ->
-          counted(target, position.value().intValue(), hasSign);
+          counted(target, position.value().intValue(), counting);
       case Num _, Value.Bool _, Value.Time _, Value.Length _, Items _, Fields _ -> MISSING;
       case Value.Missing _, Value.Null _ -> MISSING;
     };
+  }
+
+/** Does the same for a key with a minus sign: the position -1 is the last element. */
+  public static Value fromEnd(Value target, Value key) {
+    return at(target, key, Counting.SIGNED);
   }
 
   /**
@@ -96,18 +98,12 @@ public final class Paths {
     found.add(value);
   }
 
-  private static Value counted(Value target, int position, boolean hasSign) {
-    return position < 0 && target instanceof Items(var elements) && countsFromEnd(hasSign)
+  private static Value counted(Value target, int position, Counting counting) {
+    return position < 0
+            && target instanceof Items(var elements)
+            && counting.isFromEnd(EarlierMeaning.stage().positions())
         ? element(target, elements.size() + position)
         : element(target, position);
-  }
-
-  private static boolean countsFromEnd(boolean hasSign) {
-    return switch (EarlierMeaning.stage()) {
-      case LEVEL_6 -> false;
-      case LEVEL_7 -> true;
-      case CURRENT -> hasSign;
-    };
   }
 
   private static boolean isIndex(Num number) {

@@ -1,4 +1,6 @@
 package io.distric.backup;
+import io.distric.workflow.state.StoredMeaning;
+import io.distric.catalog.item.InheritedMeaning;
 
 import io.distric.catalog.log.CatalogMachine;
 import io.distric.command.Command;
@@ -107,6 +109,14 @@ public final class RestoredState implements Closeable {
 
   public CatalogMachine catalog() {
     return catalog;
+  }
+
+  /** Returns the meaning of the catalog's items that have none of their own. */
+  public InheritedMeaning meaning() {
+    int level = machines.getFirst().gauges().level();
+    Map<String, byte[]> values = machines.getFirst().engine().values();
+    return new InheritedMeaning(
+        StoredMeaning.ofRules(level, values), StoredMeaning.ofWorkflows(level, values), false);
   }
 
   /** Returns the state of the log {@code facts}, if the backup has this log. */

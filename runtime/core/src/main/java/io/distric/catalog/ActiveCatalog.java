@@ -1,4 +1,8 @@
 package io.distric.catalog;
+import java.util.function.Supplier;
+import java.util.function.Function;
+import io.distric.catalog.item.ItemKey;
+import io.distric.dsl.meaning.Meaning;
 
 import io.distric.command.ChildWorkflows;
 import io.distric.command.Entry;
@@ -32,6 +36,7 @@ import org.jspecify.annotations.Nullable;
  *     none have no entry
  * @param schedules the schedules with their times
  * @param types types of Protobuf messages
+ * @param meanings creates a lookup of the meanings that changed items would have
  * @param activatedAt time at which this node began to use it, in milliseconds since the epoch
  * @param replaced earlier versions that this node used, latest first
  */
@@ -42,8 +47,7 @@ public record ActiveCatalog(
     Map<String, Entry.Definition> workflows,
     Map<String, ChildWorkflows> children,
     ActiveSchedules schedules,
-    ProtobufTypes types,
-    long activatedAt,
+    ProtobufTypes types, Supplier<Function<ItemKey, Meaning>> meanings, long activatedAt,
     List<Replaced> replaced) {
 
   private static final int REPLACED_KEPT = 64;
@@ -69,7 +73,7 @@ public record ActiveCatalog(
         workflows,
         Map.of(),
         ActiveSchedules.NONE,
-        ProtobufTypes.NONE,
+        ProtobufTypes.NONE, () -> _ -> Meaning.CURRENT,
         activatedAt,
         replaced);
   }
@@ -124,7 +128,7 @@ public record ActiveCatalog(
   /** Returns the catalog with another matcher for the same rules. */
   ActiveCatalog with(Matcher other) {
     return new ActiveCatalog(
-        version, other, model, workflows, children, schedules, types, activatedAt, replaced);
+        version, other, model, workflows, children, schedules, types, meanings, activatedAt, replaced);
   }
 
   /**

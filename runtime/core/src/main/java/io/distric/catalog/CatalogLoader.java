@@ -1,4 +1,7 @@
 package io.distric.catalog;
+import java.util.function.Supplier;
+import io.distric.catalog.change.ItemMeanings;
+import io.distric.catalog.item.InheritedMeaning;
 
 import io.distric.api.LiveEvent;
 import io.distric.catalog.change.WorkflowDefinitions;
@@ -52,6 +55,7 @@ final class CatalogLoader {
   private final CatalogMachine machine;
   private final CatalogLanguage language;
   private final CatalogReference reference;
+private final Supplier<Optional<InheritedMeaning>> meaning;
   private final InstantSource clock;
   private final Consumer<LiveEvent> news;
   private final ReentrantLock lock = new ReentrantLock();
@@ -62,15 +66,18 @@ final class CatalogLoader {
   /** Knows the active version. Changed only while holding the lock. */
   private volatile VersionReader reader;
 
+  /** The meaning with which the active version was read. Changed only while holding the lock. */
+  private volatile InheritedMeaning activeMeaning = InheritedMeaning.NONE;
+
   CatalogLoader(
       CatalogMachine machine,
       CatalogLanguage language,
-      CatalogReference reference,
-      InstantSource clock,
+      CatalogReference reference, Supplier<Optional<InheritedMeaning>> meaning, InstantSource clock,
       Consumer<LiveEvent> news) {
     this.machine = machine;
     this.language = language;
     this.reference = reference;
+this.meaning = meaning;
     this.clock = clock;
     this.news = news;
     this.reader = VersionReader.empty(language);
@@ -78,6 +85,11 @@ final class CatalogLoader {
 
   Health.Result health() {
     return health;
+  }
+
+  /** Returns the meaning with which items are read. */
+  InheritedMeaning inherited() {
+    return reader.inherited();
   }
 
   /** Stores the catalog that the writer compiled, so that it is not compiled again. */
@@ -97,8 +109,14 @@ final class CatalogLoader {
     lock.lock();
     try {
       CatalogView view = machine.view();
+      Optional<InheritedMeaning> inherited = meaning.get();
+      if (inherited.isEmpty() && view.current() > 0) {
+        health = Health.Result.down("the catalog waits for the first partition, which says which release has stored it");
+        return;
+      }
+      reader = reader.with(inherited.orElse(InheritedMeaning.NONE));
       reference.findUsable(view);
-      if (!isActive(view)) {
+      if (!isActive(view) || (view.current() > 0 && !activeMeaning.agreesWith(inherited()))) {
         activate(view);
       }
       reference.setLoaded();
@@ -198,7 +216,7 @@ final class CatalogLoader {
     CatalogVersion version = view.versions().getLast();
     Prepared ready = prepared;
     prepared = null;
-    if (ready == null || !ready.isOf(version)) {
+    if (ready == null || !ready.isOf(version) || !activeMeaning.agreesWith(inherited())) {
       Model model = read(CatalogItems.current(view));
       ready = compile(model, version.version(), version.root());
     }
@@ -222,11 +240,12 @@ final class CatalogLoader {
                 version.version(),
                 language,
                 old.schedules()),
-            types(view, old),
-            now,
+            types(view, old), () -> ItemMeanings.of(view, inherited())::of, now,
             old.replacedBy(now)));
     // Set only after the activation. If that fails, the changed items must be read again.
-    reader = new VersionReader(language, view, ready.model);
+    reader = new VersionReader(language, view, ready.model, inherited());
+activeMeaning = inherited();
+if (old.version() == version.version()) { return; }
     LOG.info("Catalog version {} is active: {}", version.version(), version.what());
     List<String> known = doubts(old.model());
     doubts(ready.model).stream()

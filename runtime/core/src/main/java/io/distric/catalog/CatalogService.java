@@ -1,4 +1,7 @@
 package io.distric.catalog;
+import java.util.function.Supplier;
+import java.util.Optional;
+import io.distric.catalog.item.InheritedMeaning;
 
 import io.distric.api.LiveEvent;
 import io.distric.api.ProblemCode;
@@ -61,6 +64,8 @@ public final class CatalogService implements AutoCloseable {
   private final AccessService access;
   private final LogFreshness freshness;
   private final LayerMerger merger;
+private final Supplier<Optional<InheritedMeaning>> meaning;
+private final EarlierResults earlier = new EarlierResults();
   private final ThreadPoolExecutor writing;
   private final ThreadPoolExecutor loading;
   private final AtomicBoolean warmUpRequested = new AtomicBoolean();
@@ -76,6 +81,7 @@ public final class CatalogService implements AutoCloseable {
    * @param group Raft group of the log
    * @param types task plugins, which check constant parameters
    * @param available whether the cluster has a feature, or gets it without an operator
+   * @param meaning empty while it is unknown; call {@link #followMeaning} when it may have changed
    * @param clock clock for the time of versions
    * @param news receives an event for each activated version
    */
@@ -83,7 +89,7 @@ public final class CatalogService implements AutoCloseable {
       CatalogMachine machine,
       ReplicaGroup group,
       TaskTypes types,
-      Predicate<EngineFeature> available,
+      Predicate<EngineFeature> available, Supplier<Optional<InheritedMeaning>> meaning,
       NodeConfig config,
       InstantSource clock,
       Consumer<LiveEvent> news,
@@ -91,9 +97,7 @@ public final class CatalogService implements AutoCloseable {
     this(
         machine,
         group,
-        types,
-        available,
-        config,
+        types, available, meaning, config,
         clock,
         news,
         registry,
@@ -104,7 +108,7 @@ public final class CatalogService implements AutoCloseable {
       CatalogMachine machine,
       ReplicaGroup group,
       TaskTypes types,
-      Predicate<EngineFeature> available,
+      Predicate<EngineFeature> available, Supplier<Optional<InheritedMeaning>> meaning,
       NodeConfig config,
       InstantSource clock,
       Consumer<LiveEvent> news,
@@ -113,6 +117,7 @@ public final class CatalogService implements AutoCloseable {
     this.machine = machine;
     this.types = types;
     this.language = language;
+this.meaning = meaning;
     this.registry = registry;
     String dir = config.catalog().dir();
     String folderOrigin = dir.isEmpty() ? "" : Origins.folder(Origins.nameOf(Path.of(dir)));
@@ -123,7 +128,7 @@ public final class CatalogService implements AutoCloseable {
     }
     this.loader =
         new CatalogLoader(
-            machine, language, reference, clock, event -> onActivated(() -> news.accept(event)));
+            machine, language, reference, meaning, clock, event -> onActivated(() -> news.accept(event)));
     this.merger = new LayerMerger(language, reference, loader, registry);
     this.proposer = new CatalogProposer(group, config.catalog());
     UpgradeGate upgrade = new UpgradeGate(available);
@@ -166,7 +171,8 @@ public final class CatalogService implements AutoCloseable {
         Metrics.CATALOG_CHANGED_RESULTS,
         reference,
         it -> WrongResult.changesIn(it.get().model()).size());
-    registry.gauge(Metrics.CATALOG_LAYERS, reference, it -> language.layers(it.get().matcher()));
+    registry.gauge(Metrics.CATALOG_EARLIER_RESULTS, earlier, EarlierResults::size);
+registry.gauge(Metrics.CATALOG_LAYERS, reference, it -> language.layers(it.get().matcher()));
     registry.gauge(Metrics.CATALOG_QUEUE, writing, it -> it.getQueue().size());
   }
 
@@ -192,7 +198,7 @@ public final class CatalogService implements AutoCloseable {
 
   /** Registers the health check of the catalog. */
   public void register(Health health) {
-    health.register(CHECK, loader::health);
+    health.register(CHECK, () -> earlier.addTo(loader.health()));
   }
 
   /**
@@ -288,12 +294,13 @@ public final class CatalogService implements AutoCloseable {
       boolean dryRun,
       CompletableFuture<CatalogOutcome> outcome) {
     try {
-      if (!caughtUp) {
-        String detail = "this node is still loading the catalog; try again";
+      Optional<InheritedMeaning> inherited = meaning.get();
+if (!caughtUp || inherited.isEmpty()) { String detail = "this node is still loading the catalog; try again";
         outcome.complete(new Refused(ProblemCode.CATALOG_UNAVAILABLE.retry(detail, 1)));
         return;
       }
-      outcome.complete(writer.write(change, author, dryRun));
+      if (!inherited.get().equals(loader.inherited())) { loader.load(); }
+outcome.complete(writer.write(change, author, dryRun));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       String detail =
@@ -328,7 +335,18 @@ public final class CatalogService implements AutoCloseable {
 
   private void askForLoad() {
     if (caughtUp) {
-      loading.execute(loader::load);
+      loading.execute(this::load); } }
+
+  private void load() {
+    loader.load();
+    earlier.update(reference.get(), loader.inherited());
+  }
+
+  /** Activates the catalog again, because the {@link InheritedMeaning} is known or has changed. */
+  public void followMeaning() {
+    askForLoad();
+    if (caughtUp) {
+      requestWarmUp();
     }
   }
 

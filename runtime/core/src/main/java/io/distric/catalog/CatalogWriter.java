@@ -1,4 +1,6 @@
 package io.distric.catalog;
+import io.distric.catalog.log.ItemNotes;
+import io.distric.catalog.change.ItemMeanings;
 
 import io.distric.access.Approvals;
 import io.distric.api.ProblemCode;
@@ -267,9 +269,7 @@ final class CatalogWriter {
   }
 
   private ChangePlanner planner(CatalogView view, CatalogItems base, Model model) {
-    return new ChangePlanner(
-        view,
-        base,
+    return new ChangePlanner(view, new ItemMeanings(base, ItemNotes.of(view), loader.inherited()),
         model,
         language,
         types,
@@ -288,8 +288,8 @@ final class CatalogWriter {
       case CatalogChange.Folder folder -> memory.remember(folder, plan.files());
       case CatalogChange.Reversal _, CatalogChange.Emergency _, CatalogChange.Approve _ ->
           memory.forget();
-      case CatalogChange.Put _, CatalogChange.Delete _, CatalogChange.Bundle _ -> {
-        // These changes cannot affect items of a folder.
+      case CatalogChange.Put _, CatalogChange.Delete _, CatalogChange.Bundle _, CatalogChange.Adopt _ -> {
+// These changes cannot affect the content of a folder's items.
       }
     }
   }

@@ -110,7 +110,8 @@ final class ProposalWriter {
         yield "approve proposal %d by '%s': %s%s"
             .formatted(proposal.id(), proposal.who(), proposal.what(), note(approve.comment()));
       }
-      case CatalogChange.Emergency emergency ->
+      case CatalogChange.Adopt _ -> "adopt today's meaning: " + plan.what();
+case CatalogChange.Emergency emergency ->
           "emergency: " + plan.what() + note(emergency.reason());
       case CatalogChange.Put _, CatalogChange.Delete _, CatalogChange.Bundle _ -> plan.what();
       case CatalogChange.Folder _, CatalogChange.Reversal _ -> plan.what();
@@ -140,8 +141,7 @@ final class ProposalWriter {
     ReviewStep step =
         new ReviewStep.Propose(
             kind,
-            outcome.catalogVersion(),
-            plan.what(),
+            outcome.catalogVersion(), what(change, plan),
             parts.stream().map(Blob::hash).toList(),
             replace);
     CatalogApplied applied = proposer.propose(parts, review(author, step));

@@ -1,4 +1,6 @@
 package io.distric.catalog;
+import java.util.Optional;
+import io.distric.catalog.item.InheritedMeaning;
 
 import io.distric.catalog.item.CatalogLanguage;
 import io.distric.catalog.item.DslLanguage;
@@ -18,11 +20,11 @@ public final class StoredCatalog {
    *
    * @throws IOException if it cannot be compiled
    */
-  public static ActiveCatalog compile(CatalogMachine machine) throws IOException {
+  public static ActiveCatalog compile(CatalogMachine machine, InheritedMeaning meaning) throws IOException {
     CatalogLanguage language = new DslLanguage(NodeConfig.defaults().ingest(), new Dialects(true));
     CatalogReference reference = new CatalogReference(CatalogService.empty(language));
     CatalogLoader loader =
-        new CatalogLoader(machine, language, reference, InstantSource.system(), _ -> {});
+        new CatalogLoader(machine, language, reference, () -> Optional.of(meaning), InstantSource.system(), _ -> {});
     loader.load();
     if (!loader.isActive(machine.view())) {
       throw new IOException("the catalog cannot be compiled: " + loader.health().detail());

@@ -409,9 +409,6 @@ public enum EngineFeature {
    */
   TYPED_EXPRESSIONS(7),
 
-  /** A negative position counts from the end only if it is written with a minus sign. */
-  MINUS_POSITIONS(8),
-
   /**
    * A known id of an endpoint gets its first receipt with any body, and can be remembered for
    * longer than other ids.

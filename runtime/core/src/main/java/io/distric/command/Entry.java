@@ -1,4 +1,7 @@
 package io.distric.command;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import io.distric.dsl.meaning.Meaning;
 
 import java.util.List;
 
@@ -48,5 +51,35 @@ public record Entry(
    *
    * @param source the definition in canonical JSON
    */
-  public record Definition(String workflow, long version, byte[] source) {}
+  public record Definition(String workflow, long version, byte[] source) {
+
+    /** Begins a first line with the level of a meaning. */
+    private static final String MEANING = "meaning ";
+
+    /**
+     * Creates a definition.
+     *
+     * @param meaning empty if the workflow inherits the meaning of its partition
+     */
+    public static Definition of(
+        String workflow, long version, String json, Optional<Meaning> meaning) {
+      String text = meaning.map(own -> MEANING + own.level() + "\n" + json).orElse(json);
+      return new Definition(workflow, version, text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Returns the workflow with its constants. */
+    public String json() {
+      String text = new String(source, StandardCharsets.UTF_8);
+      return text.startsWith(MEANING) ? text.substring(text.indexOf('\n') + 1) : text;
+    }
+
+    /** Returns the meaning of the workflow, unless it inherits that of its partition. */
+    public Optional<Meaning> meaning() {
+      String text = new String(source, StandardCharsets.UTF_8);
+      return text.startsWith(MEANING)
+          ? Optional.of(
+              Meaning.ofLevel(Integer.parseInt(text, MEANING.length(), text.indexOf('\n'), 10)))
+          : Optional.empty();
+    }
+  }
 }

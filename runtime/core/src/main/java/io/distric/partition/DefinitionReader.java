@@ -1,4 +1,5 @@
 package io.distric.partition;
+import io.distric.dsl.stored.Meanings;
 
 import io.distric.command.Entry;
 import io.distric.dsl.ast.Workflow;
@@ -21,8 +22,8 @@ public final class DefinitionReader {
   /** Parses a definition, see {@link io.distric.workflow.plan.WorkflowLanguage#read}. */
   public static Workflow read(Entry.Definition definition) {
     String name = definition.workflow() + ".json";
-    String text = new String(definition.source(), StandardCharsets.UTF_8);
-    ReadResult result = READER.read(new SourceText(name, text));
+    
+    ReadResult result = READER.read(new SourceText(name, definition.json()));
     for (Diagnostic diagnostic : result.diagnostics()) {
       if (diagnostic.severity() == Severity.ERROR) {
         throw new BadDefinitionException(name + ": " + diagnostic.message());
@@ -31,6 +32,7 @@ public final class DefinitionReader {
     if (result.model().workflows().isEmpty()) {
       throw new BadDefinitionException(name + " has no workflow");
     }
-    return new WorkflowConstants(result.model()).bind(result.model().workflows().getFirst());
+    Workflow workflow = new WorkflowConstants(result.model()).bind(result.model().workflows().getFirst());
+    return definition.meaning().map(own -> Meanings.give(workflow, own)).orElse(workflow);
   }
 }

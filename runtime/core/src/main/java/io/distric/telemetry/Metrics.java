@@ -264,6 +264,9 @@ public final class Metrics {
   /** Gauge: active DMN decisions with the warning R136. */
   public static final String CATALOG_CHANGED_RESULTS = "distric.catalog.changed.results";
 
+  /** Gauge: active items that would give other results with today's meaning. */
+  public static final String CATALOG_EARLIER_RESULTS = "distric.catalog.earlier.results";
+
   /** Gauge: reasons why the active models and DMN files can give wrong results. */
   public static final String CATALOG_WRONG_RESULTS = "distric.catalog.wrong.results";
 

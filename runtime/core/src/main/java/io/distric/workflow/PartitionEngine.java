@@ -1,4 +1,5 @@
 package io.distric.workflow;
+import io.distric.workflow.state.StoredMeaning;
 
 import io.distric.api.InstanceRecord;
 import io.distric.api.ShownState;
@@ -229,11 +230,8 @@ public final class PartitionEngine {
   }
 
   private EarlierMeaning.Stage meaning() {
-    if (state.has(EngineFeature.MINUS_POSITIONS)) {
-      return EarlierMeaning.Stage.CURRENT;
-    }
     return state.has(EngineFeature.TYPED_EXPRESSIONS)
-        ? EarlierMeaning.Stage.LEVEL_7
+        ? EarlierMeaning.Stage.of(StoredMeaning.ofWorkflows(state.level, state.values.all()))
         : EarlierMeaning.Stage.LEVEL_6;
   }
 

@@ -1,4 +1,6 @@
 package io.distric.catalog;
+import java.util.Optional;
+import io.distric.catalog.item.InheritedMeaning;
 
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -67,7 +69,10 @@ public final class CatalogHarness implements AutoCloseable {
     this(language, Map.of());
   }
 
-  /** The engine level of the cluster. */
+  /** Empty while the meaning is unknown. */
+  public volatile Optional<InheritedMeaning> meaning = Optional.of(InheritedMeaning.NONE);
+
+/** The engine level of the cluster. */
   public volatile int level = EngineFeature.LEVEL_MAX;
 
   public CatalogService service(CatalogMachine over, FakeGroup log, CatalogLanguage with) {
@@ -75,7 +80,7 @@ public final class CatalogHarness implements AutoCloseable {
         over,
         log,
         plugins::get,
-        feature -> feature.isIn(level),
+        feature -> feature.isIn(level), () -> meaning,
         node,
         () -> Instant.ofEpochMilli(now.get()),
         news::add,

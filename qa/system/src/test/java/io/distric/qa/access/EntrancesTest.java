@@ -139,7 +139,7 @@ final class EntrancesTest {
           resetWindowKey fillWindow finishFill
           createRule putRule deleteRule createWorkflow putWorkflow deleteWorkflow createSchedule
           putSchedule deleteSchedule putDescriptor deleteDescriptor applyCatalog approveProposal
-          rejectProposal withdrawProposal requireApproval changeInEmergency rollbackCatalog rollbackItems
+          rejectProposal withdrawProposal requireApproval changeInEmergency rollbackCatalog rollbackItems adoptMeaning
           stopBulkAction startErasure replayProposal
           tryMessage addCoordinator removeCoordinator transferLeader drainCoordinator scaleWorker
           pauseTaskType resumeTaskType pauseConnection resumeConnection pauseSchedule resumeSchedule

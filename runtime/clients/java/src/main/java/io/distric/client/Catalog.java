@@ -107,6 +107,17 @@ public final class Catalog {
     return change(Request.post("/catalog/rollback-items").json(body), options);
   }
 
+  /**
+   * Gives items today's meaning in place of that of an earlier release. The diagnostics of the
+   * answer name those whose results change.
+   *
+   * @param items up to 1000 items; empty for all
+   */
+  public CatalogChange adoptMeaning(List<Item> items, ChangeOptions options) {
+    Map<String, ?> body = items.isEmpty() ? Map.of() : Map.of("items", items);
+    return change(Request.post("/catalog/adopt-meaning").json(body), options);
+  }
+
   /** Lists the items that differ between two versions. */
   public Listing<ItemDifference> difference(long from, long to) {
     return Listing.of(transport, "/catalog/diff", "changes", ItemDifference::new)

@@ -45,7 +45,8 @@ public final class ChangePlanner {
   private final CatalogView view;
   private final CatalogItems base;
   private final ItemNotes notes;
-  private final ItemEdits edits;
+  private final ItemMeanings meanings;
+private final ItemEdits edits;
   private final Model baseModel;
   private final CatalogLanguage language;
   private final TaskTypes types;
@@ -61,9 +62,7 @@ public final class ChangePlanner {
   private DeclaredItems declared = new DeclaredItems();
 
   public ChangePlanner(
-      CatalogView view,
-      CatalogItems base,
-      Model baseModel,
+      CatalogView view, ItemMeanings meanings, Model baseModel,
       CatalogLanguage language,
       TaskTypes types,
       long now,
@@ -71,9 +70,7 @@ public final class ChangePlanner {
       Approvals approvals,
       boolean allowsModelSettings) {
     this.view = view;
-    this.base = base;
-    this.notes = ItemNotes.of(view);
-    this.edits = new ItemEdits(base, notes, now);
+    this.base = meanings.base(); this.notes = meanings.notes(); this.meanings = meanings; this.edits = new ItemEdits(meanings, now);
     this.baseModel = baseModel;
     this.language = language;
     this.types = types;
@@ -94,7 +91,8 @@ public final class ChangePlanner {
       Model placed = edits.isEmpty() ? patched(declared.declarations()) : model;
       diagnostics.addAll(language.lint(placed, declared.rules(), files));
     }
-    WorkflowDefinitions.renewIfConstantsDiffer(baseModel, model, edits);
+    diagnostics.addAll(EarlierResult.warnings(change, declared, model, meanings, edits));
+WorkflowDefinitions.renewIfConstantsDiffer(baseModel, model, edits);
     return new ChangePlan(
         edits.byKey(), edits.changes(), model, diagnostics, files, notes.toStore(!edits.isEmpty()));
   }
@@ -109,7 +107,8 @@ public final class ChangePlanner {
       case CatalogChange.RollbackItems rollback -> rollback(rollback);
       case CatalogChange.Disable disable ->
           restore(DisabledRules.of(disable.rules(), base, baseModel, language));
-      case CatalogChange.Emergency emergency -> add(emergency.change());
+      case CatalogChange.Adopt adopt -> adopt(adopt);
+case CatalogChange.Emergency emergency -> add(emergency.change());
       case CatalogChange.Approve approve -> approve(approve.proposal());
     }
   }
@@ -121,7 +120,7 @@ public final class ChangePlanner {
       store(put.key(), Origins.API, put.source().text());
       return;
     }
-    declared = DeclaredItems.read(List.of(put.source()), language);
+    declared = DeclaredItems.read(List.of(put.source()), language).with(meanings::of);
     requireReadable();
     expect(put, onlyItem(put.key()));
     store();
@@ -170,7 +169,7 @@ public final class ChangePlanner {
 
   private void bundle(CatalogChange.Bundle bundle) throws RefusedException {
     Preconditions.expect(view.current(), bundle.expected());
-    declared = DeclaredItems.read(bundle.sources(), language);
+    declared = DeclaredItems.read(bundle.sources(), language).with(meanings::of);
     requireReadable();
     store();
     if (bundle.prune()) {
@@ -213,7 +212,7 @@ public final class ChangePlanner {
 
   private void folder(CatalogChange.Folder folder) throws RefusedException {
     Map<ItemKey, String> kept = memory.kept(folder);
-    declared = DeclaredItems.read(memory.changed(folder), kept, language);
+    declared = DeclaredItems.read(memory.changed(folder), kept, language).with(meanings::of);
     files.putAll(kept);
     requireReadable();
     String origin = Origins.folder(folder.name());
@@ -358,6 +357,16 @@ public final class ChangePlanner {
     items.forEach(edits::restore);
   }
 
+  private void adopt(CatalogChange.Adopt adopt) throws RefusedException {
+    Preconditions.expect(view.current(), adopt.expected());
+    List<CatalogItem> items = Adoption.items(adopt, meanings);
+    declared = reread(items);
+    items.forEach(edits::replace);
+    if (adopt.items().isEmpty()) {
+      notes.endInheritance();
+    }
+  }
+
   private void approve(long id) throws RefusedException {
     Proposal proposal = approvals.find(id).orElseThrow();
     ProposedEdits proposed = ProposedEdits.decode(proposal.content());
@@ -372,7 +381,7 @@ public final class ChangePlanner {
   }
 
   private DeclaredItems reread(List<CatalogItem> items) {
-    return DeclaredItems.read(List.of(language.source(items)), language);
+    return DeclaredItems.reread(items, meanings.inherited(), language);
   }
 
   /** Adds the files and diagnostics of the declared items. Throws if there are errors. */

@@ -1,4 +1,5 @@
 package io.distric.catalog.change;
+import io.distric.dsl.meaning.Meaning;
 
 import io.distric.catalog.change.CatalogOutcome.ChangeType;
 import io.distric.catalog.change.CatalogOutcome.ItemChange;
@@ -26,13 +27,12 @@ final class ItemEdits {
 
   private final CatalogItems base;
   private final ItemNotes notes;
-  private final long now;
+  private final ItemMeanings meanings;
+private final long now;
   private final SortedMap<ItemKey, Optional<CatalogItem>> edits = new TreeMap<>();
   private final List<ItemChange> changes = new ArrayList<>();
 
-  ItemEdits(CatalogItems base, ItemNotes notes, long now) {
-    this.base = base;
-    this.notes = notes;
+  ItemEdits(ItemMeanings meanings, long now) { this.base = meanings.base(); this.notes = meanings.notes(); this.meanings = meanings;
     this.now = now;
   }
 
@@ -41,24 +41,26 @@ final class ItemEdits {
     Optional<CatalogItem> existing = base.find(key);
     if (existing.isEmpty() || !existing.get().content().equals(content)) {
       long created = existing.map(CatalogItem::createdAt).orElse(now);
-      put(key, existing, origin, created, content);
+      put(new CatalogItem(key, 0, origin, created, 0, content).with(meanings.toStore(key)), existing);
     }
   }
 
   /** Gives an item a new version with the same content, unless the change has edited it. */
   void renew(ItemKey key) {
     if (!edits.containsKey(key)) {
-      base.find(key)
-          .ifPresent(
-              item -> put(key, Optional.of(item), item.origin(), item.createdAt(), item.content()));
+      base.find(key).ifPresent(this::replace);
     }
+  }
+
+  /** Stores an existing item as a new version. */
+  void replace(CatalogItem item) {
+    put(item, base.find(item.key()));
   }
 
   /** Restores an item of an earlier catalog version. */
   void restore(CatalogItem old) {
     Optional<CatalogItem> existing = base.find(old.key());
-    if (existing.isEmpty() || !existing.get().content().equals(old.content())) {
-      put(old.key(), existing, old.origin(), old.createdAt(), old.content());
+    if (existing.isEmpty() || !existing.get().hasResultsOf(old)) { put(old, existing);
       notes.rolledBack(old.key(), existing, Optional.of(old));
     }
   }
@@ -73,11 +75,8 @@ final class ItemEdits {
       ItemKey key = edit.key();
       Optional<CatalogItem> existing = base.find(key);
       if (edit.item().isPresent()) {
-        CatalogItem item = edit.item().get();
-        // In a proposal, a new item has the time 0.
-        long created = item.createdAt() == 0 ? now : item.createdAt();
-        put(key, existing, item.origin(), created, item.content());
-      } else {
+        put(edit.item().get(), existing);
+} else {
         existing.ifPresent(this::remove);
       }
       if (rollback) {
@@ -89,14 +88,17 @@ final class ItemEdits {
     }
   }
 
-  private void put(
-      ItemKey key, Optional<CatalogItem> existing, String origin, long created, String content) {
-    long version = existing.map(item -> item.version() + 1).orElse(notes.firstVersion(key));
+  /** Gives an item its version and its times. In a proposal, a new item has the time 0. */
+  private void put(CatalogItem draft, Optional<CatalogItem> existing) {
+    ItemKey key = draft.key();
+    String content = draft.content();
+    long created = draft.createdAt() == 0 ? now : draft.createdAt();
+long version = existing.map(item -> item.version() + 1).orElse(notes.firstVersion(key));
     notes.created(key);
     long timedAt =
         existing.filter(old -> hasSameTimes(old, content)).map(CatalogItem::timedAt).orElse(now);
     edits.put(
-        key, Optional.of(new CatalogItem(key, version, origin, created, now, content, timedAt)));
+        key, Optional.of(new CatalogItem(key, version, draft.origin(), created, now, content, timedAt, draft.meaning())));
     changes.add(
         new ItemChange(key, existing.isEmpty() ? ChangeType.CREATED : ChangeType.UPDATED, version));
   }
@@ -112,8 +114,14 @@ final class ItemEdits {
 
   void remove(CatalogItem item) {
     notes.deleted(item);
+if (meanings.inherited().of(item) != Meaning.CURRENT) { notes.deletedWithEarlierMeaning(item); }
     edits.put(item.key(), Optional.empty());
     changes.add(new ItemChange(item.key(), ChangeType.DELETED, item.version()));
+  }
+
+  /** Returns an item that the change creates or updates. */
+  Optional<CatalogItem> stored(ItemKey key) {
+    return edits.getOrDefault(key, Optional.empty());
   }
 
   boolean isEmpty() {

@@ -1,4 +1,5 @@
 package io.distric.catalog.change;
+import io.distric.dsl.meaning.Meaning;
 
 import io.distric.catalog.item.CatalogItem;
 import io.distric.catalog.item.ItemKey;
@@ -58,9 +59,14 @@ public record ProposedEdits(List<Edit> edits) {
 
   public byte[] encode() {
     return CompressedFields.write(
-        edits,
-        Deflater.DEFAULT_COMPRESSION,
-        (out, all) -> FieldCodec.writeAll(out, all, ProposedEdits::write));
+        this, Deflater.DEFAULT_COMPRESSION, (out, proposed) -> proposed.writeTo(out));
+  }
+
+  private void writeTo(DataOutputStream out) throws IOException {
+    FieldCodec.writeAll(out, edits, ProposedEdits::write);
+    if (items().stream().anyMatch(item -> item.meaning().isPresent())) {
+      FieldCodec.writeMeanings(out, items());
+    }
   }
 
   private static void write(DataOutputStream out, Edit edit) throws IOException {
@@ -84,9 +90,17 @@ public record ProposedEdits(List<Edit> edits) {
       throw new IllegalStateException(
           "the proposal is damaged or from a newer release; reject it, and send the change again");
     }
-    return new ProposedEdits(
-        CompressedFields.read(
-            content, "a stored proposal", in -> FieldCodec.readAll(in, ProposedEdits::edit)));
+    return CompressedFields.read(content, "a stored proposal", ProposedEdits::readFrom);
+  }
+
+  private static ProposedEdits readFrom(DataInputStream in) throws IOException {
+    List<Edit> edits = new ArrayList<>();
+    for (Edit edit : FieldCodec.readAll(in, ProposedEdits::edit)) {
+      Optional<Meaning> meaning =
+          edit.item().isPresent() ? FieldCodec.readMeaning(in) : Optional.empty();
+      edits.add(new Edit(edit.key(), edit.base(), edit.item().map(item -> item.with(meaning))));
+    }
+    return new ProposedEdits(edits);
   }
 
   private static Edit edit(DataInputStream in) throws IOException {

@@ -40,9 +40,9 @@ public final class WorkflowDefinitions {
       language
           .print(Model.EMPTY.withConstants(constants.getOrDefault(id, List.of())))
           .forEach((key, content) -> parts.add(new CatalogItem(key, 0, "", 0, 0, content)));
-      byte[] text = language.source(parts).text().getBytes(StandardCharsets.UTF_8);
-      definitions.put(id, new Entry.Definition(id, item.version(), text));
-    }
+      String json = language.source(parts).text();
+definitions.put(id, Entry.Definition.of(id, item.version(), json, item.meaning()));
+}
     return definitions;
   }
 

@@ -18,6 +18,8 @@ public enum CatalogFault {
   UNREACHABLE(DiagnosticCode.UNREACHABLE_ID, Severity.ERROR),
   /** A file declares other content than a rollback restored. */
   ROLLED_BACK(DiagnosticCode.ROLLED_BACK, Severity.WARNING),
+  /** An item keeps the results of an earlier release, or a change ends this. */
+  EARLIER_MEANING(DiagnosticCode.EARLIER_MEANING, Severity.WARNING),
   /** A change empties or removes a window. */
   WINDOW_EMPTIED(DiagnosticCode.WINDOW_EMPTIED, Severity.WARNING),
   /** A change makes the stored keys of a live table unusable. */

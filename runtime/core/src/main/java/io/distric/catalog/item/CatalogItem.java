@@ -1,4 +1,6 @@
 package io.distric.catalog.item;
+import java.util.Optional;
+import io.distric.dsl.meaning.Meaning;
 
 /**
  * A stored item of the catalog.
@@ -10,6 +12,7 @@ package io.distric.catalog.item;
  * @param content canonical JSON
  * @param timedAt for a schedule, the last change of its cron expression or zone; else {@code
  *     updatedAt}
+ * @param meaning empty if the item has the {@link InheritedMeaning}
  */
 public record CatalogItem(
     ItemKey key,
@@ -18,20 +21,30 @@ public record CatalogItem(
     long createdAt,
     long updatedAt,
     String content,
-    long timedAt) {
+    long timedAt, Optional<Meaning> meaning) {
   /** Creates an item whose last change is also that of its planned times. */
   public CatalogItem(
       ItemKey key, long version, String origin, long createdAt, long updatedAt, String content) {
-    this(key, version, origin, createdAt, updatedAt, content, updatedAt);
+    this(key, version, origin, createdAt, updatedAt, content, updatedAt, Optional.empty());
   }
 
   /** Returns the item with another {@link #timedAt}. */
   public CatalogItem timedAt(long time) {
-    return new CatalogItem(key, version, origin, createdAt, updatedAt, content, time);
+    return new CatalogItem(key, version, origin, createdAt, updatedAt, content, time, meaning);
   }
 
   /** Returns the item with another content. */
   public CatalogItem with(String other) {
-    return new CatalogItem(key, version, origin, createdAt, updatedAt, other, timedAt);
+    return new CatalogItem(key, version, origin, createdAt, updatedAt, other, timedAt, meaning);
+  }
+
+/** Returns the item with another {@link #meaning}. */
+  public CatalogItem with(Optional<Meaning> other) {
+    return new CatalogItem(key, version, origin, createdAt, updatedAt, content, timedAt, other);
+  }
+
+/** Whether another version of the item has the same content and the same meaning. */
+  public boolean hasResultsOf(CatalogItem other) {
+    return content.equals(other.content) && meaning.equals(other.meaning);
   }
 }

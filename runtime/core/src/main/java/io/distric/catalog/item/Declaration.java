@@ -1,4 +1,6 @@
 package io.distric.catalog.item;
+import io.distric.dsl.stored.Meanings;
+import io.distric.dsl.meaning.Meaning;
 
 import io.distric.dsl.ast.Commented;
 import io.distric.dsl.ast.Declared;
@@ -27,6 +29,25 @@ public sealed interface Declaration {
     return switch (this) {
       case OfValue it -> it.entry.value().span();
       case OfItem it -> it.item.span();
+    };
+  }
+
+  /** The syntax tree. */
+  default Object tree() {
+    return switch (this) {
+      case OfValue it -> it.entry;
+      case OfItem it -> it.item;
+    };
+  }
+
+  /** Returns the item with the results of a meaning. The reader gives it today's. */
+  default Declaration with(Meaning meaning) {
+    if (meaning == Meaning.CURRENT) {
+      return this;
+    }
+    return switch (this) {
+      case OfValue it -> new OfValue(it.kind, Meanings.give(it.entry, meaning));
+      case OfItem it -> new OfItem(Meanings.give(it.item, meaning));
     };
   }
 

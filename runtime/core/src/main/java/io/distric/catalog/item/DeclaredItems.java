@@ -1,4 +1,7 @@
 package io.distric.catalog.item;
+import java.util.function.Function;
+import io.distric.dsl.source.DiagnosticCode;
+import io.distric.dsl.meaning.Meaning;
 
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Rule;
@@ -41,6 +44,36 @@ public final class DeclaredItems {
           reading.model(), (key, declaration) -> declared.add(key, declaration, source.name()));
     }
     return declared;
+  }
+
+  /** Parses stored items, and gives them their meanings. */
+  public static DeclaredItems reread(
+      List<CatalogItem> items, InheritedMeaning inherited, CatalogLanguage language) {
+    Map<ItemKey, Meaning> meanings = new HashMap<>();
+    items.forEach(item -> meanings.put(item.key(), inherited.of(item)));
+    return read(List.of(language.source(items)), language)
+        .with(key -> meanings.getOrDefault(key, Meaning.CURRENT));
+  }
+
+  /** Gives each item a meaning, and drops the warnings that only apply to today's. */
+  public DeclaredItems with(Function<ItemKey, Meaning> meanings) {
+    declarations.replaceAll(
+        (key, declaration) -> {
+          Meaning meaning = meanings.apply(key);
+          if (key.kind() == ItemKind.DECISION && meaning.isBefore(Meaning.LEVEL_8)) {
+            diagnostics.removeIf(it -> isAboutEngine(it, file(key), declaration.span()));
+          }
+          return declaration.with(meaning);
+        });
+    return this;
+  }
+
+  /** Before level 8, a DMN file did not follow the engine for which it was written. */
+  private static boolean isAboutEngine(Diagnostic found, String file, Span decision) {
+    return found.file().equals(file)
+        && found.span().equals(decision)
+        && (found.code().equals(DiagnosticCode.DMN_DEPARTURE.code())
+            || found.code().equals(DiagnosticCode.DMN_HIDDEN_DECISION.code()));
   }
 
   private void add(ItemKey key, Declaration declaration, String file) {

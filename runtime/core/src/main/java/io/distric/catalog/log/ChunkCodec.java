@@ -14,6 +14,9 @@ final class ChunkCodec {
   /** Marks that {@link CatalogItem#timedAt} follows for each item. */
   private static final int TIMES = 1;
 
+  /** Marks that {@link CatalogItem#meaning} follows for each item. Begins with engine level 9. */
+  private static final int MEANINGS = 2;
+
   private ChunkCodec() {}
 
   static Blob encode(List<CatalogItem> items) {
@@ -24,7 +27,7 @@ final class ChunkCodec {
     return CompressedFields.read(blob, "stored catalog data", ChunkCodec::readAll);
   }
 
-  /** The times at the end are optional, and older releases do not read them. */
+  /** The parts at the end are optional, and older releases do not read them. */
   private static void writeAll(DataOutputStream out, List<CatalogItem> items) throws IOException {
     FieldCodec.writeAll(out, items, ChunkCodec::write);
     if (items.stream().anyMatch(item -> item.timedAt() != item.updatedAt())) {
@@ -33,18 +36,25 @@ final class ChunkCodec {
         out.writeLong(item.timedAt());
       }
     }
+    if (items.stream().anyMatch(item -> item.meaning().isPresent())) {
+      out.writeByte(MEANINGS);
+      FieldCodec.writeMeanings(out, items);
+    }
   }
 
   private static List<CatalogItem> readAll(DataInputStream in) throws IOException {
-    List<CatalogItem> items = FieldCodec.readAll(in, ChunkCodec::read);
-    if (in.read() != TIMES) {
-      return items;
+    List<CatalogItem> items = new ArrayList<>(FieldCodec.readAll(in, ChunkCodec::read));
+    int part = in.read();
+    if (part == TIMES) {
+      for (int i = 0; i < items.size(); i++) {
+        items.set(i, items.get(i).timedAt(in.readLong()));
+      }
+      part = in.read();
     }
-    List<CatalogItem> timed = new ArrayList<>(items.size());
-    for (CatalogItem item : items) {
-      timed.add(item.timedAt(in.readLong()));
+    for (int i = 0; part == MEANINGS && i < items.size(); i++) {
+      items.set(i, items.get(i).with(FieldCodec.readMeaning(in)));
     }
-    return timed;
+    return items;
   }
 
   private static void write(DataOutputStream out, CatalogItem item) throws IOException {

@@ -1,4 +1,7 @@
 package io.distric.catalog.log;
+import java.util.Optional;
+import io.distric.catalog.item.CatalogItem;
+import io.distric.dsl.meaning.Meaning;
 
 import io.distric.catalog.item.ItemKey;
 import io.distric.catalog.item.ItemKind;
@@ -88,5 +91,19 @@ public final class FieldCodec {
               .formatted(length, bytes.length));
     }
     return bytes;
+  }
+
+/** Writes one byte with the meaning of each item. */
+  public static void writeMeanings(DataOutputStream out, List<CatalogItem> items)
+      throws IOException {
+    for (CatalogItem item : items) {
+      out.writeByte(item.meaning().map(Meaning::level).orElse(0));
+    }
+  }
+
+  /** Reads one of these bytes. At the end of the data, the item has no meaning of its own. */
+  public static Optional<Meaning> readMeaning(DataInputStream in) throws IOException {
+    int level = in.read();
+    return level > 0 ? Optional.of(Meaning.ofLevel(level)) : Optional.empty();
   }
 }

@@ -1,4 +1,7 @@
 package io.distric.catalog.log;
+import java.util.TreeSet;
+import java.util.SortedSet;
+import java.util.List;
 
 import io.distric.access.Sha256;
 import io.distric.catalog.item.CatalogItem;
@@ -31,6 +34,12 @@ public final class ItemNotes {
 
   private final SortedMap<ItemKey, Long> deleted = new TreeMap<>();
   private final SortedMap<ItemKey, Overruled> overruled = new TreeMap<>();
+
+  /**
+   * Deleted items of a watched folder that had an earlier meaning. A file can be missing for a
+   * moment while it is replaced, so they get this meaning again.
+   */
+  private final SortedSet<ItemKey> inheriting = new TreeSet<>();
 
   /** Highest version number that an unlisted deleted item can have had. */
   private long floor;
@@ -77,6 +86,7 @@ public final class ItemNotes {
 
   public void created(ItemKey key) {
     unsaved |= deleted.remove(key) != null;
+unsaved |= inheriting.remove(key);
   }
 
   public void deleted(CatalogItem item) {
@@ -86,6 +96,24 @@ public final class ItemNotes {
       deleted.clear();
     }
     unsaved = true;
+  }
+
+  /** Records that an item with an earlier meaning is deleted. */
+  public void deletedWithEarlierMeaning(CatalogItem item) {
+    if (isOfFolder(item)) {
+      inheriting.add(item.key());
+    }
+  }
+
+  /** Whether a new item gets the meaning that it had before its deletion. */
+  public boolean inherits(ItemKey key) {
+    return inheriting.contains(key);
+  }
+
+  /** Gives today's meaning to all items that are created from now on. */
+  public void endInheritance() {
+    released |= !inheriting.isEmpty();
+    inheriting.clear();
   }
 
   /** Records that a rollback replaced an item. Empty means that the item does not exist. */
@@ -174,6 +202,10 @@ public final class ItemNotes {
       FieldCodec.write(out, entry.getValue().origin);
       FieldCodec.write(out, entry.getValue().declared);
     }
+    if (!inheriting.isEmpty()) {
+      out.writeBoolean(true);
+      FieldCodec.writeAll(out, List.copyOf(inheriting), FieldCodec::write);
+    }
   }
 
   private static ItemNotes readFrom(DataInputStream in) throws IOException {
@@ -184,6 +216,9 @@ public final class ItemNotes {
     for (int count = in.readInt(); count > 0; count--) {
       notes.overruled.put(
           FieldCodec.readKey(in), new Overruled(FieldCodec.read(in), FieldCodec.read(in)));
+    }
+    if (in.read() > 0) {
+      notes.inheriting.addAll(FieldCodec.readAll(in, FieldCodec::readKey));
     }
     return notes;
   }

@@ -1,4 +1,5 @@
 package io.distric.catalog.log;
+import io.distric.catalog.item.InheritedMeaning;
 
 import io.distric.catalog.item.CatalogItem;
 import io.distric.catalog.item.CatalogLanguage;
@@ -21,12 +22,20 @@ import java.util.Set;
  *
  * @param view state of the catalog in which the known version is the newest
  * @param model items of the known version
+ * @param inherited the meaning of the items that have none of their own
  */
-public record VersionReader(CatalogLanguage language, CatalogView view, Model model) {
+public record VersionReader(CatalogLanguage language, CatalogView view, Model model, InheritedMeaning inherited) {
 
   /** Returns a reader that knows no items. */
   public static VersionReader empty(CatalogLanguage language) {
-    return new VersionReader(language, CatalogView.EMPTY, Model.EMPTY);
+    return new VersionReader(language, CatalogView.EMPTY, Model.EMPTY, InheritedMeaning.NONE);
+  }
+
+  /** Returns a reader for another meaning. It forgets the known items if theirs changes. */
+  public VersionReader with(InheritedMeaning other) {
+    return inherited.agreesWith(other)
+        ? new VersionReader(language, view, model, other)
+        : new VersionReader(language, CatalogView.EMPTY, Model.EMPTY, other);
   }
 
   /** Returns the model of a version. It shares all unchanged items with the known one. */
@@ -38,6 +47,9 @@ public record VersionReader(CatalogLanguage language, CatalogView view, Model mo
       List<CatalogItem> items =
           wanted.items(chunk).stream().filter(item -> isChanged(item, known)).toList();
       Declaration.each(parse(items), changed::put);
+      for (CatalogItem item : items) {
+        changed.computeIfPresent(item.key(), (_, read) -> read.with(inherited.of(item)));
+      }
     }
     Set<ItemKey> removed = new HashSet<>();
     for (Chunk chunk : known.manifest().without(wanted.manifest())) {
@@ -49,7 +61,7 @@ public record VersionReader(CatalogLanguage language, CatalogView view, Model mo
   private static boolean isChanged(CatalogItem item, CatalogItems known) {
     // A large item is alone in its chunk, so it has changed if its chunk has.
     return LargeItems.isLarge(item)
-        || !known.find(item.key()).map(CatalogItem::content).equals(Optional.of(item.content()));
+        || known.find(item.key()).filter(item::hasResultsOf).isEmpty();
   }
 
   private Model parse(List<CatalogItem> items) {

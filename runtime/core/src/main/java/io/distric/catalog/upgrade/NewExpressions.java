@@ -1,4 +1,5 @@
 package io.distric.catalog.upgrade;
+import io.distric.dsl.tree.DeclarationTree;
 
 import io.distric.catalog.item.Declaration;
 import io.distric.command.EngineFeature;
@@ -20,10 +21,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Finds the expressions that need a feature which a cluster lacks. It follows the components of all
- * records, so that no place of an expression can be forgotten.
- */
+/** Finds the expressions that need a feature which a cluster lacks. */
 final class NewExpressions {
 
   private static final String FUNCTIONS =
@@ -61,25 +59,13 @@ final class NewExpressions {
 
   /** Names a new part of an expression in a declaration, if there is one. */
   Optional<String> firstIn(Declaration declaration) {
-    Deque<Object> open = new ArrayDeque<>();
-    switch (declaration) {
-      case Declaration.OfValue value -> open.add(value.entry());
-      // Tables can be large, and their cells are constants.
-      case Declaration.OfItem(Table _) -> {}
-      case Declaration.OfItem item -> open.add(item.item());
-    }
-    while (!open.isEmpty()) {
-      Object next = open.removeLast();
-      Optional<String> use = use(next);
-      if (use.isPresent()) {
-        return use;
-      }
-      parts(next).stream().filter(Objects::nonNull).forEach(open::add);
-    }
-    return Optional.empty();
+    return DeclarationTree.expressions(declaration.tree()).stream()
+        .flatMap(whole -> SubExpressions.deep(whole).stream())
+        .flatMap(part -> use(part).stream())
+        .findFirst();
   }
 
-  private Optional<String> use(Object part) {
+  private Optional<String> use(Expr part) {
     return switch (part) {
       case Expr.Lambda _ when lacksOperators -> Optional.of("a list expression");
       case Expr.Call call when functions.contains(call.function()) ->
@@ -95,25 +81,4 @@ final class NewExpressions {
     };
   }
 
-  private static Collection<?> parts(Object whole) {
-    return switch (whole) {
-      case Expr expr -> SubExpressions.of(expr);
-      case Collection<?> all -> all;
-      case Map<?, ?> map -> map.values();
-      case Optional<?> optional -> optional.stream().toList();
-      case Record record ->
-          Stream.of(record.getClass().getRecordComponents())
-              .map(component -> read(record, component))
-              .toList();
-      default -> List.of();
-    };
-  }
-
-  private static @Nullable Object read(Record record, RecordComponent component) {
-    try {
-      return component.getAccessor().invoke(record);
-    } catch (ReflectiveOperationException e) {
-      throw new LinkageError("internal error: a record of the syntax tree is not public", e);
-    }
-  }
 }

@@ -1,4 +1,6 @@
 package io.distric.workflow.decide;
+import io.distric.dsl.meaning.Meaning;
+import io.distric.workflow.state.StoredMeaning;
 
 import io.distric.command.Command;
 import io.distric.command.EngineFeature;
@@ -37,12 +39,21 @@ final class LevelProcessor {
     }
     decision.change(
         state.header, new StateHeader.LevelRaised(level, List.copyOf(plans.values()), instances));
+    if (EngineFeature.STORED_MEANINGS.isIn(level)
+        && !state.has(EngineFeature.STORED_MEANINGS)
+        && !isNew(state)) {
+      decision.change(state.values, StoredMeaning.OF_WORKFLOWS.set(Meaning.ofLevel(state.level)));
+    }
     if (EngineFeature.TASK_OWNERS.isIn(level) && !state.has(EngineFeature.TASK_OWNERS)) {
       markOwnTaskTypes(decision, state, TaskOwners.TYPES, TaskOwners.undecided(true));
     }
     if (EngineFeature.DECISION_TASKS.isIn(level) && !state.has(EngineFeature.DECISION_TASKS)) {
       markOwnTaskTypes(decision, state, TaskOwners.LATER_TYPES, TaskOwners.laterUndecided());
     }
+  }
+
+  private static boolean isNew(EngineState state) {
+    return state.level == EngineFeature.LEVEL_MIN && state.definitions.size() == 0;
   }
 
   /** Returns the plan that replaces another one, or null. */
@@ -56,8 +67,7 @@ final class LevelProcessor {
   /** Workflows of older releases cannot mean the built-in tasks that begin with this level. */
   private static void markOwnTaskTypes(
       Decision decision, EngineState state, List<String> types, Command.SetValue undecided) {
-    if (state.level == EngineFeature.LEVEL_MIN && state.definitions.size() == 0) {
-      // The partition is new.
+    if (isNew(state)) {
       return;
     }
     Set<String> used = state.definitions.taskTypes();

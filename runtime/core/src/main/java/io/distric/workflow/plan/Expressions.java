@@ -74,9 +74,9 @@ final class Expressions {
         () -> StepBudget.call(CONSTANT_BYTES_MAX, () -> constant.bind(_ -> Value.Missing.MISSING));
     try {
       byte[] earlier = EarlierMeaning.call(true, json);
-      return Arrays.equals(earlier, EarlierMeaning.call(EarlierMeaning.Stage.LEVEL_7, json))
-              && Arrays.equals(earlier, EarlierMeaning.call(false, json))
-          ? new Binding.Constant(earlier)
+      return Arrays.stream(EarlierMeaning.Stage.values())
+              .allMatch(stage -> Arrays.equals(earlier, EarlierMeaning.call(stage, json)))
+? new Binding.Constant(earlier)
           : constant;
     } catch (ValueTooLargeException _) {
       return new Binding.LargeConstant(constant);

@@ -1,4 +1,7 @@
 package io.distric.workflow.plan;
+import java.util.Objects;
+import java.util.EnumMap;
+import java.util.Map;
 
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Workflow;
@@ -17,11 +20,11 @@ import org.jspecify.annotations.Nullable;
  * The values that are the same in all instances of one version of a workflow. A plan outlives a
  * change of the engine level, so it has the values of each {@link EarlierMeaning}.
  */
-public record FixedValues(Values current, Values ofLevel7, Values ofLevel6) {
+public record FixedValues(Map<EarlierMeaning.Stage, Values> byStage) {
 
   private static final Values EMPTY = new Values(null, new TreeMap<>());
 
-  static final FixedValues NONE = new FixedValues(EMPTY, EMPTY, EMPTY);
+  static final FixedValues NONE = of(() -> EMPTY);
 
   /**
    * The values of one meaning.
@@ -32,21 +35,22 @@ public record FixedValues(Values current, Values ofLevel7, Values ofLevel6) {
   public record Values(@Nullable Value configuration, SortedMap<String, Value> constants) {}
 
   static FixedValues of(Workflow workflow, WorkflowLanguage language) {
-    Supplier<Values> values =
-        () -> new Values(configuration(workflow, language), constants(workflow, language));
-    Values current = EarlierMeaning.call(false, values);
-    Values seven = EarlierMeaning.call(EarlierMeaning.Stage.LEVEL_7, values);
-    Values six = EarlierMeaning.call(EarlierMeaning.Stage.LEVEL_6, values);
-    return new FixedValues(
-        current, seven.equals(current) ? current : seven, six.equals(current) ? current : six);
+    return of(() -> new Values(configuration(workflow, language), constants(workflow, language)));
+  }
+
+  private static FixedValues of(Supplier<Values> values) {
+    Values current = EarlierMeaning.call(EarlierMeaning.Stage.CURRENT, values);
+    Map<EarlierMeaning.Stage, Values> byStage = new EnumMap<>(EarlierMeaning.Stage.class);
+    for (EarlierMeaning.Stage stage : EarlierMeaning.Stage.values()) {
+      Values own =
+          stage == EarlierMeaning.Stage.CURRENT ? current : EarlierMeaning.call(stage, values);
+      byStage.put(stage, own.equals(current) ? current : own);
+    }
+    return new FixedValues(byStage);
   }
 
   private Values inUse() {
-    return switch (EarlierMeaning.stage()) {
-      case LEVEL_6 -> ofLevel6;
-      case LEVEL_7 -> ofLevel7;
-      case CURRENT -> current;
-    };
+    return Objects.requireNonNull(byStage.get(EarlierMeaning.stage()));
   }
 
   /** Returns the clause {@code configuration}, or null. */

@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
  */
 record ItemRollbackRoute(CatalogWrites writes, UploadBudget budget) implements Routes {
 
-  private static final int BODY_BYTES_MAX = 1 << 20;
-  private static final int ITEMS_MAX = 1_000;
+  private static final String FORM =
+      "the body must be JSON such as {\"to\": 3, \"items\": [{\"kind\": \"rule\", \"id\": \"large\"}]}";
 
   @Override
   public void bind(Handlers handlers) {
@@ -34,47 +34,16 @@ record ItemRollbackRoute(CatalogWrites writes, UploadBudget budget) implements R
   private void rollback(Call call) {
     OptionalLong expected = CatalogRequest.catalogVersion(call.request());
     CatalogBody.read(
-        call, BODY_BYTES_MAX, budget, source -> writes.apply(call, change(source, expected)));
+        call, NamedItems.BODY_BYTES_MAX, budget, source -> writes.apply(call, change(source, expected)));
   }
 
   private static CatalogChange change(SourceText source, OptionalLong expected) {
-    try {
-      JsonObject body = new JsonObject(source.text());
-      if (body.size() == 2
-          && body.getValue("items") instanceof JsonArray items
-          && !items.isEmpty()
-          && items.size() <= ITEMS_MAX) {
-        long to =
-            Parameters.number(
-                String.valueOf(body.getValue("to")), "\"to\" must be a version number");
-        return new CatalogChange.RollbackItems(
-            to, items.stream().map(ItemRollbackRoute::key).toList(), expected);
-      }
-    } catch (DecodeException e) {
-      // Refused below, like a body with other fields.
+JsonObject body = NamedItems.body(source, FORM);
+    if (body.size() != 2) {
+      throw NamedItems.malformed(FORM);
     }
-    throw malformed();
-  }
-
-  private static ItemKey key(@Nullable Object item) {
-    if (!(item instanceof JsonObject fields
-        && fields.size() == 2
-        && fields.getValue("kind") instanceof String kind
-        && fields.getValue("id") instanceof String id)) {
-      throw malformed();
-    }
-    return new ItemKey(ItemKind.find(kind).orElseThrow(ItemRollbackRoute::unknownKind), id);
-  }
-
-  private static RefusedException unknownKind() {
-    List<String> kinds = Arrays.stream(ItemKind.values()).map(ItemKind::word).toList();
-    return Parameters.bad("the \"kind\" of an item must be one of " + String.join(", ", kinds));
-  }
-
-  private static RefusedException malformed() {
-    return Parameters.bad(
-        ("the body must be JSON such as {\"to\": 3, \"items\": [{\"kind\": \"rule\", \"id\":"
-                + " \"large\"}]}, with 1 to %d items")
-            .formatted(ITEMS_MAX));
+    List<ItemKey> items = NamedItems.in(body, FORM);
+    long to = Parameters.number(String.valueOf(body.getValue("to")), "\"to\" must be a version number");
+    return new CatalogChange.RollbackItems(to, items, expected);
   }
 }

@@ -19,7 +19,11 @@ final class SweptFile {
 
   private static final Pattern LINE = Pattern.compile("(\\S+) (-1|\\d{1,18}) (\\d{1,18})");
 
+  /** The release of engine level 8 writes this file too, but without this line. */
+  private static final String OWN_LINE = "created at engine level 9 or later\n";
+
   private final Path file;
+  private final boolean isOfLevel8;
   private volatile Map<String, Swept> byLog;
 
   /**
@@ -39,16 +43,20 @@ final class SweptFile {
           line.group(1), new Swept(Long.parseLong(line.group(2)), Long.parseLong(line.group(3))));
     }
     byLog = found;
+isOfLevel8 = !text.isEmpty() && !text.startsWith(OWN_LINE);
   }
 
-  Optional<Swept> of(String log) {
+  /** Whether the release of engine level 8 has written the file. */
+boolean isOfLevel8() { return isOfLevel8; }
+
+Optional<Swept> of(String log) {
     return Optional.ofNullable(byLog.get(log));
   }
 
   void store(String log, Swept swept) throws IOException {
     Map<String, Swept> next = new TreeMap<>(byLog);
     next.put(log, swept);
-    StringBuilder text = new StringBuilder();
+    StringBuilder text = new StringBuilder(isOfLevel8 ? "" : OWN_LINE);
     next.forEach((name, it) -> text.append(name + " " + it.index + " " + it.beganAt + "\n"));
     DurableFile.replace(file, text.toString());
     byLog = next;

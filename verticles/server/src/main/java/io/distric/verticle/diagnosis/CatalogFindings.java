@@ -1,4 +1,8 @@
 package io.distric.verticle.diagnosis;
+import java.util.stream.Stream;
+import java.util.stream.Collectors;
+import java.util.Map;
+import io.distric.catalog.change.EarlierResult;
 
 import io.distric.catalog.CatalogService;
 import io.distric.catalog.folder.CatalogFolder;
@@ -18,6 +22,10 @@ final class CatalogFindings {
   private CatalogFindings() {}
 
   static List<Finding> of(Report report) {
+    return Stream.concat(ofFolder(report).stream(), ofItems(report).stream()).toList();
+  }
+
+  private static List<Finding> ofFolder(Report report) {
     List<Finding> findings = new ArrayList<>();
     Metrics metrics = report.metrics();
     JsonObject folder = check(report.health(), CatalogFolder.CHECK);
@@ -48,6 +56,18 @@ final class CatalogFindings {
               report.name() + " has no rules yet, and answers messages with status 503",
               "add rules with 'distric apply -f DIR', or with a watched folder"));
     }
+    return findings;
+  }
+
+  private static List<Finding> ofItems(Report report) {
+    List<Finding> findings = new ArrayList<>();
+    Metrics metrics = report.metrics();
+    Map<Boolean, List<String>> lines =
+        check(report.health(), CatalogService.CHECK)
+            .getString("detail", "")
+            .lines()
+            .collect(Collectors.partitioningBy(line -> line.contains(EarlierResult.KEEPS)));
+    String doubts = String.join("\n", lines.getOrDefault(false, List.of()));
     if (metrics.sum("distric_catalog_wrong_results") > 0) {
       findings.add(
           new Finding(
@@ -55,7 +75,7 @@ final class CatalogFindings {
               "%s uses models or DMN files that 'distric check' refuses, in catalog %s"
                   .formatted(
                       report.name(),
-                      check(report.health(), CatalogService.CHECK).getString("detail", "")),
+                      doubts),
               "correct these files, and apply them"));
     } else if (metrics.sum("distric_catalog_changed_results") > 0) {
       findings.add(
@@ -64,8 +84,18 @@ final class CatalogFindings {
               "%s uses DMN files whose results have changed, in catalog %s"
                   .formatted(
                       report.name(),
-                      check(report.health(), CatalogService.CHECK).getString("detail", "")),
+                      doubts),
               "correct or mark these decisions, and apply them"));
+    }
+    long earlier = (long) metrics.sum("distric_catalog_earlier_results");
+    if (earlier > 0) {
+      findings.add(
+          new Finding(
+              false,
+              "%s has items whose results would differ with today's meaning (%d):\n%s"
+                  .formatted(
+                      report.name(), earlier, String.join("\n", lines.getOrDefault(true, List.of()))),
+              EarlierResult.HINT));
     }
     return findings;
   }

@@ -99,7 +99,7 @@ public record RestoredErasures(BackupTarget target, Consumer<String> output)
   private void applyAll(RestoredState state, List<Erasure> erasures)
       throws IOException, InterruptedException {
     state.openRest(EngineFeature.ERASURE);
-    ActiveCatalog catalog = StoredCatalog.compile(state.catalog());
+    ActiveCatalog catalog = StoredCatalog.compile(state.catalog(), state.meaning());
     for (Erasure erasure : erasures) {
       makeRoom(state);
       try {

@@ -25,7 +25,7 @@ import java.util.concurrent.TimeUnit;
  */
 record NodeCatalog(Place place, Jobs jobs, EventLoops loops, ClusterTable table) {
 
-  CatalogService open(CatalogMachine machine, Replicas replicas, ClusterUpgrade upgrade) {
+  CatalogService open(CatalogMachine machine, Replicas replicas, ClusterUpgrade upgrade, DataMeaning meaning) {
     TaskRegistry tasks = place.tasks();
     EventBus bus = loops.vertx().eventBus();
     Duration lease = place.config().coordinate().leaseDuration();
@@ -36,7 +36,7 @@ record NodeCatalog(Place place, Jobs jobs, EventLoops loops, ClusterTable table)
             machine,
             replicas.group("catalog"),
             types,
-            upgrade::reaches,
+            upgrade::reaches, meaning::get,
             place.config(),
             InstantSource.system(),
             event -> {
@@ -49,6 +49,7 @@ record NodeCatalog(Place place, Jobs jobs, EventLoops loops, ClusterTable table)
             place.registry());
     place.resources().add("catalog", catalog);
     catalog.register(place.health());
+meaning.start(jobs, catalog);
     new TaskTypeWatch(types, () -> catalog.reference().get().model()).start(jobs);
     return catalog;
   }

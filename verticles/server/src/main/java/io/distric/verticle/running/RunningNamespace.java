@@ -127,11 +127,18 @@ public final class RunningNamespace {
     gateway = new PartitionGateway(loops.vertx().eventBus(), partitionLogs(), cursors);
     table = new ClusterTable(partitions, replicas, gateway);
     upgrade = cluster.upgrade(replicas, partitions);
-    catalog = new NodeCatalog(place, jobs, loops, table).open(machine, replicas, upgrade);
-    status = new NodeStatus(config, identity, catalog, replicas, upgrade);
     sweep = new Sweep(folder, replicas, partitions, config);
+    catalog = new NodeCatalog(place, jobs, loops, table).open(machine, replicas, upgrade, meaning());
+    status = new NodeStatus(config, identity, catalog, replicas, upgrade);
+    
     watchLogs();
     this.clients = clients == null ? openAccess() : clients;
+  }
+
+  private DataMeaning meaning() {
+    ReplicaGroup log = replicas.group(Partitions.group(ClusterTable.PARTITION));
+    return new DataMeaning(
+        partitions.machine(ClusterTable.PARTITION), log, table, upgrade, sweep.hasRunLevel8());
   }
 
   private List<PartitionLog> partitionLogs() {

@@ -1,4 +1,5 @@
 package io.distric.verticle.catalog;
+import io.distric.catalog.item.InheritedMeaning;
 
 import io.distric.access.Client;
 import io.distric.access.Role;
@@ -59,7 +60,7 @@ public final class CatalogServer implements AutoCloseable {
             machine,
             new MemoryGroup(machine),
             _ -> null,
-            _ -> true,
+            _ -> true, () -> Optional.of(InheritedMeaning.NONE),
             config,
             InstantSource.system(),
             _ -> {},

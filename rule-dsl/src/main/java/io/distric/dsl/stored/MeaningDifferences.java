@@ -1,0 +1,88 @@
+package io.distric.dsl.stored;
+
+import io.distric.dsl.ast.Decision;
+import io.distric.dsl.ast.Expr;
+import io.distric.dsl.ast.Model;
+import io.distric.dsl.expand.SubExpressions;
+import io.distric.dsl.meaning.Counting;
+import io.distric.dsl.meaning.Meaning;
+import io.distric.dsl.print.ExpressionPrinter;
+import io.distric.dsl.read.dmn.DmnFile;
+import io.distric.dsl.tree.DeclarationTree;
+import io.distric.dsl.tree.NegativeConstants;
+import io.distric.dsl.value.Value;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Says how the results of declarations differ between an earlier meaning and today's. Messages have
+ * no fixed types, so it also names a computed key that is never a negative position in practice.
+ */
+public final class MeaningDifferences {
+
+  private final NegativeConstants constants;
+
+  /** The tables and windows. Their keys are not positions. */
+  private final Set<String> keyed = new HashSet<>();
+
+  /** Takes the model that the declarations belong to. */
+  public MeaningDifferences(Model model) {
+    constants = new NegativeConstants(model.constants());
+    model.tables().forEach(table -> keyed.add(table.name()));
+    model.windows().forEach(window -> keyed.add(window.name()));
+  }
+
+  /** Returns false if a declaration has the same results with each meaning. */
+  public boolean mayDiffer(Object declaration) {
+    return isDmn(declaration) || !positions(declaration).isEmpty();
+  }
+
+  /** Returns a phrase for each difference of a declaration. */
+  public List<String> of(Object declaration, Meaning meaning) {
+    Set<String> found = new LinkedHashSet<>();
+    for (Expr.At at : positions(declaration)) {
+      Counting counting = constants.counting(at, Set.of());
+      boolean today = counting.isFromEnd(Meaning.CURRENT);
+      if (today != counting.isFromEnd(meaning)) {
+        found.add(
+            "a negative position in %s would %s"
+                .formatted(
+                    ExpressionPrinter.print(at),
+                    today ? "count from the end" : "be missing, and not count from the end"));
+      }
+    }
+    if (isDmn(declaration)) {
+      found.addAll(DmnFile.differences((Decision) declaration, meaning));
+    }
+    return List.copyOf(found);
+  }
+
+  private static boolean isDmn(Object declaration) {
+    return declaration instanceof Decision decision && decision.dmn().isPresent();
+  }
+
+  private List<Expr.At> positions(Object declaration) {
+    return DeclarationTree.expressions(declaration).stream()
+        .flatMap(whole -> SubExpressions.deep(whole).stream())
+        .filter(Expr.At.class::isInstance)
+        .map(Expr.At.class::cast)
+        .filter(this::mayBeNegativePosition)
+        .toList();
+  }
+
+  private boolean mayBeNegativePosition(Expr.At at) {
+    boolean hasKeys =
+        (at.target() instanceof Expr.Path path
+                && path.segments().size() == 1
+                && keyed.contains(path.head()))
+            || constants.value(at.target()) instanceof Value.Fields;
+    if (hasKeys || at.key() instanceof Expr.Template) {
+      return false;
+    }
+    Value key = constants.value(at.key());
+    return key instanceof Value.Missing
+        || (key instanceof Value.Num(var number) && number.signum() < 0);
+  }
+}

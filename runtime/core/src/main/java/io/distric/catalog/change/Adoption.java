@@ -1,0 +1,46 @@
+package io.distric.catalog.change;
+
+import io.distric.api.ProblemCode;
+import io.distric.catalog.item.CatalogItem;
+import io.distric.catalog.item.ItemKey;
+import io.distric.catalog.item.RefusedException;
+import io.distric.dsl.meaning.Meaning;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Selects the items that a {@link CatalogChange.Adopt} gives today's meaning. */
+final class Adoption {
+
+  private static final int RETRY_SECONDS = 5;
+
+  private Adoption() {}
+
+  /** Returns the items with their new meaning. Leaves out those that have it already. */
+  static List<CatalogItem> items(CatalogChange.Adopt adopt, ItemMeanings meanings)
+      throws RefusedException {
+    if (!meanings.inherited().isFinal() && !adopt.isDryRun()) {
+      throw new RefusedException(
+          ProblemCode.UPGRADE_UNFINISHED.retry(
+              "coordinators of the previous release cannot give items today's meaning; first"
+                  + " upgrade all coordinators and run 'distric cluster finish-upgrade'",
+              RETRY_SECONDS));
+    }
+    List<CatalogItem> items = new ArrayList<>();
+    if (adopt.items().isEmpty()) {
+      meanings.base().each(items::add);
+    }
+    for (ItemKey key : adopt.items()) {
+      items.add(meanings.base().find(key).orElseThrow(() -> missing(key)));
+    }
+    return items.stream()
+        .filter(item -> meanings.inherited().of(item) != Meaning.CURRENT)
+        .map(item -> item.with(Optional.of(Meaning.CURRENT)))
+        .toList();
+  }
+
+  private static RefusedException missing(ItemKey key) {
+    return new RefusedException(
+        ProblemCode.ITEM_NOT_FOUND, "there is no %s, so nothing was changed".formatted(key));
+  }
+}

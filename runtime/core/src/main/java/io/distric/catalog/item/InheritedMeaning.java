@@ -1,0 +1,41 @@
+package io.distric.catalog.item;
+
+import io.distric.dsl.meaning.Meaning;
+
+/**
+ * The meaning of the items that have none of their own: that of the release which ran the data
+ * before this one.
+ *
+ * @param rules the meaning of all items except workflows, which followed the release
+ * @param workflows the meaning of workflows, which followed the engine level
+ * @param isFinal whether the upgrade is finished, so that an item can store another meaning
+ */
+public record InheritedMeaning(Meaning rules, Meaning workflows, boolean isFinal) {
+
+  /** The meaning in a cluster that this release has created. */
+  public static final InheritedMeaning NONE =
+      new InheritedMeaning(Meaning.CURRENT, Meaning.CURRENT, true);
+
+  /** Whether all items have today's meaning. */
+  public boolean isCurrent() {
+    return rules == Meaning.CURRENT && workflows == Meaning.CURRENT;
+  }
+
+  /** Whether each item has the same meaning with another value. */
+  public boolean agreesWith(InheritedMeaning other) {
+    return rules == other.rules && workflows == other.workflows;
+  }
+
+  /** Returns the meaning that items of a kind inherit. Tables and descriptors have only one. */
+  public Meaning of(ItemKind kind) {
+    if (kind == ItemKind.TABLE || kind == ItemKind.DESCRIPTOR) {
+      return Meaning.CURRENT;
+    }
+    return kind == ItemKind.WORKFLOW ? workflows : rules;
+  }
+
+  /** Returns the meaning of a stored item. */
+  public Meaning of(CatalogItem item) {
+    return item.meaning().orElse(of(item.key().kind()));
+  }
+}

@@ -1,0 +1,146 @@
+package io.distric.verticle.running;
+
+import io.distric.catalog.CatalogService;
+import io.distric.catalog.item.InheritedMeaning;
+import io.distric.command.EngineFeature;
+import io.distric.dsl.meaning.Meaning;
+import io.distric.job.Jobs;
+import io.distric.job.NextRound;
+import io.distric.partition.PartitionMachine;
+import io.distric.replica.ReplicaGroup;
+import io.distric.verticle.cluster.ClusterUpgrade;
+import io.distric.verticle.gateway.ClusterTable;
+import io.distric.workflow.state.StoredMeaning;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds out which release has run the data of a namespace before this one. The engine level of the
+ * first partition says so, unless the upgrade to that release was never finished. So the first
+ * upgraded coordinator also looks at the other coordinators and at its own folder, and stores the
+ * result for all. Only its job changes it; any thread can read.
+ */
+final class DataMeaning {
+
+  /** Maximum time to wait for the first report of another coordinator. */
+  private static final Duration REPORT_TIMEOUT = Duration.ofSeconds(5);
+
+  private static final NextRound SOON = NextRound.after(Duration.ofMillis(10));
+  private static final NextRound LATER = NextRound.after(Duration.ofMillis(500));
+
+  private final PartitionMachine partition;
+  private final ReplicaGroup log;
+  private final ClusterTable table;
+  private final ClusterUpgrade upgrade;
+  private final boolean hasRunLevel8;
+
+  /** The index that the partition must reach. Before that, its level can be an earlier one. */
+  private long committed = Long.MAX_VALUE;
+
+  private long committedAt;
+  private volatile boolean caughtUp;
+
+  /** The release that this node has found, for data whose level leaves a doubt. */
+  private volatile @Nullable Meaning found;
+
+  private Optional<InheritedMeaning> announced = Optional.empty();
+
+  /**
+   * Creates the search.
+   *
+   * @param hasRunLevel8 whether the release of engine level 8 has opened the data folder
+   */
+  DataMeaning(
+      PartitionMachine partition,
+      ReplicaGroup log,
+      ClusterTable table,
+      ClusterUpgrade upgrade,
+      boolean hasRunLevel8) {
+    this.partition = partition;
+    this.log = log;
+    this.table = table;
+    this.upgrade = upgrade;
+    this.hasRunLevel8 = hasRunLevel8;
+  }
+
+  /** Returns the meaning; empty while it is unknown. */
+  Optional<InheritedMeaning> get() {
+    boolean knowsLevel = caughtUp || log.status().leads();
+    if (knowsLevel && partition.isNew()) {
+      return Optional.of(InheritedMeaning.NONE);
+    }
+    int level = partition.gauges().level();
+    Map<String, byte[]> values = table.values();
+    Meaning rules = isInDoubt(level, values) ? found : StoredMeaning.ofRules(level, values);
+    if (rules == null || !(knowsLevel || EngineFeature.STORED_MEANINGS.isIn(level))) {
+      return Optional.empty();
+    }
+    Meaning workflows = StoredMeaning.ofWorkflows(level, values);
+    return Optional.of(
+        new InheritedMeaning(rules, workflows, upgrade.reaches(EngineFeature.STORED_MEANINGS)));
+  }
+
+  private static boolean isInDoubt(int level, Map<String, byte[]> values) {
+    return Meaning.ofLevel(level).isBefore(Meaning.LEVEL_8)
+        && StoredMeaning.OF_RULES.in(values).isEmpty();
+  }
+
+  /** Starts a job that tells a catalog of each change, until the upgrade is finished. */
+  void start(Jobs jobs, CatalogService catalog) {
+    var _ = jobs.start("meaning", () -> round(catalog));
+  }
+
+  private NextRound round(CatalogService catalog) throws InterruptedException {
+    followLog();
+    int level = partition.gauges().level();
+    boolean doubts = caughtUp && !partition.isNew() && isInDoubt(level, table.values());
+    if (doubts && found == null) {
+      found = lastRelease(level);
+    }
+    Optional<InheritedMeaning> meaning = get();
+    if (!meaning.equals(announced)) {
+      announced = meaning;
+      catalog.followMeaning();
+    }
+    Meaning own = found;
+    if (doubts && own != null && table.isAvailable() && log.status().members().size() > 1) {
+      table.putAtLeader(StoredMeaning.OF_RULES.set(own));
+    }
+    if (meaning.isEmpty()) {
+      return SOON;
+    }
+    boolean isSettled = EngineFeature.STORED_MEANINGS.isIn(level) && meaning.get().isFinal();
+    return isSettled ? NextRound.NEVER : LATER;
+  }
+
+  private void followLog() {
+    boolean knowsCommit = log.knowsCommit();
+    ReplicaGroup.Status status = log.status();
+    boolean follows = knowsCommit && !status.leader().isEmpty() && !status.elected();
+    if (committed == Long.MAX_VALUE && (follows || status.leads())) {
+      committed = status.commit();
+      committedAt = System.nanoTime();
+    }
+    caughtUp = caughtUp || status.applied() >= committed;
+  }
+
+  /** Returns null while a coordinator may still report an older release. */
+  private @Nullable Meaning lastRelease(int level) {
+    List<Integer> others = upgrade.levelsOfOthers();
+    int oldest = others.stream().min(Integer::compare).orElse(EngineFeature.LEVEL_MAX);
+    if (!EngineFeature.STORED_MEANINGS.isIn(oldest)) {
+      return Meaning.ofLevel(oldest);
+    }
+    boolean waits =
+        others.isEmpty()
+            && log.status().members().size() > 1
+            && System.nanoTime() - committedAt < REPORT_TIMEOUT.toNanos();
+    if (waits) {
+      return null;
+    }
+    return hasRunLevel8 ? Meaning.LEVEL_8 : Meaning.ofLevel(level);
+  }
+}
