@@ -22,7 +22,7 @@ public record DmnSource(
     Optional<Translation> translation) {
 
   /** The words of the clauses. */
-  public static final List<String> WORDS = List.of("use", "inputs", "content");
+  public static final List<String> WORDS = List.of("use", "engine", "inputs", "content");
 
   /** The field of {@link Translation#withFaults} with the result. */
   public static final String VALUE = "value";
@@ -32,6 +32,35 @@ public record DmnSource(
 
   public DmnSource {
     inputs = List.copyOf(inputs);
+  }
+
+  @Override
+  public List<Expr.Entry> inputs() {
+    return LaterClauses.DMN.withoutClauses(inputs);
+  }
+
+  /**
+   * The engine whose results the decision gives, such as {@code standard} or {@code camunda7}. If
+   * it is empty, the file names the engine.
+   */
+  public Optional<String> engine() {
+    return LaterClauses.DMN.find(inputs, LaterClauses.ENGINE);
+  }
+
+  /** Returns a copy with another {@link #engine}. The translation is not changed. */
+  public DmnSource withEngine(Optional<String> word) {
+    return new DmnSource(
+        use, LaterClauses.DMN.with(inputs, LaterClauses.ENGINE, word), content, translation);
+  }
+
+  /** Returns a copy with other {@link #inputs}, and the same engine and translation. */
+  public DmnSource withInputs(List<Expr.Entry> others) {
+    return new DmnSource(use, others, content, translation).withEngine(engine());
+  }
+
+  /** Returns a copy with the text of the file, and its translation. */
+  public DmnSource translated(String text, Translation compiled) {
+    return new DmnSource(use, inputs, Optional.of(text), Optional.of(compiled));
   }
 
   /** Whether a file name has the extension of DMN. */

@@ -31,11 +31,18 @@ final class LaterClauses {
   /** The subject of a schema. */
   static final Slot<Expr.Path> SUBJECT = Slot.of("\0subject", Expr.Path.class);
 
+  /** The engine that a DMN file follows. */
+  static final Slot<String> ENGINE =
+      new Slot<>("\0engine", LaterClauses::textLiteral, LaterClauses::text);
+
   /** The other options in the defaults of a {@link Workflow}. */
   static final Carrier<Expr.Entry> WORKFLOW = entries(List.of(STATE, READERS));
 
   /** The output of a {@link Test.Expectation.Ended}. */
   static final Carrier<Expr.Entry> ENDED = entries(List.of(STATE));
+
+  /** The inputs of a {@link DmnSource}. */
+  static final Carrier<Expr.Entry> DMN = entries(List.of(ENGINE));
 
   /** The fields of a {@link Schema}. */
   static final Carrier<Schema.Field> SCHEMA =
@@ -54,6 +61,16 @@ final class LaterClauses {
   private static Expr literal(List<String> texts) {
     return new Expr.Literal(
         new Value.Items(texts.stream().<Value>map(Value.Text::new).toList()), Span.NONE);
+  }
+
+  private static Expr textLiteral(String text) {
+    return new Expr.Literal(new Value.Text(text), Span.NONE);
+  }
+
+  private static Optional<String> text(Expr stored) {
+    return stored instanceof Expr.Literal(Value.Text(var text), _)
+        ? Optional.of(text)
+        : Optional.empty();
   }
 
   private static Optional<List<String>> texts(Expr stored) {

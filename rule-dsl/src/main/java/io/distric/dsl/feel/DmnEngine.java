@@ -1,10 +1,15 @@
 package io.distric.dsl.feel;
 
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
 /**
  * The engine for which a DMN file was written. {@code docs/reference/dmn-engines.md} compares them.
  */
 public enum DmnEngine {
-  /** The file names no engine. */
+  /** The DMN standard. It applies to a file that names no engine. */
   STANDARD("DMN"),
   CAMUNDA_7("Camunda 7"),
   CAMUNDA_8("Camunda 8"),
@@ -15,6 +20,21 @@ public enum DmnEngine {
 
   DmnEngine(String title) {
     this.title = title;
+  }
+
+  /** Returns the engine with a {@link #word}. */
+  public static Optional<DmnEngine> named(String word) {
+    return Arrays.stream(values()).filter(it -> it.word().equals(word)).findFirst();
+  }
+
+  /** The words of all engines. */
+  public static List<String> words() {
+    return Arrays.stream(values()).map(DmnEngine::word).toList();
+  }
+
+  /** The name in the clause {@code engine}, such as {@code camunda7}. */
+  public String word() {
+    return name().toLowerCase(Locale.ROOT).replace("_", "");
   }
 
   /** The name for messages. */

@@ -2,6 +2,7 @@ package io.distric.dsl.feel;
 
 import io.distric.dsl.value.Arithmetic;
 import io.distric.dsl.value.Value;
+import java.util.Arrays;
 
 /**
  * An operation with a fixed number of arguments. Its result is missing if they do not fit. Dates,
@@ -53,6 +54,39 @@ public enum FeelOperation {
   /** Gives the times in the result of a decision their standard form. */
   SHOWN_TIMES;
 
+  /** Computes the operation for arguments that can be {@link ZonedTimes}. */
+  Value applyWithZones(Value[] values, DmnEngine engine) {
+    Value first = values[0];
+    Value last = values[values.length - 1];
+    if (this == SHOWN_TIMES) {
+      return ZonedTimes.shown(first);
+    }
+    Value result =
+        apply(Arrays.stream(values).map(ZonedTimes::withoutZone).toArray(Value[]::new), engine);
+    if (this == STRING || this == TEMPORAL_STRING) {
+      return ZonedTimes.shown(ZonedTimes.withZoneOf(first, result));
+    }
+    if (this == DATE_WITH_TIME) {
+      return ZonedTimes.inZoneOf(last, result);
+    }
+    return this == TEMPORAL_ADD || this == TEMPORAL_SUBTRACT || this == TO_TEMPORAL
+        ? ZonedTimes.withZoneOf(first, ZonedTimes.withZoneOf(last, result))
+        : result;
+  }
+
+  /** Whether engines give different results. */
+  public boolean dependsOnEngine() {
+    return switch (this) {
+      case PASSES, FIELD, TEMPORAL_EQUAL, TEMPORAL_ORDER, TEMPORAL_SUBTRACT -> true;
+      case TEMPORAL_MULTIPLY, TEMPORAL_DIVIDE -> true;
+      case EQUAL, IS_LIST, LIST_CONTAINS, COUNT, COUNT_DISTINCT, SUM, STRING, STRING_LENGTH ->
+          false;
+      case ADD, SUBTRACT, POWER, DECIMAL, MODULO, IS_TEMPORAL, TEMPORAL_ADD -> false;
+      case TEMPORAL_PROPERTY, TEMPORAL_STRING, TO_TEMPORAL, DATE_OF_NUMBERS -> false;
+      case DATE_WITH_TIME, MONTHS_BETWEEN, TO_CAMUNDA_TYPE, SHOWN_TIMES -> false;
+    };
+  }
+
   Value apply(Value[] values, DmnEngine engine) {
     Value first = values[0];
     Value last = values[values.length - 1];
@@ -65,7 +99,7 @@ public enum FeelOperation {
       case COUNT -> FeelValues.count(first, false);
       case COUNT_DISTINCT -> FeelValues.count(first, true);
       case SUM -> FeelValues.sum(first);
-      case STRING -> ZonedTimes.shown(FeelValues.string(first));
+      case STRING -> FeelValues.string(first);
       case STRING_LENGTH -> FeelValues.utf16Length(first);
       case ADD -> FeelValues.add(first, last);
       case SUBTRACT -> FeelValues.add(first, Arithmetic.negate(last));
@@ -75,23 +109,18 @@ public enum FeelOperation {
       case IS_TEMPORAL -> Value.Bool.of(Temporals.is(first, word(last)));
       case TEMPORAL_EQUAL -> TemporalOperators.equal(first, last, engine);
       case TEMPORAL_ORDER -> TemporalOperators.order(first, last, engine);
-      case TEMPORAL_ADD ->
-          ZonedTimes.withZoneOf(
-              first, ZonedTimes.withZoneOf(last, TemporalOperators.add(first, last)));
-      case TEMPORAL_SUBTRACT ->
-          ZonedTimes.withZoneOf(first, TemporalOperators.subtract(first, last, engine));
+      case TEMPORAL_ADD -> TemporalOperators.add(first, last);
+      case TEMPORAL_SUBTRACT -> TemporalOperators.subtract(first, last, engine);
       case TEMPORAL_MULTIPLY -> TemporalOperators.multiply(first, last, engine);
       case TEMPORAL_DIVIDE -> TemporalOperators.divide(first, last, engine);
       case TEMPORAL_PROPERTY -> TemporalFunctions.property(first, word(last));
-      case TEMPORAL_STRING ->
-          ZonedTimes.shown(ZonedTimes.withZoneOf(first, Temporals.write(Temporals.read(first))));
-      case TO_TEMPORAL ->
-          ZonedTimes.withZoneOf(first, TemporalFunctions.convert(first, word(last)));
+      case TEMPORAL_STRING -> Temporals.write(Temporals.read(first));
+      case TO_TEMPORAL -> TemporalFunctions.convert(first, word(last));
       case DATE_OF_NUMBERS -> TemporalFunctions.date(first, values[1], last);
       case DATE_WITH_TIME -> TemporalFunctions.dateWithTime(first, last);
       case MONTHS_BETWEEN -> TemporalFunctions.monthsBetween(first, last);
       case TO_CAMUNDA_TYPE -> CamundaTypes.convert(first, word(last));
-      case SHOWN_TIMES -> ZonedTimes.shown(first);
+      case SHOWN_TIMES -> first;
     };
   }
 

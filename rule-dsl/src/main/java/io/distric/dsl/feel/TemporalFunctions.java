@@ -15,7 +15,6 @@ import java.time.temporal.ChronoField;
 import java.time.temporal.Temporal;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The properties of dates, times and durations, and the functions that create them. */
@@ -87,11 +86,7 @@ public final class TemporalFunctions {
     return Temporals.write(
         switch (Temporals.read(time)) {
           case LocalTime it when date != null -> date.atTime(it);
-          case OffsetTime it when date != null ->
-              ZonedDateTime.ofLocal(
-                  date.atTime(it.toLocalTime()),
-                  Objects.requireNonNullElse(ZonedTimes.zone(time), it.getOffset()),
-                  it.getOffset());
+          case OffsetTime it when date != null -> date.atTime(it).toZonedDateTime();
           case null, default -> null;
         });
   }

@@ -79,12 +79,8 @@ public final class Temporals {
     }
     int zone = text.indexOf('@');
     if (zone >= 0) {
-      String before = text.substring(0, zone);
-      ZoneId id = ZoneId.of(text.substring(zone + 1));
-      // See ZonedTimes for the second form.
-      return before.contains("T")
-          ? LocalDateTime.parse(before).atZone(id)
-          : OffsetTime.parse(before);
+      return LocalDateTime.parse(text.substring(0, zone))
+          .atZone(ZoneId.of(text.substring(zone + 1)));
     }
     boolean hasOffset = OFFSET.matcher(text).find();
     if (text.contains("T")) {

@@ -2,8 +2,10 @@ package io.distric.dsl.feel;
 
 import io.distric.dsl.value.Functions;
 import io.distric.dsl.value.Value;
+import java.time.DateTimeException;
 import java.time.OffsetTime;
 import java.time.ZoneId;
+import java.time.ZonedDateTime;
 import java.util.LinkedHashMap;
 import java.util.SequencedMap;
 import java.util.regex.Matcher;
@@ -22,12 +24,34 @@ final class ZonedTimes {
   private ZonedTimes() {}
 
   /** Returns the zone of a time, or of a date and time. Null if it has at most an offset. */
-  static @Nullable ZoneId zone(Value value) {
+  private static @Nullable ZoneId zone(Value value) {
+    if (!(value instanceof Value.Text(String text)) || !text.contains("@")) {
+      return null;
+    }
+    int sign = text.indexOf('@');
+    boolean isTime = Temporals.read(new Value.Text(text.substring(0, sign))) instanceof OffsetTime;
+    try {
+      return isTime || Temporals.read(value) != null ? ZoneId.of(text.substring(sign + 1)) : null;
+    } catch (DateTimeException _) {
+      return null;
+    }
+  }
+
+  /** Returns a time with only its offset, and other values as they are. */
+  static Value withoutZone(Value value) {
     return value instanceof Value.Text(String text)
-            && text.contains("@")
-            && Temporals.read(value) != null
-        ? ZoneId.of(text.substring(text.indexOf('@') + 1))
-        : null;
+            && zone(value) != null
+            && Temporals.read(value) == null
+        ? new Value.Text(text.substring(0, text.indexOf('@')))
+        : value;
+  }
+
+  /** Gives a date and time the zone of the time from which it is computed. */
+  static Value inZoneOf(Value time, Value result) {
+    ZoneId zone = zone(time);
+    return zone != null && Temporals.read(result) instanceof ZonedDateTime moment
+        ? Temporals.write(ZonedDateTime.ofLocal(moment.toLocalDateTime(), zone, moment.getOffset()))
+        : result;
   }
 
   /** Gives a result that is a time the zone of the value from which it is computed. */

@@ -3,13 +3,12 @@ package io.distric.dsl.read.dmn;
 import io.distric.dsl.ast.Decision;
 import io.distric.dsl.ast.DmnSource;
 import io.distric.dsl.ast.Expr;
-import io.distric.dsl.expand.DecisionReads;
 import io.distric.dsl.expand.WrongResult;
 import io.distric.dsl.feel.DmnEngine;
+import io.distric.dsl.meaning.Meaning;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.Diagnostics;
 import io.distric.dsl.source.Span;
-import io.distric.dsl.source.Suggestion;
 import io.distric.dsl.value.Value;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -18,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /** Translates DMN files. A file that cannot be translated gives a diagnostic. Stateless. */
 public final class DmnFile {
@@ -38,179 +38,155 @@ public final class DmnFile {
       return decision;
     }
     try {
-      DmnSource.Translation translation = translation(decision, source, content, diagnostics);
-      return decision.withDmn(
-          new DmnSource(
-              source.use(), source.inputs(), Optional.of(content), Optional.of(translation)));
+      DmnDeclaration declaration = new DmnDeclaration(decision, root(content));
+      Translated translated = declaration.translate(Meaning.CURRENT);
+      String change = change(declaration, translated);
+      warn(declaration, translated, change, diagnostics);
+      return decision.withDmn(source.translated(content, translation(translated, change)));
     } catch (DmnRefusal e) {
-      diagnostics.error(e.code(), decision.span(), "", placed(e, decision), e.hint());
+      String message = e.placedIn(decision.from().orElse(""));
+      diagnostics.error(e.code(), decision.span(), "", message, e.hint());
       return decision;
     }
   }
 
-  private static String placed(DmnRefusal refusal, Decision decision) {
-    return decision.from().orElse("")
-        + (refusal.line() > 0 ? ", line " + refusal.line() : "")
-        + ": "
-        + refusal.getMessage();
-  }
-
-  /** Whether the releases of engine level 7 refuse a decision. They ignore the engine of a file. */
-  public static boolean isExtended(Decision decision) {
+  /**
+   * Translates a decision again, so that it gives the results of a release. Parts that the release
+   * refuses get today's meaning, and so does a decision that names its engine.
+   *
+   * @param decision a decision from {@link #fill}. If it has no DMN file, or its file is missing or
+   *     refused, it is returned as it is
+   */
+  public static Decision withMeaning(Decision decision, Meaning meaning) {
+    if (meaning == Meaning.CURRENT || decision.dmn().flatMap(DmnSource::content).isEmpty()) {
+      return decision;
+    }
     DmnSource source = decision.dmn().orElseThrow();
     try {
-      XmlElement root = root(source.content().orElse(""));
-      Translator translator =
-          new Translator(root, DmnEngine.STANDARD, decision.name(), source.inputs());
-      translator.countAsLevel7();
-      Expr value = valueOf(result(translator, root, source));
-      return translator.isExtended() || translator.budget().parts(value) > DecisionReads.PARTS_MAX;
-    } catch (DmnRefusal e) {
-      return true;
+      DmnDeclaration declaration = declaration(decision);
+      Translated translated = declaration.translate(meaning);
+      DmnSource.Translation translation =
+          meaning.isBefore(Meaning.LEVEL_8)
+              ? translation(translated.withoutDoubt(), "")
+              : translation(translated, change(declaration, translated));
+      return decision.withDmn(source.translated(source.content().orElseThrow(), translation));
+    } catch (DmnRefusal _) {
+      return decision;
     }
   }
 
   /**
-   * A stored catalog must load. So a file that level 7 accepts keeps its standard meaning, with a
-   * doubt, if the rules of its engine refuse it, or let a sender supply the result of a decision.
+   * Says how the results of a decision differ if it gets today's meaning in place of another one.
+   * It translates the file several times, so keep the answer.
+   *
+   * @return up to five phrases; empty only if no message can get another result
    */
-  private static DmnSource.Translation translation(
-      Decision decision, DmnSource source, String content, Diagnostics diagnostics)
-      throws DmnRefusal {
-    XmlElement root = root(content);
-    DmnEngine engine = Engines.of(root);
-    Translator own = new Translator(root, engine, decision.name(), source.inputs());
-    Translator standard =
-        new Translator(root, DmnEngine.STANDARD, decision.name(), source.inputs());
-    Optional<Translator.Result> earlier =
-        engine == DmnEngine.STANDARD ? Optional.empty() : ofLevel7(standard, root, source);
-    Translator.Result result;
+  public static List<String> differences(Decision decision, Meaning meaning) {
+    if (meaning == Meaning.CURRENT || decision.dmn().flatMap(DmnSource::content).isEmpty()) {
+      return List.of();
+    }
     try {
-      result = result(own, root, source);
-    } catch (DmnRefusal refusal) {
-      String reason =
-          "it cannot be computed as %s does: %s"
-              .formatted(engine.title(), placed(refusal, decision));
-      List<String> doubt = List.of(reason, refusal.hint());
-      return translation(
-          decision, standard, earlier.orElseThrow(() -> refusal), doubt, "", diagnostics);
+      DmnDeclaration declaration = declaration(decision);
+      Translated earlier = declaration.translate(meaning);
+      Translated today = declaration.translate(Meaning.CURRENT);
+      Optional<Translated> comparable =
+          earlier.reading().longForms() && !today.reading().longForms()
+              ? declaration.attempt(earlier.reading().shortened())
+              : Optional.of(earlier);
+      return comparable
+          .map(it -> new Differences(it, today).phrases())
+          .orElse(List.of(Differences.UNNAMED));
+    } catch (DmnRefusal e) {
+      return List.of("it is refused, because of " + e.placedIn(decision.from().orElse("")));
     }
-    if (earlier.isPresent() && !own.hiddenDecisions().isEmpty()) {
-      List<String> doubt = hidden(decision, engine, own.hiddenDecisions().iterator().next());
-      return translation(decision, standard, earlier.get(), doubt, "", diagnostics);
-    }
-    String change = earlier.map(it -> change(decision, own, it)).orElse("");
-    return translation(decision, own, result, List.of(), change, diagnostics);
   }
 
-  /** Returns the standard meaning, if the file has no part that level 7 refuses. */
-  private static Optional<Translator.Result> ofLevel7(
-      Translator standard, XmlElement root, DmnSource source) {
+  /** Whether the releases of engine level 7 refuse a decision. They ignore the engine of a file. */
+  public static boolean isExtended(Decision decision) {
+    return isRefused(decision, DmnDeclaration::ofLevel7);
+  }
+
+  /** Whether the release of engine level 8 refuses a decision. */
+  public static boolean needsLevel9(Decision decision) {
+    return decision.dmn().flatMap(DmnSource::engine).isPresent()
+        || isRefused(decision, DmnDeclaration::ofLevel8);
+  }
+
+  private static boolean isRefused(
+      Decision decision, Function<DmnDeclaration, Optional<Translated>> release) {
     try {
-      return Optional.of(result(standard, root, source)).filter(_ -> !standard.isExtended());
+      return release.apply(declaration(decision)).isEmpty();
     } catch (DmnRefusal _) {
-      return Optional.empty();
+      return true;
     }
   }
 
-  /** Returns the reason and the hint for one of {@link Translator#hiddenDecisions}. */
-  private static List<String> hidden(Decision decision, DmnEngine engine, String name) {
-    return List.of(
-        "%s: in %s, '%s' is a field of the message, and not the result of a required decision"
-            .formatted(decision.from().orElse(""), engine.title(), name),
-        "read the decision by %s, which no input may share; if the field is meant, write inputs { \"%s\": … }"
-            .formatted(
-                engine == DmnEngine.CAMUNDA_7 ? "the name of its output" : "its id or its variable",
-                name));
+  private static DmnDeclaration declaration(Decision decision) throws DmnRefusal {
+    return new DmnDeclaration(
+        decision, root(decision.dmn().flatMap(DmnSource::content).orElse("")));
   }
 
   /** Says how the engine departs from the standard; empty if it does not, or that is intended. */
-  private static String change(Decision decision, Translator own, Translator.Result standard) {
-    List<String> ways = new ArrayList<>(own.departures().stream().limit(WAYS_SHOWN_MAX).toList());
-    if (!own.engine().enforcesValues() && Names.hasRestrictions(standard.faults())) {
+  private static String change(DmnDeclaration declaration, Translated own) {
+    Decision decision = declaration.decision();
+    DmnEngine engine = own.reading().engine();
+    if (engine == DmnEngine.STANDARD
+        || declaration.namesEngine()
+        || decision.comments().intends(DiagnosticCode.DMN_DEPARTURE.code())) {
+      return "";
+    }
+    Optional<Translated> standard = declaration.standard(own.reading().meaning());
+    if (standard.isEmpty()) {
+      return "";
+    }
+    List<String> ways =
+        new ArrayList<>(own.translator().departures().stream().limit(WAYS_SHOWN_MAX).toList());
+    if (!engine.enforcesValues() && Names.hasRestrictions(standard.get().result().faults())) {
       ways.add("ignores lists of values");
     }
-    return ways.isEmpty() || decision.comments().intends(DiagnosticCode.DMN_DEPARTURE.code())
+    return ways.isEmpty()
         ? ""
-        : "decision '%s' has other results than in the DMN standard and in earlier releases: %s %s"
-            .formatted(decision.name(), own.engine().title(), String.join(", and ", ways));
+        : "decision '%s' has other results than in the DMN standard: %s %s"
+            .formatted(decision.name(), engine.title(), String.join(", and ", ways));
   }
 
-  private static Translator.Result result(Translator translator, XmlElement root, DmnSource source)
-      throws DmnRefusal {
-    Translator.Result result = translator.shownDecision(used(root, source.use()));
-    for (Expr.Entry input : source.inputs()) {
-      if (!translator.inputNames().contains(input.key())) {
-        throw new DmnRefusal(
-            DiagnosticCode.DMN_NAME,
-            0,
-            "there is no input '" + input.key() + "'",
-            Suggestion.hint(input.key(), translator.inputNames()));
-      }
-    }
-    return result;
-  }
-
-  private static DmnSource.Translation translation(
-      Decision decision,
-      Translator translator,
-      Translator.Result result,
-      List<String> doubt,
-      String change,
-      Diagnostics diagnostics) {
+  private static void warn(
+      DmnDeclaration declaration, Translated translated, String change, Diagnostics diagnostics) {
+    Decision decision = declaration.decision();
     List<Expr.Entry> inputs = decision.dmn().orElseThrow().inputs();
-    for (String name : translator.hiddenDecisions()) {
+    for (String name : translated.translator().hiddenDecisions()) {
       if (inputs.stream().noneMatch(it -> it.key().equals(name))) {
-        List<String> texts = hidden(decision, translator.engine(), name);
         diagnostics.warning(
             DiagnosticCode.DMN_HIDDEN_DECISION,
             decision.span(),
             "",
-            texts.getFirst(),
-            texts.getLast());
+            declaration.hiddenReason(name),
+            declaration.hiddenHint(name));
       }
     }
     if (!change.isEmpty()) {
       diagnostics.warning(
           DiagnosticCode.DMN_DEPARTURE, decision.span(), "", change, WrongResult.CHANGE_HINT);
     }
-    for (String overlap : translator.overlaps()) {
+    for (String overlap : translated.translator().overlaps()) {
       diagnostics.warning(
           DiagnosticCode.DMN_OVERLAP,
           decision.span(),
           "",
-          decision.from().orElse("") + ": " + overlap + ", but the hit policy is UNIQUE",
+          declaration.file() + ": " + overlap + ", but the hit policy is UNIQUE",
           "narrow one of the rules; for such messages, '" + decision.name() + "' is missing");
     }
-    FeelType type = result.value().type();
+  }
+
+  private static DmnSource.Translation translation(Translated translated, String change) {
+    FeelType type = translated.result().value().type();
     boolean known = type.isScalar() || type.kind() == FeelType.Kind.STRUCTURE;
     return new DmnSource.Translation(
-        valueOf(result),
-        withFaults(result, doubt, change),
-        translator.tables(),
-        translator.searchable(),
+        translated.value(),
+        withFaults(translated.result(), translated.doubt(), change),
+        translated.translator().tables(),
+        translated.translator().searchable(),
         known ? Optional.of(List.copyOf(type.fields().keySet())) : Optional.empty());
-  }
-
-  private static Expr valueOf(Translator.Result result) {
-    Expr value = Exprs.orElse(result.value().expr(), Exprs.MISSING);
-    return result.faults().isEmpty()
-        ? value
-        : Exprs.choice(Exprs.anyOf(List.copyOf(result.faults().keySet())), Exprs.MISSING, value);
-  }
-
-  private static XmlElement used(XmlElement root, Optional<String> use) throws DmnRefusal {
-    List<XmlElement> all = root.all("decision");
-    List<String> names = all.stream().map(XmlElement::label).toList();
-    if (use.isEmpty() ? all.size() == 1 : names.contains(use.get())) {
-      return all.get(use.map(names::indexOf).orElse(0));
-    }
-    throw new DmnRefusal(
-        DiagnosticCode.DMN_NAME,
-        0,
-        use.map(it -> "there is no decision '" + it + "'").orElse("there are several decisions"),
-        use.map(it -> Suggestion.hint(it, names))
-            .orElse("name one, as in: use \"" + names.getLast() + "\""));
   }
 
   /**
@@ -236,16 +212,24 @@ public final class DmnFile {
    * @return no decisions if the whole file is refused
    */
   public static Decisions all(String content, Diagnostics diagnostics) {
+    return all(content, Optional.empty(), diagnostics);
+  }
+
+  /** Does the same, and can follow another engine than the one that the file names. */
+  public static Decisions all(String content, Optional<DmnEngine> engine, Diagnostics diagnostics) {
     try {
-      return all(root(content), content, diagnostics);
+      XmlElement root = root(content);
+      return all(root, engine.orElseGet(() -> Engines.of(root)), content, diagnostics);
     } catch (DmnRefusal e) {
       report(e, String.valueOf(e.getMessage()), diagnostics);
       return new Decisions(List.of(), List.of(), Map.of());
     }
   }
 
-  private static Decisions all(XmlElement root, String content, Diagnostics diagnostics) {
-    Translator translator = new Translator(root, Engines.of(root), "dmn", List.of());
+  private static Decisions all(
+      XmlElement root, DmnEngine engine, String content, Diagnostics diagnostics) {
+    Translator translator =
+        new Translator(root, Reading.of(engine, Meaning.CURRENT), "dmn", List.of());
     List<XmlElement> elements = root.all("decision");
     List<Decision> supported = new ArrayList<>();
     Map<String, String> refused = new LinkedHashMap<>();

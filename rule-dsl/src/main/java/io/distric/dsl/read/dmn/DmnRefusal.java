@@ -33,6 +33,11 @@ final class DmnRefusal extends Exception {
         : new DmnRefusal(code, element.line(), place + ": " + getMessage(), hint);
   }
 
+  /** The message, after the name of the file and the line. */
+  String placedIn(String file) {
+    return file + (line > 0 ? ", line " + line : "") + ": " + getMessage();
+  }
+
   DiagnosticCode code() {
     return code;
   }

@@ -8,36 +8,43 @@ import io.distric.dsl.feel.FeelOperation;
 import io.distric.dsl.feel.Temporals;
 import io.distric.dsl.value.Value;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Translates the call of a function of FEEL. */
 record FeelFunctions(String name, List<Term> arguments, Names names) {
-  static final List<String> NAMES =
+  static final List<String> NAMES_OF_LEVEL_7 =
       List.of(
           "not",
           "abs",
           "floor",
           "ceiling",
-          "decimal",
-          "modulo",
-          "string",
           "string length",
           "upper case",
           "lower case",
           "contains",
           "starts with",
-          "ends with",
-          "list contains",
-          "count",
-          "sum",
-          "min",
-          "max",
-          "now",
-          "today",
-          Temporals.DATE,
-          Temporals.TIME,
-          Temporals.DATE_AND_TIME,
-          Temporals.DURATION,
-          Temporals.YEARS_AND_MONTHS);
+          "ends with");
+
+  static final List<String> NAMES =
+      Stream.concat(
+              NAMES_OF_LEVEL_7.stream(),
+              Stream.of(
+                  "decimal",
+                  "modulo",
+                  "string",
+                  "list contains",
+                  "count",
+                  "sum",
+                  "min",
+                  "max",
+                  "now",
+                  "today",
+                  Temporals.DATE,
+                  Temporals.TIME,
+                  Temporals.DATE_AND_TIME,
+                  Temporals.DURATION,
+                  Temporals.YEARS_AND_MONTHS))
+          .toList();
 
   Term call() throws DmnRefusal {
     if (!arguments.isEmpty() && List.of("sum", "min", "max").contains(name)) {
@@ -69,10 +76,7 @@ record FeelFunctions(String name, List<Term> arguments, Names names) {
       case "abs", "floor" -> builtin(name, only.operand(FeelType.NUMBER), FeelType.NUMBER);
       case "ceiling" -> builtin("ceil", only.operand(FeelType.NUMBER), FeelType.NUMBER);
       case "string" -> string(only);
-      case "string length" ->
-          names.engine().isCamunda()
-              ? call(FeelOperation.STRING_LENGTH, FeelType.NUMBER, FeelType.STRING)
-              : builtin("length", only.as(FeelType.STRING), FeelType.NUMBER);
+      case "string length" -> length(only);
       case "upper case" -> builtin("upper", only.operand(FeelType.STRING), FeelType.STRING);
       case "lower case" -> builtin("lower", only.operand(FeelType.STRING), FeelType.STRING);
       case "count" -> names.operators().call(FeelOperation.COUNT, FeelType.NUMBER, list(only));
@@ -80,6 +84,14 @@ record FeelFunctions(String name, List<Term> arguments, Names names) {
           temporal(only, name, names);
       default -> throw refusal();
     };
+  }
+
+  private Term length(Term text) throws DmnRefusal {
+    if (!names.engine().isCamunda()) {
+      return builtin("length", text.as(FeelType.STRING), FeelType.NUMBER);
+    }
+    names.note("counts the UTF-16 units of a string");
+    return call(FeelOperation.STRING_LENGTH, FeelType.NUMBER, FeelType.STRING);
   }
 
   private Term ofTwo(Term first, Term second) throws DmnRefusal {
@@ -111,11 +123,12 @@ record FeelFunctions(String name, List<Term> arguments, Names names) {
         takesPart && value.is(FeelType.Kind.TEMPORAL)
             ? value
             : new Term(value.operand(FeelType.STRING), FeelType.STRING);
-    Term result = operators.call(FeelOperation.TO_TEMPORAL, FeelType.TEMPORAL, given, wanted);
+
     if (type.equals(Temporals.TIME)
         && !(value.constant() instanceof Value.Text(var text) && !text.contains("@"))) {
       names.translator().markZonedTimes();
     }
+    Term result = operators.call(FeelOperation.TO_TEMPORAL, FeelType.TEMPORAL, given, wanted);
     if (result.is(FeelType.Kind.NULL) && value.constant() instanceof Value.Text(var text)) {
       throw DmnRefusal.invalid(
           "'%s' is no %s".formatted(text, type.isEmpty() ? "date, time or duration" : type),
@@ -145,7 +158,9 @@ record FeelFunctions(String name, List<Term> arguments, Names names) {
       return names.operators().call(FeelOperation.TEMPORAL_STRING, FeelType.STRING, value);
     }
     if (value.expr() instanceof Expr.Call call
-        && call.function().equals(new FeelCall(FeelOperation.DECIMAL, names.engine()).function())) {
+        && FeelCall.named(call.function())
+            .filter(it -> it.operation() == FeelOperation.DECIMAL)
+            .isPresent()) {
       // Engines write its trailing zeros, which numbers here do not have.
       throw DmnRefusal.unsupported("the string of 'decimal'", "give the number as the result");
     }

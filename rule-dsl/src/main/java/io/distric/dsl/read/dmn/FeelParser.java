@@ -206,13 +206,15 @@ final class FeelParser {
       text.expect(")");
       return inner;
     }
-    if (text.take("[")) {
+    // At level 7, these symbols can begin a name.
+    boolean hasSymbols = !names.reading().onlyLevel7();
+    if (hasSymbols && text.take("[")) {
       return Term.list(elements("]"), names);
     }
-    if (text.take("{")) {
+    if (hasSymbols && text.take("{")) {
       return context();
     }
-    boolean temporal = text.take("@");
+    boolean temporal = hasSymbols && text.take("@");
     Optional<Value> literal = text.literal();
     if (literal.isPresent()) {
       Term value = Term.of(literal.get());
@@ -226,13 +228,17 @@ final class FeelParser {
 
   private Term named() throws DmnRefusal {
     int start = text.position();
-    String name = name(Stream.concat(names.all().stream(), FeelFunctions.NAMES.stream()).toList());
+    boolean onlyLevel7 = names.reading().onlyLevel7();
+    List<String> functions = onlyLevel7 ? FeelFunctions.NAMES_OF_LEVEL_7 : FeelFunctions.NAMES;
+    String name = name(Stream.concat(names.all().stream(), functions.stream()).toList());
     if (text.take("(")) {
       return call(name);
     }
-    // In "date and time > 5", both words are variables.
-    text.reset(start);
-    name = name(names.all());
+    if (!onlyLevel7) {
+      // In "date and time > 5", both words are variables.
+      text.reset(start);
+      name = name(names.all());
+    }
     inputReads += name.equals("?") ? 1 : 0;
     return switch (name) {
       case "true", "false" -> Term.of(Value.Bool.of(name.equals("true")));

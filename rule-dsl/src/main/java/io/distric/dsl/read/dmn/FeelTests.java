@@ -39,7 +39,7 @@ record FeelTests(FeelText text, FeelParser parser, Term input) {
 
   /** In Drools, a comparison with null is false, so its negation holds. */
   private Expr unknownPasses(List<UnaryTests.Test> tests) {
-    if (engine() != DmnEngine.DROOLS) {
+    if (reading().tableEngine() != DmnEngine.DROOLS) {
       return Exprs.FALSE;
     }
     return tests.stream().allMatch(it -> it.range() != null)
@@ -63,6 +63,10 @@ record FeelTests(FeelText text, FeelParser parser, Term input) {
             : condition);
   }
 
+  private Reading reading() {
+    return parser.names().reading();
+  }
+
   private DmnEngine engine() {
     return parser.names().engine();
   }
@@ -84,7 +88,7 @@ record FeelTests(FeelText text, FeelParser parser, Term input) {
     if (operator != null) {
       return compared(operator, parser.sum());
     }
-    if (text.seesInterval()) {
+    if (seesInterval()) {
       return interval();
     }
     int reads = parser.inputReads();
@@ -92,6 +96,21 @@ record FeelTests(FeelText text, FeelParser parser, Term input) {
     return parser.inputReads() > reads
         ? new UnaryTests.Test(value.as(FeelType.BOOLEAN), null)
         : ofValue(value);
+  }
+
+  /** Level 7 reads the lower bound first, so its names can contain commas and brackets. */
+  private boolean seesInterval() throws DmnRefusal {
+    if (!reading().onlyLevel7()) {
+      return text.seesInterval();
+    }
+    int start = text.position();
+    boolean opens = text.take("[") || text.take("]") || text.take("(");
+    if (opens) {
+      var _ = parser.expression();
+    }
+    boolean isInterval = opens && text.sees("..");
+    text.reset(start);
+    return isInterval;
   }
 
   /** A value can be a list that contains the input, or in Camunda a condition. */
@@ -107,7 +126,11 @@ record FeelTests(FeelText text, FeelParser parser, Term input) {
       Expr equal = isBoolean ? Exprs.FALSE : compared(BinaryOperator.EQUAL, value).condition();
       return new UnaryTests.Test(Exprs.anyOf(List.of(value.as(FeelType.BOOLEAN), equal)), null);
     }
-    if (value.is(FeelType.Kind.LIST) || (engine().isCamunda() && (isBoolean || isUntyped))) {
+    boolean isCondition = engine().isCamunda() && (isBoolean || isUntyped);
+    if (isCondition) {
+      parser.names().note("matches a cell that gives true, or a list with the input,");
+    }
+    if (isCondition || (value.is(FeelType.Kind.LIST) && !reading().onlyLevel7())) {
       Term passes = operators().call(FeelOperation.PASSES, FeelType.BOOLEAN, input, value);
       return new UnaryTests.Test(passes.expr(), null);
     }
@@ -122,7 +145,9 @@ record FeelTests(FeelText text, FeelParser parser, Term input) {
     if (value.is(FeelType.Kind.BOOLEAN) && value.constant() == null) {
       throw DmnRefusal.unsupported("a condition without '?'", "write ? for the input");
     }
-    if (value.is(FeelType.Kind.ANY) && !input.is(FeelType.Kind.BOOLEAN)) {
+    if (value.is(FeelType.Kind.ANY)
+        && !input.is(FeelType.Kind.BOOLEAN)
+        && !reading().keepsLevel7()) {
       Expr isBoolean = FeelType.BOOLEAN.test(value.expr());
       parser
           .names()

@@ -8,10 +8,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /** The types of a DMN file. */
 record ItemTypes(List<XmlElement> definitions) {
   private static final int NESTING_MAX = 64;
+
+  private static final String NOT_CONVERTED = " is not of the type ";
+  private static final Pattern MISMATCH = Pattern.compile("(?s).* is (a list|not an? [a-z ]+)");
 
   private static final Map<String, FeelType> OF_CAMUNDA =
       Map.of(
@@ -22,10 +26,28 @@ record ItemTypes(List<XmlElement> definitions) {
           "double", FeelType.NUMBER,
           "date", FeelType.temporal(Temporals.DATE_AND_TIME));
 
+  /** Whether the reason of a fault is that a value does not have its type. */
+  static boolean isMismatch(String reason) {
+    return MISMATCH.matcher(reason).matches();
+  }
+
+  /** Whether the reason of a fault is that Camunda 7 cannot convert a value. */
+  static boolean isFailedConversion(String reason) {
+    return reason.contains(NOT_CONVERTED);
+  }
+
   /** As {@link #conform}, for the places at which Camunda 7 converts a value to its type. */
   Term convert(Term value, String typeRef, String what, Names names) throws DmnRefusal {
     String name = typeRef.toLowerCase(Locale.ROOT);
     FeelType type = OF_CAMUNDA.get(name);
+    if (names.engine().isCamunda()
+        && names.reading().keepsLevel7()
+        && value.is(FeelType.Kind.ANY)) {
+      FeelType checked = name.equals("number") ? FeelType.NUMBER : type;
+      if (checked != null && checked.isScalar()) {
+        return names.require(value.expr(), checked, what);
+      }
+    }
     if (names.engine() != DmnEngine.CAMUNDA_7 || type == null) {
       return conform(value, typeRef, what, names);
     }
@@ -39,7 +61,7 @@ record ItemTypes(List<XmlElement> definitions) {
     if (converted.constant() == null || converted.is(FeelType.Kind.NULL)) {
       names.failIf(
           Exprs.and(Exprs.hasValue(value.expr()), Exprs.isNull(converted.expr())),
-          what + " is not of the type " + name);
+          what + NOT_CONVERTED + name);
     }
     return converted;
   }
@@ -56,7 +78,10 @@ record ItemTypes(List<XmlElement> definitions) {
         return conform(value, definition, what, names);
       }
     }
-    return conform(value, builtIn(name), what, names);
+    FeelType type = builtIn(name);
+    // Level 7 has one type for all dates, times and durations.
+    boolean isPlain = type.kind() == FeelType.Kind.TEMPORAL && names.reading().onlyLevel7();
+    return conform(value, isPlain ? FeelType.TEMPORAL : type, what, names);
   }
 
   private Term conform(Term value, XmlElement definition, String what, Names names)

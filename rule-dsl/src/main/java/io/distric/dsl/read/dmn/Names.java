@@ -36,6 +36,10 @@ record Names(
     return translator.budget();
   }
 
+  Reading reading() {
+    return translator.reading();
+  }
+
   DmnEngine engine() {
     return translator.engine();
   }
@@ -43,6 +47,11 @@ record Names(
   /** Notes that the engine does not give this decision its standard meaning. */
   void depart(String how) {
     translator.departures().add("%s in '%s'".formatted(how, owner.label()));
+  }
+
+  /** Notes another part that depends on the engine. */
+  void note(String what) {
+    translator.traits().add("%s %s in '%s'".formatted(engine().title(), what, owner.label()));
   }
 
   Operators operators() {
@@ -190,7 +199,7 @@ record Names(
   Term require(Expr value, FeelType type, String what) throws DmnRefusal {
     if (type.equals(FeelType.ANY)) {
       failIf(
-          translator.countsAsLevel7()
+          reading().longForms()
               ? Exprs.and(Exprs.hasValue(value), Exprs.not(type.test(value)))
               : operators().expr(FeelOperation.IS_LIST, value),
           what + " is a list");
@@ -205,7 +214,7 @@ record Names(
   /** Lets the decision fail if a value is neither null nor one of the allowed values. */
   void restrict(Term value, Optional<XmlElement> allowed, String what) throws DmnRefusal {
     UnaryTests tests =
-        allowed.isEmpty() || !engine().enforcesValues()
+        allowed.isEmpty() || !reading().tableEngine().enforcesValues()
             ? UnaryTests.ANY
             : FeelTests.read(allowed.get().feel(), value, this);
     Optional<Cell> cell = tests.cell(value.type());
@@ -225,7 +234,11 @@ record Names(
   }
 
   static boolean hasRestrictions(Map<Expr, String> faults) {
-    return faults.values().stream().anyMatch(reason -> reason.endsWith(NOT_ALLOWED));
+    return faults.values().stream().anyMatch(Names::isRestriction);
+  }
+
+  static boolean isRestriction(String reason) {
+    return reason.endsWith(NOT_ALLOWED);
   }
 
   void failIf(Expr condition, String reason) throws DmnRefusal {

@@ -38,13 +38,17 @@ record Operators(Translator translator) {
       Expr[] operands = Arrays.stream(arguments).map(Term::expr).toArray(Expr[]::new);
       return new Term(expr(operation, operands), result);
     }
-    Value value = new FeelCall(operation, engine()).apply(constants);
+    Value value = callOf(operation).apply(constants);
     return Comparison.isAbsent(value) ? Term.NULL : new Term(Exprs.literal(value), result);
   }
 
   /** Calls an operation that needs no {@link Translator#markExtended}. */
   Expr expr(FeelOperation operation, Expr... arguments) {
-    return Exprs.call(new FeelCall(operation, engine()).function(), arguments);
+    return Exprs.call(callOf(operation).function(), arguments);
+  }
+
+  private FeelCall callOf(FeelOperation operation) {
+    return new FeelCall(operation, engine(), translator.hasZonedTimes());
   }
 
   Term negated(Term value) throws DmnRefusal {
@@ -66,7 +70,14 @@ record Operators(Translator translator) {
       result = FeelType.NUMBER;
     }
     FeelOperation rounded = ROUNDED.get(operator);
-    if (rounded != null && result.equals(FeelType.NUMBER) && !translator.countsAsLevel7()) {
+    if (rounded != null && result.equals(FeelType.NUMBER) && !translator.reading().keepsLevel7()) {
+      translator
+          .traits()
+          .add(
+              operator == BinaryOperator.POWER
+                  ? "a power that is too small for a number is 0, and not null"
+                  : "+ and - round a result with more than 100 digits, and give null for two"
+                      + " timestamps");
       return new Term(expr(rounded, left.operand(result), right.operand(result)), result);
     }
     Expr exact = Exprs.binary(operator, left.operand(result), right.operand(result));
@@ -156,7 +167,7 @@ record Operators(Translator translator) {
     if (!common.isScalar()) {
       return call(FeelOperation.EQUAL, FeelType.BOOLEAN, left, right).expr();
     }
-    return translator.countsAsLevel7()
+    return translator.reading().longForms()
         ? equalOfLevel7(left, right, common)
         : expr(FeelOperation.EQUAL, left.operand(common), right.operand(common));
   }

@@ -5,6 +5,7 @@ import io.distric.dsl.ast.Expr;
 import io.distric.dsl.feel.DmnEngine;
 import io.distric.dsl.value.Value;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,6 +18,12 @@ final class TableOutputs {
   private final List<XmlElement> outputs;
   private final Names names;
   private final List<FeelType> types = new ArrayList<>();
+
+  /** With the meaning of level 7, the rules with the same result share one outcome. */
+  private final Map<Expr, Outcome> shared = new HashMap<>();
+
+  /** The faults of all rules that share an outcome, by its result. */
+  private final Map<Expr, Map<Expr, String>> sharedFaults = new HashMap<>();
 
   TableOutputs(List<XmlElement> outputs, Names names) {
     this.outputs = outputs;
@@ -52,7 +59,7 @@ final class TableOutputs {
     Names checks = names.branch();
     for (XmlElement entry : rule.all("outputEntry")) {
       try {
-        if (entry.feel().isEmpty() && names.engine().skipsEmptyOutputs()) {
+        if (entry.feel().isEmpty() && names.reading().tableEngine().skipsEmptyOutputs()) {
           skipped.add(values.size());
         }
         values.add(value(entry, values.size(), checks));
@@ -60,7 +67,21 @@ final class TableOutputs {
         throw e.at(entry, DmnTable.place(names, number, "output", values.size()));
       }
     }
-    return new Outcome(values, skipped, checks.faults());
+    return outcome(values, skipped, checks);
+  }
+
+  private Outcome outcome(List<Term> values, Set<Integer> skipped, Names checks) {
+    if (!names.reading().keepsLevel7()) {
+      return new Outcome(values, skipped, checks.faults());
+    }
+    Outcome own = new Outcome(values, skipped, Map.of());
+    sharedFaults.computeIfAbsent(result(own), _ -> new LinkedHashMap<>()).putAll(checks.faults());
+    return shared.computeIfAbsent(result(own), _ -> own);
+  }
+
+  /** The conditions under which an outcome fails. Call it after all outcomes have been read. */
+  Map<Expr, String> faults(Outcome outcome) {
+    return sharedFaults.getOrDefault(result(outcome), outcome.faults());
   }
 
   /** The outcome if no rule matches. */
@@ -69,15 +90,15 @@ final class TableOutputs {
     Names checks = names.branch();
     for (XmlElement output : outputs) {
       Optional<XmlElement> written = output.first("defaultOutputEntry");
-      Optional<XmlElement> entry = written.filter(_ -> names.engine().usesDefaults());
+      Optional<XmlElement> entry =
+          written.filter(_ -> names.reading().tableEngine().usesDefaults());
       if (entry.isEmpty() && written.filter(it -> !it.textOf("text").isBlank()).isPresent()) {
         names.depart("ignores the default");
       }
       values.add(entry.isPresent() ? value(entry.get(), values.size(), checks) : Term.NULL);
     }
-    return values.stream().allMatch(Term.NULL::equals)
-        ? Optional.empty()
-        : Optional.of(new Outcome(values, Set.of(), checks.faults()));
+    Outcome outcome = outcome(values, Set.of(), checks);
+    return values.stream().allMatch(Term.NULL::equals) ? Optional.empty() : Optional.of(outcome);
   }
 
   private Term value(XmlElement entry, int position, Names checks) throws DmnRefusal {

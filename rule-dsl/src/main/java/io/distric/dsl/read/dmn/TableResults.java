@@ -6,10 +6,12 @@ import io.distric.dsl.feel.DmnEngine;
 import io.distric.dsl.feel.FeelOperation;
 import io.distric.dsl.value.Value;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 
 /**
@@ -26,6 +28,10 @@ record TableResults(List<Outcome> outcomes, TableOutputs outputs, String policy,
   /** The values of all outcomes. */
   Expr all() {
     return each(outputs::result);
+  }
+
+  private DmnEngine engine() {
+    return names.reading().tableEngine();
   }
 
   private Expr each(Function<Outcome, Expr> part) {
@@ -63,8 +69,8 @@ record TableResults(List<Outcome> outcomes, TableOutputs outputs, String policy,
   private void check(Expr hit, Function<Expr, Expr> anyHit) throws DmnRefusal {
     Map<String, Map<Integer, List<Expr>>> byReason = new LinkedHashMap<>();
     for (int i = 0; i < outcomes.size(); i++) {
-      for (Map.Entry<Expr, String> fault : outcomes.get(i).faults().entrySet()) {
-        if (names.translator().countsAsLevel7()) {
+      for (Map.Entry<Expr, String> fault : outputs.faults(outcomes.get(i)).entrySet()) {
+        if (names.reading().longForms()) {
           Expr isHit = anyHit.apply(Exprs.binary(BinaryOperator.EQUAL, hit, Exprs.number(i)));
           names.failIf(Exprs.and(fault.getKey(), isHit), fault.getValue());
           continue;
@@ -98,7 +104,7 @@ record TableResults(List<Outcome> outcomes, TableOutputs outputs, String policy,
     if (fallback.isEmpty() && givesNullWithoutHits() && !policy.matches("COLLECT (SUM|MIN|MAX)")) {
       names.depart("gives null if no rule matches");
     }
-    if (names.engine() == DmnEngine.DROOLS && policy.equals("COLLECT COUNT")) {
+    if (engine() == DmnEngine.DROOLS && policy.equals("COLLECT COUNT")) {
       names.depart("counts only different outputs");
     }
     Expr given = outputs.count() == 1 ? givenHits(hits, 0) : hits;
@@ -117,11 +123,14 @@ record TableResults(List<Outcome> outcomes, TableOutputs outputs, String policy,
   }
 
   private Term orIfNone(Term value, Expr hits, Optional<Outcome> fallback) throws DmnRefusal {
+    Outcome ifNone =
+        fallback.orElseGet(
+            () -> new Outcome(Collections.nCopies(outputs.count(), Term.NULL), Set.of(), Map.of()));
+    for (Map.Entry<Expr, String> fault : outputs.faults(ifNone).entrySet()) {
+      names.failIf(Exprs.and(fault.getKey(), isEmpty(hits)), fault.getValue());
+    }
     if (fallback.isEmpty()) {
       return new Term(Exprs.choice(isEmpty(hits), Exprs.NULL, value.expr()), value.type());
-    }
-    for (Map.Entry<Expr, String> fault : fallback.get().faults().entrySet()) {
-      names.failIf(Exprs.and(fault.getKey(), isEmpty(hits)), fault.getValue());
     }
     return new Term(
         Exprs.choice(isEmpty(hits), outputs.result(fallback.get()), value.expr()),
@@ -130,7 +139,7 @@ record TableResults(List<Outcome> outcomes, TableOutputs outputs, String policy,
 
   private boolean givesNullWithoutHits() {
     return policy.equals("COLLECT SUM")
-        || switch (names.engine()) {
+        || switch (engine()) {
           case STANDARD, CAMUNDA_7 -> false;
           case CAMUNDA_8 -> true;
           case DROOLS -> policy.endsWith("ORDER") || outcomes.isEmpty();
@@ -139,7 +148,7 @@ record TableResults(List<Outcome> outcomes, TableOutputs outputs, String policy,
   }
 
   private Term aggregate(Expr hits, Expr values) throws DmnRefusal {
-    DmnEngine engine = names.engine();
+    DmnEngine engine = engine();
     FeelType type = outputs.type();
     if (policy.equals("COLLECT COUNT") && (outputs.count() == 1 || engine == DmnEngine.STANDARD)) {
       return new Term(
@@ -151,13 +160,13 @@ record TableResults(List<Outcome> outcomes, TableOutputs outputs, String policy,
     String function =
         Map.of("COLLECT MIN", "min", "COLLECT MAX", "max").getOrDefault(policy, "sum");
     boolean ordered = type.equals(FeelType.STRING) && !function.equals("sum");
-    boolean untyped = engine.isCamunda() && type.equals(FeelType.ANY);
+    boolean untyped = names.engine().isCamunda() && type.equals(FeelType.ANY);
     if (!type.equals(FeelType.NUMBER) && !ordered && !untyped) {
       throw DmnRefusal.unsupported(
           policy + " of " + type.words(), "use one output of the type number");
     }
     Expr result = Exprs.call(function, values);
-    if (engine.isCamunda() && (untyped || canBeNull(0))) {
+    if (untyped || (engine.isCamunda() && canBeNull(0))) {
       names.failIf(
           Exprs.and(Exprs.not(isEmpty(hits)), Exprs.isNull(result)),
           "an output of '" + names.owner().label() + "' is not a number");

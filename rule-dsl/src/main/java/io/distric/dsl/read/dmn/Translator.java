@@ -20,6 +20,7 @@ final class Translator {
   private static final int NESTING_MAX = 64;
 
   private final XmlElement root;
+  private final Reading reading;
   private final DmnEngine engine;
   private final String prefix;
   private final ItemTypes types;
@@ -34,9 +35,9 @@ final class Translator {
   private final IdentityHashMap<XmlElement, Boolean> open = new IdentityHashMap<>();
   private final Set<String> hiddenDecisions = new LinkedHashSet<>();
   private final Set<String> departures = new LinkedHashSet<>();
+  private final Set<String> traits = new LinkedHashSet<>();
   private boolean extended;
   private boolean hasZonedTimes;
-  private boolean countsAsLevel7;
 
   /**
    * A translated decision.
@@ -52,13 +53,21 @@ final class Translator {
    * @param prefix begins the names of the tables
    * @param given the inputs that are not fields of the message
    */
-  Translator(XmlElement root, DmnEngine engine, String prefix, List<Expr.Entry> given) {
+  Translator(XmlElement root, Reading reading, String prefix, List<Expr.Entry> given) {
     this.root = root;
-    this.engine = engine;
-    this.extended = root.attributes().containsValue(XmlElement.SHORT_NAMESPACE);
+    this.reading = reading;
+    this.engine = reading.engine();
+    this.extended =
+        reading.onlyLevel7()
+            ? root.attribute(XmlElement.OWN_NAMESPACE).equals(XmlElement.SHORT_NAMESPACE)
+            : root.attributes().containsValue(XmlElement.SHORT_NAMESPACE);
     this.prefix = prefix;
     this.types = new ItemTypes(root.all("itemDefinition"));
     given.forEach(entry -> inputs.put(entry.key(), entry.value()));
+  }
+
+  Reading reading() {
+    return reading;
   }
 
   DmnEngine engine() {
@@ -70,9 +79,17 @@ final class Translator {
     extended = true;
   }
 
-  /** Notes an expression that can give a time with a zone. */
+  /** Notes an expression that can give a time with a zone. Call it before its operation. */
   void markZonedTimes() {
-    hasZonedTimes = true;
+    hasZonedTimes = reading.keepsZones();
+    if (hasZonedTimes) {
+      traits.add("time() of a date and time keeps its zone, and not only its offset");
+    }
+  }
+
+  /** Whether the expressions so far can give a time with a zone. */
+  boolean hasZonedTimes() {
+    return hasZonedTimes;
   }
 
   /** Translates a decision whose result leaves the file. */
@@ -86,18 +103,14 @@ final class Translator {
     return new Result(shown, result.faults(), result.assignments());
   }
 
-  /** Chooses the longer expressions of those releases, so that the budget counts as theirs. */
-  void countAsLevel7() {
-    countsAsLevel7 = true;
-  }
-
-  boolean countsAsLevel7() {
-    return countsAsLevel7;
-  }
-
   /** Says in which ways the engine departs from the standard meaning of this file. */
   Set<String> departures() {
     return departures;
+  }
+
+  /** Describes the other parts of the translation that depend on the engine or the release. */
+  Set<String> traits() {
+    return traits;
   }
 
   boolean isExtended() {
@@ -151,7 +164,7 @@ final class Translator {
     int tablesBefore = tables.size();
     int translatedBefore = translated.size();
     try {
-      return decision(decision);
+      return shownDecision(decision);
     } catch (DmnRefusal e) {
       tables.subList(tablesBefore, tables.size()).clear();
       while (translated.size() > translatedBefore) {
@@ -279,10 +292,14 @@ final class Translator {
 
   /** The names under which a decision reads an element that it requires. */
   private List<String> visibleNames(XmlElement other) {
-    if (engine.isCamunda() && other.name().equals("decision")) {
-      return engine == DmnEngine.CAMUNDA_8 ? List.of(variableOf(other)) : List.of();
+    if (!engine.isCamunda() || !other.name().equals("decision")) {
+      return standardNames(other);
     }
-    return standardNames(other);
+    if (reading.keepsLevel7()) {
+      List<String> names = engine == DmnEngine.CAMUNDA_8 ? standardNames(other) : namesOf(other);
+      return names.stream().filter(it -> !inputs.containsKey(it)).toList();
+    }
+    return engine == DmnEngine.CAMUNDA_8 ? List.of(variableOf(other)) : List.of();
   }
 
   private List<String> standardNames(XmlElement other) {

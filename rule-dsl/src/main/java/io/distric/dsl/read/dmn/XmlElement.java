@@ -27,6 +27,9 @@ record XmlElement(
   static final String EXECUTION_PLATFORM =
       "{http://camunda.org/schema/modeler/1.0}executionPlatform";
 
+  /** The key under which the root has the namespace of its own name. */
+  static final String OWN_NAMESPACE = "{}";
+
   /** The namespace of DMN 1.1 as Flowable writes it. */
   static final String SHORT_NAMESPACE = "http://www.omg.org/spec/DMN/20151101";
 
@@ -86,6 +89,9 @@ record XmlElement(
     }
     for (int i = 0; i < xml.getNamespaceCount(); i++) {
       attributes.put("xmlns:" + i, String.valueOf(xml.getNamespaceURI(i)));
+    }
+    if (depth == 0) {
+      attributes.put(OWN_NAMESPACE, namespace);
     }
     List<XmlElement> children = new ArrayList<>();
     StringBuilder text = new StringBuilder();
