@@ -1,7 +1,7 @@
 package io.distric.dsl.ast;
-import io.distric.dsl.meaning.Meaning;
-import io.distric.dsl.meaning.Counting;
 
+import io.distric.dsl.meaning.Counting;
+import io.distric.dsl.meaning.Meaning;
 import io.distric.dsl.source.Span;
 import io.distric.dsl.value.Value;
 import java.util.ArrayList;

@@ -11,6 +11,7 @@ import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.expand.Expansion;
 import io.distric.dsl.expand.ScheduledRule;
 import io.distric.dsl.expand.WindowDefinition;
+import io.distric.dsl.expand.WorkflowConstants;
 import io.distric.dsl.source.Diagnostic;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.task.TaskDescription;
@@ -51,6 +52,7 @@ final class CatalogShapes {
   private final Set<String> setFields = new HashSet<>();
 
   private BatchInputs batches = new BatchInputs(List.of(), List.of(), List.of());
+  private WorkflowConstants positions = new WorkflowConstants(Model.EMPTY);
   private int childDepth;
 
   /** A workflow, with the shapes of some of its inputs. */
@@ -79,6 +81,7 @@ final class CatalogShapes {
   }
 
   void check(Model model, ChangedRules fresh) {
+    positions = new WorkflowConstants(model.withLists(List.of()));
     fresh.setters().forEach(this::addSetFields);
     List<WindowDefinition> all = WindowDefinition.all(model);
     all.forEach(window -> windows.put(window.name(), window));
@@ -145,7 +148,8 @@ final class CatalogShapes {
               .filter(_ -> workflow.inputs().isEmpty() && warnings.file().isPresent())
               .flatMap(batches::of)
               .orElseGet(() -> StepShapes.declared(workflow.inputs()));
-      outputs.put(id, new WorkflowShapes(workflow, this, warnings).check(input));
+      outputs.put(
+          id, new WorkflowShapes(positions.withPositions(workflow), this, warnings).check(input));
       childDepth--;
     }
     return outputs.getOrDefault(id, ValueShape.Unknown.DATA);
@@ -159,7 +163,7 @@ final class CatalogShapes {
       trials.put(start, found);
       childDepth++;
       new WorkflowShapes(
-              workflow,
+              positions.withPositions(workflow),
               this,
               new ShapeWarnings(Optional.of(""), found, new HashSet<>(), Comments.NONE))
           .check(StepShapes.fields(inputs, ValueShape.Others.ANY));

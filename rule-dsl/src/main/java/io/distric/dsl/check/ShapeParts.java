@@ -156,7 +156,8 @@ record ShapeParts(ShapeWarnings warnings) {
       if (number.signum() < 0 && mayBeList && !read.countsFromEnd()) {
         return badPosition(
             read,
-            "a position counts from the end only if it begins with a minus sign or a negative constant",
+            "a position counts from the end only if it begins with a minus sign or a negative"
+                + " constant",
             "write [%s]".formatted(number.toPlainString()));
       }
     }

@@ -1,11 +1,11 @@
 package io.distric.dsl.compile;
-import io.distric.dsl.meaning.Counting;
 
 import io.distric.dsl.expand.ListExpression;
 import io.distric.dsl.feel.FeelCall;
 import io.distric.dsl.match.message.ConstantSet;
 import io.distric.dsl.match.message.MessageSlots;
 import io.distric.dsl.match.message.SlotTests;
+import io.distric.dsl.meaning.Counting;
 import io.distric.dsl.mvel.MvelExpression;
 import io.distric.dsl.value.Arithmetic;
 import io.distric.dsl.value.Builtin;
@@ -40,7 +40,7 @@ final class ClassDescriptors {
   static final ClassDesc PATHS = of(Paths.class);
   static final ClassDesc PATTERN = of(TextPattern.class);
   static final ClassDesc TRUTH = of(Truth.class);
- static final ClassDesc COUNTING = of(Counting.class);
+  static final ClassDesc COUNTING = of(Counting.class);
   static final ClassDesc ELEMENT_TEST = of(ElementTest.class);
   static final ClassDesc MVEL = of(MvelExpression.class);
   static final ClassDesc FEEL_CALL = of(FeelCall.class);

@@ -140,7 +140,7 @@ final class ExpressionWriter {
       case Expr.Literal(var value, _) -> constant(value, VALUE);
       case Expr.Path path -> path(path);
       case Expr.At at -> at(at);
-case Expr.Member(var target, var name, _) -> {
+      case Expr.Member(var target, var name, _) -> {
         value(target);
         PathSteps.walk(code, List.of(new Expr.Segment.Name(name)));
       }

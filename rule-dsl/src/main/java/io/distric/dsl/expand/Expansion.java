@@ -1,5 +1,4 @@
 package io.distric.dsl.expand;
-import io.distric.dsl.tree.NegativeConstants;
 
 import io.distric.dsl.ast.Decision;
 import io.distric.dsl.ast.Expr;
@@ -11,6 +10,7 @@ import io.distric.dsl.ast.Rule;
 import io.distric.dsl.ast.Schema;
 import io.distric.dsl.ast.Table;
 import io.distric.dsl.source.Span;
+import io.distric.dsl.tree.NegativeConstants;
 import io.distric.dsl.value.Value;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -22,7 +22,8 @@ import java.util.Set;
 /**
  * Expands macros, so that other classes need not support them. Also converts table rows such as
  * {@code fx[978]}, where the number is a key and not a position. The name of a decision table
- * becomes a call with the values of its columns, see {@link FactNames#ofDecision}. Positions that begin with a negative constant are marked.
+ * becomes a call with the values of its columns, see {@link FactNames#ofDecision}. Positions that
+ * begin with a negative constant are marked.
  *
  * <p>Names in a macro refer to the declarations around the macro, not to those of its caller. To
  * ensure this, variables of the caller with the same names are renamed, and so are all parameters.
@@ -41,12 +42,12 @@ public final class Expansion {
   private final Set<String> tablesWithSeveralKeys = new HashSet<>();
   private final Map<String, Decision> decisions = new HashMap<>();
   private final DecisionReads reads;
-private final NegativeConstants constants;
+  private final NegativeConstants constants;
   private final Map<String, Expr> bodies = new HashMap<>();
   private final Map<String, Set<String>> freeNames = new HashMap<>();
 
   private Expansion(Model model, NegativeConstants constants) {
-this.constants = constants;
+    this.constants = constants;
     reads = new DecisionReads(model);
     model.decisionsAndModels().stream()
         .filter(reads::canExpand)
@@ -67,7 +68,8 @@ this.constants = constants;
    */
   public static Model of(Model model) {
     NegativeConstants constants = new NegativeConstants(model.constants());
-if (!constants.mayHaveAny() && model.macros().isEmpty()
+    if (!constants.mayHaveAny()
+        && model.macros().isEmpty()
         && model.tables().isEmpty()
         && model.decisions().isEmpty()
         && model.models().isEmpty()) {
@@ -163,7 +165,8 @@ if (!constants.mayHaveAny() && model.macros().isEmpty()
       Decision decision = hidden.contains(path.head()) ? null : decisions.get(path.head());
       return decision == null ? tableRow(path, hidden) : decided(decision, path);
     }
-    Expr inside = ExpressionRewriter.parts(constants.marked(expr, hidden), part -> expand(part, hidden));
+    Expr inside =
+        ExpressionRewriter.parts(constants.marked(expr, hidden), part -> expand(part, hidden));
     if (!(inside instanceof Expr.Call(var function, var arguments, var span))) {
       return withRowKey(inside, hidden);
     }

@@ -1,15 +1,15 @@
 package io.distric.dsl.expand;
-import java.util.function.Function;
-import io.distric.dsl.meaning.Counting;
 
 import io.distric.dsl.ast.Effect;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.Rule;
+import io.distric.dsl.meaning.Counting;
 import io.distric.dsl.source.Span;
 import io.distric.dsl.value.Value;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /**

@@ -1,11 +1,11 @@
 package io.distric.dsl.expand;
-import io.distric.dsl.meaning.Counting;
 
 import static io.distric.dsl.value.Value.Missing.MISSING;
 
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Expr.BinaryOperator;
 import io.distric.dsl.expand.Inspection.Fault;
+import io.distric.dsl.meaning.Counting;
 import io.distric.dsl.value.Arithmetic;
 import io.distric.dsl.value.Builtin;
 import io.distric.dsl.value.Comparison;
@@ -178,7 +178,7 @@ final class InspectionCode {
       Part whole = followed(at.target());
       Part selector = part(at.key());
       Counting counting = at.counting();
-return run -> Paths.at(whole.value(run), run.paid(selector.value(run)), counting);
+      return run -> Paths.at(whole.value(run), run.paid(selector.value(run)), counting);
     }
     return part(expr);
   }

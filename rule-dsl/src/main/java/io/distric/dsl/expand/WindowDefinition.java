@@ -69,7 +69,11 @@ public record WindowDefinition(
 
   /** Returns the windows of a model, with their macros expanded. The macros must have no errors. */
   public static List<WindowDefinition> all(Model model) {
-    Model names = Model.EMPTY.withMacros(model.macros()).withTables(model.tables()).withConstants(model.constants());
+    Model names =
+        Model.EMPTY
+            .withMacros(model.macros())
+            .withTables(model.tables())
+            .withConstants(model.constants());
     List<WindowDefinition> written = model.windows().stream().map(it -> of(it, model)).toList();
     List<Rule> rules = written.stream().map(WindowDefinition::asRule).toList();
     List<Rule> expanded = rules.isEmpty() ? rules : Expansion.of(names.withRules(rules)).rules();

@@ -1,6 +1,4 @@
 package io.distric.dsl.expand;
-import io.distric.dsl.tree.DeclarationTree;
-import io.distric.dsl.tree.NegativeConstants;
 
 import io.distric.dsl.ast.ComputedTimes;
 import io.distric.dsl.ast.Expr;
@@ -9,6 +7,8 @@ import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.task.SchedulingOptions;
+import io.distric.dsl.tree.DeclarationTree;
+import io.distric.dsl.tree.NegativeConstants;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -34,12 +34,23 @@ public final class WorkflowConstants {
     this.model = model;
   }
 
-  /** Returns a workflow with its {@link Workflow#constants}, and marks the positions that they give. */
+  /**
+   * Returns a workflow with its {@link Workflow#constants}, and marks the positions that they give.
+   */
   public Workflow bind(Workflow workflow) {
     List<Expr.Entry> read = of(workflow);
+    return withPositions(workflow, read).withConstants(read);
+  }
+
+  /** Marks the positions of a workflow that begin with a negative constant. */
+  public Workflow withPositions(Workflow workflow) {
+    return withPositions(workflow, of(workflow));
+  }
+
+  private static Workflow withPositions(Workflow workflow, List<Expr.Entry> read) {
     NegativeConstants constants = new NegativeConstants(read);
     if (!constants.mayHaveAny()) {
-      return workflow.withConstants(read);
+      return workflow;
     }
     Set<String> hidden = new HashSet<>(read.stream().map(Expr.Entry::key).toList());
     hidden.removeAll(names(workflow));
@@ -49,9 +60,7 @@ public final class WorkflowConstants {
       }
     }
     return DeclarationTree.rewritten(
-            workflow,
-            whole -> ExpressionRewriter.positions(whole, at -> constants.marked(at, hidden)))
-        .withConstants(read);
+        workflow, whole -> ExpressionRewriter.positions(whole, at -> constants.marked(at, hidden)));
   }
 
   /**

@@ -106,9 +106,7 @@ public final class NegativeConstants {
   /** Constants can contain each other many times, so this looks only one level deep. */
   private static boolean mayHaveNegative(Value value) {
     List<Value> parts =
-        value instanceof Value.Fields(var fields)
-            ? List.copyOf(fields.values())
-            : List.of(value);
+        value instanceof Value.Fields(var fields) ? List.copyOf(fields.values()) : List.of(value);
     return (value instanceof Value.Items(var elements) ? elements : parts)
         .stream()
             .anyMatch(

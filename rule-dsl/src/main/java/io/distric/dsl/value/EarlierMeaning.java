@@ -1,6 +1,6 @@
 package io.distric.dsl.value;
-import io.distric.dsl.meaning.Meaning;
 
+import io.distric.dsl.meaning.Meaning;
 import java.util.function.Supplier;
 
 /**

@@ -1,8 +1,8 @@
 package io.distric.dsl.value;
-import io.distric.dsl.meaning.Counting;
 
 import static io.distric.dsl.value.Value.Missing.MISSING;
 
+import io.distric.dsl.meaning.Counting;
 import io.distric.dsl.value.Value.Fields;
 import io.distric.dsl.value.Value.Items;
 import io.distric.dsl.value.Value.Num;
@@ -41,7 +41,7 @@ public final class Paths {
     return at(target, key, Counting.UNSIGNED);
   }
 
-    /** Does the same with the meaning of this thread, see {@link EarlierMeaning}. */
+  /** Does the same with the meaning of this thread, see {@link EarlierMeaning}. */
   public static Value at(Value target, Value key, Counting counting) {
     return switch (key) {
       case Text name -> field(target, name.value());
@@ -54,7 +54,7 @@ public final class Paths {
     };
   }
 
-/** Does the same for a key with a minus sign: the position -1 is the last element. */
+  /** Does the same for a key with a minus sign: the position -1 is the last element. */
   public static Value fromEnd(Value target, Value key) {
     return at(target, key, Counting.SIGNED);
   }

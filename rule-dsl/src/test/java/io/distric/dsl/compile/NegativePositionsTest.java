@@ -14,19 +14,27 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A position counts from the end only with a minus sign, wherever its value comes from. */
+/** A position counts from the end only if it begins with a minus sign or a negative constant. */
 final class NegativePositionsTest {
 
   @ParameterizedTest
   @CsvSource({
     "XS[level - 1], 0",
-    "XS[LAST], 0",
+    "XS[LAST], 20",
+    "XS[SECOND], 10",
+    "XS[AT.last], 20",
+    "XS[ROUNDED], 20",
+    "XS[FIRST - one], 0",
+    "last(), 20",
+    "pick(LAST), 0",
+    "PICKED, 20",
+    "'map([1], x => XS[LAST])[0]', 20",
     "XS[fixed], 0",
     "XS[minus], 0",
     "pick(-1), 0",
     "pick(-one), 0",
     "XS[minus - level], 0",
-    "XS[LAST - level], 0",
+    "XS[LAST - one], 10",
     "pick(-1 - level), 0",
     "XS[-1 - level], 20",
     "XS[-one - 1], 10",
@@ -46,6 +54,12 @@ final class NegativePositionsTest {
             """
             const XS = [5, 10, 20]
             const LAST = -1
+            const FIRST = 0
+            const SECOND = LAST - 1
+            const AT = { last: LAST }
+            const ROUNDED = round(-1.2)
+            const PICKED = XS[LAST]
+            macro last() = XS[LAST]
             macro pick(i) = XS[i]
             macro back(i) = XS[-i]
             rule r { let fixed = -1  let minus = -one  when (%1$s ?? 0) == %2$d  reply { v: %1$s ?? 0 } }

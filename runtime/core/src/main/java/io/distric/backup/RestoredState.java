@@ -1,7 +1,6 @@
 package io.distric.backup;
-import io.distric.workflow.state.StoredMeaning;
-import io.distric.catalog.item.InheritedMeaning;
 
+import io.distric.catalog.item.InheritedMeaning;
 import io.distric.catalog.log.CatalogMachine;
 import io.distric.command.Command;
 import io.distric.command.EngineFeature;
@@ -19,6 +18,7 @@ import io.distric.storage.StoredRetention;
 import io.distric.workflow.PartitionEngine;
 import io.distric.workflow.outcome.Applied;
 import io.distric.workflow.outcome.Outcome;
+import io.distric.workflow.state.StoredMeaning;
 import io.distric.workflow.state.tables.InstanceDisk;
 import io.distric.workflow.state.tables.InstanceFiles;
 import java.io.Closeable;

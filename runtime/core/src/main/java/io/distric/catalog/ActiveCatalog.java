@@ -1,9 +1,6 @@
 package io.distric.catalog;
-import java.util.function.Supplier;
-import java.util.function.Function;
-import io.distric.catalog.item.ItemKey;
-import io.distric.dsl.meaning.Meaning;
 
+import io.distric.catalog.item.ItemKey;
 import io.distric.command.ChildWorkflows;
 import io.distric.command.Entry;
 import io.distric.config.IngestConfig;
@@ -13,6 +10,7 @@ import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.check.WorkflowCalls;
 import io.distric.dsl.match.Matcher;
+import io.distric.dsl.meaning.Meaning;
 import io.distric.message.ProtobufTypes;
 import io.distric.protocol.PayloadDecoder;
 import java.util.ArrayList;
@@ -21,6 +19,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -47,7 +47,9 @@ public record ActiveCatalog(
     Map<String, Entry.Definition> workflows,
     Map<String, ChildWorkflows> children,
     ActiveSchedules schedules,
-    ProtobufTypes types, Supplier<Function<ItemKey, Meaning>> meanings, long activatedAt,
+    ProtobufTypes types,
+    Supplier<Function<ItemKey, Meaning>> meanings,
+    long activatedAt,
     List<Replaced> replaced) {
 
   private static final int REPLACED_KEPT = 64;
@@ -73,7 +75,8 @@ public record ActiveCatalog(
         workflows,
         Map.of(),
         ActiveSchedules.NONE,
-        ProtobufTypes.NONE, () -> _ -> Meaning.CURRENT,
+        ProtobufTypes.NONE,
+        () -> _ -> Meaning.CURRENT,
         activatedAt,
         replaced);
   }
@@ -128,7 +131,16 @@ public record ActiveCatalog(
   /** Returns the catalog with another matcher for the same rules. */
   ActiveCatalog with(Matcher other) {
     return new ActiveCatalog(
-        version, other, model, workflows, children, schedules, types, meanings, activatedAt, replaced);
+        version,
+        other,
+        model,
+        workflows,
+        children,
+        schedules,
+        types,
+        meanings,
+        activatedAt,
+        replaced);
   }
 
   /**

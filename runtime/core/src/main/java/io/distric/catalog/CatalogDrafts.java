@@ -46,7 +46,8 @@ public final class CatalogDrafts {
   /** Removes those items of {@code replaced} that the text does not declare. */
   private CatalogDraft over(ActiveCatalog base, SourceText source, Set<ItemKey> replaced) {
     try {
-      DeclaredItems declared = DeclaredItems.read(List.of(source), language).with(base.meanings().get());
+      DeclaredItems declared =
+          DeclaredItems.read(List.of(source), language).with(base.meanings().get());
       List<Diagnostic> diagnostics = new ArrayList<>(declared.diagnostics());
       RefusedException.ifErrors(diagnostics);
       Set<ItemKey> removed = new HashSet<>(replaced);

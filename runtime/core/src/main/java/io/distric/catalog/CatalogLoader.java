@@ -1,11 +1,10 @@
 package io.distric.catalog;
-import java.util.function.Supplier;
-import io.distric.catalog.change.ItemMeanings;
-import io.distric.catalog.item.InheritedMeaning;
 
 import io.distric.api.LiveEvent;
+import io.distric.catalog.change.ItemMeanings;
 import io.distric.catalog.change.WorkflowDefinitions;
 import io.distric.catalog.item.CatalogLanguage;
+import io.distric.catalog.item.InheritedMeaning;
 import io.distric.catalog.item.ItemKind;
 import io.distric.catalog.log.CatalogItems;
 import io.distric.catalog.log.CatalogMachine;
@@ -30,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -55,7 +55,7 @@ final class CatalogLoader {
   private final CatalogMachine machine;
   private final CatalogLanguage language;
   private final CatalogReference reference;
-private final Supplier<Optional<InheritedMeaning>> meaning;
+  private final Supplier<Optional<InheritedMeaning>> meaning;
   private final InstantSource clock;
   private final Consumer<LiveEvent> news;
   private final ReentrantLock lock = new ReentrantLock();
@@ -72,12 +72,14 @@ private final Supplier<Optional<InheritedMeaning>> meaning;
   CatalogLoader(
       CatalogMachine machine,
       CatalogLanguage language,
-      CatalogReference reference, Supplier<Optional<InheritedMeaning>> meaning, InstantSource clock,
+      CatalogReference reference,
+      Supplier<Optional<InheritedMeaning>> meaning,
+      InstantSource clock,
       Consumer<LiveEvent> news) {
     this.machine = machine;
     this.language = language;
     this.reference = reference;
-this.meaning = meaning;
+    this.meaning = meaning;
     this.clock = clock;
     this.news = news;
     this.reader = VersionReader.empty(language);
@@ -111,7 +113,10 @@ this.meaning = meaning;
       CatalogView view = machine.view();
       Optional<InheritedMeaning> inherited = meaning.get();
       if (inherited.isEmpty() && view.current() > 0) {
-        health = Health.Result.down("the catalog waits for the first partition, which says which release has stored it");
+        health =
+            Health.Result.down(
+                "the catalog waits for the first partition, which says which release has stored"
+                    + " it");
         return;
       }
       reader = reader.with(inherited.orElse(InheritedMeaning.NONE));
@@ -240,12 +245,16 @@ this.meaning = meaning;
                 version.version(),
                 language,
                 old.schedules()),
-            types(view, old), () -> ItemMeanings.of(view, inherited())::of, now,
+            types(view, old),
+            () -> ItemMeanings.of(view, inherited())::of,
+            now,
             old.replacedBy(now)));
     // Set only after the activation. If that fails, the changed items must be read again.
     reader = new VersionReader(language, view, ready.model, inherited());
-activeMeaning = inherited();
-if (old.version() == version.version()) { return; }
+    activeMeaning = inherited();
+    if (old.version() == version.version()) {
+      return;
+    }
     LOG.info("Catalog version {} is active: {}", version.version(), version.what());
     List<String> known = doubts(old.model());
     doubts(ready.model).stream()

@@ -1,7 +1,4 @@
 package io.distric.catalog;
-import java.util.function.Supplier;
-import java.util.Optional;
-import io.distric.catalog.item.InheritedMeaning;
 
 import io.distric.api.LiveEvent;
 import io.distric.api.ProblemCode;
@@ -10,6 +7,7 @@ import io.distric.catalog.change.CatalogOutcome;
 import io.distric.catalog.change.CatalogOutcome.Refused;
 import io.distric.catalog.item.CatalogLanguage;
 import io.distric.catalog.item.DslLanguage;
+import io.distric.catalog.item.InheritedMeaning;
 import io.distric.catalog.item.Origins;
 import io.distric.catalog.keys.AccessService;
 import io.distric.catalog.log.Author;
@@ -33,12 +31,14 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -64,8 +64,8 @@ public final class CatalogService implements AutoCloseable {
   private final AccessService access;
   private final LogFreshness freshness;
   private final LayerMerger merger;
-private final Supplier<Optional<InheritedMeaning>> meaning;
-private final EarlierResults earlier = new EarlierResults();
+  private final Supplier<Optional<InheritedMeaning>> meaning;
+  private final EarlierResults earlier = new EarlierResults();
   private final ThreadPoolExecutor writing;
   private final ThreadPoolExecutor loading;
   private final AtomicBoolean warmUpRequested = new AtomicBoolean();
@@ -89,7 +89,8 @@ private final EarlierResults earlier = new EarlierResults();
       CatalogMachine machine,
       ReplicaGroup group,
       TaskTypes types,
-      Predicate<EngineFeature> available, Supplier<Optional<InheritedMeaning>> meaning,
+      Predicate<EngineFeature> available,
+      Supplier<Optional<InheritedMeaning>> meaning,
       NodeConfig config,
       InstantSource clock,
       Consumer<LiveEvent> news,
@@ -97,7 +98,10 @@ private final EarlierResults earlier = new EarlierResults();
     this(
         machine,
         group,
-        types, available, meaning, config,
+        types,
+        available,
+        meaning,
+        config,
         clock,
         news,
         registry,
@@ -108,7 +112,8 @@ private final EarlierResults earlier = new EarlierResults();
       CatalogMachine machine,
       ReplicaGroup group,
       TaskTypes types,
-      Predicate<EngineFeature> available, Supplier<Optional<InheritedMeaning>> meaning,
+      Predicate<EngineFeature> available,
+      Supplier<Optional<InheritedMeaning>> meaning,
       NodeConfig config,
       InstantSource clock,
       Consumer<LiveEvent> news,
@@ -117,7 +122,7 @@ private final EarlierResults earlier = new EarlierResults();
     this.machine = machine;
     this.types = types;
     this.language = language;
-this.meaning = meaning;
+    this.meaning = meaning;
     this.registry = registry;
     String dir = config.catalog().dir();
     String folderOrigin = dir.isEmpty() ? "" : Origins.folder(Origins.nameOf(Path.of(dir)));
@@ -128,7 +133,12 @@ this.meaning = meaning;
     }
     this.loader =
         new CatalogLoader(
-            machine, language, reference, meaning, clock, event -> onActivated(() -> news.accept(event)));
+            machine,
+            language,
+            reference,
+            meaning,
+            clock,
+            event -> onActivated(() -> news.accept(event)));
     this.merger = new LayerMerger(language, reference, loader, registry);
     this.proposer = new CatalogProposer(group, config.catalog());
     UpgradeGate upgrade = new UpgradeGate(available);
@@ -172,7 +182,7 @@ this.meaning = meaning;
         reference,
         it -> WrongResult.changesIn(it.get().model()).size());
     registry.gauge(Metrics.CATALOG_EARLIER_RESULTS, earlier, EarlierResults::size);
-registry.gauge(Metrics.CATALOG_LAYERS, reference, it -> language.layers(it.get().matcher()));
+    registry.gauge(Metrics.CATALOG_LAYERS, reference, it -> language.layers(it.get().matcher()));
     registry.gauge(Metrics.CATALOG_QUEUE, writing, it -> it.getQueue().size());
   }
 
@@ -295,12 +305,15 @@ registry.gauge(Metrics.CATALOG_LAYERS, reference, it -> language.layers(it.get()
       CompletableFuture<CatalogOutcome> outcome) {
     try {
       Optional<InheritedMeaning> inherited = meaning.get();
-if (!caughtUp || inherited.isEmpty()) { String detail = "this node is still loading the catalog; try again";
+      if (!caughtUp || inherited.isEmpty()) {
+        String detail = "this node is still loading the catalog; try again";
         outcome.complete(new Refused(ProblemCode.CATALOG_UNAVAILABLE.retry(detail, 1)));
         return;
       }
-      if (!inherited.get().equals(loader.inherited())) { loader.load(); }
-outcome.complete(writer.write(change, author, dryRun));
+      if (!inherited.get().equals(loader.inherited())) {
+        loader.load();
+      }
+      outcome.complete(writer.write(change, author, dryRun));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       String detail =
@@ -335,7 +348,9 @@ outcome.complete(writer.write(change, author, dryRun));
 
   private void askForLoad() {
     if (caughtUp) {
-      loading.execute(this::load); } }
+      loading.execute(this::load);
+    }
+  }
 
   private void load() {
     loader.load();

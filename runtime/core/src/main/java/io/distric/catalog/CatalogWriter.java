@@ -1,6 +1,4 @@
 package io.distric.catalog;
-import io.distric.catalog.log.ItemNotes;
-import io.distric.catalog.change.ItemMeanings;
 
 import io.distric.access.Approvals;
 import io.distric.api.ProblemCode;
@@ -12,6 +10,7 @@ import io.distric.catalog.change.CatalogOutcome.Refused;
 import io.distric.catalog.change.ChangePlan;
 import io.distric.catalog.change.ChangePlanner;
 import io.distric.catalog.change.FolderMemory;
+import io.distric.catalog.change.ItemMeanings;
 import io.distric.catalog.change.WarmUpChange;
 import io.distric.catalog.item.CatalogLanguage;
 import io.distric.catalog.item.RefusedException;
@@ -28,6 +27,7 @@ import io.distric.catalog.log.CatalogMachine;
 import io.distric.catalog.log.CatalogProposer;
 import io.distric.catalog.log.CatalogView;
 import io.distric.catalog.log.ChunkEditor;
+import io.distric.catalog.log.ItemNotes;
 import io.distric.catalog.log.Manifest;
 import io.distric.catalog.tasks.TaskTypes;
 import io.distric.catalog.upgrade.UpgradeGate;
@@ -269,7 +269,9 @@ final class CatalogWriter {
   }
 
   private ChangePlanner planner(CatalogView view, CatalogItems base, Model model) {
-    return new ChangePlanner(view, new ItemMeanings(base, ItemNotes.of(view), loader.inherited()),
+    return new ChangePlanner(
+        view,
+        new ItemMeanings(base, ItemNotes.of(view), loader.inherited()),
         model,
         language,
         types,
@@ -288,8 +290,11 @@ final class CatalogWriter {
       case CatalogChange.Folder folder -> memory.remember(folder, plan.files());
       case CatalogChange.Reversal _, CatalogChange.Emergency _, CatalogChange.Approve _ ->
           memory.forget();
-      case CatalogChange.Put _, CatalogChange.Delete _, CatalogChange.Bundle _, CatalogChange.Adopt _ -> {
-// These changes cannot affect the content of a folder's items.
+      case CatalogChange.Put _,
+          CatalogChange.Delete _,
+          CatalogChange.Bundle _,
+          CatalogChange.Adopt _ -> {
+        // These changes cannot affect the content of a folder's items.
       }
     }
   }

@@ -111,7 +111,7 @@ final class ProposalWriter {
             .formatted(proposal.id(), proposal.who(), proposal.what(), note(approve.comment()));
       }
       case CatalogChange.Adopt _ -> "adopt today's meaning: " + plan.what();
-case CatalogChange.Emergency emergency ->
+      case CatalogChange.Emergency emergency ->
           "emergency: " + plan.what() + note(emergency.reason());
       case CatalogChange.Put _, CatalogChange.Delete _, CatalogChange.Bundle _ -> plan.what();
       case CatalogChange.Folder _, CatalogChange.Reversal _ -> plan.what();
@@ -141,7 +141,8 @@ case CatalogChange.Emergency emergency ->
     ReviewStep step =
         new ReviewStep.Propose(
             kind,
-            outcome.catalogVersion(), what(change, plan),
+            outcome.catalogVersion(),
+            what(change, plan),
             parts.stream().map(Blob::hash).toList(),
             replace);
     CatalogApplied applied = proposer.propose(parts, review(author, step));

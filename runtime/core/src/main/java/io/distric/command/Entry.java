@@ -1,9 +1,9 @@
 package io.distric.command;
-import java.nio.charset.StandardCharsets;
-import java.util.Optional;
-import io.distric.dsl.meaning.Meaning;
 
+import io.distric.dsl.meaning.Meaning;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * An entry of a partition's log: a batch of commands, and the data that the engine needs to process

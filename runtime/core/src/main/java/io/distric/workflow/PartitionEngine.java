@@ -1,5 +1,4 @@
 package io.distric.workflow;
-import io.distric.workflow.state.StoredMeaning;
 
 import io.distric.api.InstanceRecord;
 import io.distric.api.ShownState;
@@ -30,6 +29,7 @@ import io.distric.workflow.state.Pauses;
 import io.distric.workflow.state.SearchedState;
 import io.distric.workflow.state.SnapshotFormat;
 import io.distric.workflow.state.StateView;
+import io.distric.workflow.state.StoredMeaning;
 import io.distric.workflow.state.instance.InstanceIds;
 import io.distric.workflow.state.instance.InstanceState;
 import io.distric.workflow.state.messages.DedupRecord;

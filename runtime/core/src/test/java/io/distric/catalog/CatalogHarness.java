@@ -1,6 +1,4 @@
 package io.distric.catalog;
-import java.util.Optional;
-import io.distric.catalog.item.InheritedMeaning;
 
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -13,6 +11,7 @@ import io.distric.catalog.change.CatalogOutcome.Done;
 import io.distric.catalog.change.CatalogOutcome.Refused;
 import io.distric.catalog.item.CatalogItem;
 import io.distric.catalog.item.CatalogLanguage;
+import io.distric.catalog.item.InheritedMeaning;
 import io.distric.catalog.item.ItemKey;
 import io.distric.catalog.item.ItemKind;
 import io.distric.catalog.log.Author;
@@ -31,6 +30,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
@@ -72,7 +72,7 @@ public final class CatalogHarness implements AutoCloseable {
   /** Empty while the meaning is unknown. */
   public volatile Optional<InheritedMeaning> meaning = Optional.of(InheritedMeaning.NONE);
 
-/** The engine level of the cluster. */
+  /** The engine level of the cluster. */
   public volatile int level = EngineFeature.LEVEL_MAX;
 
   public CatalogService service(CatalogMachine over, FakeGroup log, CatalogLanguage with) {
@@ -80,7 +80,8 @@ public final class CatalogHarness implements AutoCloseable {
         over,
         log,
         plugins::get,
-        feature -> feature.isIn(level), () -> meaning,
+        feature -> feature.isIn(level),
+        () -> meaning,
         node,
         () -> Instant.ofEpochMilli(now.get()),
         news::add,

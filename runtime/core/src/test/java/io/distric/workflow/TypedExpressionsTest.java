@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.distric.command.Command;
 import io.distric.command.EngineFeature;
+import io.distric.dsl.meaning.Meaning;
+import io.distric.dsl.stored.Meanings;
 import io.distric.workflow.outcome.Outcome;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -161,6 +163,47 @@ final class TypedExpressionsTest {
     // then
     assertEquals(List.of(request), world.requests);
     assertEquals(output, world.output());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "6, false, '0,0,0,0,true'",
+    "7, false, '2,2,2,2,true'",
+    "8, false, '2,0,0,0,true'",
+    "9, false, '2,2,2,0,true'",
+    "6, true, '2,2,2,0,true'",
+    "7, true, '2,2,2,0,true'",
+    "8, true, '2,2,2,0,true'"
+  })
+  void shouldKeepThePositionsOfTheLevelBeforeTheUpgrade(int level, boolean adopted, String output) {
+    // given
+    String text =
+        """
+        const LAST = -1
+        const XS = [1, 2]
+        const PICKED = XS[LAST] ?? 0
+        workflow main {
+          input { pause: duration }
+          wait answer: signal("go")
+          output { v: [XS[-1] ?? 0, XS[LAST] ?? 0, PICKED, XS[input.n] ?? 0, input.pause > 1h] }
+        }
+        """;
+    TestWorld world = new TestWorld(text, level);
+    if (adopted) {
+      world.rig.versions.put(
+          "main@2", Meanings.give(TestWorld.read(text).getFirst(), Meaning.CURRENT));
+    }
+    world.start("{'n': -1, 'pause': 'PT2H'}");
+    world.run(new Command.RaiseLevel(EngineFeature.LEVEL_MAX));
+    if (adopted) {
+      assertEquals(Outcome.Done.DONE, world.move(text));
+    }
+
+    // when
+    world.run(signal(world, "{}"));
+
+    // then
+    assertEquals("{'v':[" + output + "]}", world.output());
   }
 
   @Test

@@ -17,14 +17,8 @@ import io.distric.catalog.log.CatalogItems;
 import io.distric.catalog.log.CatalogVersion;
 import io.distric.catalog.log.CatalogView;
 import io.distric.catalog.log.ItemNotes;
-import io.distric.catalog.tasks.IsolationSupport;
-import io.distric.catalog.tasks.TaskChecker;
 import io.distric.catalog.tasks.TaskTypes;
-import io.distric.dsl.ast.DeclarationKind;
 import io.distric.dsl.ast.Model;
-import io.distric.dsl.ast.Rule;
-import io.distric.dsl.ast.Workflow;
-import io.distric.dsl.expand.WrongResult;
 import io.distric.dsl.source.Diagnostic;
 import io.distric.dsl.source.Span;
 import java.util.ArrayList;
@@ -34,7 +28,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
@@ -46,7 +39,7 @@ public final class ChangePlanner {
   private final CatalogItems base;
   private final ItemNotes notes;
   private final ItemMeanings meanings;
-private final ItemEdits edits;
+  private final ItemEdits edits;
   private final Model baseModel;
   private final CatalogLanguage language;
   private final TaskTypes types;
@@ -62,7 +55,9 @@ private final ItemEdits edits;
   private DeclaredItems declared = new DeclaredItems();
 
   public ChangePlanner(
-      CatalogView view, ItemMeanings meanings, Model baseModel,
+      CatalogView view,
+      ItemMeanings meanings,
+      Model baseModel,
       CatalogLanguage language,
       TaskTypes types,
       long now,
@@ -70,7 +65,10 @@ private final ItemEdits edits;
       Approvals approvals,
       boolean allowsModelSettings) {
     this.view = view;
-    this.base = meanings.base(); this.notes = meanings.notes(); this.meanings = meanings; this.edits = new ItemEdits(meanings, now);
+    this.base = meanings.base();
+    this.notes = meanings.notes();
+    this.meanings = meanings;
+    this.edits = new ItemEdits(meanings, now);
     this.baseModel = baseModel;
     this.language = language;
     this.types = types;
@@ -82,17 +80,19 @@ private final ItemEdits edits;
   public ChangePlan plan(CatalogChange change) throws RefusedException {
     add(change);
     RefusedException.ifErrors(diagnostics);
-    Model model = edits.isEmpty() ? baseModel : checked(change);
-    if (!edits.isEmpty()) {
-      checkWindows(change, model);
-    }
+    Model model =
+        edits.isEmpty() ? baseModel : check().checked(change, allowsModelSettings, diagnostics);
     if (change instanceof CatalogChange.Bundle && !files.isEmpty()) {
       // The stored items have no positions in the files.
-      Model placed = edits.isEmpty() ? patched(declared.declarations()) : model;
+      Model placed = edits.isEmpty() ? check().patched(declared.declarations()) : model;
       diagnostics.addAll(language.lint(placed, declared.rules(), files));
     }
+    if (change instanceof CatalogChange.Adopt) {
+      // The other warnings are as old as the items.
+      diagnostics.removeIf(it -> !CatalogFault.isWrongResult(it));
+    }
     diagnostics.addAll(EarlierResult.warnings(change, declared, model, meanings, edits));
-WorkflowDefinitions.renewIfConstantsDiffer(baseModel, model, edits);
+    WorkflowDefinitions.renewIfConstantsDiffer(baseModel, model, edits);
     return new ChangePlan(
         edits.byKey(), edits.changes(), model, diagnostics, files, notes.toStore(!edits.isEmpty()));
   }
@@ -108,7 +108,7 @@ WorkflowDefinitions.renewIfConstantsDiffer(baseModel, model, edits);
       case CatalogChange.Disable disable ->
           restore(DisabledRules.of(disable.rules(), base, baseModel, language));
       case CatalogChange.Adopt adopt -> adopt(adopt);
-case CatalogChange.Emergency emergency -> add(emergency.change());
+      case CatalogChange.Emergency emergency -> add(emergency.change());
       case CatalogChange.Approve approve -> approve(approve.proposal());
     }
   }
@@ -332,7 +332,7 @@ case CatalogChange.Emergency emergency -> add(emergency.change());
       edits.remove(item);
       notes.rolledBack(item.key(), Optional.of(item), Optional.empty());
     }
-    Model remaining = patched(declared.declarations());
+    Model remaining = check().patched(declared.declarations());
     for (CatalogItem item : added) {
       Preconditions.unused(item.key(), remaining);
     }
@@ -391,108 +391,7 @@ case CatalogChange.Emergency emergency -> add(emergency.change());
     RefusedException.ifErrors(diagnostics);
   }
 
-  /** Checks all items of the new catalog together. */
-  private Model checked(CatalogChange change) throws RefusedException {
-    // Unchanged items are replaced too, because their positions in the files may have changed.
-    Model model = patched(declared.declarations());
-    List<Diagnostic> found = new ArrayList<>();
-    for (Diagnostic fault : language.check(model, files, types.described())) {
-      if (!CatalogFault.isWrongResult(fault)) {
-        found.add(fault);
-      } else {
-        boolean refused = isUpload(change) && (allowsModelSettings || isOfEdited(fault, model));
-        diagnostics.add(refused ? fault : CatalogFault.asWarning(fault));
-      }
-    }
-    diagnostics.addAll(CatalogFault.anyError(found) ? withoutOldErrors(found) : found);
-    declared
-        .declarations()
-        .forEach(
-            (key, declaration) -> {
-              if (declaration instanceof Declaration.OfItem(Workflow workflow)) {
-                checkTasks(key, workflow);
-                diagnostics.addAll(new IsolationSupport(types, declared.file(key)).check(workflow));
-              } else if (declaration instanceof Declaration.OfItem(Rule rule)) {
-                diagnostics.addAll(
-                    new IsolationSupport(types, declared.file(key)).check(rule, model));
-              }
-            });
-    RefusedException.ifErrors(diagnostics);
-    return model;
-  }
-
-  /** Until the upgrade is finished, the correction of an unchanged item may be refused. */
-  private boolean isOfEdited(Diagnostic fault, Model model) {
-    return WrongResult.in(model).stream()
-        .filter(wrong -> wrong.message().equals(fault.message()))
-        .map(
-            wrong ->
-                new ItemKey(
-                    wrong.kind() == DeclarationKind.MODEL ? ItemKind.MODEL : ItemKind.DECISION,
-                    wrong.name()))
-        .anyMatch(key -> edits.byKey().containsKey(key));
-  }
-
-  /** Other changes bring files that an earlier release may have accepted, and must still load. */
-  private static boolean isUpload(CatalogChange change) {
-    return change instanceof CatalogChange.Emergency emergency
-        ? isUpload(emergency.change())
-        : change instanceof CatalogChange.Put || change instanceof CatalogChange.Bundle;
-  }
-
-  private void checkWindows(CatalogChange change, Model model) throws RefusedException {
-    diagnostics.addAll(WindowEdits.emptied(baseModel, model, files));
-    diagnostics.addAll(WindowEdits.searchedOtherwise(baseModel, model, files));
-    if (WindowEdits.isRollback(change)) {
-      diagnostics.addAll(WindowEdits.declaredAgain(baseModel, model, files));
-    }
-    // In a whole earlier version, such a name had the meaning that its rules expect.
-    if (!(change instanceof CatalogChange.Rollback)) {
-      diagnostics.addAll(WindowEdits.stillRead(baseModel, model, files));
-      RefusedException.ifErrors(diagnostics);
-    }
-  }
-
-  private void checkTasks(ItemKey key, Workflow workflow) {
-    boolean edited = edits.byKey().containsKey(key);
-    for (Diagnostic found : TaskChecker.check(workflow, types, declared.file(key))) {
-      diagnostics.add(edited ? found : CatalogFault.asWarning(found));
-    }
-  }
-
-  private Model patched(Map<ItemKey, Declaration> changed) {
-    Set<ItemKey> removed = new HashSet<>();
-    edits
-        .byKey()
-        .forEach(
-            (key, edit) -> {
-              if (edit.isEmpty()) {
-                removed.add(key);
-              }
-            });
-    return Declaration.patched(baseModel, changed, removed);
-  }
-
-  /**
-   * Turns errors of unchanged items into warnings. An older release may have accepted items that
-   * this release rejects, and they must not block the editing of others.
-   */
-  private List<Diagnostic> withoutOldErrors(List<Diagnostic> found) {
-    Set<Diagnostic> old = new HashSet<>(language.check(baseModel, Map.of()));
-    if (!CatalogFault.anyError(old)) {
-      return found;
-    }
-    // Leave out unchanged items of changed files: at new positions, their errors would look new.
-    Map<ItemKey, Declaration> edited = new TreeMap<>(declared.declarations());
-    edited.keySet().retainAll(edits.byKey().keySet());
-    Map<ItemKey, String> places = new HashMap<>(files);
-    places.keySet().retainAll(edited.keySet());
-    List<Diagnostic> fresh = new ArrayList<>(language.check(patched(edited), places));
-    fresh.removeAll(old);
-    fresh.removeIf(CatalogFault::isWrongResult);
-    boolean refused = CatalogFault.anyError(fresh);
-    return found.stream()
-        .map(fault -> refused && !old.contains(fault) ? fault : CatalogFault.asWarning(fault))
-        .toList();
+  private ChangeCheck check() {
+    return new ChangeCheck(baseModel, declared, edits, files, language, types);
   }
 }

@@ -1,13 +1,13 @@
 package io.distric.catalog.change;
-import io.distric.catalog.item.CatalogFault;
-import io.distric.catalog.item.DeclaredItems;
-import io.distric.dsl.source.Span;
-import io.distric.dsl.source.Diagnostic;
 
+import io.distric.catalog.item.CatalogFault;
 import io.distric.catalog.item.Declaration;
+import io.distric.catalog.item.DeclaredItems;
 import io.distric.catalog.item.ItemKey;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.meaning.Meaning;
+import io.distric.dsl.source.Diagnostic;
+import io.distric.dsl.source.Span;
 import io.distric.dsl.stored.MeaningDifferences;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,8 +26,8 @@ public record EarlierResult(ItemKey key, Meaning meaning, List<String> differenc
 
   /** What to do about a {@link #message}. */
   public static final String HINT =
-      "these are the results that you had. 'distric catalog adopt-meaning --dry-run' lists all"
-          + " such items, and without --dry-run it gives them today's meaning";
+      "these are the results that you had. 'distric catalog adopt --dry-run' lists all"
+          + " such items, and says how to give them today's meaning";
 
   private static final String ADOPTION_HINT =
       "if you need the old results, first change the item, or name the engine of its DMN file";
@@ -95,6 +95,8 @@ public record EarlierResult(ItemKey key, Meaning meaning, List<String> differenc
   private String change() {
     int shown = Math.min(differences.size(), DIFFERENCES_SHOWN_MAX);
     return String.join(", and ", differences.subList(0, shown))
-        + (shown < differences.size() ? " (and %d more)".formatted(differences.size() - shown) : "");
+        + (shown < differences.size()
+            ? " (and %d more)".formatted(differences.size() - shown)
+            : "");
   }
 }

@@ -1,5 +1,4 @@
 package io.distric.catalog.change;
-import io.distric.dsl.meaning.Meaning;
 
 import io.distric.catalog.change.CatalogOutcome.ChangeType;
 import io.distric.catalog.change.CatalogOutcome.ItemChange;
@@ -8,6 +7,7 @@ import io.distric.catalog.item.ItemKey;
 import io.distric.catalog.item.ItemKind;
 import io.distric.catalog.log.CatalogItems;
 import io.distric.catalog.log.ItemNotes;
+import io.distric.dsl.meaning.Meaning;
 import io.distric.dsl.value.Json;
 import io.distric.dsl.value.Value;
 import java.nio.charset.StandardCharsets;
@@ -28,11 +28,14 @@ final class ItemEdits {
   private final CatalogItems base;
   private final ItemNotes notes;
   private final ItemMeanings meanings;
-private final long now;
+  private final long now;
   private final SortedMap<ItemKey, Optional<CatalogItem>> edits = new TreeMap<>();
   private final List<ItemChange> changes = new ArrayList<>();
 
-  ItemEdits(ItemMeanings meanings, long now) { this.base = meanings.base(); this.notes = meanings.notes(); this.meanings = meanings;
+  ItemEdits(ItemMeanings meanings, long now) {
+    this.base = meanings.base();
+    this.notes = meanings.notes();
+    this.meanings = meanings;
     this.now = now;
   }
 
@@ -41,7 +44,9 @@ private final long now;
     Optional<CatalogItem> existing = base.find(key);
     if (existing.isEmpty() || !existing.get().content().equals(content)) {
       long created = existing.map(CatalogItem::createdAt).orElse(now);
-      put(new CatalogItem(key, 0, origin, created, 0, content).with(meanings.toStore(key)), existing);
+      put(
+          new CatalogItem(key, 0, origin, created, 0, content).with(meanings.toStore(key)),
+          existing);
     }
   }
 
@@ -60,7 +65,8 @@ private final long now;
   /** Restores an item of an earlier catalog version. */
   void restore(CatalogItem old) {
     Optional<CatalogItem> existing = base.find(old.key());
-    if (existing.isEmpty() || !existing.get().hasResultsOf(old)) { put(old, existing);
+    if (existing.isEmpty() || !existing.get().hasResultsOf(old)) {
+      put(old, existing);
       notes.rolledBack(old.key(), existing, Optional.of(old));
     }
   }
@@ -76,7 +82,7 @@ private final long now;
       Optional<CatalogItem> existing = base.find(key);
       if (edit.item().isPresent()) {
         put(edit.item().get(), existing);
-} else {
+      } else {
         existing.ifPresent(this::remove);
       }
       if (rollback) {
@@ -93,12 +99,15 @@ private final long now;
     ItemKey key = draft.key();
     String content = draft.content();
     long created = draft.createdAt() == 0 ? now : draft.createdAt();
-long version = existing.map(item -> item.version() + 1).orElse(notes.firstVersion(key));
+    long version = existing.map(item -> item.version() + 1).orElse(notes.firstVersion(key));
     notes.created(key);
     long timedAt =
         existing.filter(old -> hasSameTimes(old, content)).map(CatalogItem::timedAt).orElse(now);
     edits.put(
-        key, Optional.of(new CatalogItem(key, version, draft.origin(), created, now, content, timedAt, draft.meaning())));
+        key,
+        Optional.of(
+            new CatalogItem(
+                key, version, draft.origin(), created, now, content, timedAt, draft.meaning())));
     changes.add(
         new ItemChange(key, existing.isEmpty() ? ChangeType.CREATED : ChangeType.UPDATED, version));
   }
@@ -114,7 +123,9 @@ long version = existing.map(item -> item.version() + 1).orElse(notes.firstVersio
 
   void remove(CatalogItem item) {
     notes.deleted(item);
-if (meanings.inherited().of(item) != Meaning.CURRENT) { notes.deletedWithEarlierMeaning(item); }
+    if (meanings.inherited().of(item) != Meaning.CURRENT) {
+      notes.deletedWithEarlierMeaning(item);
+    }
     edits.put(item.key(), Optional.empty());
     changes.add(new ItemChange(item.key(), ChangeType.DELETED, item.version()));
   }

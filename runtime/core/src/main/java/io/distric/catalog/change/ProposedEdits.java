@@ -1,11 +1,11 @@
 package io.distric.catalog.change;
-import io.distric.dsl.meaning.Meaning;
 
 import io.distric.catalog.item.CatalogItem;
 import io.distric.catalog.item.ItemKey;
 import io.distric.catalog.log.CatalogItems;
 import io.distric.catalog.log.CompressedFields;
 import io.distric.catalog.log.FieldCodec;
+import io.distric.dsl.meaning.Meaning;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;

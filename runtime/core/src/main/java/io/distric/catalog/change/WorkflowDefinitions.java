@@ -10,7 +10,6 @@ import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.expand.WorkflowConstants;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -41,8 +40,8 @@ public final class WorkflowDefinitions {
           .print(Model.EMPTY.withConstants(constants.getOrDefault(id, List.of())))
           .forEach((key, content) -> parts.add(new CatalogItem(key, 0, "", 0, 0, content)));
       String json = language.source(parts).text();
-definitions.put(id, Entry.Definition.of(id, item.version(), json, item.meaning()));
-}
+      definitions.put(id, Entry.Definition.of(id, item.version(), json, item.meaning()));
+    }
     return definitions;
   }
 

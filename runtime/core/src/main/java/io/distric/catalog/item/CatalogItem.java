@@ -1,6 +1,7 @@
 package io.distric.catalog.item;
-import java.util.Optional;
+
 import io.distric.dsl.meaning.Meaning;
+import java.util.Optional;
 
 /**
  * A stored item of the catalog.
@@ -21,7 +22,8 @@ public record CatalogItem(
     long createdAt,
     long updatedAt,
     String content,
-    long timedAt, Optional<Meaning> meaning) {
+    long timedAt,
+    Optional<Meaning> meaning) {
   /** Creates an item whose last change is also that of its planned times. */
   public CatalogItem(
       ItemKey key, long version, String origin, long createdAt, long updatedAt, String content) {
@@ -38,12 +40,12 @@ public record CatalogItem(
     return new CatalogItem(key, version, origin, createdAt, updatedAt, other, timedAt, meaning);
   }
 
-/** Returns the item with another {@link #meaning}. */
+  /** Returns the item with another {@link #meaning}. */
   public CatalogItem with(Optional<Meaning> other) {
     return new CatalogItem(key, version, origin, createdAt, updatedAt, content, timedAt, other);
   }
 
-/** Whether another version of the item has the same content and the same meaning. */
+  /** Whether another version of the item has the same content and the same meaning. */
   public boolean hasResultsOf(CatalogItem other) {
     return content.equals(other.content) && meaning.equals(other.meaning);
   }

@@ -1,6 +1,4 @@
 package io.distric.catalog.item;
-import io.distric.dsl.stored.Meanings;
-import io.distric.dsl.meaning.Meaning;
 
 import io.distric.dsl.ast.Commented;
 import io.distric.dsl.ast.Declared;
@@ -10,7 +8,9 @@ import io.distric.dsl.ast.Macro;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Rule;
 import io.distric.dsl.ast.RulesById;
+import io.distric.dsl.meaning.Meaning;
 import io.distric.dsl.source.Span;
+import io.distric.dsl.stored.Meanings;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;

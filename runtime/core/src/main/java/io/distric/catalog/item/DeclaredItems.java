@@ -1,12 +1,11 @@
 package io.distric.catalog.item;
-import java.util.function.Function;
-import io.distric.dsl.source.DiagnosticCode;
-import io.distric.dsl.meaning.Meaning;
 
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Rule;
+import io.distric.dsl.meaning.Meaning;
 import io.distric.dsl.read.ReadResult;
 import io.distric.dsl.source.Diagnostic;
+import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.SourceText;
 import io.distric.dsl.source.Span;
 import java.util.ArrayList;
@@ -15,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /** The items that some texts declare. Each item may be declared only once. */
 public final class DeclaredItems {

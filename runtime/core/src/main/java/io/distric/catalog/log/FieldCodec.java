@@ -1,10 +1,9 @@
 package io.distric.catalog.log;
-import java.util.Optional;
-import io.distric.catalog.item.CatalogItem;
-import io.distric.dsl.meaning.Meaning;
 
+import io.distric.catalog.item.CatalogItem;
 import io.distric.catalog.item.ItemKey;
 import io.distric.catalog.item.ItemKind;
+import io.distric.dsl.meaning.Meaning;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -14,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Reads and writes values in the stored formats. Texts, arrays and lists begin with their length.
@@ -93,7 +93,7 @@ public final class FieldCodec {
     return bytes;
   }
 
-/** Writes one byte with the meaning of each item. */
+  /** Writes one byte with the meaning of each item. */
   public static void writeMeanings(DataOutputStream out, List<CatalogItem> items)
       throws IOException {
     for (CatalogItem item : items) {

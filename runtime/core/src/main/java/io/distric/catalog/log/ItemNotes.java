@@ -1,7 +1,4 @@
 package io.distric.catalog.log;
-import java.util.TreeSet;
-import java.util.SortedSet;
-import java.util.List;
 
 import io.distric.access.Sha256;
 import io.distric.catalog.item.CatalogItem;
@@ -11,10 +8,13 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.zip.Deflater;
 
 /**
@@ -86,7 +86,7 @@ public final class ItemNotes {
 
   public void created(ItemKey key) {
     unsaved |= deleted.remove(key) != null;
-unsaved |= inheriting.remove(key);
+    unsaved |= inheriting.remove(key);
   }
 
   public void deleted(CatalogItem item) {

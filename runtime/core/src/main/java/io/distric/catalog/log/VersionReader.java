@@ -1,9 +1,9 @@
 package io.distric.catalog.log;
-import io.distric.catalog.item.InheritedMeaning;
 
 import io.distric.catalog.item.CatalogItem;
 import io.distric.catalog.item.CatalogLanguage;
 import io.distric.catalog.item.Declaration;
+import io.distric.catalog.item.InheritedMeaning;
 import io.distric.catalog.item.ItemKey;
 import io.distric.catalog.item.RefusedException;
 import io.distric.catalog.log.Manifest.Chunk;
@@ -13,7 +13,6 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -24,7 +23,8 @@ import java.util.Set;
  * @param model items of the known version
  * @param inherited the meaning of the items that have none of their own
  */
-public record VersionReader(CatalogLanguage language, CatalogView view, Model model, InheritedMeaning inherited) {
+public record VersionReader(
+    CatalogLanguage language, CatalogView view, Model model, InheritedMeaning inherited) {
 
   /** Returns a reader that knows no items. */
   public static VersionReader empty(CatalogLanguage language) {
@@ -60,8 +60,7 @@ public record VersionReader(CatalogLanguage language, CatalogView view, Model mo
 
   private static boolean isChanged(CatalogItem item, CatalogItems known) {
     // A large item is alone in its chunk, so it has changed if its chunk has.
-    return LargeItems.isLarge(item)
-        || known.find(item.key()).filter(item::hasResultsOf).isEmpty();
+    return LargeItems.isLarge(item) || known.find(item.key()).filter(item::hasResultsOf).isEmpty();
   }
 
   private Model parse(List<CatalogItem> items) {

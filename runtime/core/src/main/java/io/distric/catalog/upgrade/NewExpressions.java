@@ -1,25 +1,16 @@
 package io.distric.catalog.upgrade;
-import io.distric.dsl.tree.DeclarationTree;
 
 import io.distric.catalog.item.Declaration;
 import io.distric.command.EngineFeature;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Model;
-import io.distric.dsl.ast.Table;
 import io.distric.dsl.expand.SubExpressions;
-import java.lang.reflect.RecordComponent;
-import java.util.ArrayDeque;
-import java.util.Collection;
-import java.util.Deque;
+import io.distric.dsl.tree.DeclarationTree;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Finds the expressions that need a feature which a cluster lacks. */
 final class NewExpressions {
@@ -80,5 +71,4 @@ final class NewExpressions {
       default -> Optional.empty();
     };
   }
-
 }

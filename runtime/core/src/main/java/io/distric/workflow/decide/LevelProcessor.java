@@ -1,16 +1,16 @@
 package io.distric.workflow.decide;
-import io.distric.dsl.meaning.Meaning;
-import io.distric.workflow.state.StoredMeaning;
 
 import io.distric.command.Command;
 import io.distric.command.EngineFeature;
 import io.distric.command.TaggedFields;
 import io.distric.command.TaskOwners;
+import io.distric.dsl.meaning.Meaning;
 import io.distric.workflow.decide.draft.Decision;
 import io.distric.workflow.plan.WorkflowPlan;
 import io.distric.workflow.state.DefinitionTable;
 import io.distric.workflow.state.EngineState;
 import io.distric.workflow.state.StateHeader;
+import io.distric.workflow.state.StoredMeaning;
 import io.distric.workflow.state.instance.InstanceState;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,7 +41,7 @@ final class LevelProcessor {
         state.header, new StateHeader.LevelRaised(level, List.copyOf(plans.values()), instances));
     if (EngineFeature.STORED_MEANINGS.isIn(level)
         && !state.has(EngineFeature.STORED_MEANINGS)
-        && !isNew(state)) {
+        && state.level > EngineFeature.LEVEL_MIN) {
       decision.change(state.values, StoredMeaning.OF_WORKFLOWS.set(Meaning.ofLevel(state.level)));
     }
     if (EngineFeature.TASK_OWNERS.isIn(level) && !state.has(EngineFeature.TASK_OWNERS)) {
@@ -50,10 +50,6 @@ final class LevelProcessor {
     if (EngineFeature.DECISION_TASKS.isIn(level) && !state.has(EngineFeature.DECISION_TASKS)) {
       markOwnTaskTypes(decision, state, TaskOwners.LATER_TYPES, TaskOwners.laterUndecided());
     }
-  }
-
-  private static boolean isNew(EngineState state) {
-    return state.level == EngineFeature.LEVEL_MIN && state.definitions.size() == 0;
   }
 
   /** Returns the plan that replaces another one, or null. */
@@ -67,7 +63,8 @@ final class LevelProcessor {
   /** Workflows of older releases cannot mean the built-in tasks that begin with this level. */
   private static void markOwnTaskTypes(
       Decision decision, EngineState state, List<String> types, Command.SetValue undecided) {
-    if (isNew(state)) {
+    if (state.level == EngineFeature.LEVEL_MIN && state.definitions.size() == 0) {
+      // The partition is new.
       return;
     }
     Set<String> used = state.definitions.taskTypes();

@@ -76,7 +76,7 @@ final class Expressions {
       byte[] earlier = EarlierMeaning.call(true, json);
       return Arrays.stream(EarlierMeaning.Stage.values())
               .allMatch(stage -> Arrays.equals(earlier, EarlierMeaning.call(stage, json)))
-? new Binding.Constant(earlier)
+          ? new Binding.Constant(earlier)
           : constant;
     } catch (ValueTooLargeException _) {
       return new Binding.LargeConstant(constant);

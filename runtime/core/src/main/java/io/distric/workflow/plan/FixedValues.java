@@ -1,7 +1,4 @@
 package io.distric.workflow.plan;
-import java.util.Objects;
-import java.util.EnumMap;
-import java.util.Map;
 
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Workflow;
@@ -10,7 +7,10 @@ import io.distric.dsl.expand.WorkflowConstants;
 import io.distric.dsl.source.Span;
 import io.distric.dsl.value.EarlierMeaning;
 import io.distric.dsl.value.Value;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
@@ -47,6 +47,11 @@ public record FixedValues(Map<EarlierMeaning.Stage, Values> byStage) {
       byStage.put(stage, own.equals(current) ? current : own);
     }
     return new FixedValues(byStage);
+  }
+
+  /** Returns the values with today's meaning. */
+  Values current() {
+    return Objects.requireNonNull(byStage.get(EarlierMeaning.Stage.CURRENT));
   }
 
   private Values inUse() {

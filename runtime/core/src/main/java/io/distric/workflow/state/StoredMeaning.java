@@ -21,7 +21,8 @@ public enum StoredMeaning {
 
   /** Returns the meaning of the versions of workflows that have none of their own. */
   public static Meaning ofWorkflows(int level, Map<String, byte[]> values) {
-    return EngineFeature.STORED_MEANINGS.isIn(level)
+    // A new cluster works at the lowest level until all its coordinators have started.
+    return EngineFeature.STORED_MEANINGS.isIn(level) || level == EngineFeature.LEVEL_MIN
         ? OF_WORKFLOWS.in(values).orElse(Meaning.LEVEL_9)
         : Meaning.ofLevel(level);
   }

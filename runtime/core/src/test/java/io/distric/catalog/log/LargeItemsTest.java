@@ -10,6 +10,7 @@ import io.distric.catalog.CatalogHarness;
 import io.distric.catalog.change.CatalogChange;
 import io.distric.catalog.item.CatalogItem;
 import io.distric.catalog.item.DslLanguage;
+import io.distric.catalog.item.InheritedMeaning;
 import io.distric.catalog.item.ItemKey;
 import io.distric.catalog.item.ItemKind;
 import io.distric.catalog.item.ItemLimits;
@@ -104,7 +105,10 @@ final class LargeItemsTest {
     harness.done(bundle("{\"lists\": {\"CARDS\": " + list + "}}"));
     VersionReader first =
         new VersionReader(
-            language(), harness.machine.view(), harness.service.reference().get().model());
+            language(),
+            harness.machine.view(),
+            harness.service.reference().get().model(),
+            InheritedMeaning.NONE);
 
     // when
     harness.done(bundle("lists: {A: [1], Z: [2]}"));

@@ -84,7 +84,7 @@ final class CatalogRoutes implements Routes {
     handlers.on("rollbackCatalog", this::rollback);
     handlers.on("changeInEmergency", new EmergencyRoute(writes, budget)::handle);
     new ItemRollbackRoute(writes, budget).bind(handlers);
-new MeaningRoute(writes, budget).bind(handlers);
+    new MeaningRoute(writes, budget).bind(handlers);
     new DifferenceRoute(new VersionDifferences(service), reads).bind(handlers);
     new ItemSourceRoutes(service, reads).bind(handlers);
     trials.bind(handlers);

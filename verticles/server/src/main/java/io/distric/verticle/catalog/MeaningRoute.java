@@ -1,15 +1,12 @@
 package io.distric.verticle.catalog;
-import io.distric.verticle.route.Routes;
-import io.distric.verticle.route.Parameters;
-import io.distric.verticle.route.Handlers;
-import io.distric.verticle.route.Call;
-import io.distric.verticle.refusal.RefusedException;
 
 import io.distric.catalog.change.CatalogChange;
 import io.distric.catalog.item.ItemKey;
 import io.distric.dsl.source.SourceText;
-import io.vertx.core.json.DecodeException;
-import io.vertx.core.json.JsonArray;
+import io.distric.verticle.route.Call;
+import io.distric.verticle.route.Handlers;
+import io.distric.verticle.route.Parameters;
+import io.distric.verticle.route.Routes;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.OptionalLong;
@@ -18,7 +15,8 @@ import java.util.OptionalLong;
 record MeaningRoute(CatalogWrites writes, UploadBudget budget) implements Routes {
 
   private static final String FORM =
-      "the body must be {} for all items, or JSON such as {\"items\": [{\"kind\": \"rule\", \"id\": \"large\"}]}";
+      "the body must be {} for all items, or JSON such as {\"items\": [{\"kind\": \"rule\", \"id\":"
+          + " \"large\"}]}";
 
   @Override
   public void bind(Handlers handlers) {

@@ -1,13 +1,10 @@
 package io.distric.verticle.catalog;
-import io.distric.verticle.route.Routes;
-import io.distric.verticle.route.Parameters;
-import io.distric.verticle.route.Handlers;
-import io.distric.verticle.route.Call;
-import io.distric.verticle.refusal.RefusedException;
 
 import io.distric.catalog.item.ItemKey;
 import io.distric.catalog.item.ItemKind;
 import io.distric.dsl.source.SourceText;
+import io.distric.verticle.refusal.RefusedException;
+import io.distric.verticle.route.Parameters;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

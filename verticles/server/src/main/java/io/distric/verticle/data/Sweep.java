@@ -59,10 +59,14 @@ public final class Sweep {
     this.swept = new SweptFile(folder.raft());
   }
 
-  /** Returns whether the release of engine level 8 has used the folder. Older ones did not sweep. */
- public boolean hasRunLevel8() { return swept.isOfLevel8(); }
+  /**
+   * Returns whether the release of engine level 8 has used the folder. Older ones did not sweep.
+   */
+  public boolean hasRunLevel8() {
+    return swept.isOfLevel8();
+  }
 
-/** Starts the job, and adds its metrics. */
+  /** Starts the job, and adds its metrics. */
   public void start(Jobs jobs, MeterRegistry registry) {
     registry.gauge(Metrics.PURGE_OVERDUE, this, Sweep::overdueSeconds);
     registry.gauge(Metrics.RETENTION_UPPER_LIMIT, this, it -> it.hasUpperLimit() ? 1 : 0);

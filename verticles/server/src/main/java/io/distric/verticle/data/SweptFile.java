@@ -43,13 +43,15 @@ final class SweptFile {
           line.group(1), new Swept(Long.parseLong(line.group(2)), Long.parseLong(line.group(3))));
     }
     byLog = found;
-isOfLevel8 = !text.isEmpty() && !text.startsWith(OWN_LINE);
+    isOfLevel8 = !text.isEmpty() && !text.startsWith(OWN_LINE);
   }
 
   /** Whether the release of engine level 8 has written the file. */
-boolean isOfLevel8() { return isOfLevel8; }
+  boolean isOfLevel8() {
+    return isOfLevel8;
+  }
 
-Optional<Swept> of(String log) {
+  Optional<Swept> of(String log) {
     return Optional.ofNullable(byLog.get(log));
   }
 

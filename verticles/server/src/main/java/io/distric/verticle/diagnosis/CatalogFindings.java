@@ -1,16 +1,16 @@
 package io.distric.verticle.diagnosis;
-import java.util.stream.Stream;
-import java.util.stream.Collectors;
-import java.util.Map;
-import io.distric.catalog.change.EarlierResult;
 
 import io.distric.catalog.CatalogService;
+import io.distric.catalog.change.EarlierResult;
 import io.distric.catalog.folder.CatalogFolder;
 import io.distric.verticle.diagnosis.Diagnosis.Report;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Finds rules that a coordinator should have but does not use, and doubtful files that it uses. */
 final class CatalogFindings {
@@ -73,28 +73,26 @@ final class CatalogFindings {
           new Finding(
               true,
               "%s uses models or DMN files that 'distric check' refuses, in catalog %s"
-                  .formatted(
-                      report.name(),
-                      doubts),
+                  .formatted(report.name(), doubts),
               "correct these files, and apply them"));
     } else if (metrics.sum("distric_catalog_changed_results") > 0) {
       findings.add(
           new Finding(
               true,
               "%s uses DMN files whose results have changed, in catalog %s"
-                  .formatted(
-                      report.name(),
-                      doubts),
+                  .formatted(report.name(), doubts),
               "correct or mark these decisions, and apply them"));
     }
-    long earlier = (long) metrics.sum("distric_catalog_earlier_results");
+    long earlier = metrics.sum("distric_catalog_earlier_results");
     if (earlier > 0) {
       findings.add(
           new Finding(
               false,
               "%s has items whose results would differ with today's meaning (%d):\n%s"
                   .formatted(
-                      report.name(), earlier, String.join("\n", lines.getOrDefault(true, List.of()))),
+                      report.name(),
+                      earlier,
+                      String.join("\n", lines.getOrDefault(true, List.of()))),
               EarlierResult.HINT));
     }
     return findings;

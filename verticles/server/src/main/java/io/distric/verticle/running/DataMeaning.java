@@ -15,13 +15,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Finds out which release has run the data of a namespace before this one. The engine level of the
  * first partition says so, unless the upgrade to that release was never finished. So the first
  * upgraded coordinator also looks at the other coordinators and at its own folder, and stores the
- * result for all. Only its job changes it; any thread can read.
+ * result for all. Any thread can call {@link #get}.
  */
 final class DataMeaning {
 
@@ -48,6 +49,12 @@ final class DataMeaning {
 
   private Optional<InheritedMeaning> announced = Optional.empty();
 
+  private final AtomicReference<Known> known =
+      new AtomicReference<>(new Known(0, Optional.empty()));
+
+  /** The meaning at a log index of the partition. */
+  private record Known(long index, Optional<InheritedMeaning> meaning) {}
+
   /**
    * Creates the search.
    *
@@ -68,10 +75,17 @@ final class DataMeaning {
 
   /** Returns the meaning; empty while it is unknown. */
   Optional<InheritedMeaning> get() {
+    // After a fault, the partition passes through its earlier levels again while it replays its
+    // log.
+    long index = partition.gauges().index();
+    Known now = new Known(index, find());
+    boolean isReplayed = partition.gauges().index() < index;
+    return known.updateAndGet(last -> isReplayed || index < last.index ? last : now).meaning;
+  }
+
+  private Optional<InheritedMeaning> find() {
     boolean knowsLevel = caughtUp || log.status().leads();
-    if (knowsLevel && partition.isNew()) {
-      return Optional.of(InheritedMeaning.NONE);
-    }
+
     int level = partition.gauges().level();
     Map<String, byte[]> values = table.values();
     Meaning rules = isInDoubt(level, values) ? found : StoredMeaning.ofRules(level, values);
@@ -84,7 +98,7 @@ final class DataMeaning {
   }
 
   private static boolean isInDoubt(int level, Map<String, byte[]> values) {
-    return Meaning.ofLevel(level).isBefore(Meaning.LEVEL_8)
+    return StoredMeaning.ofWorkflows(level, values).isBefore(Meaning.LEVEL_8)
         && StoredMeaning.OF_RULES.in(values).isEmpty();
   }
 
@@ -96,9 +110,10 @@ final class DataMeaning {
   private NextRound round(CatalogService catalog) throws InterruptedException {
     followLog();
     int level = partition.gauges().level();
-    boolean doubts = caughtUp && !partition.isNew() && isInDoubt(level, table.values());
+    boolean isCurrent = caughtUp && partition.gauges().index() >= known.get().index;
+    boolean doubts = isCurrent && isInDoubt(level, table.values());
     if (doubts && found == null) {
-      found = lastRelease(level);
+      found = lastRelease(StoredMeaning.ofWorkflows(level, table.values()));
     }
     Optional<InheritedMeaning> meaning = get();
     if (!meaning.equals(announced)) {
@@ -106,13 +121,17 @@ final class DataMeaning {
       catalog.followMeaning();
     }
     Meaning own = found;
-    if (doubts && own != null && table.isAvailable() && log.status().members().size() > 1) {
+    if (doubts && own != null && table.isAvailable()) {
       table.putAtLeader(StoredMeaning.OF_RULES.set(own));
     }
     if (meaning.isEmpty()) {
       return SOON;
     }
-    boolean isSettled = EngineFeature.STORED_MEANINGS.isIn(level) && meaning.get().isFinal();
+    boolean isSettled =
+        isCurrent
+            && !doubts
+            && EngineFeature.STORED_MEANINGS.isIn(level)
+            && meaning.get().isFinal();
     return isSettled ? NextRound.NEVER : LATER;
   }
 
@@ -128,7 +147,7 @@ final class DataMeaning {
   }
 
   /** Returns null while a coordinator may still report an older release. */
-  private @Nullable Meaning lastRelease(int level) {
+  private @Nullable Meaning lastRelease(Meaning ofLevel) {
     List<Integer> others = upgrade.levelsOfOthers();
     int oldest = others.stream().min(Integer::compare).orElse(EngineFeature.LEVEL_MAX);
     if (!EngineFeature.STORED_MEANINGS.isIn(oldest)) {
@@ -141,6 +160,6 @@ final class DataMeaning {
     if (waits) {
       return null;
     }
-    return hasRunLevel8 ? Meaning.LEVEL_8 : Meaning.ofLevel(level);
+    return hasRunLevel8 ? Meaning.LEVEL_8 : ofLevel;
   }
 }

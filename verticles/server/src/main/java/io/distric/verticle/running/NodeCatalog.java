@@ -25,7 +25,8 @@ import java.util.concurrent.TimeUnit;
  */
 record NodeCatalog(Place place, Jobs jobs, EventLoops loops, ClusterTable table) {
 
-  CatalogService open(CatalogMachine machine, Replicas replicas, ClusterUpgrade upgrade, DataMeaning meaning) {
+  CatalogService open(
+      CatalogMachine machine, Replicas replicas, ClusterUpgrade upgrade, DataMeaning meaning) {
     TaskRegistry tasks = place.tasks();
     EventBus bus = loops.vertx().eventBus();
     Duration lease = place.config().coordinate().leaseDuration();
@@ -36,7 +37,8 @@ record NodeCatalog(Place place, Jobs jobs, EventLoops loops, ClusterTable table)
             machine,
             replicas.group("catalog"),
             types,
-            upgrade::reaches, meaning::get,
+            upgrade::reaches,
+            meaning::get,
             place.config(),
             InstantSource.system(),
             event -> {
@@ -49,7 +51,7 @@ record NodeCatalog(Place place, Jobs jobs, EventLoops loops, ClusterTable table)
             place.registry());
     place.resources().add("catalog", catalog);
     catalog.register(place.health());
-meaning.start(jobs, catalog);
+    meaning.start(jobs, catalog);
     new TaskTypeWatch(types, () -> catalog.reference().get().model()).start(jobs);
     return catalog;
   }

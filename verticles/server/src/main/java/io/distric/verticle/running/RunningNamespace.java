@@ -128,9 +128,10 @@ public final class RunningNamespace {
     table = new ClusterTable(partitions, replicas, gateway);
     upgrade = cluster.upgrade(replicas, partitions);
     sweep = new Sweep(folder, replicas, partitions, config);
-    catalog = new NodeCatalog(place, jobs, loops, table).open(machine, replicas, upgrade, meaning());
+    catalog =
+        new NodeCatalog(place, jobs, loops, table).open(machine, replicas, upgrade, meaning());
     status = new NodeStatus(config, identity, catalog, replicas, upgrade);
-    
+
     watchLogs();
     this.clients = clients == null ? openAccess() : clients;
   }

@@ -1,10 +1,10 @@
 package io.distric.verticle.catalog;
-import io.distric.catalog.item.InheritedMeaning;
 
 import io.distric.access.Client;
 import io.distric.access.Role;
 import io.distric.api.ProblemCode;
 import io.distric.catalog.CatalogService;
+import io.distric.catalog.item.InheritedMeaning;
 import io.distric.catalog.log.CatalogMachine;
 import io.distric.config.ConfigLoader;
 import io.distric.config.NodeConfig;
@@ -60,7 +60,8 @@ public final class CatalogServer implements AutoCloseable {
             machine,
             new MemoryGroup(machine),
             _ -> null,
-            _ -> true, () -> Optional.of(InheritedMeaning.NONE),
+            _ -> true,
+            () -> Optional.of(InheritedMeaning.NONE),
             config,
             InstantSource.system(),
             _ -> {},

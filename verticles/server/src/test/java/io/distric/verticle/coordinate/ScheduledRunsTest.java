@@ -18,6 +18,7 @@ import io.distric.dsl.compile.MatcherCompiler;
 import io.distric.dsl.expand.ScheduledRule;
 import io.distric.dsl.match.DecoderLimits;
 import io.distric.dsl.match.Matcher;
+import io.distric.dsl.meaning.Meaning;
 import io.distric.dsl.read.SourceReader;
 import io.distric.dsl.source.SourceText;
 import io.distric.dsl.value.CronTimes;
@@ -187,7 +188,16 @@ final class ScheduledRunsTest {
   private static ActiveCatalog with(ActiveSchedules schedules) {
     Matcher matcher = Objects.requireNonNull(schedules.matcher());
     return new ActiveCatalog(
-        1, matcher, Model.EMPTY, Map.of(), Map.of(), schedules, ProtobufTypes.NONE, 0, List.of());
+        1,
+        matcher,
+        Model.EMPTY,
+        Map.of(),
+        Map.of(),
+        schedules,
+        ProtobufTypes.NONE,
+        () -> _ -> Meaning.CURRENT,
+        0,
+        List.of());
   }
 
   private static Schedule named(ActiveSchedule schedule, String id) {

@@ -22,23 +22,26 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code distric catalog history|diff [VERSION [VERSION]]|rollback VERSION}. */
+/** {@code distric catalog history|diff [VERSION [VERSION]]|rollback VERSION|adopt [VERSION]}. */
 @Command(
     description =
         "Lists the versions of the catalog (history), shows the changes between two versions"
-            + " (diff), or creates a new version with the content of an old one (rollback).")
+            + " (diff), creates a new version with the content of an old one (rollback), or gives"
+            + " the items from an earlier release today's meaning (adopt).")
 public final class CatalogCommand implements CliCommand {
 
   enum Verb {
     history,
     diff,
-    rollback
+    rollback,
+    adopt
   }
 
   @Mixin private final NodeOption node = new NodeOption();
@@ -51,7 +54,9 @@ public final class CatalogCommand implements CliCommand {
       index = "1",
       arity = "0..1",
       paramLabel = "VERSION",
-      description = "For diff: the older version. For rollback: the version to restore.")
+      description =
+          "For diff: the older version. For rollback: the version to restore. For adopt: the"
+              + " version that the dry run has checked.")
   private @Nullable Long version;
 
   @Parameters(
@@ -68,21 +73,23 @@ public final class CatalogCommand implements CliCommand {
           "For diff: compare with these files instead of the current version. Can be repeated.")
   private List<Path> files = new ArrayList<>();
 
-  @Option(names = "--dry-run", description = "For rollback: only print the changes.")
+  @Option(names = "--dry-run", description = "For rollback and adopt: only print the changes.")
   private boolean dryRun;
 
   @Option(
       names = "--item",
       paramLabel = "KIND/ID",
-      description = "For rollback: restore only this item, such as rule/large. Can be repeated.")
+      description = "For rollback and adopt: only this item, such as rule/large. Can be repeated.")
   private List<String> items = List.of();
 
   @Override
   public int run(Session session) throws Exception {
     Terminal terminal = session.terminal();
-    if (!items.isEmpty() && verb != Verb.rollback) {
+    if (!items.isEmpty() && verb != Verb.rollback && verb != Verb.adopt) {
       throw CliException.usage(
-          "--item is an option of 'catalog rollback', not of 'catalog " + verb + "'");
+          "--item is an option of 'catalog rollback' and 'catalog adopt', not of 'catalog "
+              + verb
+              + "'");
     }
     Client client = node.client();
     switch (verb) {
@@ -94,6 +101,7 @@ public final class CatalogCommand implements CliCommand {
         return diff(terminal, client);
       }
       case rollback -> rollback(terminal, client);
+      case adopt -> adopt(terminal, client.catalog());
     }
     return ExitCode.OK;
   }
@@ -124,6 +132,34 @@ public final class CatalogCommand implements CliCommand {
         items.isEmpty()
             ? client.catalog().rollback(to, options)
             : client.catalog().rollback(to, items(), options);
+    terminal.print(answer.json().toString());
+    ProposalCommand.tellIfWaitingForApproval(terminal, answer.proposal());
+  }
+
+  /** Changes results only after a dry run, whose catalog version confirms it. */
+  private void adopt(Terminal terminal, Catalog catalog) throws CliException {
+    ChangeOptions options =
+        version == null ? ChangeOptions.NONE : ChangeOptions.NONE.ifVersion(version);
+    CatalogChange answer = catalog.adoptMeaning(items(), options.dryRun(true));
+    answer.diagnostics().forEach(it -> terminal.err().println(it.code() + ": " + it.message()));
+    long checked = answer.catalogVersion();
+    String command =
+        "distric catalog adopt "
+            + checked
+            + items.stream().map(it -> " --item " + it).collect(Collectors.joining());
+    if (dryRun) {
+      terminal
+          .err()
+          .println(
+              answer.changes().isEmpty()
+                  ? "The items have today's meaning already."
+                  : "Nothing was changed. To give the items today's meaning, run: " + command);
+    } else if (version == null && !answer.diagnostics().isEmpty()) {
+      throw CliException.usage(
+          "nothing was changed, because results would change; to accept this, run: " + command);
+    } else {
+      answer = catalog.adoptMeaning(items(), ChangeOptions.NONE.ifVersion(checked));
+    }
     terminal.print(answer.json().toString());
     ProposalCommand.tellIfWaitingForApproval(terminal, answer.proposal());
   }
