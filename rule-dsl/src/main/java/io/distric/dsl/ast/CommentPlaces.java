@@ -36,6 +36,7 @@ public final class CommentPlaces {
       }
       case Configured configured -> configured.settings().forEach(it -> places.add(it.place()));
       case Decision decision -> {
+        decision.dmn().flatMap(DmnSource::engine).ifPresent(_ -> places.add("engine"));
         decision.sheet().ifPresent(_ -> places.add("sheet"));
         places.addAll(List.of("when", "then", "hit"));
         each("rows/", decision.rows(), places);

@@ -4,6 +4,7 @@ import io.distric.dsl.ast.Decision;
 import io.distric.dsl.ast.KeyMatch;
 import io.distric.dsl.ast.Test;
 import io.distric.dsl.editor.Proposal.Kind;
+import io.distric.dsl.feel.DmnEngine;
 import io.distric.dsl.value.Builtin;
 import java.util.Comparator;
 import java.util.List;
@@ -213,6 +214,9 @@ public final class Completer {
       proposals.words(Vocabulary.DECISION, Kind.KEYWORD, 0);
     } else if (context.clause().equals("hit")) {
       proposals.keywords(0, Decision.Hit.WORDS.toArray(String[]::new));
+    } else if (context.clause().equals("engine")) {
+      proposals.keywords(
+          0, DmnEngine.words().stream().map(it -> '"' + it + '"').toArray(String[]::new));
     } else if (context.clause().equals("row")) {
       proposals.keywords(0, "any", "missing", "not");
     }

@@ -88,6 +88,10 @@ public final class Vocabulary {
           new Word("hit", "What the matching rows give: `first`, `unique`, `all` or `sum`."),
           new Word("row", "Conditions and results: `row \"DE\", 10..<100 => 5`."),
           new Word("use", "The name of the decision in a DMN file: `use \"Approval\"`."),
+          new Word(
+              "engine",
+              "The engine whose results a DMN file gives, if not the one that the file names:"
+                  + " `engine \"standard\"`."),
           new Word("inputs", "The inputs of a DMN file: `inputs { Age: customer.age }`."),
           new Word("sheet", "The sheet of an xlsx file."));
 

@@ -39,8 +39,8 @@ public record WrongResult(
 
   /** What to do about a sentence of {@link #changesIn}. */
   public static final String CHANGE_HINT =
-      "change the file, for example by a last rule in place of a default; or if the results are"
-          + " right, write the comment 'intended: R136' above the declaration";
+      "write engine \"standard\" in the declaration for the results of the standard, or name the"
+          + " engine of the file there to keep its results";
 
   /** Returns a sentence for each DMN decision whose engine departs from the standard meaning. */
   public static List<String> changesIn(Model model) {

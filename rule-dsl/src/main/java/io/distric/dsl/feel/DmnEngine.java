@@ -1,5 +1,6 @@
 package io.distric.dsl.feel;
 
+import io.distric.dsl.source.Suggestion;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -30,6 +31,14 @@ public enum DmnEngine {
   /** The words of all engines. */
   public static List<String> words() {
     return Arrays.stream(values()).map(DmnEngine::word).toList();
+  }
+
+  /** Says what to write in place of a word that names no engine. */
+  public static String hint(String written) {
+    // The versions of Camunda give different results, so no guess is safe.
+    return written.equalsIgnoreCase("camunda")
+        ? "write camunda7 or camunda8"
+        : Suggestion.hint(written, words());
   }
 
   /** The name in the clause {@code engine}, such as {@code camunda7}. */

@@ -42,6 +42,8 @@ final class DecisionPrinter {
 
   private static void dmn(DmnSource dmn, LanguageLines lines) {
     dmn.use().ifPresent(it -> lines.printComment("use").line("use " + TextLiterals.literal(it)));
+    dmn.engine()
+        .ifPresent(it -> lines.printComment("engine").line("engine " + TextLiterals.literal(it)));
     if (!dmn.inputs().isEmpty()) {
       lines
           .printComment("inputs")
@@ -57,6 +59,7 @@ final class DecisionPrinter {
         .putUnlessEmpty("title", decision.title())
         .putIfPresent("from", decision.from().map(Value.Text::new))
         .putIfPresent("use", dmn.use().map(Value.Text::new))
+        .putIfPresent("engine", dmn.engine().map(Value.Text::new))
         .putIfPresent(
             "inputs",
             Optional.of(dmn.inputs()).filter(it -> !it.isEmpty()).map(Parameters::entries))

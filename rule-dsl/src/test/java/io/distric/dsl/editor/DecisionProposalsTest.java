@@ -33,7 +33,8 @@ final class DecisionProposalsTest {
       quoteCharacter = '`',
       textBlock =
           """
-          `decision d { `         | hit inputs row sheet then use when
+          `decision d { `         | engine hit inputs row sheet then use when
+          `decision d { engine `  | "camunda7" "camunda8" "drools" "flowable" "standard"
           `decision d { hit `     | all first sum unique
           `rule a { when fee.`    | note points
           `test "t" { expect fee.` | note points

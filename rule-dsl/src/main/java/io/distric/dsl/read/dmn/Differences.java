@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 record Differences(Translated earlier, Translated today) {
 
   /** The phrase for a difference that has no other one. */
-  static final String UNNAMED = "its expressions or tables are computed in another way";
+  static final String UNNAMED = "some cells or expressions are computed in another way";
 
   private static final int PHRASES_MAX = 5;
 
@@ -27,7 +27,7 @@ record Differences(Translated earlier, Translated today) {
   List<String> phrases() {
     Set<String> phrases = new LinkedHashSet<>();
     if (earlier.doubt().isEmpty() && !today.doubt().isEmpty()) {
-      phrases.add("it is refused, because " + today.doubt().getFirst());
+      phrases.add("check refuses it (R291): " + today.doubt().getFirst());
     }
     if (!areSame()) {
       phrases.addAll(described());
@@ -88,7 +88,13 @@ record Differences(Translated earlier, Translated today) {
     only(before, after).forEach(reason -> phrases.add(dropped(reason, engine)));
     phrases.addAll(only(today.translator().traits(), earlier.translator().traits()));
     only(after, before).forEach(reason -> phrases.add(added(reason)));
-    return phrases.isEmpty() ? List.of(UNNAMED) : phrases;
+    if (phrases.isEmpty()) {
+      phrases.add(
+          engine == DmnEngine.STANDARD
+              ? UNNAMED
+              : engine.title() + " computes some cells or expressions in another way");
+    }
+    return phrases;
   }
 
   private static List<String> only(Collection<String> some, Collection<String> others) {

@@ -97,7 +97,7 @@ public final class DmnFile {
           .map(it -> new Differences(it, today).phrases())
           .orElse(List.of(Differences.UNNAMED));
     } catch (DmnRefusal e) {
-      return List.of("it is refused, because of " + e.placedIn(decision.from().orElse("")));
+      return List.of("check refuses it: " + e.placedIn(decision.from().orElse("")));
     }
   }
 
@@ -106,10 +106,9 @@ public final class DmnFile {
     return isRefused(decision, DmnDeclaration::ofLevel7);
   }
 
-  /** Whether the release of engine level 8 refuses a decision. */
+  /** Whether the release of engine level 8 refuses the file of a decision. */
   public static boolean needsLevel9(Decision decision) {
-    return decision.dmn().flatMap(DmnSource::engine).isPresent()
-        || isRefused(decision, DmnDeclaration::ofLevel8);
+    return isRefused(decision, DmnDeclaration::ofLevel8);
   }
 
   private static boolean isRefused(

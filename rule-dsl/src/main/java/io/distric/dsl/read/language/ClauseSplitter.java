@@ -190,7 +190,7 @@ final class ClauseSplitter {
     WINDOW(Configured.Kind.WINDOW),
     DECISION(
         DistricParser::oneDecisionClause,
-        Keys.of("when", "then", "hit", "row", "sheet", "use", "inputs", "content")),
+        Keys.of("when", "then", "hit", "row", "sheet", "use", "engine", "inputs", "content")),
     WITHOUT_BODY(DistricParser::oneDeclaration, Set.of());
 
     @SuppressWarnings("ImmutableEnumChecker") // a reference to a method

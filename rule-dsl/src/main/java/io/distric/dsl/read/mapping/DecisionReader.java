@@ -7,6 +7,7 @@ import io.distric.dsl.ast.Decision.Column;
 import io.distric.dsl.ast.DmnSource;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Schema;
+import io.distric.dsl.feel.DmnEngine;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.value.Json;
 import io.distric.dsl.value.Value;
@@ -21,8 +22,8 @@ import java.util.Set;
 record DecisionReader(ReadContext context, ParameterReader parameters) {
   static final Set<String> KEYS =
       Keys.of(
-          "name", "title", "from", "sheet", "when", "then", "hit", "rows", "use", "inputs",
-          "content");
+          "name", "title", "from", "sheet", "when", "then", "hit", "rows", "use", "engine",
+          "inputs", "content");
 
   private static final Set<String> COLUMN = Keys.of("type", "expr");
   private static final String WHAT = "the decision";
@@ -59,8 +60,22 @@ record DecisionReader(ReadContext context, ParameterReader parameters) {
             parameters.entries(section, "inputs"),
             section.get("content").map(node -> context.text(node, "content")),
             Optional.empty())
+        .withEngine(section.get("engine").flatMap(this::engine))
         .declared(
             section.requiredName("name", WHAT), section.text("title"), from, section.node().span());
+  }
+
+  private Optional<String> engine(Node node) {
+    String word = context.text(node, "engine");
+    Optional<String> engine = DmnEngine.named(word).map(DmnEngine::word);
+    if (engine.isEmpty() && node instanceof Node.Scalar(Value.Text _, _, _)) {
+      context.error(
+          DiagnosticCode.BAD_VALUE,
+          node,
+          "'" + word + "' is not a DMN engine",
+          DmnEngine.hint(word));
+    }
+    return engine;
   }
 
   private void refuse(CheckedMap section, List<String> keys, String reason) {

@@ -23,6 +23,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -258,11 +259,13 @@ class DmnTest {
 
   @Test
   void allFormsKeepTheFile() {
-    String rules = RULES.replace("\"D\"", "\"D\" inputs { \"n max\": inputs.a + 1 }");
+    String rules =
+        RULES.replace("\"D\"", "\"D\" engine \"drools\" inputs { \"n max\": inputs.a + engine }");
     Model model =
         read(rules, file(INPUTS + literal("D", "if n max > 1 then \"${a}\" else s", ""))).model();
     String json = Json.text(ModelPrinter.model(model));
     assertEquals(1, model.decisions().getFirst().inputs().size());
+    assertEquals(Optional.of("drools"), model.decisions().getFirst().dmn().orElseThrow().engine());
     for (SourceText printed :
         List.of(
             new SourceText("b.distric", LanguagePrinter.print(model)),
@@ -394,7 +397,10 @@ class DmnTest {
   static String decide(String rules, String dmn, String message) throws Exception {
     ReadResult read = read(rules, dmn);
     read.diagnostics().forEach(it -> assertTrue(it.code().matches("R13[456]"), it.message()));
-    Model model = read.model();
+    return decide(read.model(), message);
+  }
+
+  static String decide(Model model, String message) throws Exception {
     assertEquals(List.of(), Checker.check(model, new DeclarationFiles()));
     Matcher matcher = new MatcherCompiler(DecoderLimits.STANDARD, Dialects.NONE).compile(model, 1);
     MessageView view = matcher.newView();

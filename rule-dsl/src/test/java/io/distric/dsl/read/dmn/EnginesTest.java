@@ -216,7 +216,11 @@ class EnginesTest {
     assertEquals("2", decide(dmn, "{\"n\":1}"));
   }
 
-  private static String of(DmnEngine engine, String elements) {
+  static String of(DmnEngine engine, String elements) {
+    return marked(engine, file(elements));
+  }
+
+  static String marked(DmnEngine engine, String dmn) {
     String camunda = "xmlns:camunda='http://camunda.org/schema/1.0/dmn'";
     String marks =
         switch (engine) {
@@ -229,6 +233,6 @@ class EnginesTest {
           case DROOLS -> "xmlns:kie='http://www.drools.org/kie/dmn/1.2'";
           case FLOWABLE -> "namespace='http://www.flowable.org/dmn'";
         };
-    return file(elements).replace("<definitions", "<definitions " + marks);
+    return dmn.replace("<definitions", "<definitions " + marks);
   }
 }

@@ -9,6 +9,7 @@ import io.distric.command.EngineFeature;
 import io.distric.dsl.ast.ComputedTimes;
 import io.distric.dsl.ast.Configured;
 import io.distric.dsl.ast.Decision;
+import io.distric.dsl.ast.DmnSource;
 import io.distric.dsl.ast.Effect;
 import io.distric.dsl.ast.Endpoint;
 import io.distric.dsl.ast.Expr;
@@ -71,6 +72,16 @@ public record Construct(
               "a DMN file with a larger decision, or a part such as a context or a date",
               Decision.class,
               it -> it.dmn().isPresent() && DmnFile.isExtended(it)),
+          item(
+              EngineFeature.NAMED_DMN_ENGINES,
+              "'engine'",
+              Decision.class,
+              it -> it.dmn().flatMap(DmnSource::engine).isPresent()),
+          item(
+              EngineFeature.NAMED_DMN_ENGINES,
+              "a DMN file with an unusual name or time",
+              Decision.class,
+              it -> it.dmn().isPresent() && DmnFile.needsLevel9(it)),
           item(
               EngineFeature.IP_COLUMNS,
               "the type ip",

@@ -104,6 +104,16 @@ final class DecisionConstructsTest {
     assertEquals(ProblemCode.UPGRADE_UNFINISHED.code(), problem.code(), problem.detail());
   }
 
+  @ParameterizedTest
+  @CsvSource({"' engine: standard,', 1, engine", "'', upper case, unusual name"})
+  void shouldRefuseANamedEngineAndNamesOfLevel7BelowLevel9(String clause, String feel, String use) {
+    assertNeedsLevel(
+        9,
+        "decisions: [{name: d, from: d.dmn,%s content: '%s'}]"
+            .formatted(clause, DMN.replace('\n', ' ').replace(">1<", ">" + feel + "<")),
+        use);
+  }
+
   @Test
   void shouldAcceptAnUnchangedDoubtfulModelBelowLevel8() {
     String trees =

@@ -10,6 +10,8 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests {@code eval} with a DMN file of which only some decisions are supported. */
 final class OfflineDmnTest {
@@ -55,6 +57,47 @@ final class OfflineDmnTest {
   @Test
   void shouldFailForARefusedDecisionWithoutMessages() throws IOException {
     assertEquals(1, eval(""), console::err);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          ''                 | 0 | {"Verdict":null,"Opening":"09:00:00@Europe/Berlin"}
+          --engine standard  | 0 | "Verdict":"deny"
+          --engine Standard  | 2 | did you mean standard?
+          """)
+  void shouldFollowTheNamedEngine(String option, int code, String output) throws IOException {
+    // given
+    Path file =
+        Files.writeString(
+            folder.resolve("a.dmn"),
+            """
+            <definitions xmlns="https://www.omg.org/spec/DMN/20191111/MODEL/" exporter="Camunda Modeler">
+              <decision name="Verdict"><decisionTable>
+                <output><defaultOutputEntry><text>"deny"</text></defaultOutputEntry></output>
+              </decisionTable></decision>
+              <decision name="Opening"><literalExpression>
+                <text>time(date and time("2026-07-01T09:00:00@Europe/Berlin"))</text>
+              </literalExpression></decision>
+            </definitions>
+            """);
+
+    // when
+    int ended = console.input("{}").run(("eval -o json -m - -f " + file + " " + option).strip());
+
+    // then
+    assertEquals(code, ended, console::err);
+    assertTrue((console.out() + console.err()).contains(output), console.out() + console.err());
+  }
+
+  @Test
+  void shouldRefuseAnEngineForARuleFile() throws IOException {
+    Path file = Files.writeString(folder.resolve("a.distric"), "");
+
+    assertEquals(2, console.input("{}").run("eval --engine drools -m - -f " + file));
+    assertTrue(console.err().contains("write engine \"drools\" in the declaration"), console::err);
   }
 
   private int eval(String messages) throws IOException {

@@ -5,6 +5,7 @@ import io.distric.dsl.ast.Dialects;
 import io.distric.dsl.ast.DmnSource;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.compile.MatcherCompiler;
+import io.distric.dsl.feel.DmnEngine;
 import io.distric.dsl.match.DecoderLimits;
 import io.distric.dsl.match.MalformedMessage;
 import io.distric.dsl.match.Matcher;
@@ -61,14 +62,15 @@ final class DmnEvaluation {
   }
 
   /** Reads a file, and prints its refusals. Returns nothing if no decision is supported. */
-  static Optional<DmnEvaluation> of(Path file, Terminal terminal) throws IOException {
+  static Optional<DmnEvaluation> of(Path file, Optional<DmnEngine> engine, Terminal terminal)
+      throws IOException {
     if (Files.size(file) > FILE_BYTES_MAX) {
       throw new IOException(file + " has more than 64 MiB; split the model");
     }
     String name = file.toString();
     SourceText source = new SourceText(name, TextFiles.decode(Files.readAllBytes(file), name));
     Diagnostics diagnostics = new Diagnostics(name, REFUSALS_SHOWN_MAX);
-    DmnFile.Decisions decisions = DmnFile.all(source.text(), diagnostics);
+    DmnFile.Decisions decisions = DmnFile.all(source.text(), engine, diagnostics);
     diagnostics.list().forEach(it -> terminal.err().println(DiagnosticPrinter.print(it, source)));
     return decisions.supported().isEmpty()
         ? Optional.empty()

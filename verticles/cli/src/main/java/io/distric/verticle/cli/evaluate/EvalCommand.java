@@ -1,6 +1,7 @@
 package io.distric.verticle.cli.evaluate;
 
 import io.distric.dsl.ast.DmnSource;
+import io.distric.dsl.feel.DmnEngine;
 import io.distric.dsl.match.MalformedMessage;
 import io.distric.dsl.match.Matcher;
 import io.distric.dsl.match.Matches;
@@ -22,6 +23,7 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -43,6 +45,14 @@ public final class EvalCommand implements CliCommand {
       description = "File with one message per line; -: standard input.")
   private Path messages = Path.of("-");
 
+  @Option(
+      names = "--engine",
+      paramLabel = "NAME",
+      description =
+          "Engine whose results a DMN file gives: standard, camunda7, camunda8, drools or flowable."
+              + " Default: the one that the file names.")
+  private @Nullable String engine;
+
   @Mixin private final StampOption stamp = new StampOption();
   @Mixin private final FactOptions facts = new FactOptions();
   @Mixin private final OutputOption output = new OutputOption();
@@ -57,6 +67,12 @@ public final class EvalCommand implements CliCommand {
     Terminal terminal = session.terminal();
     if (rules.paths().stream().anyMatch(path -> DmnSource.isDmn(path.toString()))) {
       return evaluateDmn(terminal);
+    }
+    if (engine != null) {
+      throw CliException.usage(
+          "--engine needs a DMN file as --file; in a rule file, write engine \""
+              + engine
+              + "\" in the declaration of the decision");
     }
     Optional<OfflineModel> loaded = rules.read(terminal);
     if (loaded.isEmpty()) {
@@ -84,10 +100,11 @@ public final class EvalCommand implements CliCommand {
     }
     if (stamp.hasMoreThanTime() || facts.isGiven()) {
       throw CliException.usage(
-          "a DMN file reads only the fields of a message; give only --file, --message, --at and"
-              + " --output");
+          "a DMN file reads only the fields of a message; give only --file, --message, --engine,"
+              + " --at and --output");
     }
-    Optional<DmnEvaluation> evaluation = DmnEvaluation.of(rules.paths().getFirst(), terminal);
+    Optional<DmnEvaluation> evaluation =
+        DmnEvaluation.of(rules.paths().getFirst(), namedEngine(), terminal);
     if (evaluation.isEmpty()) {
       return ExitCode.FAILED;
     }
@@ -100,6 +117,13 @@ public final class EvalCommand implements CliCommand {
       out.flush();
       return evaluation.get().hasFailed() ? ExitCode.FAILED : ExitCode.OK;
     }
+  }
+
+  private Optional<DmnEngine> namedEngine() throws CliException {
+    if (engine != null && DmnEngine.named(engine).isEmpty()) {
+      throw CliException.usage("'" + engine + "' is not a DMN engine; " + DmnEngine.hint(engine));
+    }
+    return Optional.ofNullable(engine).flatMap(DmnEngine::named);
   }
 
   private InputStream open(Terminal terminal) throws IOException {
