@@ -7,7 +7,6 @@ import static io.distric.dsl.read.dmn.DmnTest.read;
 import static io.distric.dsl.read.dmn.DmnTest.table;
 import static io.distric.dsl.read.dmn.DmnTest.text;
 import static io.distric.dsl.read.dmn.EnginesTest.marked;
-import static io.distric.dsl.read.dmn.EnginesTest.of;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertSame;
@@ -107,7 +106,8 @@ class MeaningsTest {
 
   @Test
   void shouldFindNoDifferenceInDatesWithoutTimes() {
-    String dmn = of(DmnEngine.DROOLS, literal("D", "date(start) + duration(\"P1D\")", ""));
+    String dmn =
+        EnginesTest.of(DmnEngine.DROOLS, literal("D", "date(start) + duration(\"P1D\")", ""));
 
     assertEquals(
         List.of(), DmnFile.differences(decision(read(RULES, dmn).model()), Meaning.LEVEL_8));
@@ -125,7 +125,8 @@ class MeaningsTest {
           FLOWABLE  | == 1
           """)
   void shouldKeepTheDefaultOfAFileWithNewerParts(DmnEngine engine, String cell) throws Exception {
-    Model today = read(RULES, of(engine, table("", "n", DENY, cell, "\"allow\""))).model();
+    Model today =
+        read(RULES, EnginesTest.of(engine, table("", "n", DENY, cell, "\"allow\""))).model();
 
     Model edited = with(Meaning.LEVEL_7, today);
 
@@ -140,7 +141,10 @@ class MeaningsTest {
   void shouldKeepTheDefaultOfAFileThatIsTooLargeForLevel7() throws Exception {
     String sum = "1" + " + n".repeat(120);
     Model today =
-        read(RULES, of(DmnEngine.CAMUNDA_7, table("", "n", DENY, "1", "string(" + sum + ")")))
+        read(
+                RULES,
+                EnginesTest.of(
+                    DmnEngine.CAMUNDA_7, table("", "n", DENY, "1", "string(" + sum + ")")))
             .model();
 
     assertEquals("\"deny\"", decide(with(Meaning.LEVEL_7, today), "{\"n\":7}"));
@@ -150,7 +154,8 @@ class MeaningsTest {
   void shouldKeepReadingARequiredDecisionInAFileWithNewerParts() throws Exception {
     String points = table("", "n", "", "cellInput > 0", "10").replace("'D'", "'score'");
     Model today =
-        read(RULES, of(DmnEngine.CAMUNDA_7, points + literal("D", "score", "score"))).model();
+        read(RULES, EnginesTest.of(DmnEngine.CAMUNDA_7, points + literal("D", "score", "score")))
+            .model();
 
     assertEquals("10", decide(with(Meaning.LEVEL_7, today), "{\"n\":1,\"score\":99}"));
   }
