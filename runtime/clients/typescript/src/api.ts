@@ -4480,9 +4480,13 @@ export interface components {
             namespace?: string;
             who: string;
             what: string;
+            /** @description text that the hash covers in place of what; present with sealed_text */
+            sealed_what?: string;
+            /** @description part of what that can be erased, such as the reason of a cancellation; absent after its erasure */
+            sealed_text?: string;
             /** @description values that can be erased, such as a filter or the payload of an answer; absent after their erasure */
             details?: string;
-            /** @description salt of the seal of the details, which ends the text what */
+            /** @description salt of the seal of details or sealed_text */
             details_salt?: string;
             from: string;
             /**

@@ -6,8 +6,8 @@ import java.util.regex.Pattern;
 
 /**
  * The values of an audit record that can be personal data. The chain of hashes covers only their
- * seal, which ends the text of the record. An erasure deletes the salt with the values, so nobody
- * can test guessed values against the seal afterwards.
+ * seal, which ends the text of the record, or stands in the place of a free text. An erasure
+ * deletes the salt with the values, so nobody can test guessed values against the seal afterwards.
  *
  * @param salt random for each record; empty if there are no values
  */
@@ -19,6 +19,12 @@ public record AuditDetails(String salt, String text) {
   private static final int SALT_BYTES = 16;
   private static final int SEAL_DIGITS = 32;
   private static final Pattern SEAL = Pattern.compile(" \\[details \\p{XDigit}{32}]\\z");
+  private static final Pattern PLACEHOLDER = Pattern.compile("\\[sealed \\p{XDigit}{32}]");
+
+  /** Returns whether a text is a {@link #placeholder}. */
+  public static boolean isPlaceholder(String text) {
+    return PLACEHOLDER.matcher(text).matches();
+  }
 
   /** Gives a text a new salt. */
   public static AuditDetails of(String text, RandomGenerator random) {
@@ -38,8 +44,15 @@ public record AuditDetails(String salt, String text) {
 
   /** Returns the end of the record's text. */
   public String seal() {
-    return " [details "
-        + Sha256.hex(salt.length() + ":" + salt + text).substring(0, SEAL_DIGITS)
-        + "]";
+    return " [details " + digits() + "]";
+  }
+
+  /** Returns the seal that stands in the place of a free text. */
+  public String placeholder() {
+    return "[sealed " + digits() + "]";
+  }
+
+  private String digits() {
+    return Sha256.hex(salt.length() + ":" + salt + text).substring(0, SEAL_DIGITS);
   }
 }

@@ -51,6 +51,16 @@ public record AuditRecord(
     return new AuditRecord(number, version, root, when, who, what, from, previous, hash, others);
   }
 
+  /** Returns whether the details are a free text, whose seal stands inside of {@code what}. */
+  public boolean hasFreeText() {
+    return !details.isEmpty() && what.contains(details.placeholder());
+  }
+
+  /** Returns the description as clients see it: with the free text, until that is erased. */
+  public String shown() {
+    return details.isEmpty() ? what : what.replace(details.placeholder(), details.text());
+  }
+
   /** The subject of a record. */
   public enum Kind {
     /** A version of the catalog, or a step in the approval of changes. */
@@ -116,7 +126,7 @@ public record AuditRecord(
   /** Returns whether the hash fits the other fields. The hash does not cover {@code number}. */
   public boolean isIntact() {
     return hash.equals(hash(previous, version, root, when, who, what, from))
-        && (details.isEmpty() || what.endsWith(details.seal()));
+        && (details.isEmpty() || what.endsWith(details.seal()) || hasFreeText());
   }
 
   /** Calculates the hash of a record. */

@@ -52,6 +52,7 @@ public final class AccessService {
   private final InstantSource clock;
   private final LogFreshness freshness;
   private final SecureRandom salts = new SecureRandom();
+  private final OriginalRecords originals = new OriginalRecords();
 
   /** Times of uses that were sent to the log, by the ids of keys. */
   private final Map<String, Long> usesSent = new ConcurrentHashMap<>();
@@ -79,6 +80,11 @@ public final class AccessService {
     return machine.access();
   }
 
+  /** Returns the logs on this node whose records this log copies. */
+  public OriginalRecords originals() {
+    return originals;
+  }
+
   /** Returns whether this node knows the latest changes of keys. */
   public boolean isCurrent() {
     return freshness.isFresh();
@@ -97,11 +103,13 @@ public final class AccessService {
 
   /** Does the same for an action with values that can be erased. */
   public Optional<Problem> recordText(Author author, AuditText text) throws InterruptedException {
-    if (text.details().isEmpty() || !upgrade.allowsAuditDetails()) {
+    boolean allowed =
+        text.rest() == null ? upgrade.allowsAuditDetails() : upgrade.allowsSealedTexts();
+    if (text.details().isEmpty() || !allowed) {
       return record(author, text.joined());
     }
     AuditDetails details = AuditDetails.of(text.details(), salts);
-    return write(author, text.what() + details.seal(), new TokenChange.Detailed(details));
+    return write(author, text.sealedWith(details), new TokenChange.Detailed(details));
   }
 
   /**

@@ -36,6 +36,8 @@ public final class AuditCopier {
   /** Starts the job for a namespace other than {@code default}. */
   public static void start(NamespaceAccess access, Jobs jobs) {
     AuditCopier copier = new AuditCopier(access);
+    Runnable removal = access.cluster().originals().add(access.name(), access.own()::state);
+    jobs.onClose("originals of the audit log", removal::run);
     jobs.onClose("copy of the audit log", () -> copier.copyLast(jobs));
     jobs.start("audit-copy", copier::copy);
   }

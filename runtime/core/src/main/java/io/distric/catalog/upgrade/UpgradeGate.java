@@ -82,6 +82,11 @@ public final class UpgradeGate {
     return available.test(EngineFeature.AUDIT_DETAILS);
   }
 
+  /** Returns whether all coordinators show the sealed free texts of audit records. */
+  public boolean allowsSealedTexts() {
+    return available.test(EngineFeature.ERASED_REASONS);
+  }
+
   /** Returns whether all coordinators know the settings that correct a doubtful model. */
   public boolean allowsModelSettings() {
     return available.test(EngineFeature.MODEL_SETTINGS);

@@ -13,6 +13,7 @@ import io.distric.verticle.route.Parameters;
 import java.util.EnumSet;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -51,6 +52,7 @@ record AuditRoute(
     pending.await();
     JsonText out = new JsonText(4096).object();
     AccessState state = access.state();
+    UnaryOperator<AuditRecord> completed = access.originals().withFreeTexts();
     Stream<AuditRecord> records =
         (archived ? state.auditWithArchive() : state.audit().stream()).filter(wanted);
     return PageJson.end(
@@ -58,7 +60,7 @@ record AuditRoute(
         "records",
         records,
         limit,
-        record -> write(out, record, namespace),
+        record -> write(out, completed.apply(record), namespace),
         AuditRecord::number);
   }
 
@@ -71,9 +73,14 @@ record AuditRoute(
       out.name("namespace").text(namespace);
     }
     out.name("who").text(record.who());
-    out.name("what").text(record.what());
+    out.name("what").text(record.shown());
     if (!record.details().isEmpty()) {
-      out.name("details").text(record.details().text());
+      if (record.hasFreeText()) {
+        out.name("sealed_what").text(record.what());
+        out.name("sealed_text").text(record.details().text());
+      } else {
+        out.name("details").text(record.details().text());
+      }
       out.name("details_salt").text(record.details().salt());
     }
     out.name("from").text(record.from());

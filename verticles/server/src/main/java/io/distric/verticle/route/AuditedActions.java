@@ -49,13 +49,13 @@ public final class AuditedActions {
   }
 
   /** Records a request, and then continues with it. */
-  void begin(Call call, String what, Runnable then) {
+  void begin(Call call, AuditText what, Runnable then) {
     Author author = call.author();
     // Without a pause, the body could arrive before the route has set its handler.
     call.request().pause();
     threads.run(
         call,
-        () -> audit.record(author, AuditText.of("requested: " + what).visible()),
+        () -> audit.record(author, what.between("requested: ", "").visible()),
         problem -> {
           if (problem.isPresent()) {
             call.fail(new RefusedException(problem.get()));
@@ -120,7 +120,7 @@ public final class AuditedActions {
         .onComplete(written -> then.run());
   }
 
-  private void recordAtEnd(RoutingContext context, Author author, String what) {
+  private void recordAtEnd(RoutingContext context, Author author, AuditText what) {
     AtomicBoolean ended = new AtomicBoolean();
     context.addHeadersEndHandler(
         sent -> {
@@ -131,8 +131,7 @@ public final class AuditedActions {
                     : "";
             write(
                 author,
-                context.get(
-                    OUTCOMES, List.of(AuditText.of(outcome(context) + ": " + what + cause))));
+                context.get(OUTCOMES, List.of(what.between(outcome(context) + ": ", cause))));
           }
         });
     context.addEndHandler(
@@ -140,7 +139,7 @@ public final class AuditedActions {
           if (!ended.getAndSet(true)) {
             write(
                 author,
-                List.of(AuditText.of("outcome unknown, because the client disconnected: " + what)));
+                List.of(what.between("outcome unknown, because the client disconnected: ", "")));
           }
         });
   }
@@ -197,7 +196,7 @@ public final class AuditedActions {
   private static void warn(Author author, AuditText record, String cause) {
     LOG.warn(
         "The audit log may lack the record '{}' of client '{}': {}",
-        record.what(),
+        record.withoutDetails(),
         author.who(),
         cause);
   }

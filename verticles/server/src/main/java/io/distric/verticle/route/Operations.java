@@ -1,5 +1,6 @@
 package io.distric.verticle.route;
 
+import io.distric.access.AuditText;
 import io.distric.access.Role;
 import io.distric.verticle.http.OperationScope;
 import io.vertx.core.json.JsonArray;
@@ -11,7 +12,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.StringJoiner;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.regex.Matcher;
@@ -26,6 +26,10 @@ public final class Operations {
   /** All paths that begin with this need a key. */
   static final String WITH_KEY = "/api/";
 
+  /** The query parameters that can have personal data, which an erasure removes from records. */
+  static final Set<String> FREE_TEXTS = Set.of("carry", "reason");
+
+  private static final String OF_INSTANCE = "/api/v1/instances/{id}/";
   private static final Pattern PLACEHOLDER = Pattern.compile("\\{(\\w+)}");
   private static final String SHARED = "#/components/parameters/";
 
@@ -73,21 +77,33 @@ public final class Operations {
      * @param inPath values of the parameters in the path
      * @param query returns the value of a query parameter, or null
      */
-    String audit(Map<String, String> inPath, Function<String, @Nullable String> query) {
+    AuditText audit(Map<String, String> inPath, Function<String, @Nullable String> query) {
       String text = String.valueOf(audit);
-      StringJoiner others = new StringJoiner(", ", " (", ")").setEmptyValue("");
-      for (String name : parameters) {
-        String value = query.apply(name);
-        if (value != null && !text.contains("{" + name + "}")) {
-          others.add(name + " '" + value + "'");
-        }
-      }
       Function<String, String> value =
           name -> inPath.getOrDefault(name, Objects.requireNonNullElse(query.apply(name), "none"));
-      return PLACEHOLDER
-              .matcher(text)
-              .replaceAll(found -> Matcher.quoteReplacement(value.apply(found.group(1))))
-          + others;
+      StringBuilder line =
+          new StringBuilder(
+              PLACEHOLDER
+                  .matcher(text)
+                  .replaceAll(found -> Matcher.quoteReplacement(value.apply(found.group(1)))));
+      // A mistaken id can be the key of a customer. One seal covers all free texts of a request.
+      boolean mistaken = path.startsWith(OF_INSTANCE) && !PathIds.isValid(value.apply("id"));
+      int start = mistaken ? text.indexOf("{id}") : -1;
+      int end = mistaken ? start + value.apply("id").length() : -1;
+      int withoutOthers = line.length();
+      for (String name : parameters) {
+        String given = query.apply(name);
+        if (given != null && !text.contains("{" + name + "}")) {
+          line.append(line.length() == withoutOthers ? " (" : ", ").append(name).append(" '");
+          if (FREE_TEXTS.contains(name)) {
+            start = start < 0 ? line.length() : start;
+            end = line.length() + given.length();
+          }
+          line.append(given).append('\'');
+        }
+      }
+      String whole = line + (line.length() == withoutOthers ? "" : ")");
+      return start < 0 ? AuditText.of(whole) : AuditText.withFreeText(whole, start, end);
     }
   }
 

@@ -13,15 +13,20 @@ public final class PathIds {
   private PathIds() {}
 
   public static UUID parse(String text) {
-    try {
-      if (text.length() == LENGTH) {
-        return UUID.fromString(text);
-      }
-    } catch (IllegalArgumentException e) {
-      // Refused below, like a text of another length.
+    if (!isValid(text)) {
+      throw new RefusedException(
+          ProblemCode.BAD_ID.problem(
+              "'" + text + "' is not a valid id; the ids of instances and tasks are UUIDs"));
     }
-    throw new RefusedException(
-        ProblemCode.BAD_ID.problem(
-            "'" + text + "' is not a valid id; the ids of instances and tasks are UUIDs"));
+    return UUID.fromString(text);
+  }
+
+  static boolean isValid(String text) {
+    try {
+      var _ = UUID.fromString(text);
+      return text.length() == LENGTH;
+    } catch (IllegalArgumentException _) {
+      return false;
+    }
   }
 }

@@ -45,7 +45,25 @@ public record AuditEntry(JsonMap json) implements View {
     return json.findText("details");
   }
 
-  /** The salt of the seal by which {@link #what} covers the {@link #details}. */
+  /**
+   * The text that the {@link #hash} covers. It differs from {@link #what} while this has a {@link
+   * #sealedText}.
+   */
+  public String sealedWhat() {
+    return json.findText("sealed_what").orElseGet(this::what);
+  }
+
+  /**
+   * The part of {@link #what} that can be erased, such as the reason of a cancellation; empty if
+   * there is none, or if it was erased.
+   */
+  public Optional<String> sealedText() {
+    return json.findText("sealed_text");
+  }
+
+  /**
+   * The salt of the seal by which the hash covers the {@link #details} or the {@link #sealedText}.
+   */
   public Optional<String> detailsSalt() {
     return json.findText("details_salt");
   }

@@ -45,7 +45,7 @@ final class AuditChain {
     AuditRecord record = record(entry);
     boolean linked = last != null && record.previous().equals(last.hash());
     boolean gap = last != null && !linked && record.number() > last.number() + 1;
-    if (!record.isIntact() || (last != null && !linked && !gap)) {
+    if (!record.isIntact() || !showsOnly(record, entry) || (last != null && !linked && !gap)) {
       throw changed(record);
     }
     if (gap && export && hasForeignAction) {
@@ -129,10 +129,17 @@ final class AuditChain {
         entry.root(),
         entry.createdAt().toEpochMilli(),
         entry.who(),
-        entry.what(),
+        entry.sealedWhat(),
         entry.from(),
         entry.previousHash(),
         entry.hash(),
-        new AuditDetails(entry.detailsSalt().orElse(""), entry.details().orElse("")));
+        new AuditDetails(
+            entry.detailsSalt().orElse(""), entry.details().or(entry::sealedText).orElse("")));
+  }
+
+  /** The hash covers neither the shown text nor the name of the field with the erasable values. */
+  private static boolean showsOnly(AuditRecord record, AuditEntry entry) {
+    return entry.what().equals(record.shown())
+        && (record.hasFreeText() ? entry.details() : entry.sealedText()).isEmpty();
   }
 }
