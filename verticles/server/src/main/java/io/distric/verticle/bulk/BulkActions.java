@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.UUID;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Starts, lists and stops bulk actions. The {@link BulkRunner} runs them. Thread-safe. */
@@ -147,8 +148,9 @@ final class BulkActions {
   }
 
   private Changed<Action> repeated(BulkOrder earlier, BulkRequest request, String body) {
-    if (!earlier.body().equals(body)
-        && !earlier.body().equals(filters.withNumbers(request, body))) {
+    if (Stream.of(body, filters.withNumbers(request, body))
+        .flatMap(it -> Stream.of(it, BulkValues.ended(earlier.id(), it)))
+        .noneMatch(earlier.body()::equals)) {
       throw new RefusedException(
           ProblemCode.KEY_REUSED.problem(
               "bulk action %s has the same idempotency key, but another body; use a new key"

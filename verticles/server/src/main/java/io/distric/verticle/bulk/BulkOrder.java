@@ -3,6 +3,7 @@ package io.distric.verticle.bulk;
 import io.distric.access.NamePatterns;
 import io.distric.codec.WireReader;
 import io.distric.codec.WireWriter;
+import io.distric.command.Command;
 import io.distric.verticle.gateway.ClusterTable;
 import java.util.Comparator;
 import java.util.List;
@@ -13,9 +14,9 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 
 /**
- * The stored part of a bulk action that never changes. The {@link ClusterTable} has up to three
- * values for an action, and each has one writer: the order, the {@link BulkProgress} of the leader,
- * and the wish to stop.
+ * The request of a bulk action. The {@link ClusterTable} has up to three values for an action, and
+ * each has one writer while it runs: the order, the {@link BulkProgress} of the leader, and the
+ * wish to stop. The order changes only at the end of the action, and in an erasure after it.
  *
  * @param body the JSON of the request
  * @param sender the client that started the action
@@ -44,8 +45,12 @@ record BulkOrder(
     return Optional.ofNullable(values.get(PREFIX + id)).map(BulkOrder::read);
   }
 
-  BulkOrder withBody(String other) {
-    return new BulkOrder(id, other, sender, createdAt, before, versions);
+  /** Returns the command that stores another body; none if it is the same. */
+  List<Command.SetValue> changesTo(String other) {
+    BulkOrder changed = new BulkOrder(id, other, sender, createdAt, before, versions);
+    return other.equals(body)
+        ? List.of()
+        : List.of(new Command.SetValue(key(), changed.toBytes(), null));
   }
 
   String key() {

@@ -7,10 +7,12 @@ import io.distric.workflow.state.views.DeadLetter;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /** How far a bulk action has come. Not thread-safe: each reader decodes its own copy. */
 final class BulkProgress {
   private static final int MESSAGE_LENGTH_MAX = 500;
+  private static final int FIRST_MAX = 20;
 
   private BulkState state = BulkState.RUNNING;
   private String message = "";
@@ -24,6 +26,9 @@ final class BulkProgress {
 
   /** The instances that were selected, and whose outcome is not stored yet. */
   private List<Target> inflight = List.of();
+
+  /** The first instances that matched. They link the action to a customer whom it does not name. */
+  private List<UUID> first = List.of();
 
   /**
    * A selected instance.
@@ -88,6 +93,18 @@ final class BulkProgress {
     reached = new BulkPosition(reached.before(), oldestFirst ? DeadLetter.Creation.START : null);
   }
 
+  void matched(List<UUID> instances) {
+    first = Stream.concat(first.stream(), instances.stream()).distinct().limit(FIRST_MAX).toList();
+  }
+
+  /** Returns whether the first instances that matched are all erased. */
+  boolean hasSelectedOnly(Mentions mentions) {
+    boolean known = state != BulkState.RUNNING || first.size() >= Math.min(total, FIRST_MAX);
+    return known
+        && !first.isEmpty()
+        && first.stream().allMatch(it -> mentions.hasInstance(it.toString()));
+  }
+
   void selected(List<Target> targets, int needless, BulkPosition last) {
     inflight = List.copyOf(targets);
     unchanged += needless;
@@ -112,11 +129,11 @@ final class BulkProgress {
     endedAt = now;
   }
 
-  /** Removes the texts that an erasure concerns. Returns whether there were any. */
-  boolean erase(Mentions mentions) {
+  /** Does the same as {@link BulkTally#erase}, also for the message. */
+  boolean erase(Mentions mentions, boolean all) {
     boolean inMessage = mentions.isIn(message);
     message = inMessage ? BulkTally.ERASED : message;
-    return tally.erase(mentions) || inMessage;
+    return tally.erase(mentions, all) || inMessage;
   }
 
   byte[] toBytes() {
@@ -132,9 +149,15 @@ final class BulkProgress {
     }
     tally.writeTo(out);
     DeadLetter.Creation after = reached.after();
-    if (after != null) {
-      out.uuid(after.instance());
-      out.varint(after.sequence());
+    if (after != null || !first.isEmpty()) {
+      DeadLetter.Creation written = after == null ? DeadLetter.Creation.START : after;
+      out.uuid(written.instance());
+      out.varint(written.sequence());
+    }
+    if (!first.isEmpty()) {
+      out.flag(after != null);
+      out.varint(first.size());
+      first.forEach(out::uuid);
     }
     return out.toByteArray();
   }
@@ -152,7 +175,11 @@ final class BulkProgress {
     progress.tally = BulkTally.read(in);
     if (in.remaining() > 0) {
       DeadLetter.Creation after = new DeadLetter.Creation(in.uuid(), in.varint());
-      progress.reached = new BulkPosition(progress.reached.before(), after);
+      boolean hasFirst = in.remaining() > 0;
+      if (!hasFirst || in.flag()) {
+        progress.reached = new BulkPosition(progress.reached.before(), after);
+      }
+      progress.first = hasFirst ? in.list(1, in::uuid) : List.of();
     }
     return progress;
   }

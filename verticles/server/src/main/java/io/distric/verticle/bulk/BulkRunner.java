@@ -4,6 +4,7 @@ import io.distric.access.VisibleText;
 import io.distric.catalog.keys.AccessService;
 import io.distric.catalog.log.Author;
 import io.distric.command.Command;
+import io.distric.command.EngineFeature;
 import io.distric.command.Hold;
 import io.distric.job.Jobs;
 import io.distric.job.NextRound;
@@ -225,9 +226,16 @@ final class BulkRunner {
                 why.isEmpty() ? "" : "; " + progress.message());
     Author author = new Author(order.sender().client().who(), order.sender().address());
     if ((isDryRun(order) || access.record(author, VisibleText.of(record)).isEmpty())
-        && stored.put(progress)) {
+        && stored.put(progress, withoutPayload(order))) {
       removeOldest();
     }
+  }
+
+  /** Coordinators of older releases compare a repeated request with the whole body. */
+  private List<Command.SetValue> withoutPayload(BulkOrder order) {
+    return table.has(EngineFeature.ERASED_REASONS)
+        ? order.changesTo(BulkValues.ended(order.id(), order.body()))
+        : List.of();
   }
 
   private boolean isDryRun(BulkOrder order) {
@@ -270,8 +278,14 @@ final class BulkRunner {
 
     @Override
     public boolean put(BulkProgress progress) throws InterruptedException {
+      return put(progress, List.of());
+    }
+
+    boolean put(BulkProgress progress, List<Command.SetValue> others) throws InterruptedException {
       byte[] next = progress.toBytes();
-      changed = isCurrent() && table.put(List.of(new Command.SetValue(key, next, null)));
+      List<Command.SetValue> all = new ArrayList<>(List.of(new Command.SetValue(key, next, null)));
+      all.addAll(others);
+      changed = isCurrent() && table.put(all);
       known = next;
       return changed;
     }

@@ -86,6 +86,9 @@ record BulkStep(
         progress.selected(targets, needless, reached);
         return false;
       }
+      if (commands.queries().supports(EngineFeature.ERASED_REASONS)) {
+        progress.matched(part.instances().stream().map(InstanceRecord::id).toList());
+      }
       for (InstanceRecord instance : part.instances()) {
         if (commands.hasEffect(order, request.operation(), instance, instance.completedAt())) {
           needless++;

@@ -121,8 +121,12 @@ final class BulkTally {
     groups.merge(more.key(), more, Group::plus);
   }
 
-  /** Removes the details that an erasure concerns. Returns whether there were any. */
-  boolean erase(Mentions mentions) {
+  /**
+   * Removes the details that an erasure concerns. Returns whether there were any.
+   *
+   * @param all whether it concerns the whole action, whose values each detail can quote
+   */
+  boolean erase(Mentions mentions, boolean all) {
     boolean found = false;
     for (Map<List<String>, Group> groups : List.of(refusals, effects)) {
       for (Group group : List.copyOf(groups.values())) {
@@ -130,7 +134,7 @@ final class BulkTally {
         boolean isExample = group.count == 1 && mentions.hasInstance(group.examples.toString());
         if (!group.detail.isEmpty()
             && !group.detail.equals(ERASED)
-            && (isExample || mentions.isIn(group.detail))) {
+            && (all || isExample || mentions.isIn(group.detail))) {
           groups.remove(group.key());
           add(groups, new Group(group.kind, group.step, ERASED, group.count, group.examples));
           found = true;

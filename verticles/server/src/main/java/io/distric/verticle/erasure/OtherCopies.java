@@ -5,7 +5,6 @@ import io.distric.catalog.keys.AccessService;
 import io.distric.catalog.runs.UnmatchedMessages;
 import io.distric.command.Command;
 import io.distric.command.Erasure;
-import io.distric.erasure.copies.AuditErasure;
 import io.distric.erasure.copies.CopyReport;
 import io.distric.erasure.copies.Erased;
 import io.distric.erasure.copies.ErasureHints;
@@ -15,11 +14,11 @@ import io.distric.erasure.copies.SubjectSearch;
 import io.distric.facts.FactsCommand;
 import io.distric.facts.FactsLog;
 import io.distric.facts.FactsMachine;
-import io.distric.verticle.bulk.StoredBulkActions;
 import io.distric.verticle.facts.FactsSubject;
 import io.distric.verticle.gateway.ClusterTable;
 import io.distric.verticle.refusal.RefusedException;
 import io.distric.verticle.running.RunningNamespace;
+import io.distric.workflow.PartitionEngine;
 import io.distric.workflow.decide.guards.PendingAuditEntry;
 import java.time.InstantSource;
 import java.util.List;
@@ -98,12 +97,6 @@ final class OtherCopies {
 
   private void eraseMentions(Mentions mentions, boolean dryRun, CopyReport report)
       throws InterruptedException {
-    eraseAuditDetails(mentions, dryRun, report);
-    eraseBulkValues(mentions, dryRun, report);
-  }
-
-  private void eraseAuditDetails(Mentions mentions, boolean dryRun, CopyReport report)
-      throws InterruptedException {
     AccessService access = namespace.access().own();
     for (int partition = 0; partition < namespace.gateway.partitions() && !dryRun; partition++) {
       SortedMap<String, byte[]> values = namespace.partitions.machine(partition).engine().values();
@@ -115,16 +108,12 @@ final class OtherCopies {
     if (!access.catchUp()) {
       throw unavailable("the audit log has no leader");
     }
-    List<Long> numbers = AuditErasure.records(access.state(), mentions, report);
-    if (!dryRun && !numbers.isEmpty()) {
-      RefusedException.ifPresent(access.eraseDetails(numbers));
+    PartitionEngine first = namespace.partitions.machine(ClusterTable.PARTITION).engine();
+    TextErasure texts = TextErasure.find(access.state(), first, mentions, report);
+    if (!dryRun && !texts.records().isEmpty()) {
+      RefusedException.ifPresent(access.eraseDetails(texts.records()));
     }
-  }
-
-  private void eraseBulkValues(Mentions mentions, boolean dryRun, CopyReport report) {
-    List<Command> changes =
-        new StoredBulkActions(namespace.table.values()).commandsToErase(mentions, report);
-    for (Command change : dryRun ? List.<Command>of() : changes) {
+    for (Command change : dryRun ? List.<Command>of() : texts.commands()) {
       var _ = namespace.gateway.submit(ClusterTable.PARTITION, change);
     }
   }

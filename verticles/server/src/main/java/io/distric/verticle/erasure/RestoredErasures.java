@@ -16,7 +16,6 @@ import io.distric.erasure.Eraser;
 import io.distric.erasure.ErasureSearch;
 import io.distric.erasure.Findings;
 import io.distric.erasure.SearchedData;
-import io.distric.erasure.copies.AuditErasure;
 import io.distric.erasure.copies.CopyReport;
 import io.distric.erasure.copies.Erased;
 import io.distric.erasure.copies.FactsErasure;
@@ -26,7 +25,6 @@ import io.distric.facts.FactsCodec;
 import io.distric.facts.FactsCommand;
 import io.distric.facts.FactsMachine;
 import io.distric.storage.FileHistory;
-import io.distric.verticle.bulk.StoredBulkActions;
 import io.distric.workflow.PartitionEngine;
 import io.distric.workflow.state.Erasures;
 import java.io.IOException;
@@ -172,14 +170,15 @@ public record RestoredErasures(BackupTarget target, Consumer<String> output)
       }
     }
     Mentions mentions = new Mentions(erasure, erased);
-    List<Long> records = AuditErasure.records(state.catalog().access(), mentions, report);
+    PartitionEngine first = state.machines().getFirst().engine();
+    TextErasure texts = TextErasure.find(state.catalog().access(), first, mentions, report);
+    List<Long> records = texts.records();
     if (!records.isEmpty()) {
       TokenChange change = new TokenChange.EraseDetails(records);
       CatalogEntry entry = new CatalogEntry.Administer(erasure.time(), "", "", "", change);
       var _ = state.submit(RestoredState.CATALOG, CatalogEntryCodec.encode(entry));
     }
-    var values = state.machines().getFirst().engine().values();
-    for (Command change : new StoredBulkActions(values).commandsToErase(mentions, report)) {
+    for (Command change : texts.commands()) {
       state.submit(0, change, 0);
     }
     return report;
