@@ -11,16 +11,21 @@ import io.distric.dsl.read.dmn.DmnFile;
 import io.distric.dsl.tree.DeclarationTree;
 import io.distric.dsl.tree.NegativeConstants;
 import io.distric.dsl.value.Value;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Says how the results of declarations differ between an earlier meaning and today's. Messages have
  * no fixed types, so it also names a computed key that is never a negative position in practice.
  */
 public final class MeaningDifferences {
+
+  private static final int SHOWN_MAX = 5;
 
   private final NegativeConstants constants;
 
@@ -41,22 +46,30 @@ public final class MeaningDifferences {
 
   /** Returns a phrase for each difference of a declaration. */
   public List<String> of(Object declaration, Meaning meaning) {
-    Set<String> found = new LinkedHashSet<>();
+    Set<String> gained = new LinkedHashSet<>();
+    Set<String> lost = new LinkedHashSet<>();
     for (Expr.At at : positions(declaration)) {
       Counting counting = constants.counting(at, Set.of());
       boolean today = counting.isFromEnd(Meaning.CURRENT);
       if (today != counting.isFromEnd(meaning)) {
-        found.add(
-            "a negative position in %s would %s"
-                .formatted(
-                    ExpressionPrinter.print(at),
-                    today ? "count from the end" : "be missing, and not count from the end"));
+        (today ? gained : lost).add(ExpressionPrinter.print(at));
       }
     }
+    List<String> found = new ArrayList<>();
+    phrase(gained, "counts from the end, and is not missing").ifPresent(found::add);
+    phrase(lost, "is missing, and does not count from the end").ifPresent(found::add);
     if (isDmn(declaration)) {
       found.addAll(DmnFile.differences((Decision) declaration, meaning));
     }
     return List.copyOf(found);
+  }
+
+  private static Optional<String> phrase(Set<String> positions, String result) {
+    String shown = positions.stream().limit(SHOWN_MAX).collect(Collectors.joining(" or "));
+    String more = positions.size() > SHOWN_MAX ? " or others" : "";
+    return positions.isEmpty()
+        ? Optional.empty()
+        : Optional.of("a negative position in " + shown + more + " " + result);
   }
 
   private static boolean isDmn(Object declaration) {

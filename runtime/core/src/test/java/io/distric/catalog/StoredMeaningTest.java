@@ -65,7 +65,7 @@ final class StoredMeaningTest {
     assertEquals(
         List.of(
             "rule 'old' keeps the results of release a4f23fec; with today's meaning, a negative"
-                + " position in xs[n] would be missing, and not count from the end"),
+                + " position in xs[n] is missing, and does not count from the end"),
         warnings(edited));
   }
 

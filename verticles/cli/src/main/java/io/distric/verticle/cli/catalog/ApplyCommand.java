@@ -5,6 +5,7 @@ import io.distric.client.ChangeOptions;
 import io.distric.client.Definition;
 import io.distric.client.ProblemException;
 import io.distric.client.model.CatalogChange;
+import io.distric.dsl.source.DiagnosticCode;
 import io.distric.verticle.cli.author.RuleFiles;
 import io.distric.verticle.cli.client.ClientErrors;
 import io.distric.verticle.cli.client.NodeOption;
@@ -19,6 +20,8 @@ import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -78,11 +81,28 @@ public final class ApplyCommand implements CliCommand {
         .map(AnswerJson::of)
         .map(bundle::withOriginalPosition)
         .forEach(placed::add);
+    placed.removeAll(placed.stream().filter(it -> isReplaced(it, placed)).toList());
     if (placed.isEmpty()) {
       terminal.print(answer.json().toString());
       return;
     }
     placed.forEach(warning -> terminal.err().println(bundle.print(warning)));
     terminal.print(AnswerJson.of(answer).put("diagnostics", new JsonArray(placed)).encode());
+  }
+
+  /** The warnings about the engine of a DMN file do not apply if the node keeps other results. */
+  private static boolean isReplaced(JsonObject warning, List<JsonObject> all) {
+    return (has(warning, DiagnosticCode.DMN_DEPARTURE)
+            || has(warning, DiagnosticCode.DMN_HIDDEN_DECISION))
+        && all.stream()
+            .filter(it -> has(it, DiagnosticCode.EARLIER_MEANING))
+            .anyMatch(
+                it ->
+                    Stream.of("file", "line")
+                        .allMatch(key -> Objects.equals(it.getValue(key), warning.getValue(key))));
+  }
+
+  private static boolean has(JsonObject warning, DiagnosticCode code) {
+    return code.code().equals(warning.getString("code"));
   }
 }
