@@ -336,6 +336,9 @@ backup:
   every: 15m
   # Age at which a backup is deleted, unless it is the last good one.
   keep: 30d
+  # Time in which the cluster reads each object of its backups once, to find damage. A shorter time
+  # needs more downloads.
+  checkWithin: 7d
   # File with the key that encrypts the backups; `distric backup key` creates it.
   keyFile: ""
   # Folder with the jars of the package for S3; empty: the package is on the class path.

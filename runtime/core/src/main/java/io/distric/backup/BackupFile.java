@@ -37,6 +37,11 @@ public final class BackupFile {
 
   private BackupFile() {}
 
+  /** Returns whether a file of a backup belongs to an event journal. */
+  public static boolean isJournal(String name) {
+    return name.startsWith(JOURNALS);
+  }
+
   /** Receives the files of a backup, in their order. */
   public interface Reader {
     /**

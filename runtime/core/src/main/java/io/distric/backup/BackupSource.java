@@ -24,6 +24,9 @@ public interface BackupSource {
     return RestoreStep.NONE;
   }
 
+  /** Receives each gap that a {@link LostPieceException} of this backup has caused. */
+  default void leftOut(HistoryGap gap) {}
+
   /** Returns the size in which it is stored. */
   long bytes() throws IOException;
 }

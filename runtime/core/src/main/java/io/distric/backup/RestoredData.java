@@ -9,13 +9,17 @@ import io.distric.storage.JournalCopy;
 import io.distric.workflow.state.tables.InstanceFiles;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +36,9 @@ final class RestoredData {
   private final LocalMember member;
   private final boolean hold;
   private @Nullable BackupInfo source;
+
+  /** The offsets at which journal files lack pieces. */
+  private final Map<Path, List<Long>> holes = new TreeMap<>();
 
   /**
    * Begins to restore.
@@ -71,8 +78,27 @@ final class RestoredData {
           "the backup has an unknown file '" + name + "': it is damaged, or needs a newer release");
     }
     Files.createDirectories(file.resolveSibling(""));
-    Files.copy(content, file);
+    copyJournal(content, file);
     Files.setLastModifiedTime(file, FileTime.from(changed));
+  }
+
+  private void copyJournal(InputStream content, Path file) throws IOException {
+    try (OutputStream out = Files.newOutputStream(file, StandardOpenOption.CREATE_NEW)) {
+      while (true) {
+        try {
+          content.transferTo(out);
+          return;
+        } catch (LostPieceException lost) {
+          String log = String.valueOf(file.resolveSibling("").getFileName());
+          byte[] withoutRecords = JournalCopy.emptyFile(partition(log));
+          if (lost.had(withoutRecords)) {
+            out.write(withoutRecords);
+          } else {
+            holes.computeIfAbsent(file, _ -> new ArrayList<>()).add(Files.size(file));
+          }
+        }
+      }
+    }
   }
 
   private static int partition(String log) {
@@ -85,7 +111,7 @@ final class RestoredData {
   }
 
   /** Completes the folder, after the whole backup was read. Returns the description of its data. */
-  BackupInfo finish(RestoreStep step) throws IOException {
+  BackupInfo finish(BackupSource backup) throws IOException {
     BackupInfo info = source;
     if (info == null) {
       throw new IOException("the backup has no replicated logs; use another backup");
@@ -94,10 +120,13 @@ final class RestoredData {
     for (Map.Entry<String, BackupInfo.Position> log : info.logs().entrySet()) {
       if (log.getKey().startsWith(PARTITION)) {
         Path journal = folder.resolve("journal").resolve(log.getKey());
-        JournalCopy.complete(journal, partition(log.getKey()), log.getValue().index());
+        int partition = partition(log.getKey());
+        for (var loss : JournalCopy.complete(journal, partition, log.getValue().index(), holes)) {
+          backup.leftOut(new HistoryGap(info.namespace(), partition, loss));
+        }
       }
     }
-    step.run(info.namespace(), folder);
+    backup.afterRestore().run(info.namespace(), folder);
     IdentityFile identity = IdentityFile.founder(member.nodeId(), member.clusterId());
     Files.writeString(folder.resolve(IdentityFile.NAME), identity.text());
     DurableFile.forceAll(folder);

@@ -117,7 +117,7 @@ public final class RestoredFolder {
       RestoredNamespace.markAsReplacing(folderOf(namespace.getKey(), folder), namespace.getValue());
     }
     for (RestoredData part : parts.values()) {
-      var _ = part.finish(backup.afterRestore());
+      var _ = part.finish(backup);
     }
     return info;
   }

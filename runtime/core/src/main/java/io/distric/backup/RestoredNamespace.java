@@ -125,7 +125,7 @@ public record RestoredNamespace(
           "'%s' has no namespace '%s' that can be restored alone, only %s"
               .formatted(backup, namespace, found));
     }
-    return target.finish(backup.afterRestore());
+    return target.finish(backup);
   }
 
   private static void requireSamePartitions(BackupInfo info, Path data) throws IOException {

@@ -10,6 +10,8 @@ import java.util.regex.Pattern;
  * @param target a folder that all coordinators share, or {@code s3://BUCKET/PREFIX}; empty: off
  * @param every time from the beginning of a backup to that of the next one; at least 1s
  * @param keep age at which a backup is deleted, unless it is the last good one
+ * @param checkWithin time in which the cluster reads each object of its backups once, to find
+ *     damage. A shorter time needs more downloads
  * @param keyFile file with the key that encrypts the backups; {@code distric backup key} creates it
  * @param packageDir folder with the jars of the package for S3; empty: the package is on the class
  *     path
@@ -25,6 +27,7 @@ public record BackupConfig(
     @Default("") String target,
     @Default("15m") Duration every,
     @Default("30d") Duration keep,
+    @Default("7d") Duration checkWithin,
     @Default("") String keyFile,
     @Default("") String packageDir,
     @Default("") String endpoint,
@@ -48,6 +51,7 @@ public record BackupConfig(
             "must be the path of a folder, or s3://BUCKET/PREFIX with a bucket in lower case")
         .require(every.toSeconds() >= 1, "every", "must be at least 1s")
         .positive("keep", keep)
+        .positive("checkWithin", checkWithin)
         .require(
             target.isEmpty() || !keyFile.isBlank(),
             "keyFile",

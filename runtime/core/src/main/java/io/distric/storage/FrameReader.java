@@ -1,9 +1,12 @@
 package io.distric.storage;
 
+import java.io.BufferedInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
@@ -125,6 +128,13 @@ final class FrameReader implements AutoCloseable {
     return damaged;
   }
 
+  /** Whether the frame at {@link #offset} goes on after the end. */
+  private boolean isCutOff() throws IOException {
+    return !fill(RecordEncoder.HEADER_BYTES)
+        || (int) RecordReader.INT.get(buffer, frameStart)
+            > to - offset() - RecordEncoder.HEADER_BYTES;
+  }
+
   private boolean broken() {
     damaged = true;
     return false;
@@ -161,6 +171,53 @@ final class FrameReader implements AutoCloseable {
   public void close() throws IOException {
     if (closes && channel != null) {
       channel.close();
+    }
+  }
+
+  /** Whole frames that follow each other in a file, between two offsets. */
+  record Run(long from, long to, long firstIndex, long lastIndex) {}
+
+  /**
+   * Finds the frames in bytes that can begin in the middle of one.
+   *
+   * @param to offset at which the bytes end
+   * @param cut whether they can also end in the middle of a frame
+   * @param after all frames have a higher index
+   * @param indexMax no frame has a higher index
+   */
+  record Search(Path file, long to, boolean cut, long after, long indexMax) {
+
+    /** Returns null if there is no whole frame from an offset on. */
+    @Nullable Run from(long from) throws IOException {
+      try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
+        in.skipNBytes(Math.min(from, to));
+        long index = 0;
+        for (long next = from + 1; next <= to; next++) {
+          // The header of a frame ends with its index.
+          index = index << Byte.SIZE | in.read();
+          long start = next - RecordEncoder.HEADER_BYTES;
+          Run run = start >= from && index > after && index <= indexMax ? at(start, index) : null;
+          if (run != null) {
+            return run;
+          }
+        }
+        return null;
+      }
+    }
+
+    /** A message can contain bytes that look like a frame, so the frames must reach the end. */
+    private @Nullable Run at(long start, long firstIndex) throws IOException {
+      try (FrameReader frames = new FrameReader(file, start, to)) {
+        long last = after;
+        while (frames.next()) {
+          if (frames.index() <= last || frames.index() > indexMax) {
+            return null;
+          }
+          last = frames.index();
+        }
+        boolean ends = !frames.damaged() || (cut && frames.isCutOff());
+        return ends && last > after ? new Run(start, frames.offset(), firstIndex, last) : null;
+      }
     }
   }
 }

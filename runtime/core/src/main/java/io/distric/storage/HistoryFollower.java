@@ -232,8 +232,9 @@ final class HistoryFollower {
     gaps = backend.gaps(partition);
     LOG.error(
         "The history database will never have the instances of partition {} that ended in log"
-            + " entries {} to {}: the event journal deleted them before they could be written."
-            + " Increase journal.retentionBytes, so that it can keep them for longer",
+            + " entries {} to {}: the event journal deleted them before they could be written,"
+            + " or a restore has left them out. In the first case, increase journal.retentionBytes,"
+            + " so that it can keep them for longer",
         partition,
         gap.after() + 1,
         gap.to());

@@ -11,7 +11,11 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
@@ -165,20 +169,89 @@ public final class JournalCopy implements Closeable {
     }
   }
 
+  /** Returns the content of a file without records. */
+  public static byte[] emptyFile(int partition) {
+    return SegmentFolder.header(partition);
+  }
+
+  /**
+   * Log entries whose records a restored journal lacks.
+   *
+   * @param from first index
+   * @param to last index
+   * @param after time of the last record before them
+   * @param before time of the first record after them
+   */
+  public record Loss(long from, long to, Optional<Instant> after, Optional<Instant> before) {}
+
   /**
    * Completes a journal that was restored from a copy. Without files, it begins after the log
-   * entry.
+   * entry. A file that lacks bytes is split, so that readers find ordinary gaps between segments.
    *
    * @param dir folder with the files; does not have to exist
    * @param index the journal is complete up to this log entry
+   * @param holes the offsets at which files lack bytes, in ascending order
+   * @return the gaps that the holes have caused
    */
-  public static void complete(Path dir, int partition, long index) throws IOException {
+  public static List<Loss> complete(
+      Path dir, int partition, long index, Map<Path, List<Long>> holes) throws IOException {
     SegmentFolder folder = new SegmentFolder(dir, partition);
     if (!Files.exists(dir)) {
       Files.createDirectories(dir);
       folder.create(index + 1);
     }
+    List<Long> lost = new ArrayList<>();
+    for (SegmentName name : folder.names()) {
+      List<Long> offsets = holes.get(dir.resolve(name.segmentFile()));
+      if (offsets != null) {
+        lost.addAll(folder.split(name, offsets, index));
+      }
+    }
     List<Segment> segments = folder.open(Long.MAX_VALUE);
     folder.mark(segments.getLast().extent().lastIndex(), index);
+    List<Loss> losses = new ArrayList<>();
+    for (EventJournal.Gap gap : SegmentReads.gaps(segments)) {
+      if (lost.stream().anyMatch(entry -> gap.from() <= entry && entry <= gap.to())) {
+        losses.add(
+            new Loss(gap.from(), gap.to(), timeBefore(segments, gap), timeAfter(segments, gap)));
+      }
+    }
+    return losses;
+  }
+
+  private static Optional<Instant> timeBefore(List<Segment> segments, EventJournal.Gap gap)
+      throws IOException {
+    for (Segment segment : segments.reversed()) {
+      LongSummaryStatistics times = segment.base() < gap.from() ? times(segment) : null;
+      if (times != null && times.getCount() > 0) {
+        return Optional.of(Instant.ofEpochMilli(times.getMax()));
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static Optional<Instant> timeAfter(List<Segment> segments, EventJournal.Gap gap)
+      throws IOException {
+    for (Segment segment : segments) {
+      LongSummaryStatistics times = segment.base() > gap.to() ? times(segment) : null;
+      if (times != null && times.getCount() > 0) {
+        return Optional.of(Instant.ofEpochMilli(times.getMin()));
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static LongSummaryStatistics times(Segment segment) throws IOException {
+    LongSummaryStatistics times = new LongSummaryStatistics();
+    try (FrameReader frames = segment.framesFrom(0)) {
+      while (frames.next()) {
+        long time = RecordDecoder.time(frames.payload());
+        // A frame without records has no time.
+        if (time > 0) {
+          times.accept(time);
+        }
+      }
+    }
+    return times;
   }
 }

@@ -1,7 +1,9 @@
 package io.distric.storage;
 
 import io.distric.api.Event;
+import java.io.BufferedOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryStream;
@@ -85,6 +87,54 @@ final class SegmentFolder {
     return !later.isEmpty() && later.extent().lastIndex() == earlier.extent().lastIndex();
   }
 
+  /**
+   * Replaces a file that lacks bytes by a segment for each run of whole frames. The journal must
+   * not be open.
+   *
+   * @param holes the offsets at which bytes are missing, in ascending order
+   * @param index last log entry of the journal
+   * @return the first missing log entry of each hole
+   */
+  List<Long> split(SegmentName name, List<Long> holes, long index) throws IOException {
+    List<SegmentName> names = names();
+    Path torn = Files.move(path(name), dir.resolve(COPY));
+    if (name.equals(names.getFirst())) {
+      // Without this segment, a lost beginning would look as if it had expired.
+      Files.setLastModifiedTime(create(name).file(), Files.getLastModifiedTime(torn));
+    }
+    List<Long> lost = new ArrayList<>();
+    long last = Math.max(0, name.base() - 1);
+    for (int i = 0; i <= holes.size(); i++) {
+      boolean cut = i < holes.size();
+      long from = i == 0 ? Segment.HEADER_BYTES : holes.get(i - 1);
+      long to = cut ? holes.get(i) : Files.size(torn);
+      FrameReader.Run run = new FrameReader.Search(torn, to, cut, last, index).from(from);
+      if (run != null) {
+        boolean begins = i == 0 && run.from() == from;
+        copy(torn, run, begins ? name : SegmentName.of(run.firstIndex()));
+        last = run.lastIndex();
+      } else if (!cut && name.equals(names.getLast())) {
+        create(index + 1);
+      }
+      if (cut) {
+        lost.add(last + 1);
+      }
+    }
+    Files.delete(torn);
+    return lost;
+  }
+
+  private void copy(Path torn, FrameReader.Run run, SegmentName name) throws IOException {
+    try (FrameReader frames = new FrameReader(torn, run.from(), run.to());
+        OutputStream out = new BufferedOutputStream(Files.newOutputStream(path(name)))) {
+      out.write(header());
+      while (frames.next()) {
+        frames.copyTo(out);
+      }
+    }
+    Files.setLastModifiedTime(path(name), Files.getLastModifiedTime(torn));
+  }
+
   /** Deletes the oldest segments of a journal that is not open. */
   void retain(long bytesMax, Duration age) throws IOException {
     if (!Files.exists(dir)) {
@@ -115,6 +165,10 @@ final class SegmentFolder {
 
   /** The first bytes of each segment file. */
   byte[] header() {
+    return header(partition);
+  }
+
+  static byte[] header(int partition) {
     ByteBuffer header = ByteBuffer.allocate(Segment.HEADER_BYTES);
     return header.putLong(MAGIC).putInt(RecordEncoder.VERSION).putInt(partition).array();
   }
@@ -282,7 +336,7 @@ final class SegmentFolder {
     }
   }
 
-  private List<SegmentName> names() throws IOException {
+  List<SegmentName> names() throws IOException {
     List<SegmentName> names = new ArrayList<>();
     try (DirectoryStream<Path> files = Files.newDirectoryStream(dir, "*" + SegmentName.SEGMENT)) {
       for (Path file : files) {

@@ -351,7 +351,7 @@ public final class Metrics {
   /** Gauge: 1 if the cluster has written a good backup to its target, else 0. */
   public static final String BACKUP_SAVED = "distric.backup.saved";
 
-  /** Gauge: 1 if the last scheduled backup, or the deletion of old ones, has failed, else 0. */
+  /** Gauge: 1 if the last scheduled backup, its check or the deletion has failed, else 0. */
   public static final String BACKUP_FAILING = "distric.backup.failing";
 
   /** Counter: log lines that were dropped because they could not be written in time. */

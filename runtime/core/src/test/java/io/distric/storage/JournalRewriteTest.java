@@ -21,6 +21,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
@@ -126,7 +127,7 @@ final class JournalRewriteTest {
             content.writeTo(out);
           }
         });
-    JournalCopy.complete(backup, 0, model.index);
+    assertEquals(List.of(), JournalCopy.complete(backup, 0, model.index, Map.of()));
   }
 
   @Test

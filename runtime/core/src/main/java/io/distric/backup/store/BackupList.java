@@ -24,9 +24,20 @@ public record BackupList(BackupTarget target, List<BackupName> names) {
     GOOD,
     /** It lacks a namespace. */
     PARTIAL,
-    /** Its manifest is damaged, or an object is missing or has another size. */
+    /** See {@link Damage}. */
     DAMAGED,
     OTHER_KEY
+  }
+
+  /** The part of a backup that is missing, has another size, or was found damaged. */
+  public enum Damage {
+    NONE,
+    /** Only pieces of the journals, which a restore can leave out. */
+    HISTORY,
+    STATE,
+    MANIFEST,
+    /** An entry in the list of erasures of one of its namespaces. */
+    ERASURE
   }
 
   /**
@@ -34,7 +45,7 @@ public record BackupList(BackupTarget target, List<BackupName> names) {
    *
    * @param backup empty if the manifest cannot be read
    */
-  public record Row(BackupName name, State state, Optional<StoredBackup> backup) {}
+  public record Row(BackupName name, State state, Optional<StoredBackup> backup, Damage damage) {}
 
   /** Lists all backups of a target. */
   public static BackupList of(BackupTarget target) throws IOException {
@@ -157,34 +168,63 @@ public record BackupList(BackupTarget target, List<BackupName> names) {
     }
   }
 
-  /** Reads the manifests, and checks that their objects exist. */
+  /** Reads the manifests, and checks that their objects exist and were not found damaged. */
   public List<Row> rows() throws IOException {
     List<Row> rows = new ArrayList<>();
     for (BackupName name : names) {
       rows.add(read(name));
     }
-    Set<Piece> present = new HashSet<>();
+    Set<Piece> usable = new HashSet<>();
+    Set<String> erasures = new HashSet<>();
     for (String cluster : clusters()) {
-      present.addAll(
-          new ClusterBackups(target, cluster)
-              .present(
-                  rows.stream().flatMap(it -> it.backup.stream()).flatMap(StoredBackup::pieces)));
+      ClusterBackups backups = new ClusterBackups(target, cluster);
+      usable.addAll(
+          backups.usable(
+              rows.stream()
+                  .flatMap(it -> it.backup.stream())
+                  .flatMap(it -> it.manifest().pieces())));
+      erasures.addAll(damagedErasures(backups));
     }
     rows.replaceAll(
         row ->
-            row.backup.stream().flatMap(StoredBackup::pieces).allMatch(present::contains)
-                ? row
-                : new Row(row.name, State.DAMAGED, row.backup));
+            row.backup
+                .map(it -> damage(it.manifest(), usable, erasures))
+                .filter(damage -> damage != Damage.NONE)
+                .map(damage -> new Row(row.name, State.DAMAGED, row.backup, damage))
+                .orElse(row));
     return rows;
+  }
+
+  /** Operators delete a damaged entry, and without a running cluster its note stays. */
+  private List<String> damagedErasures(ClusterBackups backups) throws IOException {
+    List<String> damaged = new ArrayList<>(backups.notes().objects());
+    damaged.removeIf(object -> !BackupName.isErasure(object));
+    if (!damaged.isEmpty()) {
+      damaged.retainAll(new HashSet<>(target.names(BackupName.ERASURES)));
+    }
+    return damaged;
+  }
+
+  private static Damage damage(Manifest manifest, Set<Piece> usable, Set<String> erasures) {
+    List<Manifest.File> files =
+        manifest.files().filter(file -> !usable.containsAll(file.pieces())).toList();
+    if (!files.stream().allMatch(Manifest.File::isHistory)) {
+      return Damage.STATE;
+    }
+    if (erasures.stream().anyMatch(manifest::hasErasureList)) {
+      return Damage.ERASURE;
+    }
+    return files.isEmpty() ? Damage.NONE : Damage.HISTORY;
   }
 
   private Row read(BackupName name) throws IOException {
     try {
       State state = name.partial() ? State.PARTIAL : State.GOOD;
-      return new Row(name, state, Optional.of(new StoredBackup(target, name)));
+      return new Row(name, state, Optional.of(new StoredBackup(target, name)), Damage.NONE);
     } catch (UnusableObjectException unusable) {
-      State state = unusable.reason() == Reason.OTHER_KEY ? State.OTHER_KEY : State.DAMAGED;
-      return new Row(name, state, Optional.empty());
+      return unusable.reason() == Reason.OTHER_KEY
+          ? new Row(name, State.OTHER_KEY, Optional.empty(), Damage.NONE)
+          : new Row(name, State.DAMAGED, Optional.empty(), Damage.MANIFEST);
     }
   }
 }

@@ -26,12 +26,16 @@ public record BackupName(String cluster, String id, String base, boolean partial
   static final String MANIFESTS = "backups/";
   static final String RUNNING = "running/";
   static final String OBJECTS = "objects/";
+  static final String CHECKS = "checks/";
+  static final String ERASURES = "erasures/";
   static final Comparator<BackupName> NEWEST_FIRST =
       Comparator.comparing(BackupName::id).reversed();
 
   static final String ID = "\\d{8}T\\d{9}Z-[0-9a-f]{8}";
   private static final Pattern NAME =
       Pattern.compile("\\w+/([\\w-]+)/(%1$s)\\.(%1$s|%2$s)(\\.partial)?".formatted(ID, NO_BASE));
+  private static final Pattern PIECE = Pattern.compile(OBJECTS + "[\\w-]+/" + ID + "-\\d+");
+  private static final Pattern ERASURE = Pattern.compile(ERASURES + "\\w+/[\\w/-]+");
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmssSSS'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
@@ -54,6 +58,16 @@ public record BackupName(String cluster, String id, String base, boolean partial
     } catch (DateTimeException noTime) {
       return Optional.empty();
     }
+  }
+
+  /** Returns whether an object is a piece, and no temporary file or file of another program. */
+  static boolean isPiece(String object) {
+    return PIECE.matcher(object).matches();
+  }
+
+  /** Does the same as {@link #isPiece} for the entries in the lists of erasures. */
+  static boolean isErasure(String object) {
+    return ERASURE.matcher(object).matches();
   }
 
   /** Returns the time at which the backup began. */

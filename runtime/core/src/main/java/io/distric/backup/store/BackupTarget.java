@@ -126,6 +126,39 @@ public final class BackupTarget implements Closeable {
     }
   }
 
+  /**
+   * Does the same as {@link #get(String)}. An object also counts as damaged if the store fails on
+   * it twice, but returns another one in between, as a disk with a bad sector does.
+   *
+   * @param witness the other object
+   */
+  byte[] get(String name, String witness) throws IOException {
+    try {
+      return get(name);
+    } catch (IOException failed) {
+      if (failed instanceof UnusableObjectException || !isReadable(witness)) {
+        throw failed;
+      }
+    }
+    try {
+      return get(name);
+    } catch (IOException again) {
+      if (again instanceof UnusableObjectException || Thread.currentThread().isInterrupted()) {
+        throw again;
+      }
+      throw new UnusableObjectException(Reason.DAMAGED, String.valueOf(again.getMessage()), again);
+    }
+  }
+
+  private boolean isReadable(String name) {
+    try {
+      var _ = get(name);
+      return true;
+    } catch (IOException _) {
+      return false;
+    }
+  }
+
   private void checkHeader(String name, ByteBuffer header) throws UnusableObjectException {
     if (header.remaining() < HEADER_BYTES || header.getInt() != MAGIC) {
       throw damaged(name, null);

@@ -15,8 +15,8 @@ import java.util.stream.Stream;
 
 /**
  * The backups of one cluster in a target. Several nodes can write and delete them at the same time:
- * no object is written twice, and a marker protects the objects of a running backup. Thread-safe;
- * all methods block.
+ * no object ever gets another content, and a marker protects the objects of a running backup.
+ * Thread-safe; all methods block.
  *
  * @param cluster the folder of the cluster, see {@link #newFolder}
  */
@@ -35,8 +35,10 @@ public record ClusterBackups(BackupTarget target, String cluster) {
    *
    * @param uploadedBytes size of its new objects
    * @param skipped why each namespace is missing that could not be saved, by its name
+   * @param mended number of damaged or missing objects of earlier backups that it has replaced
    */
-  public record Written(BackupName name, long uploadedBytes, Map<String, String> skipped) {}
+  public record Written(
+      BackupName name, long uploadedBytes, Map<String, String> skipped, int mended) {}
 
   /** Returns a folder name that no other cluster has, even if an operator gives it the same id. */
   public static String newFolder(String clusterId) {
@@ -63,7 +65,9 @@ public record ClusterBackups(BackupTarget target, String cluster) {
       boolean hasBase =
           names(BackupName.MANIFESTS).stream().anyMatch(it -> it.id().equals(base.id));
       upload =
-          new Upload(target, name, hasBase ? present(base.manifest.pieces()) : Set.of(), pause);
+          hasBase
+              ? new Upload(target, name, base.manifest, usable(base.manifest.pieces()), pause)
+              : new Upload(target, name, Manifest.EMPTY, Set.of(), pause);
       source.writeTo(upload);
       manifest = upload.manifest();
       requireComplete(name, manifest);
@@ -79,13 +83,14 @@ public record ClusterBackups(BackupTarget target, String cluster) {
     } catch (IOException _) {
       // The backup is complete. Expiry deletes the marker, or reports why it cannot.
     }
-    return new Written(done, upload.bytes(), manifest.skipped());
+    return new Written(done, upload.bytes(), manifest.skipped(), upload.mended());
   }
 
-  private record Base(String id, Manifest manifest) {}
+  /** The newest backup with a readable manifest. */
+  record Base(String id, Manifest manifest) {}
 
   /** Returns the newest backup with a readable manifest. Throws if it has another key. */
-  private Base base(List<BackupName> earlier) throws IOException {
+  Base base(List<BackupName> earlier) throws IOException {
     for (BackupName name : earlier) {
       try {
         return new Base(name.id(), Manifest.read(target, name.manifest()));
@@ -145,7 +150,7 @@ public record ClusterBackups(BackupTarget target, String cluster) {
    * newest backup, and the newest one that has all namespaces and objects.
    */
   public void deleteOld(Instant now, Duration keep) throws IOException {
-    new Expiry(this, now).run(keep);
+    new Expiry(this, now, new Deletions(target, System::nanoTime)).run(keep);
   }
 
   /** Returns the manifests or the markers, the newest first. */
@@ -160,8 +165,20 @@ public record ClusterBackups(BackupTarget target, String cluster) {
     target.list(BackupName.OBJECTS + cluster + "/", listing);
   }
 
-  boolean isComplete(Manifest manifest) throws IOException {
+  private boolean isComplete(Manifest manifest) throws IOException {
     return manifest.pieces().allMatch(present(manifest.pieces())::contains);
+  }
+
+  DamageNotes notes() {
+    return new DamageNotes(target, cluster);
+  }
+
+  /** Returns the pieces that are {@link #present}, and were not found damaged. */
+  Set<Piece> usable(Stream<Piece> pieces) throws IOException {
+    Set<Piece> usable = present(pieces);
+    Set<String> damaged = notes().objects();
+    usable.removeIf(piece -> damaged.contains(piece.object()));
+    return usable;
   }
 
   /** Returns the pieces whose objects exist and have the right size. */

@@ -14,9 +14,9 @@ import java.util.stream.Collectors;
 /**
  * Deletes the old backups of a cluster, while other nodes may write new ones. The order of the
  * steps makes this safe: a writer stores its marker before its objects, and its manifest before it
- * deletes the marker.
+ * deletes the marker. A manifest or marker that cannot be deleted keeps its objects.
  */
-record Expiry(ClusterBackups backups, Instant now) {
+record Expiry(ClusterBackups backups, Instant now, Deletions deletions) {
 
   /** After this time, a backup without a manifest counts as abandoned. */
   static final Duration RUNNING_MAX = Duration.ofDays(1);
@@ -28,6 +28,11 @@ record Expiry(ClusterBackups backups, Instant now) {
 
   void run(Duration keep) throws IOException {
     deleteManifests(keep);
+    deleteUnused();
+    deletions.requireAll();
+  }
+
+  private void deleteUnused() throws IOException {
     Set<String> ended = new HashSet<>();
     backups.listObjects((object, _) -> ended.add(writer(object)));
     ended.remove("");
@@ -35,9 +40,9 @@ record Expiry(ClusterBackups backups, Instant now) {
     List<BackupName> before = backups.names(BackupName.MANIFESTS);
     for (BackupName running : backups.names(BackupName.RUNNING)) {
       boolean done = before.stream().anyMatch(it -> it.id().equals(running.id()));
-      if (done || isOlder(running, RUNNING_MAX)) {
-        backups.target().delete(running.marker());
-      } else {
+      if (done) {
+        deletions.delete(running.marker());
+      } else if (!isOlder(running, RUNNING_MAX) || !deletions.delete(running.marker())) {
         ended.remove(running.id());
         addObjects(running.marker(), used);
       }
@@ -70,7 +75,7 @@ record Expiry(ClusterBackups backups, Instant now) {
     String good = lastGood(names);
     for (BackupName name : old.reversed()) {
       if (!name.id().equals(good)) {
-        backups.target().delete(name.manifest());
+        deletions.delete(name.manifest());
       }
     }
   }
@@ -121,7 +126,8 @@ record Expiry(ClusterBackups backups, Instant now) {
 
   private boolean isComplete(BackupName name) throws IOException {
     try {
-      return backups.isComplete(Manifest.read(backups.target(), name.manifest()));
+      Manifest manifest = Manifest.read(backups.target(), name.manifest());
+      return manifest.pieces().allMatch(backups.usable(manifest.pieces())::contains);
     } catch (UnusableObjectException unusable) {
       if (unusable.reason() == Reason.OTHER_KEY) {
         throw unusable;
@@ -145,7 +151,7 @@ record Expiry(ClusterBackups backups, Instant now) {
     backups.listObjects(
         (object, _) -> {
           if (ended.contains(writer(object)) && !used.contains(object)) {
-            backups.target().delete(object);
+            deletions.delete(object);
           }
         });
   }

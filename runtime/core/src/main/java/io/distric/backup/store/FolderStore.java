@@ -24,11 +24,18 @@ record FolderStore(Path root) implements ObjectStore {
   /** The JDK copies each write to a direct buffer of its size, which the thread then keeps. */
   private static final int WRITE_BYTES_MAX = 1 << 16;
 
+  private static final String TEMPORARY = ".part";
+
+  /** Returns whether a listed name is that of a write that has not ended. */
+  static boolean isTemporary(String name) {
+    return name.endsWith(TEMPORARY);
+  }
+
   @Override
   public void put(String name, byte[] content, int length) throws IOException {
     Path file = root.resolve(name);
     Path folder = file.resolveSibling("");
-    Path part = folder.resolve(file.getFileName() + "." + UUID.randomUUID() + ".part");
+    Path part = folder.resolve(file.getFileName() + "." + UUID.randomUUID() + TEMPORARY);
     try {
       create(folder);
       write(part, content, length);

@@ -1,5 +1,6 @@
 package io.distric.backup.store;
 
+import io.distric.backup.BackupFile;
 import io.distric.backup.BackupInfo;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -29,7 +30,12 @@ record Manifest(List<Part> parts, Map<String, String> skipped) {
   record Part(BackupInfo info, List<File> files) {}
 
   /** A file, with the name that it has in a ZIP backup. */
-  record File(String name, Instant changed, List<Piece> pieces) {}
+  record File(String name, Instant changed, List<Piece> pieces) {
+
+    boolean isHistory() {
+      return BackupFile.isJournal(name);
+    }
+  }
 
   /**
    * A piece of a file.
@@ -40,8 +46,18 @@ record Manifest(List<Part> parts, Map<String, String> skipped) {
    */
   record Piece(String object, int bytes, String hash) {}
 
+  Stream<File> files() {
+    return parts.stream().flatMap(it -> it.files().stream());
+  }
+
   Stream<Piece> pieces() {
-    return parts.stream().flatMap(it -> it.files().stream()).flatMap(it -> it.pieces().stream());
+    return files().flatMap(it -> it.pieces().stream());
+  }
+
+  /** Returns whether an object is in the list of erasures of one of the namespaces. */
+  boolean hasErasureList(String object) {
+    return parts.stream()
+        .anyMatch(it -> object.startsWith(BackupName.ERASURES + it.info().origin() + "/"));
   }
 
   byte[] toBytes() throws IOException {
@@ -79,7 +95,11 @@ record Manifest(List<Part> parts, Map<String, String> skipped) {
   }
 
   static Manifest read(BackupTarget target, String name) throws IOException {
-    DataInputStream in = new DataInputStream(new ByteArrayInputStream(target.get(name)));
+    return parse(target, name, target.get(name));
+  }
+
+  static Manifest parse(BackupTarget target, String name, byte[] content) throws IOException {
+    DataInputStream in = new DataInputStream(new ByteArrayInputStream(content));
     int format = in.readInt();
     if (format != FORMAT) {
       throw new IOException(

@@ -3,6 +3,8 @@ package io.distric.backup.store;
 import io.distric.backup.BackupFile;
 import io.distric.backup.BackupInfo;
 import io.distric.backup.BackupSource;
+import io.distric.backup.HistoryGap;
+import io.distric.backup.LostPieceException;
 import io.distric.backup.RestoreStep;
 import io.distric.backup.store.Manifest.Piece;
 import io.distric.backup.store.UnusableObjectException.Reason;
@@ -11,10 +13,14 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.Iterator;
+import java.util.List;
+import java.util.Objects;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** A backup in a target, whose manifest was read. Thread-safe. */
 public final class StoredBackup implements BackupSource {
@@ -24,21 +30,39 @@ public final class StoredBackup implements BackupSource {
   private final Manifest manifest;
   private final RestoreStep afterRestore;
 
+  /** Null if a damaged piece of a journal fails the restore. */
+  private final @Nullable Consumer<HistoryGap> gaps;
+
   StoredBackup(BackupTarget target, BackupName name) throws IOException {
-    this(target, name, Manifest.read(target, name.manifest()), RestoreStep.NONE);
+    this(target, name, Manifest.read(target, name.manifest()), RestoreStep.NONE, null);
   }
 
   private StoredBackup(
-      BackupTarget target, BackupName name, Manifest manifest, RestoreStep afterRestore) {
+      BackupTarget target,
+      BackupName name,
+      Manifest manifest,
+      RestoreStep afterRestore,
+      @Nullable Consumer<HistoryGap> gaps) {
     this.target = target;
     this.name = name;
     this.manifest = manifest;
     this.afterRestore = afterRestore;
+    this.gaps = gaps;
   }
 
   /** Returns this backup with a step for its restore. */
   public StoredBackup with(RestoreStep step) {
-    return new StoredBackup(target, name, manifest, step);
+    return new StoredBackup(target, name, manifest, step, gaps);
+  }
+
+  /** Returns this backup for a restore that leaves out the damaged pieces of the journals. */
+  public StoredBackup skippingDamaged(Consumer<HistoryGap> receiver) {
+    return new StoredBackup(target, name, manifest, afterRestore, receiver);
+  }
+
+  @Override
+  public void leftOut(HistoryGap gap) {
+    Objects.requireNonNull(gaps, "only a restore that skips pieces has gaps").accept(gap);
   }
 
   @Override
@@ -72,8 +96,8 @@ public final class StoredBackup implements BackupSource {
     return manifest.pieces().distinct().mapToLong(Piece::bytes).sum();
   }
 
-  Stream<Piece> pieces() {
-    return manifest.pieces();
+  Manifest manifest() {
+    return manifest;
   }
 
   /** Downloads only the pieces that the reader reads. */
@@ -81,28 +105,97 @@ public final class StoredBackup implements BackupSource {
   public BackupInfo read(BackupFile.Reader reader) throws IOException {
     for (Manifest.Part part : manifest.parts()) {
       for (Manifest.File file : part.files()) {
-        reader.file(part.info(), file.name(), file.changed(), new Joined(file.pieces().iterator()));
+        reader.file(part.info(), file.name(), file.changed(), new Joined(file));
       }
     }
     return info();
   }
 
+  /** Reads all pieces, also after a damaged one, and notes in the target which are damaged. */
+  @Override
+  public BackupInfo verify() throws IOException {
+    Set<String> noted = notes().objects();
+    UnusableObjectException worst = null;
+    Set<String> damaged = new HashSet<>();
+    for (Manifest.File file : historyLast()) {
+      for (Piece piece : file.pieces()) {
+        try {
+          var _ = download(piece);
+          if (noted.remove(piece.object())) {
+            notes().tryToRemove(piece.object());
+          }
+        } catch (UnusableObjectException unusable) {
+          damaged.add(piece.object());
+          worst = worst == null ? refusal(file, unusable) : worst;
+        }
+      }
+    }
+    if (worst == null) {
+      return info();
+    }
+    String more =
+        damaged.size() == 1
+            ? ""
+            : ". In all, %d of its objects are damaged or missing".formatted(damaged.size());
+    throw new UnusableObjectException(worst.reason(), worst.getMessage() + more, worst);
+  }
+
+  private List<Manifest.File> historyLast() {
+    return manifest.files().sorted(Comparator.comparing(Manifest.File::isHistory)).toList();
+  }
+
+  /** Notes in the target which erasures of its namespaces are damaged. */
+  public void noteDamagedErasures() throws IOException {
+    for (String object : target.names(BackupName.ERASURES)) {
+      if (BackupName.isErasure(object) && manifest.hasErasureList(object)) {
+        try {
+          var _ = target.get(object, name.manifest());
+        } catch (UnusableObjectException unusable) {
+          var _ = noted(object, unusable);
+        }
+      }
+    }
+  }
+
   private byte[] download(Piece piece) throws IOException {
     try {
-      return target.get(piece.object());
+      return target.get(piece.object(), name.manifest());
     } catch (UnusableObjectException unusable) {
-      throw new UnusableObjectException(
-          unusable.reason(),
-          "the backup %s cannot be used: %s. Choose an earlier one with --before or --id%s"
-              .formatted(
-                  name.id(),
-                  unusable.getMessage(),
-                  unusable.reason() == Reason.MISSING
-                      ? ""
-                      : ". If the cluster still runs, delete the object, so that its next backup"
-                          + " does not use it"),
-          unusable);
+      throw noted(piece.object(), unusable);
     }
+  }
+
+  /** Adds a note, if this user may write to the target. A list sees missing objects by itself. */
+  private UnusableObjectException noted(String object, UnusableObjectException unusable) {
+    try {
+      if (unusable.reason() != Reason.MISSING) {
+        notes().add(object);
+      }
+      return unusable;
+    } catch (IOException refused) {
+      return new UnusableObjectException(
+          unusable.reason(),
+          unusable.getMessage()
+              + " ('backup list' may not show this, because the target has refused the note)",
+          refused);
+    }
+  }
+
+  private DamageNotes notes() {
+    return new DamageNotes(target, name.cluster());
+  }
+
+  private UnusableObjectException refusal(Manifest.File file, UnusableObjectException unusable) {
+    String advice =
+        file.isHistory()
+            ? "The object has only history. 'backup restore --skip-damaged' restores the open"
+                + " workflows and the other history, and names the gap. If the cluster still runs"
+                + " and has this history, its next backup uploads the object again"
+            : "Choose an earlier one with --before or --id";
+    return new UnusableObjectException(
+        unusable.reason(),
+        "the backup %s cannot be used: %s. %s".formatted(name.id(), unusable.getMessage(), advice),
+        unusable);
   }
 
   @Override
@@ -113,11 +206,13 @@ public final class StoredBackup implements BackupSource {
   /** The content of a file. */
   private final class Joined extends InputStream {
 
+    private final Manifest.File file;
     private final Iterator<Piece> rest;
     private InputStream current = InputStream.nullInputStream();
 
-    Joined(Iterator<Piece> rest) {
-      this.rest = rest;
+    Joined(Manifest.File file) {
+      this.file = file;
+      this.rest = file.pieces().iterator();
     }
 
     @Override
@@ -132,9 +227,20 @@ public final class StoredBackup implements BackupSource {
 
     private InputStream current() throws IOException {
       if (current.available() == 0 && rest.hasNext()) {
-        current = new ByteArrayInputStream(download(rest.next()));
+        current = new ByteArrayInputStream(content(rest.next()));
       }
       return current;
+    }
+
+    private byte[] content(Piece piece) throws IOException {
+      try {
+        return download(piece);
+      } catch (UnusableObjectException unusable) {
+        if (gaps != null && file.isHistory()) {
+          throw new LostPieceException(piece.hash(), unusable);
+        }
+        throw refusal(file, unusable);
+      }
     }
   }
 }

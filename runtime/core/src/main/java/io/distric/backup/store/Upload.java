@@ -12,12 +12,12 @@ import java.io.OutputStream;
 import java.security.MessageDigest;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -39,11 +39,15 @@ public final class Upload {
   /** The pieces in the target, by their hashes. */
   private final Map<String, Piece> stored = new HashMap<>();
 
+  /** The pieces of the base that are missing or damaged, by their hashes. */
+  private final Map<String, Piece> broken = new HashMap<>();
+
   /** By the names of the namespaces. */
   private final Map<String, Manifest.Part> parts = new LinkedHashMap<>();
 
   private final Map<String, String> skipped = new TreeMap<>();
   private int objects;
+  private int mended;
   private long bytes;
   private boolean hasFailed;
 
@@ -54,11 +58,11 @@ public final class Upload {
     void afterPiece() throws IOException;
   }
 
-  Upload(BackupTarget target, BackupName name, Collection<Piece> reusable, Pause pause) {
+  Upload(BackupTarget target, BackupName name, Manifest base, Set<Piece> usable, Pause pause) {
     this.target = target;
     this.name = name;
     this.pause = pause;
-    reusable.forEach(it -> stored.put(it.hash(), it));
+    base.pieces().forEach(it -> (usable.contains(it) ? stored : broken).put(it.hash(), it));
   }
 
   /** Returns the output for the files of a namespace. Begin with {@code default}. */
@@ -106,6 +110,10 @@ public final class Upload {
     return bytes;
   }
 
+  int mended() {
+    return mended;
+  }
+
   private Manifest.File upload(String file, Instant changed, Content content) throws IOException {
     Cutter cutter = new Cutter();
     content.writeTo(cutter);
@@ -120,8 +128,8 @@ public final class Upload {
     try {
       Piece found = stored.get(hash);
       if (found == null) {
-        String object = name.object(objects++);
-        found = new Piece(object, target.put(object, piece, length, buffer), hash);
+        Piece old = broken.remove(hash);
+        found = old != null && mend(old, length) ? old : storeNew(hash, length);
         stored.put(hash, found);
         bytes += found.bytes();
       }
@@ -131,6 +139,28 @@ public final class Upload {
       hasFailed = true;
       throw failed;
     }
+  }
+
+  /** Writes a piece under its old name, so that the earlier backups get it back too. */
+  private boolean mend(Piece old, int length) {
+    try {
+      // Another version of zlib can give another size, which the earlier manifests do not accept.
+      if (target.put(old.object(), piece, length, buffer) != old.bytes()) {
+        return false;
+      }
+      var _ = target.get(old.object());
+      new DamageNotes(target, name.cluster()).remove(old.object());
+      mended++;
+      return true;
+    } catch (IOException _) {
+      // A store can refuse to replace an object. The new backup then gets one of its own.
+      return false;
+    }
+  }
+
+  private Piece storeNew(String hash, int length) throws IOException {
+    String object = name.object(objects++);
+    return new Piece(object, target.put(object, piece, length, buffer), hash);
   }
 
   /** Receives one file. */

@@ -22,7 +22,7 @@ import java.util.Optional;
  * @param saved whether there has been a good backup
  * @param ended when the last attempt ended
  * @param failures number of failed attempts in a row
- * @param failure why the last attempt failed; empty if it did not
+ * @param failure why the last attempt failed, and what the last check found; empty if all is well
  */
 public record BackupState(
     String owner,
@@ -32,6 +32,9 @@ public record BackupState(
     Instant ended,
     int failures,
     String failure) {
+
+  /** Beginning of the report of a {@link BackupCheck}, which is the end of the failure. */
+  static final String CHECK = "the last backup check ";
 
   private static final String KEY = "backups";
   private static final Duration RETRY_FIRST = Duration.ofSeconds(10);
@@ -111,6 +114,21 @@ public record BackupState(
 
   BackupState failed(String why, Instant now) {
     return new BackupState(owner, folder, since, saved, now, failures + 1, "").with(why);
+  }
+
+  /** Returns the report of the last check; empty if it found nothing. */
+  String check() {
+    int at = failure.indexOf(CHECK);
+    return at < 0 ? "" : failure.substring(at);
+  }
+
+  /** Adds the report of a check to the result of an attempt, so that neither hides the other. */
+  BackupState withCheck(String report) {
+    if (failure.isEmpty() || report.isEmpty()) {
+      return with(failure + report);
+    }
+    return with(
+        failure.substring(0, Math.min(failure.length(), FAILURE_CHARS_MAX / 2)) + "; " + report);
   }
 
   /** Reports a failure without planning another attempt. */

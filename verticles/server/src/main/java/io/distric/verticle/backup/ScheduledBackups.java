@@ -2,6 +2,7 @@ package io.distric.verticle.backup;
 
 import io.distric.backup.store.BackupTarget;
 import io.distric.backup.store.ClusterBackups;
+import io.distric.backup.store.ReadBack;
 import io.distric.config.BackupConfig;
 import io.distric.config.NodeConfig;
 import io.distric.job.RunsOn;
@@ -109,11 +110,40 @@ final class ScheduledBackups {
     if (state == null) {
       var _ = home.table.put(List.of(BackupState.first(home, Instant.now()).toCommand()));
     } else if (others.allRun() || started.plus(NAMESPACES_START_MAX).isBefore(Instant.now())) {
-      ClusterBackups backups = new ClusterBackups(target, state.folder());
-      BackupState result = deleteOld(backups, write(backups, state));
-      last = result;
-      var _ = home.table.put(List.of(result.toCommand()));
+      attempt(new ClusterBackups(target, state.folder()), state);
     }
+  }
+
+  private void attempt(ClusterBackups backups, BackupState before) throws InterruptedException {
+    Instant began = Instant.now();
+    BackupState result = deleteOld(backups, write(backups, before));
+    // The check can take minutes, and the backup counts without it.
+    store(result.withCheck(before.check()));
+    String report;
+    try {
+      BackupCheck check = new BackupCheck(backups, config);
+      ReadBack.Result found = check.run(Duration.between(began, Instant.now()));
+      if (found.hitsNewest() && result.failures() == 0 && home.table.leads()) {
+        LOG.warn("The newest backup in '{}' is damaged, so another one is written at once", target);
+        result = deleteOld(backups, write(backups, result));
+      }
+      report = check.report(found);
+    } catch (IOException | RuntimeException failed) {
+      String why = BackupState.CHECK + "failed: " + reason(failed);
+      // A store that fails the backup usually fails the check for the same reason.
+      report = result.failures() == 0 ? why : before.check();
+    }
+    if (!report.isEmpty() && !report.equals(before.check())) {
+      var _ = logged(report);
+    }
+    if (!result.withCheck(report).equals(last) && home.table.leads()) {
+      store(result.withCheck(report));
+    }
+  }
+
+  private void store(BackupState state) throws InterruptedException {
+    last = state;
+    var _ = home.table.put(List.of(state.toCommand()));
   }
 
   private boolean isDue() {
@@ -147,6 +177,13 @@ final class ScheduledBackups {
           target,
           Duration.between(began, Instant.now()).toMillis(),
           written.uploadedBytes());
+      if (written.mended() > 0) {
+        LOG.warn(
+            "{} objects of earlier backups in '{}' were damaged or missing, and were uploaded"
+                + " again. Check the store",
+            written.mended(),
+            target);
+      }
       return written.skipped().isEmpty()
           ? state.succeeded(began, Instant.now())
           : state.failed(logged(lacking(written.skipped())), Instant.now());

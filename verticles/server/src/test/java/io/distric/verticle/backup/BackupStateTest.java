@@ -35,6 +35,25 @@ final class BackupStateTest {
     assertEquals(at(1), state.since());
   }
 
+  @Test
+  void shouldReportAFailureAndTheCheckTogether() {
+    String report = BackupState.CHECK + "found damage";
+
+    BackupState both = FIRST.failed("x".repeat(5000), at(1)).withCheck(report);
+
+    assertTrue(both.failure().startsWith("xxx"));
+    assertEquals(report, both.check());
+    assertEquals(report, FIRST.withCheck(report).failure());
+    assertEquals("", FIRST.failed("full", at(1)).withCheck("").check());
+  }
+
+  @Test
+  void shouldEndTheCheckBeforeTheNextBackupIsDue() {
+    assertEquals(Duration.ofSeconds(450), BackupCheck.timeMax(EVERY, Duration.ZERO));
+    assertEquals(Duration.ofMinutes(3), BackupCheck.timeMax(EVERY, Duration.ofMinutes(12)));
+    assertEquals(Duration.ofSeconds(90), BackupCheck.timeMax(EVERY, Duration.ofHours(1)));
+  }
+
   private static void assertDueAt(int second, BackupState state) {
     assertFalse(state.isDue(at(second - 1), EVERY));
     assertTrue(state.isDue(at(second), EVERY));

@@ -6,12 +6,14 @@ import io.distric.api.ProblemCode;
 import io.distric.backup.BackupFile;
 import io.distric.backup.BackupInfo;
 import io.distric.backup.BackupSource;
+import io.distric.backup.HistoryGap;
 import io.distric.backup.RestoredFolder;
 import io.distric.backup.RestoredNamespace;
 import io.distric.backup.store.BackupKey;
 import io.distric.backup.store.BackupTarget;
 import io.distric.backup.store.ErasureList;
 import io.distric.backup.store.StoredBackup;
+import io.distric.backup.store.UnusableObjectException;
 import io.distric.client.Client;
 import io.distric.config.ConfigException;
 import io.distric.verticle.cli.client.NodeOption;
@@ -32,6 +34,8 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.OptionalInt;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -84,6 +88,12 @@ public final class BackupCommand implements CliCommand {
   private boolean skipBroken;
 
   @Option(
+      names = "--skip-damaged",
+      description =
+          "For restore from a target: leave out damaged pieces of the history, instead of failing.")
+  private boolean skipDamaged;
+
+  @Option(
       names = "--node-id",
       paramLabel = "NAME",
       description = "For restore: node.id of the new node; default: a random one.")
@@ -129,6 +139,11 @@ public final class BackupCommand implements CliCommand {
         && (verb != Verb.create || !Set.of("", NamespaceInfo.DEFAULT).contains(restoredAlone()))) {
       throw CliException.usage("--skip-broken is an option of 'backup create' for a whole cluster");
     }
+    if (skipDamaged && (verb != Verb.restore || isFile())) {
+      throw CliException.usage(
+          "--skip-damaged is an option of 'backup restore' from a target: a folder or"
+              + " s3://BUCKET/PREFIX");
+    }
     if (verb != Verb.list && (all || output.json() || output.names())) {
       throw CliException.usage("--all and --output are options of 'backup list'");
     }
@@ -141,8 +156,12 @@ public final class BackupCommand implements CliCommand {
     return ExitCode.OK;
   }
 
+  private boolean isFile() {
+    return !targets.areGiven() && !TargetOptions.isTarget(place);
+  }
+
   private Path file() throws CliException {
-    if (targets.areGiven() || TargetOptions.isTarget(place)) {
+    if (!isFile()) {
       throw CliException.usage(
           ("'backup %s' writes a file, and takes no target and none of its options. The cluster"
                   + " writes to a target by itself if backup.target is set")
@@ -166,19 +185,42 @@ public final class BackupCommand implements CliCommand {
 
   private void read(Session session) throws CliException, IOException, ConfigException {
     Terminal terminal = session.terminal();
-    if (!targets.areGiven() && !TargetOptions.isTarget(place)) {
+    if (isFile()) {
       read(terminal, BackupFile.at(Path.of(place)));
       return;
     }
     try (BackupTarget target = targets.open(place)) {
       StoredBackup backup = targets.choose(target);
       if (verb == Verb.verify) {
-        ErasureList.verify(target, backup.origins());
+        verifyErasures(target, backup);
+      }
+      List<HistoryGap> gaps = new ArrayList<>();
+      if (skipDamaged) {
+        backup = backup.skippingDamaged(gaps::add);
       }
       read(terminal, backup.with(session.erasures().of(target, terminal::print)));
+      printGaps(terminal, gaps);
       terminal.print(
           "The backup is %s old."
               .formatted(BackupFindings.spell(Duration.between(backup.time(), Instant.now()))));
+    }
+  }
+
+  private static void verifyErasures(BackupTarget target, StoredBackup backup) throws IOException {
+    try {
+      ErasureList.verify(target, backup.origins());
+    } catch (UnusableObjectException unusable) {
+      backup.noteDamagedErasures();
+      throw unusable;
+    }
+  }
+
+  private static void printGaps(Terminal terminal, List<HistoryGap> gaps) {
+    gaps.forEach(gap -> terminal.printError("warning: the history has a gap: " + gap.text()));
+    if (!gaps.isEmpty()) {
+      terminal.printError(
+          "The events, accepted messages and finished instances in a gap are lost, because their"
+              + " objects are damaged or missing. The open workflows are complete.");
     }
   }
 

@@ -1,6 +1,7 @@
 package io.distric.verticle.cli.backup;
 
 import io.distric.backup.store.BackupList;
+import io.distric.backup.store.BackupList.Damage;
 import io.distric.backup.store.BackupList.Row;
 import io.distric.backup.store.BackupList.State;
 import io.distric.backup.store.BackupName;
@@ -32,11 +33,15 @@ record BackupTable(Terminal terminal, OutputOption output, Instant now) {
     for (String cluster : backups.clusters()) {
       List<BackupName> names = backups.only(it -> it.cluster().equals(cluster)).names();
       Optional<Instant> good = Optional.empty();
+      Optional<Row> rescue = Optional.empty();
       int shown = 0;
       while (shown < names.size() && (all || good.isEmpty())) {
         List<BackupName> page = names.subList(shown, Math.min(shown + PAGE, names.size()));
         List<Row> rows = new BackupList(backups.target(), page).rows();
         rows.forEach(row -> add(row, table));
+        if (good.isEmpty()) {
+          rescue = rescue.or(() -> firstWithIntactState(rows));
+        }
         good = good.or(() -> firstGood(rows));
         shown += page.size();
         if (rows.stream().allMatch(it -> it.state() == State.OTHER_KEY)) {
@@ -45,6 +50,11 @@ record BackupTable(Terminal terminal, OutputOption output, Instant now) {
         readable = true;
       }
       notes.add(note(cluster, good, names.size() - shown));
+      rescue.ifPresent(
+          row ->
+              notes.add(
+                  "In the backup %s, only history is damaged; restore it with --skip-damaged."
+                      .formatted(row.name().id())));
     }
     if (!readable) {
       // Fails with the ids of both keys.
@@ -58,6 +68,14 @@ record BackupTable(Terminal terminal, OutputOption output, Instant now) {
 
   private static Optional<Instant> firstGood(List<Row> rows) {
     return rows.stream().filter(it -> it.state() == State.GOOD).findFirst().map(BackupTable::time);
+  }
+
+  /** Returns the newest backup that lacks only history, if no newer one is good. */
+  private static Optional<Row> firstWithIntactState(List<Row> rows) {
+    return rows.stream()
+        .takeWhile(it -> it.state() != State.GOOD)
+        .filter(it -> it.damage() == Damage.HISTORY)
+        .findFirst();
   }
 
   private String note(String cluster, Optional<Instant> good, int hidden) {
@@ -82,6 +100,7 @@ record BackupTable(Terminal terminal, OutputOption output, Instant now) {
               .put("age_seconds", Duration.between(time(row), now).toSeconds())
               .put("bytes", bytes.orElse(null))
               .put("state", state)
+              .put("damage", row.damage().name().toLowerCase(Locale.ROOT))
               .encode());
     } else {
       table.row(

@@ -1,0 +1,24 @@
+package io.distric.backup;
+
+import io.distric.access.NamespaceInfo;
+import io.distric.storage.JournalCopy;
+
+/**
+ * History that a restore has left out, because its pieces are damaged.
+ *
+ * @param namespace its name in the backup; empty for {@code default}
+ */
+public record HistoryGap(String namespace, int partition, JournalCopy.Loss loss) {
+
+  /** Describes the gap for the operator. */
+  public String text() {
+    return "namespace '%s', partition %d, log entries %d to %d, between %s and %s"
+        .formatted(
+            namespace.isEmpty() ? NamespaceInfo.DEFAULT : namespace,
+            partition,
+            loss.from(),
+            loss.to(),
+            loss.after().map(String::valueOf).orElse("the beginning of its history"),
+            loss.before().map(String::valueOf).orElse("the time of the backup"));
+  }
+}

@@ -1,0 +1,46 @@
+package io.distric.backup.store;
+
+import java.io.IOException;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * The objects that were found damaged. Each has an empty note, whose name ends with that of the
+ * object. So writers need no lock, and a listing reads all notes. Thread-safe; all methods block.
+ *
+ * @param cluster the folder of the cluster whose backups need the objects
+ */
+record DamageNotes(BackupTarget target, String cluster) {
+
+  /** Returns the names of the damaged objects, sorted. */
+  Set<String> objects() throws IOException {
+    Set<String> objects = new TreeSet<>();
+    for (String note : target.names(folder())) {
+      if (!FolderStore.isTemporary(note)) {
+        objects.add(note.substring(folder().length()));
+      }
+    }
+    return objects;
+  }
+
+  void add(String object) throws IOException {
+    target.put(folder() + object, new byte[0]);
+  }
+
+  void remove(String object) throws IOException {
+    target.delete(folder() + object);
+  }
+
+  /** A note that stays is still reported, and must not stop the check of other objects. */
+  void tryToRemove(String object) {
+    try {
+      remove(object);
+    } catch (IOException _) {
+      // The next check tries again.
+    }
+  }
+
+  private String folder() {
+    return BackupName.CHECKS + cluster + "/damaged/";
+  }
+}
