@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
@@ -107,7 +108,7 @@ final class JournalHolesTest {
     }
   }
 
-  private static void assertNamed(FileJournal journal, List<Loss> losses, TreeSet<Long> whole)
+  private static void assertNamed(FileJournal journal, List<Loss> losses, NavigableSet<Long> whole)
       throws IOException {
     for (long index = 2; index < END; index += 2) {
       long entry = index;

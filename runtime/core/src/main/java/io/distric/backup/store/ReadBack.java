@@ -111,7 +111,7 @@ public final class ReadBack {
   private Result run(List<BackupName> names, Instant now) throws IOException {
     Duration period = limits.period();
     CheckProgress progress = CheckProgress.read(backups, now, now.minus(limits.every), period);
-    List<Turn> turns = turns(names, progress);
+    List<Turn> turns = turns(progress);
     recheck();
     long reached = read(turns, progress.due(now, period));
     checkListedPieces();
@@ -125,7 +125,7 @@ public final class ReadBack {
   }
 
   /** Returns the next objects, and removes the notes of objects that are gone. */
-  private List<Turn> turns(List<BackupName> names, CheckProgress progress) throws IOException {
+  private List<Turn> turns(CheckProgress progress) throws IOException {
     PriorityQueue<Turn> nearest = new PriorityQueue<>(NEAREST_FIRST.reversed());
     Set<String> gone = new HashSet<>(noted);
     ObjectStore.Listing listing =
