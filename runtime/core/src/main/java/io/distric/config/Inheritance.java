@@ -26,6 +26,7 @@ enum Inheritance {
       replica: segmentBytes freeSpaceMin firstElectionTimeoutMin firstElectionTimeoutMax
       replica: entryBytesMax closeTimeout folderAwayMax advertise
       backup: target every keep keyFile packageDir endpoint region accessKey secretKey
+      backup: checkWithin
       stream: queueBytesMax frameBytesMax
       catalog: uploadBytesMax entryBytesMax
       namespaces: catalogDir configDir
