@@ -1,4 +1,6 @@
 // Changes the instances that the user has ticked. The browser sends the requests.
+import { useState } from 'preact/hooks';
+import { AcceptUnrecorded, confirmation } from '../instances/unrecorded.tsx';
 import { api, ApiError } from '../shell/api.ts';
 import { BulkDialog, type Result } from '../ui/bulk.tsx';
 import { ACTIONS } from './words.ts';
@@ -24,13 +26,17 @@ async function cancel(id: string): Promise<Result> {
 
 export function SelectedDialog({ kind, ids, onClose }: Selected & { onClose: () => void }) {
   const { text, ...words } = ACTIONS[kind];
+  const [accepted, accept] = useState(false);
   async function apply(instances: string[]): Promise<Result[]> {
     if (kind === 'cancel') return Promise.all(instances.map(cancel));
-    return (await api('post', `/api/v1/dead-letters/${kind}`, { body: { instances } })).results;
+    const body = { instances };
+    if (kind === 'discard') return (await api('post', '/api/v1/dead-letters/discard', { body })).results;
+    return (await api('post', '/api/v1/dead-letters/retry', { query: confirmation(accepted), body })).results;
   }
   return (
     <BulkDialog {...words} ids={ids} batchMax={kind === 'cancel' ? 5 : 1000} apply={apply} onClose={onClose}>
       {text}
+      {kind === 'retry' && <AcceptUnrecorded onChange={accept} />}
     </BulkDialog>
   );
 }

@@ -1,6 +1,7 @@
 // Starts an action on all instances that match a filter. A dry run with the same options comes first.
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { idempotencyKey, PayloadFields, readPayload } from '../instances/fields.tsx';
+import { AcceptUnrecorded, confirmation } from '../instances/unrecorded.tsx';
 import { api, type Schema } from '../shell/api.ts';
 import { dataHidden } from '../shell/session.ts';
 import { Choice, Field } from '../ui/controls.tsx';
@@ -127,7 +128,8 @@ function StartDialog({ kinds, filter, onStart, onClose }: StartProps & { onStart
   const { verb, text, danger } = ACTIONS[kind];
   const all = Object.keys(filter).length === 0;
   async function submit(value: Values): Promise<false> {
-    const body = { action: kind, filter, all, rate: Number(value('rate')), ...optionsOf(kind, value) };
+    const given = confirmation(value('unrecorded') !== '');
+    const body = { action: kind, filter, all, rate: Number(value('rate')), ...optionsOf(kind, value), ...given };
     if (dryRun.key) {
       onStart(await api('post', '/api/v1/bulk-actions', { body, headers: { 'Idempotency-Key': dryRun.key } }));
     } else if (dryRun.data?.status !== 'running') {
@@ -163,6 +165,7 @@ function StartDialog({ kinds, filter, onStart, onClose }: StartProps & { onStart
       <p>{text}</p>
       <div key={kind} onInput={dryRun.forget}>
         <Options kind={kind} />
+        {(kind === 'retry' || isMove(kind)) && <AcceptUnrecorded />}
       </div>
       <div class="filters">
         <Field label="Instances per second">

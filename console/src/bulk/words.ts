@@ -60,6 +60,7 @@ export const EFFECTS: Record<string, string> = {
   carry: 'a carried value changes',
   missing: 'a value is missing',
   forget: 'forgets its progress',
+  doubt: 'is in doubt',
   repeat: 'its effect can happen twice',
   compensate: 'is undone first',
   keep: 'its instance stays',

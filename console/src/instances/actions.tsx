@@ -11,6 +11,7 @@ import { isDeadLetter, isOpen, isOutdated, type Instance, type Step } from './mo
 import { MoveDialog } from './move.tsx';
 import { StartAgainDialog } from './repair.tsx';
 import { SignalDialog } from './signal.tsx';
+import { confirming, withDoubts } from './unrecorded.tsx';
 
 interface ActionProps {
   instance: Instance;
@@ -79,7 +80,8 @@ export function Actions(props: ActionProps) {
 function Retry({ instance, onChange }: ActionProps) {
   const [dismissed, dismiss] = useState<unknown>();
   const retry = useAction(async () => {
-    const { warnings } = await api('post', '/api/v1/instances/{id}/retry', { path: pathOf(instance) });
+    const path = pathOf(instance);
+    const { warnings } = await confirming((query) => api('post', '/api/v1/instances/{id}/retry', { path, query }));
     notify(`The instance continues at the step that failed, with version ${instance.workflow_version}.`);
     warnings?.forEach(notify);
     onChange();
@@ -120,12 +122,13 @@ export function RetryFrom({ instance, step, onChange }: ActionProps & { step: St
 }
 
 function RetryFromDialog({ instance, from, onChange, onClose }: DialogProps & { from: string }) {
-  const request = { path: pathOf(instance), query: { from } };
-  const preview = useLoad(() => api('post', '/api/v1/instances/{id}/retry/dry-run', request), [from]);
+  const request = (given: object) => ({ path: pathOf(instance), query: { from, ...given } });
+  const dryRun = (given: object) => api('post', '/api/v1/instances/{id}/retry/dry-run', request(given));
+  const preview = useLoad(() => withDoubts(dryRun), [from]);
   async function retry(): Promise<boolean> {
     // After an error of the dry run, the user can still retry: an older node has no dry run.
     if (!preview.data && !preview.error) return false;
-    await api('post', '/api/v1/instances/{id}/retry', request);
+    await confirming((given) => api('post', '/api/v1/instances/{id}/retry', request(given)));
     notify(`The instance continues at ${from}.`);
     onChange();
     return true;

@@ -9,6 +9,7 @@ import { FormDialog } from '../ui/dialog.tsx';
 import { Loaded, notify } from '../ui/feedback.tsx';
 import { DryRunEffects } from './dry-run.tsx';
 import type { Instance } from './model.ts';
+import { confirming, withDoubts } from './unrecorded.tsx';
 
 const NO_EFFECTS = 'The move starts no step, skips none, and changes no timer.';
 
@@ -16,12 +17,13 @@ export function MoveDialog(props: { instance: Instance; retry?: boolean; onChang
   const { instance, retry, onChange, onClose } = props;
   const [typed, setTyped] = useState({ to: '', run: '', carry: '' });
   const [tried, setTried] = useState(typed);
-  const move = (dry_run: boolean) =>
+  const query = { to: tried.to, run: tried.run.replaceAll(' ', ''), carry: carryLines(tried.carry), retry };
+  const move = (dry_run: boolean) => (given: object) =>
     api('post', '/api/v1/instances/{id}/move', {
       path: { id: instance.workflow_instance_id },
-      query: { to: tried.to, run: tried.run.replaceAll(' ', ''), carry: carryLines(tried.carry), retry, dry_run },
+      query: { ...query, dry_run, ...given },
     });
-  const preview = useLoad(() => move(true), [tried]);
+  const preview = useLoad(() => withDoubts(move(true)), [tried]);
   const previewed = typed === tried && preview.data !== undefined;
   async function submit(): Promise<boolean> {
     if (!previewed) {
@@ -29,7 +31,7 @@ export function MoveDialog(props: { instance: Instance; retry?: boolean; onChang
       setTried(typed);
       return false;
     }
-    const moved = await move(false);
+    const moved = await confirming(move(false));
     notify(`The instance has version ${moved.workflow_version} of its workflow.`);
     moved.warnings?.forEach(notify);
     onChange();

@@ -9,6 +9,7 @@ import { FormDialog } from '../ui/dialog.tsx';
 import { notify } from '../ui/feedback.tsx';
 import { describeEffects } from './effects.tsx';
 import { isDeadLetter, runsNested, type Instance, type Step } from './model.ts';
+import { confirming } from './unrecorded.tsx';
 
 interface RepairProps {
   instance: Instance;
@@ -46,7 +47,9 @@ function RepairDialog({
     const place = value('step').trim() || step.id;
     const body = skip ? { skip: place } : { complete: place, result: readJson(value('result'), 'The result') };
     const path = { id: instance.workflow_instance_id };
-    const { warnings } = await api('post', '/api/v1/instances/{id}/repair', { path, body });
+    const { warnings } = await confirming((query) =>
+      api('post', '/api/v1/instances/{id}/repair', { path, query, body }),
+    );
     notify(`The instance continues after ${place}.`);
     warnings?.forEach(notify);
     onChange();

@@ -3039,6 +3039,8 @@ export interface components {
             payload?: unknown;
             /** @description for retry: also run this task again, and all tasks after it */
             from?: string;
+            /** @description for retry and moves: accepts the doubts about instances from before engine level 8, whose effects have no record */
+            accept_unrecorded_effects?: boolean;
             /** @description for moves: version of the workflow; default: latest */
             to?: string;
             /** @description for moves: new steps that run although their place has passed */
@@ -3373,10 +3375,10 @@ export interface components {
         };
         MoveEffect: {
             /**
-             * @description parameters: a task behind an answered approval gets other parameters; key: the instance keeps a business key that the new version would not compute; undo: the undo of an effect is new or gets other parameters; remain: an effect cannot be undone any more, or cannot get its new undo; carry: a loop gets or drops a carried value; missing: the next round lacks a value of the last one; forget: a retry forgets rounds, values or signals; repeat: an effect stands, and a new instance can have it again; compensate: a restart first undoes an effect; keep: a detached instance stays; outdated: it stays, although it depends on the changed input. Expect further kinds
+             * @description parameters: a task behind an answered approval gets other parameters; key: the instance keeps a business key that the new version would not compute; undo: the undo of an effect is new or gets other parameters; remain: an effect cannot be undone any more, or cannot get its new undo; carry: a loop gets or drops a carried value; missing: the next round lacks a value of the last one; forget: a retry forgets rounds, values or signals; doubt: a risk that accept_unrecorded_effects accepts; repeat: an effect stands, and a new instance can have it again; compensate: a restart first undoes an effect; keep: a detached instance stays; outdated: it stays, although it depends on the changed input. Expect further kinds
              * @enum {string}
              */
-            kind: "input" | "parameters" | "violation" | "key" | "timer" | "fire" | "skip" | "start" | "complete" | "fail" | "cancel" | "undo" | "remain" | "carry" | "missing" | "forget" | "repeat" | "compensate" | "keep" | "outdated" | "end" | "more";
+            kind: "input" | "parameters" | "violation" | "key" | "timer" | "fire" | "skip" | "start" | "complete" | "fail" | "cancel" | "undo" | "remain" | "carry" | "missing" | "forget" | "doubt" | "repeat" | "compensate" | "keep" | "outdated" | "end" | "more";
             /** @description such as reminders[1].pause; absent for the instance itself */
             step?: string;
             /** @description name of the input or timer, changed parameters with their approvals, violation, kept business key, task type, error, change of an undo, why an effect remains, value of a loop, id of a detached instance, or status at the end */
@@ -4101,6 +4103,11 @@ export interface components {
             drained?: string[];
             /** @description the links between running members that do not work */
             broken_links?: components["schemas"]["BrokenLink"][];
+            /**
+             * @description the default idempotency keys of new instances, see coordinate.defaultKeys; mixed: the partitions differ
+             * @enum {string}
+             */
+            default_keys?: "message" | "instance" | "mixed";
             /** @description whether the cluster was restored from a backup, and starts nothing until it is released */
             held?: boolean;
             /** @description the placement of all namespaces; only for administrators of the cluster, in the namespace default */
@@ -4518,8 +4525,8 @@ export interface components {
     parameters: {
         /** @description result: answer when the workflows have ended */
         WaitForResult: "accepted" | "result";
-        /** @description state: answer with the state when the instance has used the signal */
-        WaitForState: "accepted" | "state";
+        /** @description state: answer with the state when the instance has used the signal. Other values have no effect */
+        WaitForState: "accepted" | "result" | "state";
         /** @description how long to wait for results or for the state, such as 30s */
         Timeout: string;
         /** @description position of a receipt or of the answer to a command: the answer includes this change, at any coordinator */
@@ -4572,6 +4579,8 @@ export interface components {
         FailedCode: string;
         /** @description without effect: the answer comes when this coordinator uses the new rules */
         CatalogWait: "this" | "all";
+        /** @description true: accepts the doubts about an instance from before engine level 8, whose effects have no record. The refusal without it names them */
+        AcceptUnrecordedEffects: boolean;
         /** @description check the change and return its outcome, but do not apply it */
         DryRun: boolean;
         /** @description number of the proposal */
@@ -5366,7 +5375,7 @@ export interface operations {
     sendSignal: {
         parameters: {
             query?: {
-                /** @description state: answer with the state when the instance has used the signal */
+                /** @description state: answer with the state when the instance has used the signal. Other values have no effect */
                 wait?: components["parameters"]["WaitForState"];
                 /** @description how long to wait for results or for the state, such as 30s */
                 timeout?: components["parameters"]["Timeout"];
@@ -5404,6 +5413,8 @@ export interface operations {
             query?: {
                 /** @description id of a task that runs again with all tasks after it */
                 from?: string;
+                /** @description true: accepts the doubts about an instance from before engine level 8, whose effects have no record. The refusal without it names them */
+                accept_unrecorded_effects?: components["parameters"]["AcceptUnrecordedEffects"];
             };
             header?: never;
             path: {
@@ -5431,6 +5442,8 @@ export interface operations {
             query?: {
                 /** @description id of a task that runs again with all tasks after it */
                 from?: string;
+                /** @description true: accepts the doubts about an instance from before engine level 8, whose effects have no record. The refusal without it names them */
+                accept_unrecorded_effects?: components["parameters"]["AcceptUnrecordedEffects"];
             };
             header?: never;
             path: {
@@ -5456,6 +5469,8 @@ export interface operations {
     repairInstance: {
         parameters: {
             query?: {
+                /** @description true: accepts the doubts about an instance from before engine level 8, whose effects have no record. The refusal without it names them */
+                accept_unrecorded_effects?: components["parameters"]["AcceptUnrecordedEffects"];
                 /** @description check the change and return its outcome, but do not apply it */
                 dry_run?: components["parameters"]["DryRun"];
             };
@@ -5523,6 +5538,8 @@ export interface operations {
                 carry?: string[];
                 /** @description true: also retries the failed instance; if that is refused, the instance is not moved */
                 retry?: boolean;
+                /** @description true: accepts the doubts about an instance from before engine level 8, whose effects have no record. The refusal without it names them */
+                accept_unrecorded_effects?: components["parameters"]["AcceptUnrecordedEffects"];
                 /** @description check the change and return its outcome, but do not apply it */
                 dry_run?: components["parameters"]["DryRun"];
             };
@@ -5766,7 +5783,10 @@ export interface operations {
     };
     retryDeadLetters: {
         parameters: {
-            query?: never;
+            query?: {
+                /** @description true: accepts the doubts about an instance from before engine level 8, whose effects have no record. The refusal without it names them */
+                accept_unrecorded_effects?: components["parameters"]["AcceptUnrecordedEffects"];
+            };
             header?: never;
             path?: never;
             cookie?: never;
@@ -6892,6 +6912,8 @@ export interface operations {
                 run?: string;
                 /** @description LOOP.NAME=EXPRESSION, once for each value that the new version adds to a loop that has begun. The expression is computed in the old version; null drops a value. At most 20, with 1000 bytes in all. Needs the right to read data */
                 carry?: string[];
+                /** @description true: accepts the doubts about an instance from before engine level 8, whose effects have no record. The refusal without it names them */
+                accept_unrecorded_effects?: components["parameters"]["AcceptUnrecordedEffects"];
                 /** @description check the change and return its outcome, but do not apply it */
                 dry_run?: components["parameters"]["DryRun"];
                 /** @description maximum number of rows in a page */
@@ -6952,7 +6974,7 @@ export interface operations {
     sendSignalByKey: {
         parameters: {
             query: {
-                /** @description state: answer with the state when the instance has used the signal */
+                /** @description state: answer with the state when the instance has used the signal. Other values have no effect */
                 wait?: components["parameters"]["WaitForState"];
                 /** @description how long to wait for results or for the state, such as 30s */
                 timeout?: components["parameters"]["Timeout"];

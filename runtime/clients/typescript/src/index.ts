@@ -5,6 +5,7 @@ export type { DeadLetterFilter, DeadLetters } from "./client/dead-letters.js";
 export type { EventStream, Gap, StreamEvent, Subscription } from "./client/events.js";
 export type {
   CancelOptions,
+  ConfirmOptions,
   InstanceFilter,
   InstanceHandle,
   Instances,

@@ -278,7 +278,7 @@ class LogLine(TypedDict):
 
 
 MoveEffect = TypedDict("MoveEffect", {
-    "kind": "Literal['input', 'parameters', 'violation', 'key', 'timer', 'fire', 'skip', 'start', 'complete', 'fail', 'cancel', 'undo', 'remain', 'carry', 'missing', 'forget', 'repeat', 'compensate', 'keep', 'outdated', 'end', 'more']",
+    "kind": "Literal['input', 'parameters', 'violation', 'key', 'timer', 'fire', 'skip', 'start', 'complete', 'fail', 'cancel', 'undo', 'remain', 'carry', 'missing', 'forget', 'doubt', 'repeat', 'compensate', 'keep', 'outdated', 'end', 'more']",
     "step": "NotRequired[str]",
     "detail": "NotRequired[str]",
     "from": "NotRequired[str]",

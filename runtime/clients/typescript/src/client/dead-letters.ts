@@ -1,7 +1,8 @@
 import type { operations } from "../api.js";
 import { checkNames } from "./filters.js";
+import { confirmation, type ConfirmOptions } from "./instances.js";
 import { Listing } from "./listing.js";
-import { type CallOptions, json, type Request, type Transport } from "./transport.js";
+import { type CallOptions, json, type Query, type Request, type Transport } from "./transport.js";
 import type { DeadLetter, Schemas } from "./types.js";
 
 /** The parameters of `GET /api/v1/dead-letters`. */
@@ -48,8 +49,8 @@ export class DeadLetters {
   }
 
   /** Retries up to 1000 instances. Check `error` in each result. */
-  retry(ids: readonly string[], options: CallOptions = {}): Promise<Schemas["OperationResult"][]> {
-    return this.#change("/dead-letters/retry", ids, options);
+  retry(ids: readonly string[], options: CallOptions | ConfirmOptions = {}): Promise<Schemas["OperationResult"][]> {
+    return this.#change("/dead-letters/retry", ids, options, confirmation(options));
   }
 
   /** Removes up to 1000 instances from the dead letters, so that they cannot be retried. */
@@ -57,8 +58,13 @@ export class DeadLetters {
     return this.#change("/dead-letters/discard", ids, options);
   }
 
-  async #change(path: string, ids: readonly string[], { signal }: CallOptions): Promise<Schemas["OperationResult"][]> {
-    const request: Request = { method: "POST", path, body: json({ instances: ids }, "ids"), signal };
+  async #change(
+    path: string,
+    ids: readonly string[],
+    { signal }: CallOptions,
+    query: Query = {},
+  ): Promise<Schemas["OperationResult"][]> {
+    const request: Request = { method: "POST", path, query, body: json({ instances: ids }, "ids"), signal };
     return (await this.#transport.call<Schemas["OperationResults"]>(request)).results;
   }
 }

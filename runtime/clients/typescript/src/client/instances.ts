@@ -40,10 +40,21 @@ export interface MoveOptions extends CallOptions {
   to?: number | "latest" | undefined;
   /** New steps that run although the instance has passed their place. Others are skipped. */
   run?: readonly string[] | undefined;
+  /** See {@link ConfirmOptions}. */
+  acceptUnrecordedEffects?: boolean | undefined;
   /** Whether the instance, which must have failed, also continues. */
   retry?: boolean | undefined;
   /** An expression for each value that the version adds to a loop, such as `{ "rounds.balance": "input.balance" }`. */
   carry?: Readonly<Record<string, string>> | undefined;
+}
+
+/** The confirmation for a retry, a repair or a move. */
+export interface ConfirmOptions extends CallOptions {
+  /**
+   * Accepts the doubts about an instance from before engine level 8, whose effects have no record.
+   * The refusal without it names them.
+   */
+  acceptUnrecordedEffects?: boolean | undefined;
 }
 
 export interface RestartOptions extends CallOptions {
@@ -131,13 +142,15 @@ export class InstanceHandle<Output = Json> {
   }
 
   /** Continues a failed instance. With `from`, this step and all steps after it run again. */
-  retry({ from, signal }: CallOptions & { from?: string } = {}): Promise<Instance> {
-    return this.#change({ method: "POST", path: `${this.#path}/retry`, query: { from }, signal });
+  retry(options: (CallOptions & { from?: string }) | (ConfirmOptions & { from?: string }) = {}): Promise<Instance> {
+    const query = { from: options.from, ...confirmation(options) };
+    return this.#change({ method: "POST", path: `${this.#path}/retry`, query, signal: options.signal });
   }
 
   /** Returns what `retry` would do at once, or throws its refusal. Changes nothing. */
-  previewRetry({ from, signal }: CallOptions & { from?: string } = {}): Promise<MoveEffect[]> {
-    return this.#effects({ method: "POST", path: `${this.#path}/retry/dry-run`, query: { from }, signal });
+  previewRetry(options: ConfirmOptions & { from?: string } = {}): Promise<MoveEffect[]> {
+    const query = { from: options.from, ...confirmation(options) };
+    return this.#effects({ method: "POST", path: `${this.#path}/retry/dry-run`, query, signal: options.signal });
   }
 
   /** Lets the instance, its loops and its child workflows start nothing until `resume`. */
@@ -163,22 +176,22 @@ export class InstanceHandle<Output = Json> {
   }
 
   /** Skips a failed step, such as `charge` or `each[3].charge`, and continues the failed instance. */
-  skip(step: string, options: CallOptions = {}): Promise<Instance> {
+  skip(step: string, options: CallOptions | ConfirmOptions = {}): Promise<Instance> {
     return this.#repair({ skip: step }, options);
   }
 
   /** Gives a failed task or child workflow a result, and continues the failed instance. */
-  complete(step: string, result: unknown, options: CallOptions = {}): Promise<Instance> {
+  complete(step: string, result: unknown, options: CallOptions | ConfirmOptions = {}): Promise<Instance> {
     return this.#repair({ complete: step, result }, options);
   }
 
   /** Returns what `skip` would do at once, or throws its refusal. Changes nothing. */
-  previewSkip(step: string, options: CallOptions = {}): Promise<MoveEffect[]> {
+  previewSkip(step: string, options: CallOptions | ConfirmOptions = {}): Promise<MoveEffect[]> {
     return this.#previewRepair({ skip: step }, options);
   }
 
   /** Returns what `complete` would do at once, or throws its refusal. Changes nothing. */
-  previewComplete(step: string, result: unknown, options: CallOptions = {}): Promise<MoveEffect[]> {
+  previewComplete(step: string, result: unknown, options: CallOptions | ConfirmOptions = {}): Promise<MoveEffect[]> {
     return this.#previewRepair({ complete: step, result }, options);
   }
 
@@ -207,13 +220,16 @@ export class InstanceHandle<Output = Json> {
     return new InstanceHandle(this.#transport, started.workflow_instance_id, started.position);
   }
 
-  async #repair(repair: Schemas["Repair"], { signal }: CallOptions): Promise<Instance> {
-    return this.#change({ method: "POST", path: `${this.#path}/repair`, body: json(repair, "repair"), signal });
+  async #repair(repair: Schemas["Repair"], options: ConfirmOptions): Promise<Instance> {
+    const body = json(repair, "repair");
+    const query = confirmation(options);
+    return this.#change({ method: "POST", path: `${this.#path}/repair`, query, body, signal: options.signal });
   }
 
-  async #previewRepair(repair: Schemas["Repair"], { signal }: CallOptions): Promise<MoveEffect[]> {
+  async #previewRepair(repair: Schemas["Repair"], options: ConfirmOptions): Promise<MoveEffect[]> {
     const body = json({ ...repair, dry_run: true }, "repair");
-    return this.#effects({ method: "POST", path: `${this.#path}/repair`, body, signal });
+    const query = confirmation(options);
+    return this.#effects({ method: "POST", path: `${this.#path}/repair`, query, body, signal: options.signal });
   }
 
   async #effects(dryRun: Request): Promise<MoveEffect[]> {
@@ -314,9 +330,13 @@ export class Instances {
   }
 }
 
-function moveQuery({ to, run, carry = {} }: MoveOptions): Query {
+export function confirmation({ acceptUnrecordedEffects }: ConfirmOptions): Query {
+  return acceptUnrecordedEffects ? { accept_unrecorded_effects: true } : {};
+}
+
+function moveQuery({ to, run, carry = {}, ...others }: MoveOptions): Query {
   const pairs = Object.entries(carry).map(([name, expression]) => `${name}=${expression}`);
-  return { to, run: run?.length ? run.join(",") : undefined, carry: pairs };
+  return { to, run: run?.length ? run.join(",") : undefined, carry: pairs, ...confirmation(others) };
 }
 
 /** Has only the flags that are set, because nodes of older releases refuse unknown fields. */

@@ -41,6 +41,7 @@ class BulkActions:
         to: int | str | None = None,
         run: str | Sequence[str] = (),
         carry: Mapping[str, str] | None = None,
+        accept_unrecorded_effects: bool = False,
     ) -> BulkAction:
         """Starts an action, which the cluster runs. Without a condition, it needs `all`.
 
@@ -61,6 +62,7 @@ class BulkActions:
             "to": None if to is None else str(to),
             "run": ([run] if isinstance(run, str) else list(run)) or None,
             "carry": dict(carry) if carry else None,
+            "accept_unrecorded_effects": accept_unrecorded_effects or None,
         }
         body = json_body({key: it for key, it in fields.items() if it is not None}, "action")
         headers = {ID_HEADER: id_or_new(id)}

@@ -2,7 +2,7 @@
 
 import builtins
 import itertools
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from typing import TYPE_CHECKING
 
 from ..models import DeadLetter, DeadLetterCause, OperationResult
@@ -33,14 +33,22 @@ class DeadLetters:
         pages = self._transport.pages(Request("GET", "/dead-letters/instances", query), "instances")
         return itertools.chain.from_iterable(pages)
 
-    def retry(self, ids: Sequence[str]) -> builtins.list[OperationResult]:
-        """Retries up to 1000 instances. A refused one has an `error` in its result."""
-        return self._change("/dead-letters/retry", ids)
+    def retry(
+        self, ids: Sequence[str], *, accept_unrecorded_effects: bool = False
+    ) -> builtins.list[OperationResult]:
+        """Retries up to 1000 instances. A refused one has an `error` in its result.
+
+        `accept_unrecorded_effects` is the confirmation that `InstanceHandle` describes.
+        """
+        query = {"accept_unrecorded_effects": accept_unrecorded_effects or None}
+        return self._change("/dead-letters/retry", query, ids)
 
     def discard(self, ids: Sequence[str]) -> builtins.list[OperationResult]:
         """Removes up to 1000 instances from the dead letters, so that they cannot be retried."""
-        return self._change("/dead-letters/discard", ids)
+        return self._change("/dead-letters/discard", {}, ids)
 
-    def _change(self, target: str, ids: Sequence[str]) -> builtins.list[OperationResult]:
-        request = Request("POST", target, body=json_body({"instances": ids}, "ids"))
+    def _change(
+        self, target: str, query: Mapping[str, object], ids: Sequence[str]
+    ) -> builtins.list[OperationResult]:
+        request = Request("POST", target, query, json_body({"instances": ids}, "ids"))
         return list(self._transport.call(request)["results"])

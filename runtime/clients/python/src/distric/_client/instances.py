@@ -41,6 +41,7 @@ class InstanceHandle:
         self._path = path("/instances/{}", id)
         #: Of the last change through this handle. Reads show it, also at another coordinator.
         self._position = position
+        self._confirmation: dict[str, object] = {}
 
     def __repr__(self) -> str:
         return f"InstanceHandle({self.id!r})"
@@ -88,14 +89,25 @@ class InstanceHandle:
         query = {"reason": reason, "now": now or None}
         return self._change(Request("POST", f"{self._path}/cancel", query))
 
+    def accept_unrecorded_effects(self) -> "InstanceHandle":
+        """Returns a handle whose retries, repairs and moves are confirmed.
+
+        An instance that has started below engine level 8 can need this, because its effects have
+        no record. The refusal without the confirmation names the doubt.
+        """
+        handle = InstanceHandle(self._transport, self.id, self._position)
+        handle._confirmation = {"accept_unrecorded_effects": True}
+        return handle
+
     def retry(self, from_step: str | None = None) -> Instance:
         """Continues a failed instance, at its failed tasks or from a step."""
-        return self._change(Request("POST", f"{self._path}/retry", {"from": from_step}))
+        query = {"from": from_step, **self._confirmation}
+        return self._change(Request("POST", f"{self._path}/retry", query))
 
     def preview_retry(self, from_step: str | None = None) -> list[MoveEffect]:
         """Returns what `retry` would do at once, or raises its refusal. Changes nothing."""
-        target = f"{self._path}/retry/dry-run"
-        return self._effects(Request("POST", target, {"from": from_step}, repeatable=True))
+        query = {"from": from_step, **self._confirmation}
+        return self._effects(Request("POST", f"{self._path}/retry/dry-run", query, repeatable=True))
 
     def pause(self, reason: str | None = None) -> Instance:
         """Lets the instance, its loops and its child workflows start nothing until `resume`."""
@@ -120,7 +132,7 @@ class InstanceHandle:
         failed instance also continues. `carry` has an expression for each value that the version
         adds to a loop, such as `{"rounds.balance": "input.balance"}`.
         """
-        query = {**_move_query(to, run, carry), "retry": retry or None}
+        query = {**_move_query(to, run, carry), "retry": retry or None, **self._confirmation}
         return self._change(Request("POST", f"{self._path}/move", query))
 
     def preview_move(
@@ -133,6 +145,7 @@ class InstanceHandle:
     ) -> list[MoveEffect]:
         """Returns what `move` would do at once, or raises its refusal. Changes nothing."""
         query = {**_move_query(to, run, carry), "retry": retry or None, "dry_run": True}
+        query.update(self._confirmation)
         return self._effects(Request("POST", f"{self._path}/move", query, repeatable=True))
 
     def skip(self, step: str) -> Instance:
@@ -174,11 +187,12 @@ class InstanceHandle:
 
     def _repair(self, repair: dict[str, object]) -> Instance:
         body = json_body(repair, "repair")
-        return self._change(Request("POST", f"{self._path}/repair", body=body))
+        return self._change(Request("POST", f"{self._path}/repair", self._confirmation, body))
 
     def _preview_repair(self, repair: dict[str, object]) -> list[MoveEffect]:
         body = json_body({**repair, "dry_run": True}, "repair")
-        return self._effects(Request("POST", f"{self._path}/repair", body=body, repeatable=True))
+        target = f"{self._path}/repair"
+        return self._effects(Request("POST", target, self._confirmation, body, repeatable=True))
 
     def _effects(self, request: Request) -> list[MoveEffect]:
         return list(self._transport.call(request).get("effects", ()))
@@ -315,9 +329,11 @@ class Instances:
         run: str | Sequence[str] = (),
         dry_run: bool = False,
         carry: Mapping[str, str] | None = None,
+        accept_unrecorded_effects: bool = False,
     ) -> builtins.list[MoveResult]:
         """Moves the open instances of a workflow. A refused one has an `error` in its result."""
         query = {**_move_query(to, run, carry), "dry_run": dry_run or None}
+        query["accept_unrecorded_effects"] = accept_unrecorded_effects or None
         request = Request("POST", path("/workflows/{}/move", workflow), query, repeatable=True)
         results: list[MoveResult] = []
         while True:

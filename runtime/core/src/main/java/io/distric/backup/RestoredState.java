@@ -17,6 +17,7 @@ import io.distric.storage.StoredRetention;
 import io.distric.workflow.PartitionEngine;
 import io.distric.workflow.outcome.Applied;
 import io.distric.workflow.outcome.Outcome;
+import io.distric.workflow.state.DefaultKeys;
 import io.distric.workflow.state.tables.InstanceDisk;
 import io.distric.workflow.state.tables.InstanceFiles;
 import java.io.Closeable;
@@ -63,7 +64,7 @@ public final class RestoredState implements Closeable {
     return machines.getFirst().engine();
   }
 
-  /** Reads the other logs, and raises the partitions to the engine level of a feature. */
+  /** Reads the other logs, and raises the partitions at least to the engine level of a feature. */
   public void openRest(EngineFeature feature) throws IOException {
     var names = StoredLogs.names(raft);
     while (machines.size() < RestoredData.partitions(names)) {
@@ -74,8 +75,11 @@ public final class RestoredState implements Closeable {
       logs.put(FactsMachine.LOG, RestoredLog.open(raft, FactsMachine.LOG, facts));
     }
     for (int p = 0; p < machines.size(); p++) {
-      if (!feature.isIn(machines.get(p).gauges().level())) {
-        submit(p, new Command.RaiseLevel(feature.level()), 0);
+      int level = machines.get(p).gauges().level();
+      if (!feature.isIn(level)) {
+        EngineFeature needed =
+            DefaultKeys.areLost(level, feature.level()) ? EngineFeature.CHOSEN_KEYS : feature;
+        submit(p, new Command.RaiseLevel(needed.level()), 0);
       }
     }
   }

@@ -323,8 +323,16 @@ public sealed interface Command {
   /**
    * Continues a workflow instance that has failed. Its completed steps keep their results. Needs
    * engine level 5.
+   *
+   * @param acceptsUnrecorded see {@link EngineFeature#CONFIRMED_RETRIES}
    */
-  record RetryInstance(UUID instance, Requester requester, Retry way) implements Command {
+  record RetryInstance(UUID instance, Requester requester, Retry way, boolean acceptsUnrecorded)
+      implements Command {
+
+    /** Creates the command without a confirmation. */
+    public RetryInstance(UUID instance, Requester requester, Retry way) {
+      this(instance, requester, way, false);
+    }
 
     /** Creates the command without its requester. */
     public RetryInstance(UUID instance, Retry way) {

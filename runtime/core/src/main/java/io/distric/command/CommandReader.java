@@ -111,7 +111,8 @@ final class CommandReader {
   }
 
   private static Command retry(UUID instance, @Nullable String from, TaggedFields fields) {
-    return new Command.RetryInstance(instance, Requester.of(fields), way(from, fields));
+    boolean accepts = fields.text(TaggedFields.Field.UNRECORDED_ACCEPTED) != null;
+    return new Command.RetryInstance(instance, Requester.of(fields), way(from, fields), accepts);
   }
 
   private static Retry way(@Nullable String from, TaggedFields fields) {

@@ -110,7 +110,11 @@ final class CommandWriter {
       return cancel.requester().fields();
     }
     if (command instanceof Command.RetryInstance retry) {
-      return retry.requester().fields().with(fieldsOf(retry.way()));
+      return retry
+          .requester()
+          .fields()
+          .with(fieldsOf(retry.way()))
+          .with(TaggedFields.Field.UNRECORDED_ACCEPTED, retry.acceptsUnrecorded() ? "" : null);
     }
     if (command instanceof Command.MoveInstance move) {
       return move.requester().fields().with(move.options().fields());

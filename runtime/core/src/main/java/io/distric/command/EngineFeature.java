@@ -206,7 +206,7 @@ public enum EngineFeature {
   /** Tasks of a schedule get their idempotency keys from the schedule and the planned time. */
   KEYS_OF_SCHEDULES(6),
 
-  /** Tasks get their idempotency keys from the message, if its sender has chosen its id. */
+  /** Tasks can get their idempotency keys from the message, if its sender has chosen its id. */
   KEYS_OF_MESSAGES(8),
 
   /** The deadline of an instance ends it before a running task reports a time-out. */
@@ -588,7 +588,7 @@ public enum EngineFeature {
   /** The values of a partition say which default idempotency keys new instances get. */
   CHOSEN_KEYS(9),
 
-  /** A confirmed retry continues a dead letter whose effects have no record. */
+  /** An operator can confirm a retry or a move that is in doubt because effects have no record. */
   CONFIRMED_RETRIES(9),
 
   /** The list of erasures in a backup target has what each erasure has found. */

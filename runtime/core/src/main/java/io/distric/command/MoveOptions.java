@@ -17,14 +17,22 @@ import java.util.stream.Stream;
  *     retried, it is not moved either
  * @param carry an expression for each value that the move adds to a loop, by {@code LOOP.NAME}; and
  *     {@code null} for each one that it drops. Needs {@link EngineFeature#CARRIED_VALUES}
+ * @param acceptsUnrecorded confirms the move and its retry, see {@link
+ *     EngineFeature#CONFIRMED_RETRIES}
  */
-public record MoveOptions(List<String> run, boolean retry, SortedMap<String, String> carry) {
+public record MoveOptions(
+    List<String> run, boolean retry, SortedMap<String, String> carry, boolean acceptsUnrecorded) {
 
   public static final MoveOptions NONE = new MoveOptions(List.of(), false);
 
   public MoveOptions {
     run = List.copyOf(run);
     carry = Collections.unmodifiableSortedMap(new TreeMap<>(carry));
+  }
+
+  /** Creates the options of a move without a confirmation. */
+  public MoveOptions(List<String> run, boolean retry, SortedMap<String, String> carry) {
+    this(run, retry, carry, false);
   }
 
   /** Creates the options of a move that gives no carried values. */
@@ -41,7 +49,8 @@ public record MoveOptions(List<String> run, boolean retry, SortedMap<String, Str
     return new MoveOptions(
         texts(fields, TaggedFields.Field.RUN_STEPS),
         fields.text(TaggedFields.Field.THEN_RETRY) != null,
-        carry);
+        carry,
+        fields.text(TaggedFields.Field.UNRECORDED_ACCEPTED) != null);
   }
 
   private static List<String> texts(TaggedFields fields, TaggedFields.Field field) {
@@ -56,7 +65,10 @@ public record MoveOptions(List<String> run, boolean retry, SortedMap<String, Str
   TaggedFields fields() {
     List<String> pairs =
         carry.entrySet().stream().flatMap(it -> Stream.of(it.getKey(), it.getValue())).toList();
-    TaggedFields fields = TaggedFields.NONE.with(TaggedFields.Field.THEN_RETRY, retry ? "" : null);
+    TaggedFields fields =
+        TaggedFields.NONE
+            .with(TaggedFields.Field.THEN_RETRY, retry ? "" : null)
+            .with(TaggedFields.Field.UNRECORDED_ACCEPTED, acceptsUnrecorded ? "" : null);
     return with(
         with(fields, TaggedFields.Field.RUN_STEPS, run), TaggedFields.Field.CARRIED_VALUES, pairs);
   }

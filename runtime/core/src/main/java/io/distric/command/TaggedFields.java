@@ -64,6 +64,8 @@ public final class TaggedFields {
     SIGNAL_KEY(41),
     /** The beginning of the default idempotency keys of a run. Older levels ignore it. */
     START_KEY(43),
+    /** The choice of default keys with which a batch or a postponed start has begun. */
+    DEFAULT_KEYS(44),
     /** More fields of the error of a failed attempt, as a JSON object. */
     ERROR_DETAILS(61),
     /** The lines that a reported attempt has logged, see {@link LogLines}. */
@@ -100,6 +102,8 @@ public final class TaggedFields {
     THEN_RETRY(161, true),
     /** The carried values that a move gives, see {@link MoveOptions}. */
     CARRIED_VALUES(280, true),
+    /** Present if a retry or a move is confirmed, see {@link EngineFeature#CONFIRMED_RETRIES}. */
+    UNRECORDED_ACCEPTED(189, true),
     /** The step of a {@link Retry.Repair}. */
     REPAIRED_STEP(162, true),
     /** The result of a {@link Retry.Repair}, as JSON. */

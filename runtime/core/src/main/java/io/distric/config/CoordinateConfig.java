@@ -27,6 +27,10 @@ import java.util.List;
  * @param dedupBytesMax maximum memory for the ids of accepted messages in a partition; the oldest
  *     ids are removed first. An id needs about 120 bytes: with 1000 messages per second, 64Mi are
  *     enough for 9 minutes. Partitions share a percentage
+ * @param defaultKeys origin of the default idempotency keys of new instances. {@code message}: a
+ *     repeated message has the same keys, also after a restore. {@code instance}: UUIDs, which are
+ *     new for each accepted message. Empty: the stored choice stays, which is {@code instance} for
+ *     data from engine level 7 or lower, and else {@code message}
  * @param deadLetterBytesMax limit for the failed instances of a partition that can be retried. They
  *     are on disk, and each counts 256 bytes and 1/32 of its size. Above the limit some are
  *     removed, first those that a step {@code fail} has ended. Partitions share a percentage
@@ -58,6 +62,7 @@ public record CoordinateConfig(
     @Default("10s") Duration proposalTimeout,
     @Default("24h") Duration dedupWindow,
     @Default(HeapBudget.ACCEPTED_IDS) MemorySize dedupBytesMax,
+    @Default("") String defaultKeys,
     @Default(HeapBudget.DEAD_LETTERS) MemorySize deadLetterBytesMax,
     @Default("false") boolean keepDeadLetters,
     @Default("0s") Duration deadLetterRetention,
@@ -79,6 +84,10 @@ public record CoordinateConfig(
         .positive("proposalTimeout", proposalTimeout)
         .positive("dedupWindow", dedupWindow)
         .positive("dedupBytesMax", dedupBytesMax.nodeBytes())
+        .require(
+            List.of("", "message", "instance").contains(defaultKeys),
+            "defaultKeys",
+            "must be message or instance, or empty to keep the stored choice")
         .positive("deadLetterBytesMax", deadLetterBytesMax.nodeBytes())
         .require(!deadLetterRetention.isNegative(), "deadLetterRetention", "must not be negative")
         .require(

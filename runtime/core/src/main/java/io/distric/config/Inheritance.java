@@ -58,7 +58,7 @@ enum Inheritance {
       evaluate: stalenessMax
       facts: latenessMax
       coordinate: queueMax openInstancesMax dedupWindow keepDeadLetters
-      coordinate: deadLetterRetention purgeWithin
+      coordinate: deadLetterRetention purgeWithin defaultKeys
       execute: capacity instances isolatedJars isolatedTasks isolatedBytesMax isolationRequired
       execute: timeout resultBytesMax httpPrivateAllowed labels
       secrets: hosts

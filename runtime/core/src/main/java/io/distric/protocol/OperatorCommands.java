@@ -23,6 +23,9 @@ public record OperatorCommands(int partition, List<Command> commands) {
    * Command.RaiseLevel}.
    */
   public int engineLevel() {
+    if (commands.stream().anyMatch(OperatorCommands::acceptsUnrecorded)) {
+      return EngineFeature.CONFIRMED_RETRIES.level();
+    }
     if (commands.stream()
         .anyMatch(
             it ->
@@ -40,6 +43,11 @@ public record OperatorCommands(int partition, List<Command> commands) {
     return commands.stream().allMatch(Command.CancelInstance.class::isInstance)
         ? EngineFeature.LEVEL_MIN
         : EngineFeature.OPERATOR_COMMANDS.level();
+  }
+
+  private static boolean acceptsUnrecorded(Command command) {
+    return (command instanceof Command.RetryInstance retry && retry.acceptsUnrecorded())
+        || (command instanceof Command.MoveInstance move && move.options().acceptsUnrecorded());
   }
 
   private static boolean hasRepairOptions(Command command) {

@@ -145,10 +145,6 @@ final class StateAccessTest {
     expect(400, "business_key", api.get(owner, "/workflows/loan/state"));
     expect(400, "only one message", api.post(owner, "/messages?wait=state", "[{},{}]"));
     expect(400, "sends none", api.post(owner, "/workflows/loan/run?wait=state", "{}"));
-    expect(
-        400,
-        "'state'",
-        api.post(owner, "/workflows/loan/signals?business_key=c&wait=stat", unknown));
   }
 
   @Test

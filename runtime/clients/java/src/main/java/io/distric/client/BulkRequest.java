@@ -60,7 +60,8 @@ public final class BulkRequest {
     return of(move.retries() ? "move_and_retry" : "move")
         .with("to", options.get("to"))
         .with("run", run == null ? null : List.of(run.split(",", -1)))
-        .with("carry", move.carried().isEmpty() ? null : move.carried());
+        .with("carry", move.carried().isEmpty() ? null : move.carried())
+        .with(Move.ACCEPT_UNRECORDED, options.containsKey(Move.ACCEPT_UNRECORDED) ? true : null);
   }
 
   /** Pauses open instances. */
@@ -106,6 +107,11 @@ public final class BulkRequest {
   /** Allows a request without a condition, which selects all instances. */
   public BulkRequest all() {
     return with("all", true);
+  }
+
+  /** Confirms a retry or a move, see {@link InstanceHandle#acceptUnrecordedEffects}. */
+  public BulkRequest acceptUnrecordedEffects() {
+    return with(Move.ACCEPT_UNRECORDED, true);
   }
 
   /** Sets the maximum number of instances per second, from 1 to 10 000. The default is 100. */

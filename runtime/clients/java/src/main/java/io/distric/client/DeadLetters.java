@@ -115,6 +115,14 @@ public final class DeadLetters {
     return change(Request.post("/dead-letters/retry"), instanceIds);
   }
 
+  /**
+   * Like {@link #retry}, with the confirmation of {@link InstanceHandle#acceptUnrecordedEffects}.
+   */
+  public List<OperationResult> retryAcceptingUnrecordedEffects(List<String> instanceIds) {
+    return change(
+        Request.post("/dead-letters/retry").query(Move.ACCEPT_UNRECORDED, true), instanceIds);
+  }
+
   /** Removes up to 1000 instances from the dead letters, so that they cannot be retried. */
   public List<OperationResult> discard(List<String> instanceIds) {
     return change(Request.post("/dead-letters/discard"), instanceIds);

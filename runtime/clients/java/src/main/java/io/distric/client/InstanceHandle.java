@@ -27,6 +27,7 @@ public final class InstanceHandle {
   private static final long POLL_NANOS_MAX = TimeUnit.SECONDS.toNanos(1);
 
   private final String id;
+  private final boolean acceptsUnrecorded;
 
   /** Has the position of the last change. */
   private volatile Transport transport;
@@ -40,8 +41,13 @@ public final class InstanceHandle {
   }
 
   InstanceHandle(Transport transport, String id) {
+    this(transport, id, false);
+  }
+
+  private InstanceHandle(Transport transport, String id, boolean acceptsUnrecorded) {
     this.transport = transport;
     this.id = id;
+    this.acceptsUnrecorded = acceptsUnrecorded;
   }
 
   /** Returns the id of the instance. */
@@ -155,14 +161,23 @@ public final class InstanceHandle {
     return call(Request.post("/instances/{}/resume", id).repeatable());
   }
 
+  /**
+   * Returns a handle whose retries, repairs and moves are confirmed. An instance that has started
+   * below engine level 8 can need this, because its effects have no record. The refusal without the
+   * confirmation names the doubt.
+   */
+  public InstanceHandle acceptUnrecordedEffects() {
+    return new InstanceHandle(transport, id, true);
+  }
+
   /** Continues a failed instance. Its completed tasks keep their results. */
   public Instance retry() {
-    return call(Request.post("/instances/{}/retry", id));
+    return call(confirmable("/instances/{}/retry"));
   }
 
   /** Continues a failed instance. A step and all steps after it run again. */
   public Instance retryFrom(String step) {
-    return call(Request.post("/instances/{}/retry", id).query("from", step));
+    return call(confirmable("/instances/{}/retry").query("from", step));
   }
 
   /**
@@ -172,7 +187,7 @@ public final class InstanceHandle {
    * @throws ProblemException if the retry would be refused
    */
   public List<MoveEffect> previewRetry(@Nullable String from) {
-    return effects(Request.post("/instances/{}/retry/dry-run", id).query("from", from));
+    return effects(confirmable("/instances/{}/retry/dry-run").query("from", from));
   }
 
   /**
@@ -186,7 +201,7 @@ public final class InstanceHandle {
 
   /** Moves an open or failed instance, with options. */
   public Instance move(Move move) {
-    return call(Request.post("/instances/{}/move", id).query(move.parameters()));
+    return call(confirmable("/instances/{}/move").query(move.parameters()));
   }
 
   /**
@@ -196,7 +211,7 @@ public final class InstanceHandle {
    */
   public List<MoveEffect> previewMove(Move move) {
     Request request =
-        Request.post("/instances/{}/move", id).query(move.parameters()).query("dry_run", true);
+        confirmable("/instances/{}/move").query(move.parameters()).query("dry_run", true);
     return effects(request);
   }
 
@@ -206,12 +221,12 @@ public final class InstanceHandle {
    * @param step the id of the step, or its place such as {@code each[3].charge}
    */
   public Instance skip(String step) {
-    return call(Request.post("/instances/{}/repair", id).json(Map.of("skip", step)));
+    return call(confirmable("/instances/{}/repair").json(Map.of("skip", step)));
   }
 
   /** Gives a failed task or child workflow a result, and continues the failed instance. */
   public Instance complete(String step, @Nullable Object result) {
-    return call(Request.post("/instances/{}/repair", id).json(completion(step, result)));
+    return call(confirmable("/instances/{}/repair").json(completion(step, result)));
   }
 
   /**
@@ -244,7 +259,7 @@ public final class InstanceHandle {
   private List<MoveEffect> previewRepair(Map<String, @Nullable Object> body) {
     // A node of an older release would ignore the query parameter, and repair the instance.
     body.put("dry_run", true);
-    Request request = Request.post("/instances/{}/repair", id).json(body);
+    Request request = confirmable("/instances/{}/repair").json(body);
     return effects(request);
   }
 
@@ -295,6 +310,10 @@ public final class InstanceHandle {
     body.put("input", input);
     options.forEach(option -> body.put(option.name().toLowerCase(Locale.ROOT), true));
     return body;
+  }
+
+  private Request confirmable(String path) {
+    return Request.post(path, id).query(Move.ACCEPT_UNRECORDED, acceptsUnrecorded ? true : null);
   }
 
   private List<MoveEffect> effects(Request dryRun) {

@@ -9,6 +9,8 @@ import java.util.TreeMap;
 /** Says how instances move to another version of their workflow. Immutable. */
 public final class Move {
 
+  static final String ACCEPT_UNRECORDED = "accept_unrecorded_effects";
+
   private final Parameters parameters;
 
   /** The expressions by {@code LOOP.NAME}. */
@@ -49,6 +51,11 @@ public final class Move {
   /** Also retries the instance, which must have failed. Only for a move of one instance. */
   public Move andRetry() {
     return new Move(parameters.with("retry", true), carried);
+  }
+
+  /** Confirms the move and its retry, see {@link InstanceHandle#acceptUnrecordedEffects}. */
+  public Move acceptUnrecordedEffects() {
+    return new Move(parameters.with(ACCEPT_UNRECORDED, true), carried);
   }
 
   boolean retries() {

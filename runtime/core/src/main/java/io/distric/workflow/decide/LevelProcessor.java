@@ -6,6 +6,7 @@ import io.distric.command.TaggedFields;
 import io.distric.command.TaskOwners;
 import io.distric.workflow.decide.draft.Decision;
 import io.distric.workflow.plan.WorkflowPlan;
+import io.distric.workflow.state.DefaultKeys;
 import io.distric.workflow.state.DefinitionTable;
 import io.distric.workflow.state.EngineState;
 import io.distric.workflow.state.StateHeader;
@@ -37,6 +38,7 @@ final class LevelProcessor {
     }
     decision.change(
         state.header, new StateHeader.LevelRaised(level, List.copyOf(plans.values()), instances));
+    keepDefaultKeys(decision, state, level);
     if (EngineFeature.TASK_OWNERS.isIn(level) && !state.has(EngineFeature.TASK_OWNERS)) {
       markOwnTaskTypes(decision, state, TaskOwners.TYPES, TaskOwners.undecided(true));
     }
@@ -51,6 +53,16 @@ final class LevelProcessor {
       SortedMap<DefinitionTable.Key, DefinitionTable.Use> plans, WorkflowPlan old) {
     DefinitionTable.Use use = plans.get(new DefinitionTable.Key(old.workflow, old.version));
     return use == null || use.plan == old || old.body != null ? null : use.plan;
+  }
+
+  /** Data that has never had the keys of messages does not get them by an upgrade. */
+  private static void keepDefaultKeys(Decision decision, EngineState state, int level) {
+    boolean isNew = state.level == EngineFeature.LEVEL_MIN && state.nextSequence == 0;
+    if (EngineFeature.CHOSEN_KEYS.isIn(level)
+        && !state.has(EngineFeature.KEYS_OF_MESSAGES)
+        && !isNew) {
+      decision.change(state.values, DefaultKeys.INSTANCE.toCommand());
+    }
   }
 
   /** Workflows of older releases cannot mean the built-in tasks that begin with this level. */

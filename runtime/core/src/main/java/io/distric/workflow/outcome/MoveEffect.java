@@ -49,6 +49,8 @@ public record MoveEffect(
     MISSING,
     /** A retry forgets rounds, carried values or signals. The detail names them. */
     FORGET,
+    /** The operator accepts a doubt about effects that have no record. The detail names it. */
+    DOUBT,
     /** A new instance runs a task again whose effect stands. */
     REPEAT,
     /** A restart first undoes an effect. The detail names the undo task. */

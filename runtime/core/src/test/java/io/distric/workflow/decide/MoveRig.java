@@ -51,7 +51,11 @@ public final class MoveRig {
 
   /** Starts an instance in which some requests fail. */
   public static MoveRig failing(String workflows, String input, String... requests) {
-    TestWorld world = new TestWorld(workflows);
+    return failing(workflows, input, EngineFeature.LEVEL_MAX, requests);
+  }
+
+  public static MoveRig failing(String workflows, String input, int level, String... requests) {
+    TestWorld world = new TestWorld(workflows, level);
     Stream.of(requests).forEach(request -> world.failing.put(request, "no_luck"));
     return new MoveRig(world, input);
   }

@@ -11,6 +11,7 @@ import io.distric.verticle.gateway.ClusterTable;
 import io.distric.verticle.gateway.PartitionGateway;
 import io.distric.verticle.refusal.RefusedException;
 import io.distric.verticle.repair.GivenValues;
+import io.distric.verticle.repair.UnrecordedEffects;
 import io.distric.workflow.state.instance.InstanceIds;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -126,6 +127,9 @@ final class BulkActions {
     if (request.operation() instanceof BulkOperation.Move move) {
       GivenValues.requireLevel(move.options(), commands.queries());
     }
+    // A leader with an older release could not read the stored body, also if the value is false.
+    UnrecordedEffects.requireLevel(
+        BulkBody.has(body, UnrecordedEffects.ACCEPT), commands.queries());
     String unique =
         sender.name() + '\n' + sender.workflows() + '\n' + (key == null ? UUID.randomUUID() : key);
     String id = Sha256.hex(unique).substring(0, ID_LENGTH);

@@ -12,6 +12,7 @@ import io.distric.verticle.instances.PageRequest;
 import io.distric.verticle.instances.WorkflowMoves;
 import io.distric.verticle.refusal.RefusedException;
 import io.distric.verticle.repair.GivenValues;
+import io.distric.verticle.repair.UnrecordedEffects;
 import io.distric.verticle.route.JsonBody;
 import io.distric.verticle.route.Parameters;
 import java.math.BigDecimal;
@@ -79,6 +80,11 @@ final class BulkBody {
   /** Reads a body that a node has stored. */
   static BulkRequest parse(String json) {
     return new BulkBody(new JsonBody(object(json)), true).request();
+  }
+
+  /** Returns whether a body has a key, with any value. */
+  static boolean has(String json, String key) {
+    return object(json).fields().containsKey(key);
   }
 
   private static Value.Fields object(String json) {
@@ -194,7 +200,9 @@ final class BulkBody {
     return switch (action) {
       case "cancel" -> new BulkOperation.Cancel(reason("an operator cancelled it"), flag("now"));
       case "signal" -> signal();
-      case "retry" -> new BulkOperation.Retry(value("from") == null ? null : body.text("from"));
+      case "retry" ->
+          new BulkOperation.Retry(
+              value("from") == null ? null : body.text("from"), flag(UnrecordedEffects.ACCEPT));
       case "discard" -> new BulkOperation.Discard();
       case "move" -> move(filter, false);
       case "move_and_retry" -> move(filter, true);
@@ -230,7 +238,9 @@ final class BulkBody {
             ? new String(body.json("to"), StandardCharsets.UTF_8)
             : optionalText("to");
     return new BulkOperation.Move(
-        workflow, WorkflowMoves.parseVersion(version), new MoveOptions(steps, retry, carry()));
+        workflow,
+        WorkflowMoves.parseVersion(version),
+        new MoveOptions(steps, retry, carry(), flag(UnrecordedEffects.ACCEPT)));
   }
 
   private SortedMap<String, String> carry() {

@@ -109,7 +109,7 @@ record BulkCommands(
     }
     boolean retries = !(operation instanceof BulkOperation.Move move) || move.options().retry();
     List<MoveEffect> losses =
-        Losses.arePossible(instance, retries)
+        operation.isConfirmed() || Losses.arePossible(instance, retries)
             ? Losses.among(Losses.expected(() -> preview(order, operation, id)))
             : List.of();
     Client client = order.sender().client();
@@ -118,7 +118,7 @@ record BulkCommands(
           case BulkOperation.Cancel it -> instances.cancel(id, it.reason(), it.now(), client);
           case BulkOperation.Signal it ->
               signals.toInstance(NamePatterns.ALL, id, signal(order, it));
-          case BulkOperation.Retry it -> instances.retry(id, it.from(), client);
+          case BulkOperation.Retry it -> instances.retry(id, it.from(), it.confirmed(), client);
           case BulkOperation.Discard _ -> deadLetters.discard(id);
           case BulkOperation.Move it -> instances.move(id, it.to(), it.options(), client);
           case BulkOperation.Pause it -> instances.pause(id, it.reason(), client);
@@ -146,7 +146,10 @@ record BulkCommands(
     Client client = order.sender().client();
     if (operation instanceof BulkOperation.Retry it) {
       return Losses.among(
-          Losses.expected(() -> instances.previewOfDeadLetter(id, Retry.from(it.from()), client)));
+          Losses.expected(
+              () ->
+                  instances.previewOfDeadLetter(
+                      id, Retry.from(it.from()), it.confirmed(), client)));
     }
     return operation instanceof BulkOperation.Move it
         ? instances.previewMove(id, it.to(), it.options(), client)

@@ -33,6 +33,12 @@ sealed interface BulkOperation {
     return this instanceof Retry || (this instanceof Move move && move.options().retry());
   }
 
+  /** Returns whether its sender accepts the doubts about effects without a record. */
+  default boolean isConfirmed() {
+    return (this instanceof Retry retry && retry.confirmed())
+        || (this instanceof Move move && move.options().acceptsUnrecorded());
+  }
+
   /** Returns whether it can answer an approval or weaken a guard, which the audit log records. */
   default boolean meetsGuards() {
     return !(this instanceof Pause || this instanceof Resume || this instanceof Discard);
@@ -61,8 +67,9 @@ sealed interface BulkOperation {
    * Continues dead letters.
    *
    * @param from the step at which they continue; null: the failed step
+   * @param confirmed whether the sender accepts the doubts about effects without a record
    */
-  record Retry(@Nullable String from) implements BulkOperation {}
+  record Retry(@Nullable String from, boolean confirmed) implements BulkOperation {}
 
   /** Removes dead letters. */
   record Discard() implements BulkOperation {}

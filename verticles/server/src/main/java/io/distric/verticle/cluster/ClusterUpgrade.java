@@ -11,6 +11,7 @@ import io.distric.verticle.data.Partitions;
 import io.distric.verticle.link.Hosting;
 import io.distric.verticle.link.PeerStatus;
 import io.distric.verticle.node.FailureText;
+import io.distric.workflow.state.DefaultKeys;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -65,7 +66,17 @@ public final class ClusterUpgrade implements Upgrade {
     return () -> levelToRaiseTo(partition);
   }
 
+  /** Older data waits below the level that would change its keys, until it can keep them. */
   private int levelToRaiseTo(int partition) {
+    int possible = possibleLevel(partition);
+    boolean waits =
+        level(partition) > EngineFeature.LEVEL_MIN
+            && DefaultKeys.areLost(level(partition), possible)
+            && EngineFeature.CHOSEN_KEYS.isIn(partitions.engineLevelMax());
+    return waits ? EngineFeature.KEYS_OF_MESSAGES.level() - 1 : possible;
+  }
+
+  private int possibleLevel(int partition) {
     String group = Partitions.group(partition);
     Map<String, Integer> levels = memberLevels(group);
     if (node != null) {

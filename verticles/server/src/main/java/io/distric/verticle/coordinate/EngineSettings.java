@@ -11,12 +11,14 @@ import io.distric.config.RetentionSetting;
 import io.distric.config.StoredLimit;
 import io.distric.partition.PartitionMachine;
 import io.distric.storage.StoredRetention;
+import io.distric.workflow.state.DefaultKeys;
 import io.distric.workflow.state.EngineGauges;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,6 +40,9 @@ final class EngineSettings {
 
   /** Whether this node has led the partition while it was new. Its level can rise much later. */
   private boolean foundNew;
+
+  /** The default keys that were logged last. */
+  private @Nullable DefaultKeys loggedKeys;
 
   EngineSettings(NodeConfig config) {
     CoordinateConfig limits = config.coordinate();
@@ -115,6 +120,45 @@ final class EngineSettings {
       changes.add(ages.toCommand());
     }
     return changes;
+  }
+
+  /**
+   * Returns the command that stores the configured {@link DefaultKeys}, if the state has others.
+   * Logs each change of the keys.
+   *
+   * @param level engine level that the partition has, or is about to get
+   */
+  Optional<Command> defaultKeys(String log, PartitionMachine machine, int level) {
+    int current = machine.gauges().level();
+    DefaultKeys used = DefaultKeys.of(current, machine.engine().values());
+    Optional<DefaultKeys> wanted = DefaultKeys.named(config.coordinate().defaultKeys());
+    boolean canChoose = EngineFeature.CHOSEN_KEYS.isIn(level);
+    if (current >= level && used != loggedKeys) {
+      loggedKeys = used;
+      logKeys(log, used, wanted.filter(it -> it != used && !canChoose));
+    }
+    if (!canChoose) {
+      return Optional.empty();
+    }
+    if (EngineFeature.CHOSEN_KEYS.isIn(current)) {
+      return wanted.filter(it -> it != used).map(DefaultKeys::toCommand);
+    }
+    // A new cluster can run workflows at the lowest level while it waits for a coordinator.
+    boolean isNew = foundNew && current == EngineFeature.LEVEL_MIN;
+    return wanted
+        .or(() -> Optional.of(DefaultKeys.MESSAGE).filter(_ -> isNew))
+        .map(DefaultKeys::toCommand);
+  }
+
+  private static void logKeys(String log, DefaultKeys used, Optional<DefaultKeys> waiting) {
+    LOG.info("Partition {} gives new instances the default keys '{}'", log, used.word());
+    waiting.ifPresent(
+        it ->
+            LOG.warn(
+                "coordinate.defaultKeys: {} has no effect on partition {} until the upgrade is"
+                    + " finished. Run 'distric cluster finish-upgrade'",
+                it.word(),
+                log));
   }
 
   /** Logs the stored retention settings that apply in place of their defaults. */

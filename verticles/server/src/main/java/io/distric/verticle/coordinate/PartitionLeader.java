@@ -350,6 +350,7 @@ final class PartitionLeader {
     int level = Math.max(state.level(), engineLevel.getAsInt());
     room.changes(config, machine.engine(), state, level).forEach(this::addOwn);
     settings.retention(machine, level).forEach(this::addOwn);
+    settings.defaultKeys(log.name(), machine, level).ifPresent(this::addOwn);
     settings.partitions(machine.engine().values(), level).ifPresent(this::addOwn);
     connectionLimits.changes(state.level()).forEach(this::addOwn);
     ownTypes.changes(state.level()).forEach(this::addOwn);

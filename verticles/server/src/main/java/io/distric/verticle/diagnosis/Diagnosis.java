@@ -121,6 +121,7 @@ public final class Diagnosis {
     diagnosis.findings.addAll(NamespaceFindings.of(reports));
     diagnosis.findings.addAll(StoredExcess.findings(reports));
     reports.forEach(report -> diagnosis.findings.addAll(RetentionFindings.of(report)));
+    reports.forEach(report -> KeyFindings.of(report).ifPresent(diagnosis.findings::add));
     diagnosis.findings.addAll(CertificateFindings.of(reports, InstantSource.system().instant()));
     reports.forEach(diagnosis::checkNode);
     return diagnosis.findings.stream()

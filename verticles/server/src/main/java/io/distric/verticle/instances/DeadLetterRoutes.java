@@ -6,6 +6,7 @@ import io.distric.api.Problem;
 import io.distric.codec.JsonText;
 import io.distric.verticle.gateway.Changed;
 import io.distric.verticle.refusal.RefusedException;
+import io.distric.verticle.repair.UnrecordedEffects;
 import io.distric.verticle.route.AuditedActions;
 import io.distric.verticle.route.BlockingReads;
 import io.distric.verticle.route.Call;
@@ -40,13 +41,11 @@ record DeadLetterRoutes(DeadLetters deadLetters, BlockingReads threads, FilterNa
   public void bind(Handlers handlers) {
     handlers.on("listDeadLetterCauses", this::causes);
     handlers.on("listDeadLetters", this::instances);
-    handlers.on(
-        "retryDeadLetters",
-        call ->
-            each(call, "retry", ids -> deadLetters.retry(ids, call.workflows(), call.client())));
+    handlers.on("retryDeadLetters", this::retry);
     handlers.on(
         "discardDeadLetters",
-        call -> each(call, "discard", ids -> deadLetters.discard(ids, call.workflows())));
+        call ->
+            each(call, "discard dead letters", ids -> deadLetters.discard(ids, call.workflows())));
   }
 
   private void causes(Call call) {
@@ -162,6 +161,14 @@ record DeadLetterRoutes(DeadLetters deadLetters, BlockingReads threads, FilterNa
     out.endObject();
   }
 
+  private void retry(Call call) {
+    boolean confirmed = OperatorRoutes.isConfirmed(call.request());
+    each(
+        call,
+        "retry dead letters" + (confirmed ? UnrecordedEffects.forAudit(true) + ":" : ""),
+        ids -> deadLetters.retry(ids, call.workflows(), confirmed, call.client()));
+  }
+
   private void each(
       Call call,
       String action,
@@ -174,7 +181,7 @@ record DeadLetterRoutes(DeadLetters deadLetters, BlockingReads threads, FilterNa
         body -> {
           Changed<Map<UUID, Optional<Problem>>> changed = command.apply(body.instances());
           Map<UUID, Optional<Problem>> outcomes = changed.value();
-          AuditedActions.describe(call, action + " dead letters", outcomes);
+          AuditedActions.describe(call, action, outcomes);
           JsonText out = new JsonText(1024).object().name("results").list();
           outcomes.forEach((id, problem) -> write(out, id, problem.orElse(null)));
           return out.endList().name("position").text(changed.position()).endObject();

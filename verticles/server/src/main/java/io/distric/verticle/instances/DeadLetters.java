@@ -10,6 +10,7 @@ import io.distric.protocol.CommandResult;
 import io.distric.verticle.gateway.Changed;
 import io.distric.verticle.gateway.PartitionGateway;
 import io.distric.verticle.refusal.RefusedException;
+import io.distric.verticle.repair.UnrecordedEffects;
 import io.distric.workflow.InstanceQueries;
 import io.distric.workflow.state.views.DeadLetter;
 import io.distric.workflow.state.views.DeadLetterFilter;
@@ -96,14 +97,19 @@ public final class DeadLetters {
         .filter(letter -> allowed.allows(letter.workflow()) && selection.matches(letter));
   }
 
-  /** Continues each instance at its failed step, in the {@link RetryOrder}. */
+  /**
+   * Continues each instance at its failed step, in the {@link RetryOrder}.
+   *
+   * @param confirmed see {@link UnrecordedEffects}
+   */
   public Changed<Map<UUID, Optional<Problem>>> retry(
-      Set<UUID> ids, NamePatterns allowed, Client client) {
+      Set<UUID> ids, NamePatterns allowed, boolean confirmed, Client client) {
+    UnrecordedEffects.requireLevel(confirmed, queries);
     return each(
         ids,
         allowed,
         () -> RetryOrder.groups(ids, queries),
-        id -> new Command.RetryInstance(id, client.requester(), new Retry.Continue()));
+        id -> new Command.RetryInstance(id, client.requester(), new Retry.Continue(), confirmed));
   }
 
   /** Removes instances from the dead letters. */

@@ -144,7 +144,9 @@ final class InstanceRestarts {
       requireUndone(ended);
     } else if (undo) {
       requireUndoable(
-          ended, effects, instances.previewOfDeadLetter(ended.id(), new Retry.UndoOnly(), client));
+          ended,
+          effects,
+          instances.previewOfDeadLetter(ended.id(), new Retry.UndoOnly(), false, client));
     }
     return effects.list(undo);
   }

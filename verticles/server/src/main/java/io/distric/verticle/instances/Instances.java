@@ -27,6 +27,7 @@ import io.distric.verticle.gateway.PartitionGateway;
 import io.distric.verticle.refusal.RefusedException;
 import io.distric.verticle.repair.GivenValues;
 import io.distric.verticle.repair.RestartEffects;
+import io.distric.verticle.repair.UnrecordedEffects;
 import io.distric.workflow.DetachedInstances;
 import io.distric.workflow.InstanceQueries;
 import io.distric.workflow.outcome.MoveEffect;
@@ -211,19 +212,26 @@ public final class Instances {
    * Continues a dead letter, or starts a new instance for one that was undone or cancelled.
    *
    * @param from the step at which a dead letter continues; null: the failed step
+   * @param confirmed see {@link UnrecordedEffects}
    */
-  public Changed<InstanceRecord> retry(UUID id, @Nullable String from, Client client)
-      throws IOException {
-    return gateway.confirmed(() -> retry(outermost(id, "retry"), from, client));
+  public Changed<InstanceRecord> retry(
+      UUID id, @Nullable String from, boolean confirmed, Client client) throws IOException {
+    return gateway.confirmed(() -> retry(outermost(id, "retry"), from, confirmed, client));
   }
 
-  private Changed<InstanceRecord> retry(InstanceRecord failed, @Nullable String from, Client client)
+  private Changed<InstanceRecord> retry(
+      InstanceRecord failed, @Nullable String from, boolean confirmed, Client client)
       throws IOException {
     if (isUndone(failed) && from == null) {
       return started(startAgain(failed, failed.input(), TaggedFields.NONE, client));
     }
-    Command retry = new Command.RetryInstance(failed.id(), client.requester(), Retry.from(from));
+    Command retry = command(failed.id(), Retry.from(from), confirmed, client);
     return submit(retriable(failed), retry, failed.id());
+  }
+
+  private Command.RetryInstance command(UUID id, Retry way, boolean confirmed, Client client) {
+    UnrecordedEffects.requireLevel(confirmed, queries);
+    return new Command.RetryInstance(id, client.requester(), way, confirmed);
   }
 
   /**
@@ -231,11 +239,12 @@ public final class Instances {
    *
    * @throws RefusedException if the retry would be refused
    */
-  List<MoveEffect> previewRetry(UUID id, @Nullable String from, Client client) throws IOException {
+  List<MoveEffect> previewRetry(UUID id, @Nullable String from, boolean confirmed, Client client)
+      throws IOException {
     InstanceRecord failed = gateway.confirmed(() -> outermost(id, "retry"));
     requireTrials(failed);
     if (!isUndone(failed) || from != null) {
-      return previewOfDeadLetter(id, Retry.from(from), client);
+      return previewOfDeadLetter(id, Retry.from(from), confirmed, client);
     }
     requireFirst(startAgain(failed, failed.input(), TRIAL, client), failed, "cannot start again");
     return effectsOfNewStart(failed, failed, failed.input(), client).list(false);
@@ -255,9 +264,10 @@ public final class Instances {
   }
 
   /** Skips a failed step of a dead letter or supplies its result, and continues the instance. */
-  public Changed<InstanceRecord> repair(UUID id, Repair repair, Client client) throws IOException {
-    Command retry = new Command.RetryInstance(id, client.requester(), repair);
-    return gateway.confirmed(() -> submit(repairable(id), retry, id));
+  public Changed<InstanceRecord> repair(UUID id, Repair repair, boolean confirmed, Client client)
+      throws IOException {
+    return gateway.confirmed(
+        () -> submit(repairable(id), command(id, repair, confirmed, client), id));
   }
 
   /**
@@ -265,9 +275,9 @@ public final class Instances {
    *
    * @throws RefusedException if it would be refused
    */
-  public List<MoveEffect> previewOfDeadLetter(UUID id, Retry way, Client client)
+  public List<MoveEffect> previewOfDeadLetter(UUID id, Retry way, boolean confirmed, Client client)
       throws IOException {
-    Command.RetryInstance retry = new Command.RetryInstance(id, client.requester(), way);
+    Command.RetryInstance retry = command(id, way, confirmed, client);
     return gateway.confirmed(
         () -> {
           int partition =
@@ -425,6 +435,7 @@ public final class Instances {
   private Move prepare(
       InstanceRecord instance, OptionalLong to, MoveOptions options, Client client) {
     GivenValues.requireLevel(options, queries);
+    UnrecordedEffects.requireLevel(options.acceptsUnrecorded(), queries);
     UUID id = instance.id();
     List<Entry.Definition> latest = workflows.apply(instance.workflow());
     if (latest.isEmpty()) {

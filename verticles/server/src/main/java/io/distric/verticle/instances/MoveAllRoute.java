@@ -6,6 +6,7 @@ import io.distric.verticle.gateway.Changed;
 import io.distric.verticle.instances.WorkflowMoves.Effect;
 import io.distric.verticle.repair.GivenValues;
 import io.distric.verticle.repair.Losses;
+import io.distric.verticle.repair.UnrecordedEffects;
 import io.distric.verticle.route.AuditedActions;
 import io.distric.verticle.route.BlockingReads;
 import io.distric.verticle.route.Call;
@@ -67,9 +68,12 @@ record MoveAllRoute(WorkflowMoves moves, BlockingReads threads) implements Route
         .forEach(it -> outcomes.put(it.instance(), Optional.ofNullable(it.problem())));
     if (!outcomes.isEmpty()) {
       String action =
-          "move instances of workflow %s to version %d%s:"
+          "move instances of workflow %s to version %d%s%s:"
               .formatted(
-                  request.workflow(), page.version(), GivenValues.forAudit(request.options()));
+                  request.workflow(),
+                  page.version(),
+                  GivenValues.forAudit(request.options()),
+                  UnrecordedEffects.forAudit(request.options().acceptsUnrecorded()));
       AuditedActions.describe(call, action, outcomes);
     }
   }

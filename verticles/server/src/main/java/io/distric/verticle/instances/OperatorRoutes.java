@@ -10,6 +10,7 @@ import io.distric.verticle.gateway.Changed;
 import io.distric.verticle.refusal.RefusedException;
 import io.distric.verticle.repair.GivenValues;
 import io.distric.verticle.repair.Losses;
+import io.distric.verticle.repair.UnrecordedEffects;
 import io.distric.verticle.route.AuditedActions;
 import io.distric.verticle.route.BlockingReads;
 import io.distric.verticle.route.Call;
@@ -73,13 +74,20 @@ record OperatorRoutes(
   private void retry(Call call) {
     UUID id = PathIds.parse(call.pathParam("id"));
     String from = call.request().getParam("from");
-    threads.json(call, () -> retry(call, within(call, id), from));
+    boolean confirmed = isConfirmed(call.request());
+    threads.json(call, () -> retry(call, within(call, id), from, confirmed));
   }
 
-  private JsonText retry(Call call, UUID id, @Nullable String from) throws IOException {
+  private JsonText retry(Call call, UUID id, @Nullable String from, boolean confirmed)
+      throws IOException {
     List<MoveEffect> effects =
-        Losses.expected(() -> instances.previewOfDeadLetter(id, Retry.from(from), call.client()));
-    Changed<InstanceRecord> retried = instances.retry(id, from, call.client());
+        Losses.expected(
+            () -> instances.previewOfDeadLetter(id, Retry.from(from), confirmed, call.client()));
+    Changed<InstanceRecord> retried = instances.retry(id, from, confirmed, call.client());
+    if (confirmed) {
+      AuditedActions.describe(
+          call, List.of("done: retry instance " + id + UnrecordedEffects.forAudit(true)));
+    }
     if (!retried.value().id().equals(id)) {
       InstanceRecord ended = instances.local(id);
       instances
@@ -95,10 +103,12 @@ record OperatorRoutes(
   private void previewRetry(Call call) {
     UUID id = PathIds.parse(call.pathParam("id"));
     String from = call.request().getParam("from");
+    boolean confirmed = isConfirmed(call.request());
     threads.json(
         call,
         () -> {
-          List<MoveEffect> effects = instances.previewRetry(within(call, id), from, call.client());
+          List<MoveEffect> effects =
+              instances.previewRetry(within(call, id), from, confirmed, call.client());
           return MoveEffectJson.add(answers.json(call, instances.find(id)), effects);
         });
   }
@@ -120,9 +130,11 @@ record OperatorRoutes(
     List<MoveEffect> effects =
         Losses.expected(() -> instances.previewMove(id, to, options, call.client()));
     JsonText moved = answers.json(call, instances.move(id, to, options, call.client()));
-    if (!options.carry().isEmpty()) {
+    String choices =
+        GivenValues.forAudit(options) + UnrecordedEffects.forAudit(options.acceptsUnrecorded());
+    if (!choices.isEmpty()) {
       String what = "done: move instance " + id + " to another workflow version";
-      AuditedActions.describe(call, List.of(what + GivenValues.forAudit(options)));
+      AuditedActions.describe(call, List.of(what + choices));
     }
     Losses.warnings(effects).forEach(call.warnings()::add);
     for (MoveEffect effect : effects) {
@@ -144,6 +156,7 @@ record OperatorRoutes(
   private void repair(Call call) {
     UUID id = PathIds.parse(call.pathParam("id"));
     boolean dryRun = Parameters.flag(call.request(), DRY_RUN);
+    boolean confirmed = isConfirmed(call.request());
     JsonBody.read(
         call,
         BYTES_MAX,
@@ -152,17 +165,22 @@ record OperatorRoutes(
         body -> {
           Repair repair = repair(body);
           if (flag(body, DRY_RUN) || dryRun) {
-            return preview(call, within(call, id), repair);
+            return preview(call, within(call, id), repair, confirmed);
           }
           UUID allowed = within(call, id);
           List<MoveEffect> effects =
-              Losses.expected(() -> instances.previewOfDeadLetter(allowed, repair, call.client()));
-          Changed<InstanceRecord> changed = instances.repair(allowed, repair, call.client());
+              Losses.expected(
+                  () -> instances.previewOfDeadLetter(allowed, repair, confirmed, call.client()));
+          Changed<InstanceRecord> changed =
+              instances.repair(allowed, repair, confirmed, call.client());
           Losses.warnings(effects).forEach(call.warnings()::add);
           warnings.ofRepair(changed.value(), repair).ifPresent(call.warningsWithoutData()::add);
           String what = repair.result() == null ? "skip" : "supply the result of";
           AuditedActions.describe(
-              call, List.of("done: %s step %s of instance %s".formatted(what, repair.step(), id)));
+              call,
+              List.of(
+                  "done: %s step %s of instance %s%s"
+                      .formatted(what, repair.step(), id, UnrecordedEffects.forAudit(confirmed))));
           return answers.json(call, changed);
         });
   }
@@ -176,8 +194,9 @@ record OperatorRoutes(
     throw RefusedException.badParameter("\"" + name + "\" must be true or false", name);
   }
 
-  private JsonText preview(Call call, UUID id, Repair repair) throws IOException {
-    List<MoveEffect> effects = instances.previewOfDeadLetter(id, repair, call.client());
+  private JsonText preview(Call call, UUID id, Repair repair, boolean confirmed)
+      throws IOException {
+    List<MoveEffect> effects = instances.previewOfDeadLetter(id, repair, confirmed, call.client());
     InstanceRecord failed = instances.find(id);
     warnings.ofRepair(failed, repair).ifPresent(call.warningsWithoutData()::add);
     AuditedActions.describe(call, List.of("done: dry run of a repair of instance " + id));
@@ -233,7 +252,15 @@ record OperatorRoutes(
   /** Reads the options of a move. */
   static MoveOptions moveOptions(HttpServerRequest request, boolean retry) {
     return new MoveOptions(
-        stepsToRun(request), retry, GivenValues.parse(request.params().getAll(GivenValues.CARRY)));
+        stepsToRun(request),
+        retry,
+        GivenValues.parse(request.params().getAll(GivenValues.CARRY)),
+        isConfirmed(request));
+  }
+
+  /** Reads whether the sender accepts {@link UnrecordedEffects}. */
+  static boolean isConfirmed(HttpServerRequest request) {
+    return Parameters.flag(request, UnrecordedEffects.ACCEPT);
   }
 
   /** Reads the inserted steps that a move runs. */

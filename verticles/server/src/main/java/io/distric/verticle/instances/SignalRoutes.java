@@ -125,8 +125,9 @@ record SignalRoutes(
   private static boolean waitsForState(Call call) {
     String wait = call.request().getParam("wait");
     if (wait != null && !wait.equals("state") && !wait.equals("accepted")) {
-      throw RefusedException.badParameter(
-          "wait must be 'accepted' or 'state', not '" + wait + "'", "wait");
+      // Some clients add wait=result to all their requests.
+      call.warningsWithoutData()
+          .add("wait=" + wait + " was ignored; a signal can only wait with wait=state");
     }
     return "state".equals(wait);
   }

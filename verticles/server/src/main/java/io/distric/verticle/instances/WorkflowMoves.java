@@ -14,6 +14,7 @@ import io.distric.verticle.gateway.Changed;
 import io.distric.verticle.gateway.PartitionGateway;
 import io.distric.verticle.refusal.RefusedException;
 import io.distric.verticle.repair.GivenValues;
+import io.distric.verticle.repair.UnrecordedEffects;
 import io.distric.verticle.route.Parameters;
 import io.distric.workflow.InstanceQueries;
 import io.distric.workflow.outcome.MoveEffect;
@@ -160,6 +161,7 @@ public final class WorkflowMoves {
     // Without this, a follower would leave out instances that were just acknowledged.
     RefusedException.ifPresent(gateway.catchUp().join().orElse(null));
     GivenValues.requireLevel(request.options(), queries);
+    UnrecordedEffects.requireLevel(request.options().acceptsUnrecorded(), queries);
     if (!request.dryRun() && queries.isAuditBehind()) {
       throw new RefusedException(
           ProblemCode.OVERLOADED.retry(

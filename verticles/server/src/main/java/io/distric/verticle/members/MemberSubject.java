@@ -33,7 +33,11 @@ public final class MemberSubject implements Subject {
     MachineReport machines =
         new MachineReport(
             namespace.identity.nodeId(), hosts, tls == null ? List::of : tls.refusals()::list);
-    nodes = new NodeRoutes(namespace::reportedStatus, namespace.reads, workers, machines);
+    DefaultKeysReport keys =
+        new DefaultKeysReport(namespace.partitions, config.coordinate().defaultKeys());
+    keys.addMetric(namespace.registry);
+    nodes =
+        new NodeRoutes(namespace::reportedStatus, keys::word, namespace.reads, workers, machines);
     nodeNews =
         new NodeNews(config.coordinate().leaseDuration(), config.execute().silenceMax(), hosts);
   }

@@ -14,6 +14,7 @@ import java.util.function.Supplier;
 /** Routes for the state of the cluster. */
 record NodeRoutes(
     Supplier<ClusterStatus> cluster,
+    Supplier<String> defaultKeys,
     BlockingReads reads,
     ConnectedWorkers workers,
     MachineReport machines)
@@ -37,6 +38,7 @@ record NodeRoutes(
     ClusterStatus status = complete();
     JsonText out = new JsonText(1024).object();
     ClusterJson.statusFields(out, withNamespaces ? status : status.withNamespaces(List.of()));
+    out.name("default_keys").text(defaultKeys.get());
     machines.fields(out, status);
     return out.endObject();
   }

@@ -49,15 +49,20 @@ public final class Losses {
         .anyMatch(type -> NESTING.contains(type) || (retries && type.equals("wait")));
   }
 
-  /** Returns the effects that add, drop or forget values of loops, or signals. */
+  /** Returns the effects that add, drop or forget values of loops or signals, and the doubts. */
   public static List<MoveEffect> among(List<MoveEffect> effects) {
-    Set<Kind> kinds = EnumSet.of(Kind.CARRY, Kind.MISSING, Kind.FORGET);
+    Set<Kind> kinds = EnumSet.of(Kind.CARRY, Kind.MISSING, Kind.FORGET, Kind.DOUBT);
     return effects.stream().filter(it -> kinds.contains(it.kind())).toList();
   }
 
-  /** Returns at most two warnings, since an answer has only room for a few. */
+  /** Returns at most three warnings, since an answer has only room for a few. */
   public static List<String> warnings(List<MoveEffect> effects) {
     List<String> warnings = new ArrayList<>();
+    List<String> doubts = texts(effects, Kind.DOUBT, MoveEffect::detail);
+    if (!doubts.isEmpty()) {
+      warnings.add(
+          "the effects have no record, and you have accepted that " + joined(doubts, "; "));
+    }
     List<String> missing = texts(effects, Kind.MISSING, MoveEffect::subject);
     if (!missing.isEmpty()) {
       warnings.add(

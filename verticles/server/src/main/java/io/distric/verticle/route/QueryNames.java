@@ -4,6 +4,7 @@ import io.distric.api.Problem;
 import io.distric.api.ProblemCode;
 import io.distric.dsl.source.Suggestion;
 import io.distric.verticle.http.Warnings;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -15,6 +16,9 @@ import org.jspecify.annotations.Nullable;
 public final class QueryNames {
 
   private static final Set<String> DRY_RUN = Set.of("dry_run");
+
+  /** These only delay the answer. Without them, a change is still the intended one. */
+  private static final Set<String> OF_THE_ANSWER = Set.of("wait", "timeout");
 
   private QueryNames() {}
 
@@ -32,9 +36,13 @@ public final class QueryNames {
    * for a dry run that it does not have. The change would not be the intended one.
    */
   public static @Nullable Problem refusal(Set<String> given, Set<String> known) {
+    if (known.containsAll(given)) {
+      return null;
+    }
+    List<String> ofChange = known.stream().filter(it -> !OF_THE_ANSWER.contains(it)).toList();
     for (String name : given) {
       Optional<String> meant =
-          Suggestion.nearest(name, known).or(() -> Suggestion.nearest(name, DRY_RUN));
+          Suggestion.nearest(name, ofChange).or(() -> Suggestion.nearest(name, DRY_RUN));
       if (!known.contains(name) && meant.isPresent()) {
         return ProblemCode.BAD_PARAMETER.at(
             "unknown parameter '%s', so nothing was changed; %s".formatted(name, hint(name, known)),

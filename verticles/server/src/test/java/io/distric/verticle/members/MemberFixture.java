@@ -16,7 +16,11 @@ public final class MemberFixture {
       BlockingReads reads, ConnectedWorkers workers, Supplier<ClusterStatus> status) {
     NodeRoutes nodes =
         new NodeRoutes(
-            status, reads, workers, new MachineReport("n1", new CoordinatorHosts(), List::of));
+            status,
+            () -> "message",
+            reads,
+            workers,
+            new MachineReport("n1", new CoordinatorHosts(), List::of));
     return List.of(nodes, new MemberRoutes((_, _, _) -> null, () -> null, nodes));
   }
 }

@@ -4,6 +4,7 @@ import io.distric.client.json.JsonMap;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 
@@ -40,6 +41,14 @@ public record ClusterStatus(JsonMap json) implements View {
    */
   public List<Namespace> namespaces() {
     return json.objects("namespaces", Namespace::new);
+  }
+
+  /**
+   * The default idempotency keys of new instances: {@code message}, {@code instance}, or {@code
+   * mixed} if the partitions differ. Empty if the node runs an older release.
+   */
+  public Optional<String> defaultKeys() {
+    return json.findText("default_keys");
   }
 
   /** Whether the cluster was restored with a hold, and starts nothing. */

@@ -105,10 +105,15 @@ public interface EffectRules {
   /**
    * Replaces the moved states of an instance and its nested ones with states that keep their
    * effects. Returns why the effects forbid the move, or null.
+   *
+   * @param doubts gets the risks that only an instance without a record has
    */
-  @Nullable String move(Decision decision, List<OpenInstances.Moved> family);
+  @Nullable String move(Decision decision, List<OpenInstances.Moved> family, Doubts doubts);
 
   // Only instances without a record need the following methods.
+
+  /** Adds the risks of a retry that has no {@link #retryObstacle}. */
+  default void doubtRetry(InstanceDraft failed, BitSet anew, Doubts doubts) {}
 
   /** Prepares the start of an attempt. */
   default void beforeAttempt(InstanceDraft instance, PlanNode node) {}

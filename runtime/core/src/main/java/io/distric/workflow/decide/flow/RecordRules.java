@@ -5,6 +5,7 @@ import io.distric.command.EngineFeature;
 import io.distric.dsl.value.Scope;
 import io.distric.workflow.decide.draft.Causes;
 import io.distric.workflow.decide.draft.Decision;
+import io.distric.workflow.decide.draft.Doubts;
 import io.distric.workflow.decide.draft.EffectRules;
 import io.distric.workflow.decide.draft.EntryContext;
 import io.distric.workflow.decide.draft.InstanceDraft;
@@ -223,7 +224,7 @@ public final class RecordRules implements EffectRules {
   }
 
   @Override
-  public @Nullable String move(Decision decision, List<OpenInstances.Moved> family) {
+  public @Nullable String move(Decision decision, List<OpenInstances.Moved> family, Doubts doubts) {
     return new MovedRecords(decision).move(family);
   }
 }

@@ -3,6 +3,7 @@ package io.distric.workflow.decide.legacy;
 import io.distric.api.Event;
 import io.distric.dsl.ast.Step;
 import io.distric.workflow.decide.draft.Causes;
+import io.distric.workflow.decide.draft.Doubts;
 import io.distric.workflow.decide.draft.InstanceDraft;
 import io.distric.workflow.decide.draft.StepSet;
 import io.distric.workflow.decide.effects.Requests;
@@ -28,55 +29,42 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Refuses the retries and moves that would need a record, for an instance whose record {@link
- * LegacyRecords} cannot derive.
+ * Finds the risks of the retries and moves that would need a record, for an instance whose record
+ * {@link LegacyRecords} cannot derive.
  */
 final class LegacyDoubts {
 
-  static final String UNKNOWN =
-      "it has started before engine level 8, and has no record of its effects, so ";
-
   private LegacyDoubts() {}
 
-  /** Returns why a retry could repeat an effect, or go on from one that was undone; or null. */
-  static @Nullable String ofRetry(InstanceDraft failed, BitSet anew) {
+  /** Finds out whether a retry could repeat an effect, or go on from one that was undone. */
+  static void ofRetry(InstanceDraft failed, BitSet anew, Doubts doubts) {
     if (LegacyResets.hasUndone(failed.toState())) {
-      return null;
+      return;
     }
-    String advice = "; check its effects, then restart or discard it";
     Event.Failure error = failed.error();
     if (failed.header().compensates()
         && error != null
         && error.code().equals(Causes.COMPENSATION_FAILED)) {
-      return UNKNOWN + "a retry could go on from an effect that was undone" + advice;
+      doubts.add("", "a retry could go on from an effect that was undone", Doubts.NO_WAY_AROUND);
     }
     for (PlanNode node : failed.plan().nodes) {
       TaskState task = failed.find(node.ordinal());
       if (task != null
           && anew.get(node.ordinal())
           && (task.runs() != null || (node.undo() >= 0 && task.attempt() > 0))) {
-        return UNKNOWN
-            + "it would forget what '"
-            + node.id()
-            + "' has done; retry it without a step";
+        String risk = "it would forget what '" + node.id() + "' has done";
+        doubts.add(node.id(), risk, "retry it without a step");
       }
     }
-    List<String> unsure = new ArrayList<>();
     forRestarts(
         failed,
         (place, node, undone) -> {
           if (readsResults(node, failed.scope(), new TreeSet<>())
               || (undone && hasTaskBehindUndo(node, failed.scope(), new TreeSet<>()))) {
-            unsure.add(place);
+            String risk = "it cannot tell which tasks of '" + place + "' need new keys";
+            doubts.add(place, risk, Doubts.NO_WAY_AROUND);
           }
         });
-    return unsure.isEmpty()
-        ? null
-        : UNKNOWN
-            + "it cannot tell which tasks of '"
-            + unsure.getFirst()
-            + "' need new keys"
-            + advice;
   }
 
   /** Gets a step that starts a nested instance again, of which nothing was kept. */
@@ -153,22 +141,24 @@ final class LegacyDoubts {
         || inside(node, children, visited).anyMatch(it -> lacksUndo(it, children, visited));
   }
 
-  /** Returns why a move could change what the undos do, or null. */
-  static @Nullable String ofMove(InstanceDraft old, InstanceDraft moved) {
+  /** Finds out whether a move could change what the undos do, or what old keys stand for. */
+  static void ofMove(InstanceDraft old, InstanceDraft moved, Doubts doubts) {
     if (!undoTerms(old).equals(undoTerms(moved))) {
-      return UNKNOWN
-          + "its undo tasks could get other values than their tasks had; move it to a version"
-          + " with the same undo tasks, constants and 'compensate'";
+      doubts.add(
+          "",
+          "its undo tasks could get other values than their tasks had",
+          "move it to a version with the same undo tasks, constants and 'compensate'");
     }
-    List<PlanNode> again = new ArrayList<>();
-    forRestarts(old, (_, node, _) -> again.add(node));
-    return again.isEmpty() || taskTerms(moved).containsAll(taskTerms(old))
-        ? null
-        : UNKNOWN
-            + "tasks of '"
-            + again.getFirst().id()
-            + "' could send other parameters with their old keys; keep the parameters of tasks"
-            + " without an undo";
+    List<String> again = new ArrayList<>();
+    forRestarts(old, (_, node, _) -> again.add(node.id()));
+    if (!again.isEmpty() && !taskTerms(moved).containsAll(taskTerms(old))) {
+      for (String step : again) {
+        doubts.add(
+            step,
+            "tasks of '" + step + "' could send other parameters with their old keys",
+            "keep the parameters of tasks without an undo");
+      }
+    }
   }
 
   /** Returns the parameters of the tasks without an undo, and the inputs of the children. */

@@ -4,6 +4,7 @@ import io.distric.command.EngineFeature;
 import io.distric.dsl.ast.TaskError;
 import io.distric.dsl.value.Value;
 import io.distric.workflow.decide.draft.Decision;
+import io.distric.workflow.decide.draft.Doubts;
 import io.distric.workflow.decide.draft.EntryContext;
 import io.distric.workflow.decide.draft.InstanceDraft;
 import io.distric.workflow.decide.effects.IdempotencyKeys;
@@ -34,6 +35,7 @@ import org.jspecify.annotations.Nullable;
 final class LegacyMovedEffects {
 
   private final KeyHistory history;
+  private final Doubts doubts;
 
   /** For each task whose input the move changes: the hash of its first input, by its key. */
   private final SortedMap<String, String> inputs;
@@ -46,7 +48,8 @@ final class LegacyMovedEffects {
 
   private final Decision newVersion;
 
-  LegacyMovedEffects(EntryContext context, KeyHistory history) {
+  LegacyMovedEffects(EntryContext context, KeyHistory history, Doubts doubts) {
+    this.doubts = doubts;
     this.history = history;
     this.inputs = new TreeMap<>(history.inputs());
     this.effects = new TreeMap<>(history.effects());
@@ -104,10 +107,13 @@ final class LegacyMovedEffects {
     if (old.has(EngineFeature.EFFECT_RECORD)
         && old.header().nesting != null
         && task.isFinished(node)) {
-      return LegacyDoubts.UNKNOWN
-          + "the tasks after '"
-          + node.id()
-          + "' could get new keys; keep its parameters";
+      doubts.add(
+          node.id(),
+          "the tasks after '" + node.id() + "' could get new keys",
+          "keep its parameters");
+      if (doubts.finalRefusal() != null) {
+        return doubts.finalRefusal();
+      }
     }
     Value first = IdempotencyKeys.effect(old, oldNode.task(), IdempotencyKeys.firstRun(old));
     inputs.putIfAbsent(LegacyKeys.place(old.header(), oldNode), IdempotencyKeys.hash(old, first));

@@ -6,6 +6,7 @@ import io.distric.command.TaggedFields;
 import io.distric.dsl.value.Scope;
 import io.distric.workflow.decide.draft.Causes;
 import io.distric.workflow.decide.draft.Decision;
+import io.distric.workflow.decide.draft.Doubts;
 import io.distric.workflow.decide.draft.EffectRules;
 import io.distric.workflow.decide.draft.EntryContext;
 import io.distric.workflow.decide.draft.InstanceDraft;
@@ -160,7 +161,14 @@ public final class LegacyRules implements EffectRules {
       String step = "'" + failed.node(open).id() + "'";
       return "a wait may have to undo tasks that have run in " + step + "; retry it without a step";
     }
-    return failed.has(EngineFeature.EFFECT_RECORD) ? LegacyDoubts.ofRetry(failed, anew) : null;
+    return null;
+  }
+
+  @Override
+  public void doubtRetry(InstanceDraft failed, BitSet anew, Doubts doubts) {
+    if (failed.has(EngineFeature.EFFECT_RECORD)) {
+      LegacyDoubts.ofRetry(failed, anew, doubts);
+    }
   }
 
   @Override
@@ -179,10 +187,11 @@ public final class LegacyRules implements EffectRules {
   }
 
   @Override
-  public @Nullable String move(Decision decision, List<OpenInstances.Moved> family) {
+  public @Nullable String move(Decision decision, List<OpenInstances.Moved> family, Doubts doubts) {
     InstanceState before = family.getFirst().before();
     InstanceState after = family.getFirst().after();
-    LegacyMovedEffects effects = new LegacyMovedEffects(decision.context(), before.header.history);
+    LegacyMovedEffects effects =
+        new LegacyMovedEffects(decision.context(), before.header.history, doubts);
     for (OpenInstances.Moved member : family) {
       String obstacle = effects.obstacle(member.before(), member.after());
       if (obstacle != null) {
@@ -199,9 +208,10 @@ public final class LegacyRules implements EffectRules {
           InstanceHeader keyed = header.movedTo(header.plan, TaggedFields.NONE, history);
           return new OpenInstances.Moved(member.before(), member.after().with(keyed));
         });
-    return decision.has(EngineFeature.EFFECT_RECORD)
-        ? LegacyDoubts.ofMove(decision.view(before), decision.view(after))
-        : null;
+    if (decision.has(EngineFeature.EFFECT_RECORD)) {
+      LegacyDoubts.ofMove(decision.view(before), decision.view(after), doubts);
+    }
+    return null;
   }
 
   @Override

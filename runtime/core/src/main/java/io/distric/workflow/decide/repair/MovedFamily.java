@@ -6,6 +6,7 @@ import io.distric.command.TaggedFields;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.expand.WorkflowConstants;
 import io.distric.workflow.decide.draft.Decision;
+import io.distric.workflow.decide.draft.Doubts;
 import io.distric.workflow.decide.draft.EntryContext;
 import io.distric.workflow.decide.draft.Families;
 import io.distric.workflow.decide.draft.InstanceDraft;
@@ -90,7 +91,10 @@ final class MovedFamily {
       checkNamedSteps(members.getFirst().after().header);
       decision.consequences.addAll(carries.effects());
     }
-    return obstacle == null ? decision.rules(instance).move(decision, members) : obstacle;
+    Doubts doubts = new Doubts(decision, move.command().options().acceptsUnrecorded());
+    obstacle =
+        obstacle == null ? decision.rules(instance).move(decision, members, doubts) : obstacle;
+    return obstacle == null ? doubts.settle() : obstacle;
   }
 
   /** Adds an instance with its nested ones. The header has the new plan, input and place. */

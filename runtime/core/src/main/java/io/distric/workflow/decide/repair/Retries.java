@@ -6,6 +6,7 @@ import io.distric.command.Retry;
 import io.distric.command.TaggedFields;
 import io.distric.workflow.decide.draft.Decider;
 import io.distric.workflow.decide.draft.Decision;
+import io.distric.workflow.decide.draft.Doubts;
 import io.distric.workflow.decide.draft.EffectRules;
 import io.distric.workflow.decide.draft.EntryContext;
 import io.distric.workflow.decide.draft.InstanceDraft;
@@ -83,7 +84,8 @@ public final class Retries {
     String step = retry.way() instanceof Retry.From(String id) ? id : null;
     PlanNode from = step == null ? null : failed.header.plan.named(step);
     BitSet anew = from == null ? new BitSet() : failed.header.plan.followers(from.ordinal());
-    Outcome refusal = obstacle(decision.view(failed), step, anew);
+    Doubts doubts = new Doubts(decision, retry.acceptsUnrecorded());
+    Outcome refusal = obstacle(decision.view(failed), step, anew, doubts);
     if (refusal != null) {
       decision.answer(refusal);
       return;
@@ -116,12 +118,13 @@ public final class Retries {
   }
 
   /**
-   * Returns why nobody can retry a dead letter in this way, or null.
+   * Returns why a dead letter cannot be retried in this way, whoever asks; or null.
    *
    * @param step the step from which it is retried, or null
    * @param anew this step and those after it
    */
-  private @Nullable Outcome obstacle(InstanceDraft failed, @Nullable String step, BitSet anew) {
+  private @Nullable Outcome obstacle(
+      InstanceDraft failed, @Nullable String step, BitSet anew, Doubts doubts) {
     String place = step == null ? ": " : " from step '" + step + "': ";
     if (step != null && failed.rules().retriesOnlyUndos(failed.toState())) {
       String why = "its tasks were undone; retry it without a step to repeat the failed undo tasks";
@@ -132,8 +135,15 @@ public final class Retries {
       return refusal(failed.id(), place + whyNoStart(failed.plan(), step));
     }
     Outcome inUse = keyInUse(failed.context(), failed.toState());
-    String why = inUse == null ? failed.rules().retryObstacle(failed, anew) : null;
-    return why == null ? inUse : refusal(failed.id(), place + why);
+    if (inUse != null) {
+      return inUse;
+    }
+    String why = failed.rules().retryObstacle(failed, anew);
+    if (why == null) {
+      failed.rules().doubtRetry(failed, anew, doubts);
+      why = doubts.settle();
+    }
+    return why == null ? null : refusal(failed.id(), place + why);
   }
 
   /** Returns the rejection of a retry if other instances have the business key, or null. */

@@ -126,7 +126,11 @@ final class SafeMoves {
           .decide(
               decision,
               moved,
-              new Command.RetryInstance(move.instance(), move.requester(), new Retry.Continue()));
+              new Command.RetryInstance(
+                  move.instance(),
+                  move.requester(),
+                  new Retry.Continue(),
+                  move.options().acceptsUnrecorded()));
     }
     if (decision.outcome() == Outcome.Done.DONE) {
       decision.change(state.deadLetters, new DeadLetters.Replaced(moved));

@@ -2,6 +2,7 @@ package io.distric.workflow.decide.repair;
 
 import io.distric.command.EngineFeature;
 import io.distric.workflow.decide.draft.Decision;
+import io.distric.workflow.decide.draft.Doubts;
 import io.distric.workflow.decide.draft.FollowUp;
 import io.distric.workflow.decide.draft.InstanceDraft;
 import io.distric.workflow.decide.effects.IdempotencyKeys;
@@ -76,7 +77,8 @@ final class SingleMoves {
     InstanceState moved = move.adapted(trial, instance, header);
     List<OpenInstances.Moved> family =
         new ArrayList<>(List.of(new OpenInstances.Moved(instance, moved)));
-    String obstacle = decision.rules(instance).move(decision, family);
+    // These engine levels have no doubts.
+    String obstacle = decision.rules(instance).move(decision, family, new Doubts(decision, false));
     return move.isRefused(decision, Outcome.Reason.NOT_POSSIBLE, obstacle)
         ? null
         : family.getFirst().after().header;

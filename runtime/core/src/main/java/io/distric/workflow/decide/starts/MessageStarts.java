@@ -24,6 +24,7 @@ import io.distric.workflow.decide.signals.RuleSignals;
 import io.distric.workflow.decide.values.InputChecks;
 import io.distric.workflow.outcome.Outcome;
 import io.distric.workflow.plan.WorkflowPlan;
+import io.distric.workflow.state.DefaultKeys;
 import io.distric.workflow.state.EngineState;
 import io.distric.workflow.state.OpenInstances;
 import io.distric.workflow.state.instance.InstanceHeader;
@@ -50,6 +51,10 @@ public final class MessageStarts {
   private final Decision decision;
   private final @Nullable RuleSignals signals;
   private final long now;
+
+  /** The choice for new instances. */
+  private final DefaultKeys keys;
+
   private final List<Start> starts = new ArrayList<>(1);
 
   /** The runs whose inputs an instance has got. */
@@ -80,11 +85,17 @@ public final class MessageStarts {
     }
   }
 
+  /** Computes the header of a run for a delayed instance, which can have another choice of keys. */
+  private interface Rekeyed {
+    InstanceHeader with(DefaultKeys keys);
+  }
+
   public MessageStarts(EngineState state, Decision decision, @Nullable RuleSignals signals) {
     this.state = state;
     this.decision = decision;
     this.signals = signals;
     this.now = decision.now();
+    this.keys = DefaultKeys.of(state.level, state.values.all());
   }
 
   /**
@@ -97,7 +108,10 @@ public final class MessageStarts {
     StartHeaders headers = new StartHeaders(state, decision.context(), message);
     for (int i = 0; i < ids.size(); i++) {
       Run run = message.runs().get(i);
-      InstanceHeader header = headers.of(i, ids.get(i), plans.get(i));
+      int ordinal = i;
+      InstanceHeader header = headers.of(i, ids.get(i), plans.get(i), keys);
+      Rekeyed rekeyed =
+          other -> other == keys ? header : headers.of(ordinal, header.id(), header.plan, other);
       String why = Restarts.notAllowed(header.plan, message, run);
       if (why != null) {
         decision.reject(Outcome.Reason.START_NOT_ALLOWED, why);
@@ -116,7 +130,7 @@ public final class MessageStarts {
             verdict.refusal());
         return false;
       }
-      ids.set(i, add(header, verdict.approvals()));
+      ids.set(i, add(header, rekeyed, verdict.approvals()));
       if (ids.get(i).equals(header.id())) {
         PendingAuditEntry.add(state.values, decision, header, verdict);
       }
@@ -125,11 +139,11 @@ public final class MessageStarts {
   }
 
   /** Adds the instance that a run would start, and returns the id that the receipt names for it. */
-  private UUID add(InstanceHeader run, ApprovalHistory approvals) {
+  private UUID add(InstanceHeader run, Rekeyed rekeyed, ApprovalHistory approvals) {
     if (!looksAtOthers(run)) {
       return startOrSkip(run, approvals);
     }
-    StartReceipt receipt = combine(run, approvals);
+    StartReceipt receipt = combine(run, rekeyed, approvals);
     receipts.add(receipt);
     return receipt.instance();
   }
@@ -145,7 +159,7 @@ public final class MessageStarts {
         || (limit != null && limit.onRunning() == KeyLimit.OnRunning.POSTPONE);
   }
 
-  private StartReceipt combine(InstanceHeader run, ApprovalHistory approvals) {
+  private StartReceipt combine(InstanceHeader run, Rekeyed rekeyed, ApprovalHistory approvals) {
     String key = run.start.key();
     if (key == null || failsAtOnce(run)) {
       return receipt(run, startOrSkip(run, approvals));
@@ -153,7 +167,9 @@ public final class MessageStarts {
     if (!run.start.movable()) {
       return startOrCoolDown(run, approvals, new Cooldowns.Key(run.plan.workflow, key));
     }
-    return Batches.isBatch(run) ? collect(run, approvals) : postpone(run, approvals);
+    return Batches.isBatch(run)
+        ? collect(run, rekeyed, approvals)
+        : postpone(run, rekeyed, approvals);
   }
 
   /** Such a run gets an instance of its own, so that it cannot spoil or suppress other starts. */
@@ -199,22 +215,24 @@ public final class MessageStarts {
     return receipt;
   }
 
-  private StartReceipt collect(InstanceHeader run, ApprovalHistory approvals) {
+  private StartReceipt collect(InstanceHeader run, Rekeyed rekeyed, ApprovalHistory approvals) {
     Start open = delayed(run);
     if (open != null) {
       InstanceHeader joined = takes(open, run) ? Batches.joined(open.header, run, now) : null;
       if (joined != null) {
         used.add(Batches.asItemOf(open.header, run));
-        open.header = hasMessageKeys() ? Batches.keyed(joined, run) : joined;
+        DefaultKeys kept = keysOf(open);
+        open.header =
+            kept == DefaultKeys.MESSAGE ? Batches.keyed(joined, rekeyed.with(kept)) : joined;
         return new StartReceipt(run.plan.workflow, Effect.BATCHED, joined.id());
       }
       open.header = Batches.closed(open.header, now);
     }
-    create(Batches.opened(run, now), approvals).movable = true;
+    create(marked(Batches.opened(run, now), keys), approvals).movable = true;
     return new StartReceipt(run.plan.workflow, Effect.BATCHED, run.id());
   }
 
-  private StartReceipt postpone(InstanceHeader run, ApprovalHistory approvals) {
+  private StartReceipt postpone(InstanceHeader run, Rekeyed rekeyed, ApprovalHistory approvals) {
     Start open = delayed(run);
     // The labels of the run can be those of a cancellation.
     if (open != null
@@ -222,13 +240,14 @@ public final class MessageStarts {
         && (open.before == null
             || !willBeCancelled(open.before.with(run.inPlaceOf(open.header))))) {
       used.add(run);
-      open.header = replacing(run).inPlaceOf(open.header);
+      DefaultKeys kept = keysOf(open);
+      open.header = marked(replacing(rekeyed.with(kept), kept), kept).inPlaceOf(open.header);
       return new StartReceipt(run.plan.workflow, Effect.POSTPONED, open.header.id());
     }
     if (open != null && !isDue(open)) {
       open.replacedBy = run.id();
     }
-    create(run, approvals).movable = true;
+    create(marked(run, keys), approvals).movable = true;
     return receipt(run, run.id());
   }
 
@@ -236,14 +255,23 @@ public final class MessageStarts {
    * The ids of the tasks cannot be the keys of a start that gets another input: a backup can have
    * these ids with the earlier input.
    */
-  private InstanceHeader replacing(InstanceHeader run) {
-    return run.idempotencyKey == null && hasMessageKeys()
+  private static InstanceHeader replacing(InstanceHeader run, DefaultKeys kept) {
+    return run.idempotencyKey == null && kept == DefaultKeys.MESSAGE
         ? run.withKey(run.id().toString(), run.fields)
         : run;
   }
 
-  private boolean hasMessageKeys() {
-    return decision.has(EngineFeature.KEYS_OF_MESSAGES);
+  /** Notes the choice in a start that further messages can change, so that it keeps this choice. */
+  private InstanceHeader marked(InstanceHeader start, DefaultKeys choice) {
+    return decision.has(EngineFeature.CHOSEN_KEYS)
+        ? start.withKey(start.idempotencyKey, start.fields.with(Field.DEFAULT_KEYS, choice.word()))
+        : start;
+  }
+
+  /** A start from a lower engine level has no mark. */
+  private DefaultKeys keysOf(Start open) {
+    return DefaultKeys.named(open.header.fields.textOrEmpty(Field.DEFAULT_KEYS))
+        .orElse(Batches.hasStartKey(open.header) ? DefaultKeys.MESSAGE : keys);
   }
 
   /** Returns the last batch, or the last postponed start, with the key of a run; or null. */

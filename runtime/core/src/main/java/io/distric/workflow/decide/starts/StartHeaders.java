@@ -16,6 +16,7 @@ import io.distric.workflow.decide.values.InputChecks;
 import io.distric.workflow.plan.DeclaredKey;
 import io.distric.workflow.plan.DeclaredLabels;
 import io.distric.workflow.plan.WorkflowPlan;
+import io.distric.workflow.state.DefaultKeys;
 import io.distric.workflow.state.EngineState;
 import io.distric.workflow.state.instance.InstanceHeader;
 import io.distric.workflow.state.instance.KeyHistory;
@@ -29,18 +30,18 @@ import org.jspecify.annotations.Nullable;
 /**
  * Computes what the instances of a message start with: their input, deadline, labels and keys. The
  * <i>business key</i> names the object of an instance, such as an order. The <i>idempotency key</i>
- * is the beginning of the keys that its tasks send; by default it is the <i>start key</i>, which
- * follows from the message.
+ * is the beginning of the keys that its tasks send; with {@link DefaultKeys#MESSAGE}, its default
+ * is the <i>start key</i>, which follows from the message.
  */
 record StartHeaders(EngineState state, EntryContext context, AcceptMessage message) {
 
   /** Returns the header for the run at a position in the message. */
-  InstanceHeader of(int ordinal, UUID id, WorkflowPlan plan) {
+  InstanceHeader of(int ordinal, UUID id, WorkflowPlan plan, DefaultKeys keys) {
     Run run = message.runs().get(ordinal);
     byte[] input = plan.inputDefaults.complete(run.input(), context.language());
     DeclaredKey.Start start = new DeclaredKey.Start(input, message.payload(), message.receivedAt());
     long deadline = plan.deadlineMillis(run.options(), start);
-    TaggedFields given = Restarts.instanceFields(fields(run), context, message, run, plan);
+    TaggedFields given = Restarts.instanceFields(fields(run, keys), context, message, run, plan);
     TaggedFields fields = withKeys(given, plan, start);
     if (context.has(EngineFeature.INPUT_VIOLATIONS)) {
       fields = InputChecks.withViolations(fields, context, plan, input);
@@ -60,7 +61,7 @@ record StartHeaders(EngineState state, EntryContext context, AcceptMessage messa
         input,
         message.payload(),
         run.options().withIdempotencyKey(Optional.empty()), // the next argument replaces it
-        key == null ? defaultKey(ordinal) : key,
+        key == null ? defaultKey(ordinal, keys) : key,
         message.receivedAt(),
         context.now(),
         deadline == Long.MAX_VALUE ? deadline : Math.max(context.now(), notBefore) + deadline,
@@ -70,7 +71,7 @@ record StartHeaders(EngineState state, EntryContext context, AcceptMessage messa
   }
 
   /** Returns the fields of the message and the run, without those that only the receipt needs. */
-  private TaggedFields fields(Run run) {
+  private TaggedFields fields(Run run, DefaultKeys keys) {
     TaggedFields fields =
         message
             .fields()
@@ -78,7 +79,7 @@ record StartHeaders(EngineState state, EntryContext context, AcceptMessage messa
             .without(TaggedFields.Field.SOURCE_OFFSET)
             .without(TaggedFields.Field.SIGNALS)
             .without(TaggedFields.Field.REPLY)
-            .with(ownFields(run));
+            .with(ownFields(run, keys));
     if (context.has(EngineFeature.GUARDS)) {
       fields = Guards.instanceFields(fields);
     }
@@ -91,9 +92,9 @@ record StartHeaders(EngineState state, EntryContext context, AcceptMessage messa
   }
 
   /** Only a batch keeps the field with its start key, see {@link Batches#hasOwnKey}. */
-  private TaggedFields ownFields(Run run) {
+  private TaggedFields ownFields(Run run, DefaultKeys keys) {
     return context.has(EngineFeature.KEYS_OF_MESSAGES)
-            && run.fields().text(TaggedFields.Field.BATCH) == null
+            && (keys == DefaultKeys.INSTANCE || run.fields().text(TaggedFields.Field.BATCH) == null)
         ? run.fields().without(TaggedFields.Field.START_KEY)
         : run.fields();
   }
@@ -122,9 +123,9 @@ record StartHeaders(EngineState state, EntryContext context, AcceptMessage messa
    * Returns the key that follows from the message or the schedule, or null. A restored copy of the
    * cluster gets the same key, so that receivers recognize its requests as repetitions.
    */
-  private @Nullable String defaultKey(int ordinal) {
+  private @Nullable String defaultKey(int ordinal, DefaultKeys keys) {
     String start = message.runs().get(ordinal).fields().text(TaggedFields.Field.START_KEY);
-    if (start != null && context.has(EngineFeature.KEYS_OF_MESSAGES)) {
+    if (start != null && keys == DefaultKeys.MESSAGE) {
       return start;
     }
     PlannedTime planned = PlannedTime.of(message.fields());

@@ -224,7 +224,7 @@ public final class InstanceHeader implements Timed {
   }
 
   /** Returns the properties of an instance that has not started, with other idempotency keys. */
-  public InstanceHeader withKey(String key, TaggedFields newFields) {
+  public InstanceHeader withKey(@Nullable String key, TaggedFields newFields) {
     return with(plan, deadline, newFields, key, history);
   }
 

@@ -52,6 +52,12 @@ import picocli.CommandLine.Parameters;
     })
 public final class BackupCommand implements CliCommand {
 
+  /** The configuration of the new node can change the choice, so the backup does not decide it. */
+  private static final String REPEATED_MESSAGES =
+      "Before senders repeat messages, read the default idempotency keys in 'distric cluster"
+          + " status'. With 'instance', a message that the backup lacks gets new keys, so its tasks"
+          + " can have their effect twice.";
+
   enum Verb {
     create,
     key,
@@ -276,6 +282,7 @@ public final class BackupCommand implements CliCommand {
         hold
             ? "It starts nothing until 'distric cluster release --namespace %s'.".formatted(name)
             : "If the original still runs, both run the open workflows, and each task runs twice.");
+    terminal.print(REPEATED_MESSAGES);
   }
 
   private OptionalInt memoryPercent() throws CliException {
@@ -302,6 +309,7 @@ public final class BackupCommand implements CliCommand {
                 hold
                     ? "run 'distric cluster release' for the new one"
                     : "start a node with this folder"));
+    terminal.print(REPEATED_MESSAGES);
     if (!restored.info().skipped().isEmpty()) {
       terminal.print(
           "The namespaces that it lacks are listed, but do not start. Delete each of them, and"

@@ -56,7 +56,9 @@ public final class BulkCommand implements CliCommand {
           "--carry",
           Set.of(Verb.move),
           "--retry",
-          Set.of(Verb.move));
+          Set.of(Verb.move),
+          RepairOptions.ACCEPT_UNRECORDED,
+          Set.of(Verb.retry, Verb.move));
 
   enum Verb {
     cancel,
@@ -151,6 +153,11 @@ public final class BulkCommand implements CliCommand {
       description = "For move: select only dead letters, and also retry them.")
   private boolean retry;
 
+  @Option(
+      names = RepairOptions.ACCEPT_UNRECORDED,
+      description = "For retry and move: " + RepairOptions.ACCEPT_DESCRIPTION)
+  private boolean acceptUnrecorded;
+
   @Override
   public int run(Session session) throws CliException, IOException {
     checkOptions();
@@ -212,6 +219,7 @@ public final class BulkCommand implements CliCommand {
     BulkRequest request = action.where(selected).id(idempotencyKey);
     request = all ? request.all() : request;
     request = dryRun ? request.dryRun() : request;
+    request = acceptUnrecorded ? request.acceptUnrecordedEffects() : request;
     return report.start(rate == null ? request : request.rate(rate), detach);
   }
 }

@@ -207,6 +207,9 @@ public final class ClusterCommand implements CliCommand {
       status.hostNames().forEach((id, host) -> hosts.add(id + " on " + host));
       terminal.print("Coordinators: " + names(hosts));
     }
+    if (!output.names()) {
+      status.defaultKeys().ifPresent(keys -> terminal.print("Default idempotency keys: " + keys));
+    }
     // A cluster without further namespaces has nothing to add, and -o name lists only the logs.
     if (status.namespaces().size() > 1 && !output.names()) {
       terminal.print("");

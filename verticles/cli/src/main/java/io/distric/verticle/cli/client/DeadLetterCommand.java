@@ -75,6 +75,11 @@ public final class DeadLetterCommand implements CliCommand {
   private boolean all;
 
   @Option(
+      names = RepairOptions.ACCEPT_UNRECORDED,
+      description = "For redrive: " + RepairOptions.ACCEPT_DESCRIPTION)
+  private boolean acceptUnrecorded;
+
+  @Option(
       names = "--rate",
       description = "Redrive or discard at most this number of instances per second.")
   private int rate = Integer.MAX_VALUE;
@@ -84,6 +89,10 @@ public final class DeadLetterCommand implements CliCommand {
     Terminal terminal = session.terminal();
     if (rate < 1) {
       throw CliException.usage("--rate must be 1 or more");
+    }
+    if (acceptUnrecorded && verb != Verb.redrive) {
+      throw CliException.usage(
+          RepairOptions.ACCEPT_UNRECORDED + " is only for 'distric dead-letter redrive'");
     }
     DeadLetters letters = node.client().deadLetters();
     return switch (verb) {
@@ -150,7 +159,7 @@ public final class DeadLetterCommand implements CliCommand {
       throws InterruptedException {
     boolean refused = false;
     for (OperationResult result :
-        verb == Verb.redrive ? letters.retry(some) : letters.discard(some)) {
+        verb == Verb.redrive ? retry(letters, some) : letters.discard(some)) {
       refused |= result.error().isPresent();
       String why = result.error().map(error -> ": " + error.message()).orElse("");
       terminal.print(
@@ -162,5 +171,9 @@ public final class DeadLetterCommand implements CliCommand {
       TimeUnit.MILLISECONDS.sleep(TimeUnit.SECONDS.toMillis(some.size()) / rate);
     }
     return refused;
+  }
+
+  private List<OperationResult> retry(DeadLetters letters, List<String> some) {
+    return acceptUnrecorded ? letters.retryAcceptingUnrecordedEffects(some) : letters.retry(some);
   }
 }

@@ -34,6 +34,9 @@ final class MoveEffectText {
               "the step starts again without these rounds, values or signals; send those signals"
                   + " that still apply with new keys or ids, because the old ones count as"
                   + " duplicates"),
+          Map.entry(
+              "doubt",
+              "the effects of the instance have no record; check this in the other systems"),
           Map.entry("repeat", "this effect stands, and the new instance can have it a second time"),
           Map.entry("compensate", "the undo task of this effect runs first"),
           Map.entry("keep", "this detached instance stays as it is"),

@@ -28,6 +28,11 @@ final class RepairOptions {
       "For move: a value that the new version adds to a loop, computed in the old version; null"
           + " drops a value. Can be repeated.";
 
+  static final String ACCEPT_UNRECORDED = "--accept-unrecorded-effects";
+  static final String ACCEPT_DESCRIPTION =
+      "accept the doubts about an instance from before engine level 8, whose effects have no"
+          + " record.";
+
   @Option(
       names = "--from",
       paramLabel = "TASK",
@@ -76,6 +81,9 @@ final class RepairOptions {
           "For restart: let detached instances stay, although they depend on changed input.")
   private boolean keepDetached;
 
+  @Option(names = ACCEPT_UNRECORDED, description = "For retry and move: " + ACCEPT_DESCRIPTION)
+  private boolean acceptUnrecorded;
+
   /** Refuses options that would have no effect, unless released versions have ignored them. */
   void check(boolean isMove, boolean isRetry, boolean isRestart) throws CliException {
     if (undo && !isRestart) {
@@ -83,6 +91,10 @@ final class RepairOptions {
     }
     if (keepDetached && !isRestart) {
       throw CliException.usage("--keep-detached is only for 'distric instance restart'");
+    }
+    if (acceptUnrecorded && !isMove && !isRetry) {
+      throw CliException.usage(
+          ACCEPT_UNRECORDED + " is only for 'distric instance retry' and 'move'");
     }
     if (!isMove && !carry.isEmpty()) {
       throw CliException.usage("--carry is only for 'distric instance move'");
@@ -103,7 +115,8 @@ final class RepairOptions {
   }
 
   Move move() throws CliException {
-    return move(to == null ? "latest" : to, run, carry, retry);
+    Move move = move(to == null ? "latest" : to, run, carry, retry);
+    return acceptUnrecorded ? move.acceptUnrecordedEffects() : move;
   }
 
   /** Returns the move for the options of a command. */
@@ -130,10 +143,10 @@ final class RepairOptions {
   }
 
   /** Prints the effects of a retry or a repair. */
-  void previewRetry(
-      InstanceHandle instance, DataOption data, Terminal terminal, OutputOption output)
+  void previewRetry(InstanceHandle handle, DataOption data, Terminal terminal, OutputOption output)
       throws CliException, IOException {
     checkRetry(data, terminal);
+    InstanceHandle instance = acceptUnrecorded ? handle.acceptUnrecordedEffects() : handle;
     if (!isRepair()) {
       MoveEffectText.print(terminal, output, instance.previewRetry(from), "retried");
       return;
@@ -167,9 +180,10 @@ final class RepairOptions {
     }
   }
 
-  Instance retry(InstanceHandle instance, DataOption data, Terminal terminal)
+  Instance retry(InstanceHandle handle, DataOption data, Terminal terminal)
       throws CliException, IOException {
     checkRetry(data, terminal);
+    InstanceHandle instance = acceptUnrecorded ? handle.acceptUnrecordedEffects() : handle;
     if (complete != null) {
       return instance.complete(complete, Json.raw(data.read(terminal)));
     }

@@ -1,0 +1,206 @@
+package io.distric.qa.released;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.distric.backup.RestoredState;
+import io.distric.command.EngineFeature;
+import io.distric.qa.fixtures.LocalCluster;
+import io.distric.qa.fixtures.LocalNode;
+import io.distric.verticle.cli.Console;
+import io.distric.workflow.PartitionEngine;
+import io.distric.workflow.state.DefaultKeys;
+import io.vertx.core.json.JsonObject;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Data of engine level 7 keeps its default keys, its retries and its requests. */
+final class Level7DataTest {
+
+  private static final String RULES =
+      """
+      workflow pay { task charge: core.echo undo { task refund: core.echo } }
+      workflow plain { wait go: signal("go") }
+      workflow trip { task pay: core.echo  workflow leg: seat after pay }
+      workflow seat {
+        task take: core.echo { row: 1 } undo { task free: core.echo }
+        task book: core.fail { row: take.result.row } after take
+        on failure { compensate }
+      }
+      """;
+
+  private static final String EMPTY = "rules: []";
+  private static final String SETTING = "coordinate.defaultKeys";
+  private static final String ACCEPT = " --accept-unrecorded-effects";
+  private static final String UUID_TEXT = "[0-9a-f-]{36}";
+
+  @TempDir private Path dir;
+  private int messages;
+
+  @Test
+  void shouldKeepTheKeysUntilAnOperatorChangesThem() throws Exception {
+    // given
+    Path backup = dir.resolve("old.backup");
+    try (LocalNode old = LocalNode.start(7, dir, EMPTY, SETTING, "message")) {
+      applyRules(old);
+      run(0, "backup create " + backup, old);
+      assertHas(old.get("/api/v1/cluster/findings").body(), "waits for the end of the upgrade");
+    }
+
+    // when, then
+    try (LocalNode node = LocalNode.start(dir, EMPTY)) {
+      assertTrue(key(node).matches(UUID_TEXT));
+      assertHas(run(0, "cluster status", node), "Default idempotency keys: instance");
+    }
+    try (LocalNode node = LocalNode.start(dir, EMPTY, SETTING, "message")) {
+      assertTrue(key(node).endsWith(":charge"));
+    }
+    try (LocalNode node = LocalNode.start(dir, EMPTY)) {
+      assertTrue(key(node).endsWith(":charge"));
+    }
+
+    // when, then: a restore raises the level for an erasure
+    Path restored = dir.resolve("restored");
+    assertHas(run(0, "backup restore " + backup + " --data " + restored), "With 'instance'");
+    try (RestoredState state = new RestoredState(restored)) {
+      PartitionEngine first = state.openFirst();
+      state.openRest(EngineFeature.ERASURE);
+      assertEquals(DefaultKeys.INSTANCE, DefaultKeys.of(first.gauges().level(), first.values()));
+    }
+  }
+
+  @Test
+  void shouldRetryOldDeadLettersAndTakeOldSignals() throws Exception {
+    // given
+    List<String> ids = new ArrayList<>();
+    try (LocalNode old = LocalNode.start(7, dir, EMPTY)) {
+      applyRules(old);
+      for (int i = 0; i < 2; i++) {
+        ids.add(start(old, "trip?wait=result"));
+      }
+      assertHas(run(5, "instance retry " + ids.getFirst() + ACCEPT, old), "finish-upgrade");
+    }
+    try (LocalNode node = LocalNode.start(dir, EMPTY)) {
+      var _ = key(node);
+      String id = ids.getFirst();
+
+      // when, then
+      assertHas(run(5, "instance retry " + id, node), "tasks of 'leg' need new keys", ACCEPT);
+      assertHas(run(1, "dead-letter redrive " + id, node), ACCEPT);
+      assertHas(run(0, "instance retry " + id + " --dry-run" + ACCEPT, node), "doubt leg");
+      assertHas(run(0, "instance retry " + id + ACCEPT, node), "you have accepted that");
+      awaitDeadLetters(node);
+      assertHas(run(0, "dead-letter redrive " + id + ACCEPT, node), "done");
+      awaitDeadLetters(node);
+      assertHas(run(0, "instance move " + id + " --retry" + ACCEPT, node), "you have accepted that");
+      awaitDeadLetters(node);
+      assertHas(run(0, "bulk retry --workflow trip" + ACCEPT, node), "doubt");
+      awaitDeadLetters(node);
+      run(0, "instance retry " + id + " --skip leg" + ACCEPT, node);
+      JsonObject ended = node.json("/api/v1/instances/" + id + "?wait=result");
+      assertEquals("completed", ended.getString("status"));
+      assertEquals(1, ended.getJsonArray("tasks").getJsonObject(0).getInteger("attempt"));
+      assertHas(run(0, "audit list -o json", node), id + ", accepting unrecorded effects");
+
+      // when, then
+      for (String query : List.of("wait=result&timeout=soon", "wait=", "time=1", "await=true")) {
+        String path = "/api/v1/instances/" + start(node, "plain") + "/signals?" + query;
+        HttpResponse<String> answer = post(node, path, "{\"name\":\"go\"}");
+        assertHas(answer.body(), "was ignored");
+      }
+    }
+  }
+
+  @Test
+  @Tag("all")
+  void shouldNotRaiseARestoredNamespaceToTheLevelThatChangesItsKeys() throws Exception {
+    // given
+    try (LocalCluster cluster = new LocalCluster(dir, EMPTY)) {
+      cluster.engineLevels[2] = 8;
+      cluster.start(0, 1, 2);
+      cluster.awaitMembers(0, 3);
+      LocalNode node = cluster.node(0);
+      LocalCluster.await("level 8", () -> used(status(node, "default")) == 8);
+
+      // when
+      run(0, "backup restore ../released/a4f23fec/backup.bin --namespace team-0 --data " + cluster.data(0));
+      LocalCluster.await("it runs", () -> node.get("/api/v1/instances", "Namespace", "team-0").statusCode() == 200);
+      post(node, "/api/v1/messages", "{}", "Namespace", "team-0");
+      int before = used(status(node, "team-0"));
+      cluster.stop(2);
+      cluster.engineLevels[2] = EngineFeature.LEVEL_MAX;
+      cluster.start(2);
+      LocalCluster.await(
+          "the upgrade",
+          () -> node.post("/api/v1/cluster/finish-upgrade", "application/json", new byte[0]).statusCode() == 200);
+
+      // then
+      assertEquals(7, before);
+      assertEquals(EngineFeature.LEVEL_MAX, used(status(node, "team-0")));
+      assertEquals("instance", status(node, "team-0").getString("default_keys"));
+      assertEquals("message", status(node, "default").getString("default_keys"));
+    }
+  }
+
+  private static JsonObject status(LocalNode node, String namespace) throws Exception {
+    return LocalNode.object(node.get("/api/v1/cluster/status", "Namespace", namespace));
+  }
+
+  private static int used(JsonObject status) {
+    return status.getJsonObject("engine_level").getInteger("used");
+  }
+
+  private static void awaitDeadLetters(LocalNode node) {
+    String path = "/api/v1/dead-letters/instances";
+    LocalCluster.await("both have failed", () -> node.json(path).getJsonArray("instances").size() == 2);
+  }
+
+  private static void applyRules(LocalNode node) throws Exception {
+    var answer = node.post("/api/v1/catalog", "text/x-distric", RULES.getBytes(UTF_8));
+    assertEquals(2, answer.statusCode() / 100, answer::body);
+  }
+
+  /** Returns the key of a task, for a start whose id the sender has chosen. */
+  private String key(LocalNode node) throws Exception {
+    return node.instance(start(node, "pay?wait=result"))
+        .getJsonObject("standing_effects")
+        .getJsonArray("listed")
+        .getJsonObject(0)
+        .getString("idempotency_key");
+  }
+
+  /** The workflow can be followed by a query. */
+  private String start(LocalNode node, String workflow) throws Exception {
+    String path = "/api/v1/workflows/" + workflow.replaceFirst("\\?|$", "/run$0");
+    HttpResponse<String> answer = post(node, path, "{}", "Idempotency-Key", "m" + messages++);
+    return LocalNode.object(answer).getJsonArray("instances").getString(0);
+  }
+
+  private static HttpResponse<String> post(LocalNode node, String path, String json, String... headers) throws Exception {
+    HttpResponse<String> answer = node.post(path, "application/json", json.getBytes(UTF_8), headers);
+    assertEquals(2, answer.statusCode() / 100, answer::body);
+    return answer;
+  }
+
+  private static void assertHas(String text, String... parts) {
+    for (String part : parts) {
+      assertTrue(text.contains(part), text);
+    }
+  }
+
+  private static String run(int code, String command, LocalNode node) {
+    return run(code, command + " --url " + node.node().url());
+  }
+
+  private static String run(int code, String command) {
+    Console console = new Console();
+    assertEquals(code, console.run(command), () -> console.out() + console.err());
+    return console.out() + console.err();
+  }
+}

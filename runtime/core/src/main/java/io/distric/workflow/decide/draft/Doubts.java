@@ -1,0 +1,76 @@
+package io.distric.workflow.decide.draft;
+
+import io.distric.command.EngineFeature;
+import io.distric.workflow.outcome.MoveEffect;
+import java.util.LinkedHashSet;
+import java.util.SequencedSet;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Collects what a retry or a move could do wrong because an instance has no record of its effects.
+ * From {@link EngineFeature#CONFIRMED_RETRIES} on, an operator can accept this. Used once.
+ */
+public final class Doubts {
+
+  /** The advice of a doubt that no other retry or move avoids. */
+  public static final String NO_WAY_AROUND = "check its effects, then restart or discard it";
+
+  private static final String CAUSE =
+      "it has started before engine level 8, and has no record of its effects, so ";
+
+  /** Maximum number of doubts in a refusal. A confirmed dry run lists all. */
+  private static final int NAMED_MAX = 3;
+
+  private final Decision decision;
+  private final boolean accepted;
+  private final SequencedSet<Doubt> found = new LinkedHashSet<>();
+
+  private record Doubt(String step, String risk, String advice) {}
+
+  public Doubts(Decision decision, boolean accepted) {
+    this.decision = decision;
+    this.accepted = accepted;
+  }
+
+  /**
+   * Adds a doubt.
+   *
+   * @param step empty for the instance itself
+   * @param advice how the operator avoids the risk
+   */
+  public void add(String step, String risk, String advice) {
+    found.add(new Doubt(step, risk, advice));
+  }
+
+  /** Returns the refusal if there is a doubt, and the engine level knows no confirmation. */
+  public @Nullable String finalRefusal() {
+    return found.isEmpty() || decision.has(EngineFeature.CONFIRMED_RETRIES)
+        ? null
+        : CAUSE + found.getFirst().risk + "; " + found.getFirst().advice;
+  }
+
+  /** Returns why the command is refused. Else returns null, and gives a dry run the doubts. */
+  public @Nullable String settle() {
+    if (found.isEmpty() || !decision.has(EngineFeature.CONFIRMED_RETRIES)) {
+      return finalRefusal();
+    }
+    if (!accepted) {
+      return request();
+    }
+    found.forEach(
+        it -> decision.consequences.add(new MoveEffect(MoveEffect.Kind.DOUBT, it.step, it.risk)));
+    return null;
+  }
+
+  /** Does not advise a restart, because that repeats the completed tasks. */
+  private String request() {
+    boolean avoidable = found.stream().noneMatch(it -> it.advice.equals(NO_WAY_AROUND));
+    return CAUSE
+        + found.stream().limit(NAMED_MAX).map(Doubt::risk).collect(Collectors.joining(", and "))
+        + (found.size() > NAMED_MAX ? " (and " + (found.size() - NAMED_MAX) + " more)" : "")
+        + (avoidable ? "; " + found.getFirst().advice + ". Or check" : "; check")
+        + " its effects in the other systems, and confirm with --accept-unrecorded-effects (the"
+        + " parameter accept_unrecorded_effects)";
+  }
+}

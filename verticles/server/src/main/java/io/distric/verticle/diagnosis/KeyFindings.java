@@ -1,0 +1,35 @@
+package io.distric.verticle.diagnosis;
+
+import io.distric.command.EngineFeature;
+import io.vertx.core.json.JsonObject;
+import java.util.Optional;
+
+/** Finds a coordinator whose {@code coordinate.defaultKeys} is not the choice in force. */
+final class KeyFindings {
+
+  private KeyFindings() {}
+
+  static Optional<Finding> of(Diagnosis.Report report) {
+    if (report.metrics().sum("distric_default_keys_differing") == 0) {
+      return Optional.empty();
+    }
+    String what =
+        "%s%s has another coordinate.defaultKeys than the choice in force, which is '%s'"
+            .formatted(
+                report.isOfDefault() ? "" : "namespace '%s': ".formatted(report.namespace()),
+                report.name(),
+                report.cluster().getString("default_keys"));
+    int level =
+        report.cluster().getJsonObject("engine_level", new JsonObject()).getInteger("used", 0);
+    return Optional.of(
+        EngineFeature.CHOSEN_KEYS.isIn(level)
+            ? new Finding(
+                true,
+                what + ", so the idempotency keys of new instances change when it becomes a leader",
+                "give all coordinators the same value; see docs/operate/default-keys.md")
+            : new Finding(
+                false,
+                what + ", because the setting waits for the end of the upgrade",
+                "run 'distric cluster finish-upgrade' when all coordinators run the new release"));
+  }
+}
