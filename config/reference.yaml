@@ -174,6 +174,11 @@ coordinate:
   # first. An id needs about 120 bytes: with 1000 messages per second, 64Mi are enough for 9
   # minutes. Partitions share a percentage.
   dedupBytesMax: 8%
+  # Origin of the default idempotency keys of new instances. `message`: a repeated message has the
+  # same keys, also after a restore. `instance`: UUIDs, which are new for each accepted message.
+  # Empty: the stored choice stays, which is `instance` for data from engine level 7 or lower, and
+  # else `message`.
+  defaultKeys: ""
   # Limit for the failed instances of a partition that can be retried. They are on disk, and each
   # counts 256 bytes and 1/32 of its size. Above the limit some are removed, first those that a
   # step `fail` has ended. Partitions share a percentage.

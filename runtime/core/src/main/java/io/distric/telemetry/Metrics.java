@@ -303,9 +303,7 @@ public final class Metrics {
   /** Gauge: 1 if {@code journal.retention} is an upper limit; 0 if only full files are deleted. */
   public static final String RETENTION_UPPER_LIMIT = "distric.retention.upper.limit";
 
-  /**
-   * Gauge: partitions whose default keys differ from {@code coordinate.defaultKeys} of this node.
-   */
+  /** Gauge: partitions with other keys than {@code coordinate.defaultKeys} of this node. */
   public static final String DEFAULT_KEYS_DIFFERING = "distric.default.keys.differing";
 
   /** Gauge: seconds by which a sweep exceeds {@code coordinate.purgeWithin}; 0 if none does. */

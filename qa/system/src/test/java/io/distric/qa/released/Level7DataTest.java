@@ -30,7 +30,8 @@ final class Level7DataTest {
       workflow trip { task pay: core.echo  workflow leg: seat after pay }
       workflow seat {
         task take: core.echo { row: 1 } undo { task free: core.echo }
-        task book: core.fail { row: take.result.row } after take
+        task book: core.fail after take
+        task tell: mail.send { row: take.result.row } after book
         on failure { compensate }
       }
       """;
@@ -98,7 +99,8 @@ final class Level7DataTest {
       awaitDeadLetters(node);
       assertHas(run(0, "dead-letter redrive " + id + ACCEPT, node), "done");
       awaitDeadLetters(node);
-      assertHas(run(0, "instance move " + id + " --retry" + ACCEPT, node), "you have accepted that");
+      assertHas(
+          run(0, "instance move " + id + " --retry" + ACCEPT, node), "you have accepted that");
       awaitDeadLetters(node);
       assertHas(run(0, "bulk retry --workflow trip" + ACCEPT, node), "doubt");
       awaitDeadLetters(node);
@@ -129,8 +131,13 @@ final class Level7DataTest {
       LocalCluster.await("level 8", () -> used(status(node, "default")) == 8);
 
       // when
-      run(0, "backup restore ../released/a4f23fec/backup.bin --namespace team-0 --data " + cluster.data(0));
-      LocalCluster.await("it runs", () -> node.get("/api/v1/instances", "Namespace", "team-0").statusCode() == 200);
+      run(
+          0,
+          "backup restore ../released/a4f23fec/backup.bin --namespace team-0 --data "
+              + cluster.data(0));
+      LocalCluster.await(
+          "it runs",
+          () -> node.get("/api/v1/instances", "Namespace", "team-0").statusCode() == 200);
       post(node, "/api/v1/messages", "{}", "Namespace", "team-0");
       int before = used(status(node, "team-0"));
       cluster.stop(2);
@@ -138,7 +145,10 @@ final class Level7DataTest {
       cluster.start(2);
       LocalCluster.await(
           "the upgrade",
-          () -> node.post("/api/v1/cluster/finish-upgrade", "application/json", new byte[0]).statusCode() == 200);
+          () ->
+              node.post("/api/v1/cluster/finish-upgrade", "application/json", new byte[0])
+                      .statusCode()
+                  == 200);
 
       // then
       assertEquals(7, before);
@@ -158,7 +168,8 @@ final class Level7DataTest {
 
   private static void awaitDeadLetters(LocalNode node) {
     String path = "/api/v1/dead-letters/instances";
-    LocalCluster.await("both have failed", () -> node.json(path).getJsonArray("instances").size() == 2);
+    LocalCluster.await(
+        "both have failed", () -> node.json(path).getJsonArray("instances").size() == 2);
   }
 
   private static void applyRules(LocalNode node) throws Exception {
@@ -182,8 +193,10 @@ final class Level7DataTest {
     return LocalNode.object(answer).getJsonArray("instances").getString(0);
   }
 
-  private static HttpResponse<String> post(LocalNode node, String path, String json, String... headers) throws Exception {
-    HttpResponse<String> answer = node.post(path, "application/json", json.getBytes(UTF_8), headers);
+  private static HttpResponse<String> post(
+      LocalNode node, String path, String json, String... headers) throws Exception {
+    HttpResponse<String> answer =
+        node.post(path, "application/json", json.getBytes(UTF_8), headers);
     assertEquals(2, answer.statusCode() / 100, answer::body);
     return answer;
   }

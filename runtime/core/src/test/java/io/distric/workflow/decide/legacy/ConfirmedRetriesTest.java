@@ -58,7 +58,8 @@ final class ConfirmedRetriesTest {
       """;
 
   /** A dead letter, and a command for it with or without the confirmation. */
-  private record Case(String doubt, String flow, String failing, BiFunction<MoveRig, Boolean, Command> command) {
+  private record Case(
+      String doubt, String flow, String failing, BiFunction<MoveRig, Boolean, Command> command) {
     @Override
     public String toString() {
       return doubt;
@@ -70,11 +71,28 @@ final class ConfirmedRetriesTest {
     return Stream.of(
         new Case(newKeys, TRIP, "book 2", retry(new Retry.Continue())),
         new Case(newKeys, TRIP, "book 2", retry(new Retry.Repair("leg", null))),
-        new Case("it would forget what 'leg' has done, and " + newKeys, TRIP, "book 2", retry(new Retry.From("leg"))),
-        new Case("it would forget what 'each' has done", FEES, "ship", retry(new Retry.From("each"))),
-        new Case("its undo tasks could get other values", FEES, "ship", move(FEES.replace("= 5", "= 9"))),
-        new Case("tasks of 'leg' could send other parameters", TRIP, "book 2", move(TRIP.replace("t.mail", "t.mail { v: 2 }"))),
-        new Case("the tasks after 'take' could get new keys", CHILDREN, "book", move(CHILDREN.replace("row: 1", "row: 2"))));
+        new Case(
+            "it would forget what 'leg' has done, and " + newKeys,
+            TRIP,
+            "book 2",
+            retry(new Retry.From("leg"))),
+        new Case(
+            "it would forget what 'each' has done", FEES, "ship", retry(new Retry.From("each"))),
+        new Case(
+            "its undo tasks could get other values",
+            FEES,
+            "ship",
+            move(FEES.replace("= 5", "= 9"))),
+        new Case(
+            "tasks of 'leg' could send other parameters",
+            TRIP,
+            "book 2",
+            move(TRIP.replace("t.mail", "t.mail { v: 2 }"))),
+        new Case(
+            "the tasks after 'take' could get new keys",
+            CHILDREN,
+            "book",
+            move(CHILDREN.replace("row: 1", "row: 2"))));
   }
 
   @ParameterizedTest
@@ -104,10 +122,12 @@ final class ConfirmedRetriesTest {
   void shouldListTheDoubtInADryRun() {
     // given
     MoveRig rig = failed(TRIP, "book 2", 9);
-    var retry = new Command.RetryInstance(rig.world.instance(), rig.sender, new Retry.Continue(), true);
+    var retry =
+        new Command.RetryInstance(rig.world.instance(), rig.sender, new Retry.Continue(), true);
 
     // when
-    String effects = MoveRig.text(rig.world.rig.engine.previewRepair(retry, rig.world.rig.now).effects());
+    String effects =
+        MoveRig.text(rig.world.rig.engine.previewRepair(retry, rig.world.rig.now).effects());
 
     // then
     assertTrue(effects.contains("doubt leg it cannot tell which tasks"), effects);
@@ -122,7 +142,8 @@ final class ConfirmedRetriesTest {
     String refusal = rig.apply(retry(new Retry.Continue()).apply(rig, true));
 
     // then
-    assertTrue(refusal.endsWith("need new keys; check its effects, then restart or discard it"), refusal);
+    assertTrue(
+        refusal.endsWith("need new keys; check its effects, then restart or discard it"), refusal);
   }
 
   @Test
@@ -161,14 +182,16 @@ final class ConfirmedRetriesTest {
   }
 
   private static BiFunction<MoveRig, Boolean, Command> retry(Retry way) {
-    return (rig, accepts) -> new Command.RetryInstance(rig.world.instance(), rig.sender, way, accepts);
+    return (rig, accepts) ->
+        new Command.RetryInstance(rig.world.instance(), rig.sender, way, accepts);
   }
 
   private static BiFunction<MoveRig, Boolean, Command> move(String flow) {
     return (rig, accepts) -> {
       List<Entry.Definition> next = rig.world.nextVersion(flow);
       MoveOptions options = new MoveOptions(List.of(), true, new TreeMap<>(), accepts);
-      return new Command.MoveInstance(rig.world.instance(), next.getFirst().version(), next, rig.sender, options);
+      return new Command.MoveInstance(
+          rig.world.instance(), next.getFirst().version(), next, rig.sender, options);
     };
   }
 }

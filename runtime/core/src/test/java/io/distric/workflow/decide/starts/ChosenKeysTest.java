@@ -1,6 +1,4 @@
 package io.distric.workflow.decide.starts;
-import io.distric.workflow.outcome.Applied;
-import io.distric.command.Retry;
 
 import static io.distric.workflow.decide.StartRig.MINUTE;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
@@ -10,10 +8,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.command.ChildWorkflows;
 import io.distric.command.Command;
+import io.distric.command.Retry;
 import io.distric.command.TaggedFields.Field;
 import io.distric.workflow.EngineRig;
 import io.distric.workflow.TestWorld;
 import io.distric.workflow.decide.StartRig;
+import io.distric.workflow.outcome.Applied;
 import io.distric.workflow.state.DefaultKeys;
 import java.util.List;
 import java.util.Map;
@@ -59,7 +59,7 @@ final class ChosenKeysTest {
     // then
     assertEquals(expected, DefaultKeys.of(9, rig.world.rig.restored().values()));
     String key = applied.assignments().getFirst().idempotencyKey();
- assertTrue(key.matches(expected == DefaultKeys.INSTANCE ? UUID_TEXT : "a:pay"), key);
+    assertTrue(key.matches(expected == DefaultKeys.INSTANCE ? UUID_TEXT : "a:pay"), key);
   }
 
   @Test
@@ -156,7 +156,9 @@ final class ChosenKeysTest {
     Command.Run run = assertDoesNotThrow(() -> rig.runs(TestWorld.json("{}"))).getFirst();
     Map<String, Long> children = new TreeMap<>();
     rig.world.rig.workflows.keySet().forEach(id -> children.put(id, 1L));
-    run = run.with(Field.START_KEY, startKey).with(Field.CHILD_WORKFLOWS, ChildWorkflows.of(children).toText());
+    run =
+        run.with(Field.START_KEY, startKey)
+            .with(Field.CHILD_WORKFLOWS, ChildWorkflows.of(children).toText());
     return EngineRig.message("client", "m" + rig.world.rig.log.size(), List.of(run), List.of());
   }
 
