@@ -106,6 +106,10 @@ class AsyncInstanceHandle:
         converter = _convert.converter(type)
         return output(await self._ended(self._handle._poll(timeout, decimals=True)), converter)
 
+    def accept_unrecorded_effects(self) -> "AsyncInstanceHandle":
+        """Returns a handle whose retries, repairs and moves are confirmed."""
+        return self._other(self._handle.accept_unrecorded_effects())
+
     def _other(self, handle: InstanceHandle) -> "AsyncInstanceHandle":
         return AsyncInstanceHandle(handle, self._calls, self._waits)
 

@@ -17,7 +17,7 @@ import io.distric.storage.StoredRetention;
 import io.distric.workflow.PartitionEngine;
 import io.distric.workflow.outcome.Applied;
 import io.distric.workflow.outcome.Outcome;
-import io.distric.workflow.state.DefaultKeys;
+import io.distric.workflow.state.KeyOrigin;
 import io.distric.workflow.state.tables.InstanceDisk;
 import io.distric.workflow.state.tables.InstanceFiles;
 import java.io.Closeable;
@@ -78,7 +78,7 @@ public final class RestoredState implements Closeable {
       int level = machines.get(p).gauges().level();
       if (!feature.isIn(level)) {
         EngineFeature needed =
-            DefaultKeys.areLost(level, feature.level()) ? EngineFeature.CHOSEN_KEYS : feature;
+            KeyOrigin.areLost(level, feature.level()) ? EngineFeature.CHOSEN_KEYS : feature;
         submit(p, new Command.RaiseLevel(needed.level()), 0);
       }
     }

@@ -10,7 +10,7 @@ import io.distric.qa.fixtures.LocalCluster;
 import io.distric.qa.fixtures.LocalNode;
 import io.distric.verticle.cli.Console;
 import io.distric.workflow.PartitionEngine;
-import io.distric.workflow.state.DefaultKeys;
+import io.distric.workflow.state.KeyOrigin;
 import io.vertx.core.json.JsonObject;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
@@ -72,7 +72,7 @@ final class Level7DataTest {
     try (RestoredState state = new RestoredState(restored)) {
       PartitionEngine first = state.openFirst();
       state.openRest(EngineFeature.ERASURE);
-      assertEquals(DefaultKeys.INSTANCE, DefaultKeys.of(first.gauges().level(), first.values()));
+      assertEquals(KeyOrigin.INSTANCE, KeyOrigin.of(first.gauges().level(), first.values()));
     }
   }
 

@@ -6,9 +6,9 @@ import io.distric.command.TaggedFields;
 import io.distric.command.TaskOwners;
 import io.distric.workflow.decide.draft.Decision;
 import io.distric.workflow.plan.WorkflowPlan;
-import io.distric.workflow.state.DefaultKeys;
 import io.distric.workflow.state.DefinitionTable;
 import io.distric.workflow.state.EngineState;
+import io.distric.workflow.state.KeyOrigin;
 import io.distric.workflow.state.StateHeader;
 import io.distric.workflow.state.instance.InstanceState;
 import java.util.ArrayList;
@@ -61,7 +61,7 @@ final class LevelProcessor {
     if (EngineFeature.CHOSEN_KEYS.isIn(level)
         && !state.has(EngineFeature.KEYS_OF_MESSAGES)
         && !isNew) {
-      decision.change(state.values, DefaultKeys.INSTANCE.toCommand());
+      decision.change(state.values, KeyOrigin.INSTANCE.toCommand());
     }
   }
 

@@ -11,7 +11,7 @@ import io.distric.verticle.data.Partitions;
 import io.distric.verticle.link.Hosting;
 import io.distric.verticle.link.PeerStatus;
 import io.distric.verticle.node.FailureText;
-import io.distric.workflow.state.DefaultKeys;
+import io.distric.workflow.state.KeyOrigin;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -71,7 +71,7 @@ public final class ClusterUpgrade implements Upgrade {
     int possible = possibleLevel(partition);
     boolean waits =
         level(partition) > EngineFeature.LEVEL_MIN
-            && DefaultKeys.areLost(level(partition), possible)
+            && KeyOrigin.areLost(level(partition), possible)
             && EngineFeature.CHOSEN_KEYS.isIn(partitions.engineLevelMax());
     return waits ? EngineFeature.KEYS_OF_MESSAGES.level() - 1 : possible;
   }

@@ -11,8 +11,8 @@ import io.distric.config.RetentionSetting;
 import io.distric.config.StoredLimit;
 import io.distric.partition.PartitionMachine;
 import io.distric.storage.StoredRetention;
-import io.distric.workflow.state.DefaultKeys;
 import io.distric.workflow.state.EngineGauges;
+import io.distric.workflow.state.KeyOrigin;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -42,7 +42,7 @@ final class EngineSettings {
   private boolean foundNew;
 
   /** The default keys that were logged last. */
-  private @Nullable DefaultKeys loggedKeys;
+  private @Nullable KeyOrigin loggedKeys;
 
   EngineSettings(NodeConfig config) {
     CoordinateConfig limits = config.coordinate();
@@ -123,15 +123,15 @@ final class EngineSettings {
   }
 
   /**
-   * Returns the command that stores the configured {@link DefaultKeys}, if the state has others.
+   * Returns the command that stores the configured {@link KeyOrigin}, if the state has another.
    * Logs each change of the keys.
    *
    * @param level engine level that the partition has, or is about to get
    */
   Optional<Command> defaultKeys(String log, PartitionMachine machine, int level) {
     int current = machine.gauges().level();
-    DefaultKeys used = DefaultKeys.of(current, machine.engine().values());
-    Optional<DefaultKeys> wanted = DefaultKeys.named(config.coordinate().defaultKeys());
+    KeyOrigin used = KeyOrigin.of(current, machine.engine().values());
+    Optional<KeyOrigin> wanted = KeyOrigin.named(config.coordinate().defaultKeys());
     boolean canChoose = EngineFeature.CHOSEN_KEYS.isIn(level);
     if (current >= level && used != loggedKeys) {
       loggedKeys = used;
@@ -141,16 +141,16 @@ final class EngineSettings {
       return Optional.empty();
     }
     if (EngineFeature.CHOSEN_KEYS.isIn(current)) {
-      return wanted.filter(it -> it != used).map(DefaultKeys::toCommand);
+      return wanted.filter(it -> it != used).map(KeyOrigin::toCommand);
     }
     // A new cluster can run workflows at the lowest level while it waits for a coordinator.
     boolean isNew = foundNew && current == EngineFeature.LEVEL_MIN;
     return wanted
-        .or(() -> Optional.of(DefaultKeys.MESSAGE).filter(_ -> isNew))
-        .map(DefaultKeys::toCommand);
+        .or(() -> Optional.of(KeyOrigin.MESSAGE).filter(_ -> isNew))
+        .map(KeyOrigin::toCommand);
   }
 
-  private static void logKeys(String log, DefaultKeys used, Optional<DefaultKeys> waiting) {
+  private static void logKeys(String log, KeyOrigin used, Optional<KeyOrigin> waiting) {
     LOG.info("Partition {} gives new instances the default keys '{}'", log, used.word());
     waiting.ifPresent(
         it ->

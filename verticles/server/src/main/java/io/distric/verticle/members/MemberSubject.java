@@ -33,8 +33,8 @@ public final class MemberSubject implements Subject {
     MachineReport machines =
         new MachineReport(
             namespace.identity.nodeId(), hosts, tls == null ? List::of : tls.refusals()::list);
-    DefaultKeysReport keys =
-        new DefaultKeysReport(namespace.partitions, config.coordinate().defaultKeys());
+    KeyOriginReport keys =
+        new KeyOriginReport(namespace.partitions, config.coordinate().defaultKeys());
     keys.addMetric(namespace.registry);
     nodes =
         new NodeRoutes(namespace::reportedStatus, keys::word, namespace.reads, workers, machines);

@@ -24,8 +24,8 @@ import io.distric.workflow.decide.signals.RuleSignals;
 import io.distric.workflow.decide.values.InputChecks;
 import io.distric.workflow.outcome.Outcome;
 import io.distric.workflow.plan.WorkflowPlan;
-import io.distric.workflow.state.DefaultKeys;
 import io.distric.workflow.state.EngineState;
+import io.distric.workflow.state.KeyOrigin;
 import io.distric.workflow.state.OpenInstances;
 import io.distric.workflow.state.instance.InstanceHeader;
 import io.distric.workflow.state.instance.InstanceState;
@@ -53,7 +53,7 @@ public final class MessageStarts {
   private final long now;
 
   /** The choice for new instances. */
-  private final DefaultKeys keys;
+  private final KeyOrigin keys;
 
   private final List<Start> starts = new ArrayList<>(1);
 
@@ -87,7 +87,7 @@ public final class MessageStarts {
 
   /** Computes the header of a run for a delayed instance, which can have another choice of keys. */
   private interface Rekeyed {
-    InstanceHeader with(DefaultKeys keys);
+    InstanceHeader with(KeyOrigin keys);
   }
 
   public MessageStarts(EngineState state, Decision decision, @Nullable RuleSignals signals) {
@@ -95,7 +95,7 @@ public final class MessageStarts {
     this.decision = decision;
     this.signals = signals;
     this.now = decision.now();
-    this.keys = DefaultKeys.of(state.level, state.values.all());
+    this.keys = KeyOrigin.of(state.level, state.values.all());
   }
 
   /**
@@ -221,9 +221,9 @@ public final class MessageStarts {
       InstanceHeader joined = takes(open, run) ? Batches.joined(open.header, run, now) : null;
       if (joined != null) {
         used.add(Batches.asItemOf(open.header, run));
-        DefaultKeys kept = keysOf(open);
+        KeyOrigin kept = keysOf(open);
         open.header =
-            kept == DefaultKeys.MESSAGE ? Batches.keyed(joined, rekeyed.with(kept)) : joined;
+            kept == KeyOrigin.MESSAGE ? Batches.keyed(joined, rekeyed.with(kept)) : joined;
         return new StartReceipt(run.plan.workflow, Effect.BATCHED, joined.id());
       }
       open.header = Batches.closed(open.header, now);
@@ -240,7 +240,7 @@ public final class MessageStarts {
         && (open.before == null
             || !willBeCancelled(open.before.with(run.inPlaceOf(open.header))))) {
       used.add(run);
-      DefaultKeys kept = keysOf(open);
+      KeyOrigin kept = keysOf(open);
       open.header = marked(replacing(rekeyed.with(kept), kept), kept).inPlaceOf(open.header);
       return new StartReceipt(run.plan.workflow, Effect.POSTPONED, open.header.id());
     }
@@ -255,23 +255,23 @@ public final class MessageStarts {
    * The ids of the tasks cannot be the keys of a start that gets another input: a backup can have
    * these ids with the earlier input.
    */
-  private static InstanceHeader replacing(InstanceHeader run, DefaultKeys kept) {
-    return run.idempotencyKey == null && kept == DefaultKeys.MESSAGE
+  private static InstanceHeader replacing(InstanceHeader run, KeyOrigin kept) {
+    return run.idempotencyKey == null && kept == KeyOrigin.MESSAGE
         ? run.withKey(run.id().toString(), run.fields)
         : run;
   }
 
   /** Notes the choice in a start that further messages can change, so that it keeps this choice. */
-  private InstanceHeader marked(InstanceHeader start, DefaultKeys choice) {
+  private InstanceHeader marked(InstanceHeader start, KeyOrigin choice) {
     return decision.has(EngineFeature.CHOSEN_KEYS)
         ? start.withKey(start.idempotencyKey, start.fields.with(Field.DEFAULT_KEYS, choice.word()))
         : start;
   }
 
   /** A start from a lower engine level has no mark. */
-  private DefaultKeys keysOf(Start open) {
-    return DefaultKeys.named(open.header.fields.textOrEmpty(Field.DEFAULT_KEYS))
-        .orElse(Batches.hasStartKey(open.header) ? DefaultKeys.MESSAGE : keys);
+  private KeyOrigin keysOf(Start open) {
+    return KeyOrigin.named(open.header.fields.textOrEmpty(Field.DEFAULT_KEYS))
+        .orElse(Batches.hasStartKey(open.header) ? KeyOrigin.MESSAGE : keys);
   }
 
   /** Returns the last batch, or the last postponed start, with the key of a run; or null. */

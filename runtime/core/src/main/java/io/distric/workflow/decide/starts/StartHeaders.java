@@ -16,8 +16,8 @@ import io.distric.workflow.decide.values.InputChecks;
 import io.distric.workflow.plan.DeclaredKey;
 import io.distric.workflow.plan.DeclaredLabels;
 import io.distric.workflow.plan.WorkflowPlan;
-import io.distric.workflow.state.DefaultKeys;
 import io.distric.workflow.state.EngineState;
+import io.distric.workflow.state.KeyOrigin;
 import io.distric.workflow.state.instance.InstanceHeader;
 import io.distric.workflow.state.instance.KeyHistory;
 import io.distric.workflow.state.instance.StartRule;
@@ -30,13 +30,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * Computes what the instances of a message start with: their input, deadline, labels and keys. The
  * <i>business key</i> names the object of an instance, such as an order. The <i>idempotency key</i>
- * is the beginning of the keys that its tasks send; with {@link DefaultKeys#MESSAGE}, its default
- * is the <i>start key</i>, which follows from the message.
+ * is the beginning of the keys that its tasks send; with {@link KeyOrigin#MESSAGE}, its default is
+ * the <i>start key</i>, which follows from the message.
  */
 record StartHeaders(EngineState state, EntryContext context, AcceptMessage message) {
 
   /** Returns the header for the run at a position in the message. */
-  InstanceHeader of(int ordinal, UUID id, WorkflowPlan plan, DefaultKeys keys) {
+  InstanceHeader of(int ordinal, UUID id, WorkflowPlan plan, KeyOrigin keys) {
     Run run = message.runs().get(ordinal);
     byte[] input = plan.inputDefaults.complete(run.input(), context.language());
     DeclaredKey.Start start = new DeclaredKey.Start(input, message.payload(), message.receivedAt());
@@ -71,7 +71,7 @@ record StartHeaders(EngineState state, EntryContext context, AcceptMessage messa
   }
 
   /** Returns the fields of the message and the run, without those that only the receipt needs. */
-  private TaggedFields fields(Run run, DefaultKeys keys) {
+  private TaggedFields fields(Run run, KeyOrigin keys) {
     TaggedFields fields =
         message
             .fields()
@@ -92,9 +92,9 @@ record StartHeaders(EngineState state, EntryContext context, AcceptMessage messa
   }
 
   /** Only a batch keeps the field with its start key, see {@link Batches#hasOwnKey}. */
-  private TaggedFields ownFields(Run run, DefaultKeys keys) {
+  private TaggedFields ownFields(Run run, KeyOrigin keys) {
     return context.has(EngineFeature.KEYS_OF_MESSAGES)
-            && (keys == DefaultKeys.INSTANCE || run.fields().text(TaggedFields.Field.BATCH) == null)
+            && (keys == KeyOrigin.INSTANCE || run.fields().text(TaggedFields.Field.BATCH) == null)
         ? run.fields().without(TaggedFields.Field.START_KEY)
         : run.fields();
   }
@@ -123,9 +123,9 @@ record StartHeaders(EngineState state, EntryContext context, AcceptMessage messa
    * Returns the key that follows from the message or the schedule, or null. A restored copy of the
    * cluster gets the same key, so that receivers recognize its requests as repetitions.
    */
-  private @Nullable String defaultKey(int ordinal, DefaultKeys keys) {
+  private @Nullable String defaultKey(int ordinal, KeyOrigin keys) {
     String start = message.runs().get(ordinal).fields().text(TaggedFields.Field.START_KEY);
-    if (start != null && keys == DefaultKeys.MESSAGE) {
+    if (start != null && keys == KeyOrigin.MESSAGE) {
       return start;
     }
     PlannedTime planned = PlannedTime.of(message.fields());

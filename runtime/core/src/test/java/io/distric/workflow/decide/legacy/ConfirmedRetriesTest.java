@@ -58,7 +58,7 @@ final class ConfirmedRetriesTest {
       """;
 
   /** A dead letter, and a command for it with or without the confirmation. */
-  private record Case(
+  record Case(
       String doubt, String flow, String failing, BiFunction<MoveRig, Boolean, Command> command) {
     @Override
     public String toString() {

@@ -14,7 +14,7 @@ import io.distric.workflow.EngineRig;
 import io.distric.workflow.TestWorld;
 import io.distric.workflow.decide.StartRig;
 import io.distric.workflow.outcome.Applied;
-import io.distric.workflow.state.DefaultKeys;
+import io.distric.workflow.state.KeyOrigin;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -24,7 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests which {@link DefaultKeys} data gets by an upgrade, and what a change of them affects. */
+/** Tests which {@link KeyOrigin} data gets by an upgrade, and what a change affects. */
 final class ChosenKeysTest {
 
   private static final String BATCH = "key: 1, batch: { quiet: 1m }";
@@ -48,7 +48,7 @@ final class ChosenKeysTest {
 
   @ParameterizedTest
   @CsvSource({"1, MESSAGE", "2, INSTANCE", "7, INSTANCE", "8, MESSAGE"})
-  void shouldChooseByTheLevelOfTheDataInTheEntryThatRaisesIt(int level, DefaultKeys expected) {
+  void shouldChooseByTheLevelOfTheDataInTheEntryThatRaisesIt(int level, KeyOrigin expected) {
     // given
     StartRig rig = rig(PAY, "priority: 1", level);
 
@@ -57,9 +57,9 @@ final class ChosenKeysTest {
     Applied applied = rig.world.rig.apply(raise, message(rig, "a"));
 
     // then
-    assertEquals(expected, DefaultKeys.of(9, rig.world.rig.restored().values()));
+    assertEquals(expected, KeyOrigin.of(9, rig.world.rig.restored().values()));
     String key = applied.assignments().getFirst().idempotencyKey();
-    assertTrue(key.matches(expected == DefaultKeys.INSTANCE ? UUID_TEXT : "a:pay"), key);
+    assertTrue(key.matches(expected == KeyOrigin.INSTANCE ? UUID_TEXT : "a:pay"), key);
   }
 
   @Test
@@ -72,7 +72,7 @@ final class ChosenKeysTest {
     rig.world.run(new Command.RaiseLevel(9));
 
     // then
-    assertEquals(DefaultKeys.INSTANCE, DefaultKeys.of(9, rig.world.rig.engine.values()));
+    assertEquals(KeyOrigin.INSTANCE, KeyOrigin.of(9, rig.world.rig.engine.values()));
   }
 
   @ParameterizedTest
@@ -104,7 +104,7 @@ final class ChosenKeysTest {
   void shouldGiveEachAcceptedMessageNewKeys() {
     // given
     StartRig rig = rig(PAY, "priority: 1", 9);
-    rig.world.run(DefaultKeys.INSTANCE.toCommand());
+    rig.world.run(KeyOrigin.INSTANCE.toCommand());
 
     // when
     rig.send(message(rig, "a"));
@@ -120,11 +120,11 @@ final class ChosenKeysTest {
   @ValueSource(strings = {BATCH, POSTPONE})
   void shouldKeepTheChoiceOfADelayedStartThatGetsFurtherMessages(String options) {
     // given
-    String unchanged = afterChange(options, DefaultKeys.MESSAGE, DefaultKeys.MESSAGE).getFirst();
+    String unchanged = afterChange(options, KeyOrigin.MESSAGE, KeyOrigin.MESSAGE).getFirst();
 
     // when
-    List<String> toInstance = afterChange(options, DefaultKeys.MESSAGE, DefaultKeys.INSTANCE);
-    List<String> toMessage = afterChange(options, DefaultKeys.INSTANCE, DefaultKeys.MESSAGE);
+    List<String> toInstance = afterChange(options, KeyOrigin.MESSAGE, KeyOrigin.INSTANCE);
+    List<String> toMessage = afterChange(options, KeyOrigin.INSTANCE, KeyOrigin.MESSAGE);
 
     // then
     assertEquals(unchanged, toInstance.getFirst());
@@ -134,7 +134,7 @@ final class ChosenKeysTest {
   }
 
   /** Returns the key of a start that has begun before a change, and that of the next start. */
-  private static List<String> afterChange(String options, DefaultKeys before, DefaultKeys after) {
+  private static List<String> afterChange(String options, KeyOrigin before, KeyOrigin after) {
     StartRig rig = rig(PAY, options, 9);
     rig.world.run(before.toCommand());
     rig.send(message(rig, "a"));

@@ -12,7 +12,7 @@ import java.util.Optional;
  * The origin of the default idempotency keys of new instances. From {@link
  * EngineFeature#CHOSEN_KEYS} on, the choice is a value of each partition.
  */
-public enum DefaultKeys {
+public enum KeyOrigin {
   /** A message whose sender has chosen its id always gets the same keys, also after a restore. */
   MESSAGE,
   /** The keys are the ids of the tasks, and so new for each accepted message. */
@@ -24,7 +24,7 @@ public enum DefaultKeys {
   private static final byte[] OF_INSTANCE = INSTANCE.word().getBytes(StandardCharsets.US_ASCII);
 
   /** Returns the choice of a partition, given its engine level and its values. */
-  public static DefaultKeys of(int level, Map<String, byte[]> values) {
+  public static KeyOrigin of(int level, Map<String, byte[]> values) {
     if (EngineFeature.CHOSEN_KEYS.isIn(level)) {
       return Arrays.equals(values.get(KEY), OF_INSTANCE) ? INSTANCE : MESSAGE;
     }
@@ -32,7 +32,7 @@ public enum DefaultKeys {
   }
 
   /** Returns the choice with a {@link #word}; empty for other texts. */
-  public static Optional<DefaultKeys> named(String word) {
+  public static Optional<KeyOrigin> named(String word) {
     return Arrays.stream(values()).filter(it -> it.word().equals(word)).findFirst();
   }
 

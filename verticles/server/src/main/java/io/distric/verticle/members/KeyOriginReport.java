@@ -3,7 +3,7 @@ package io.distric.verticle.members;
 import io.distric.partition.PartitionMachine;
 import io.distric.telemetry.Metrics;
 import io.distric.verticle.data.Partitions;
-import io.distric.workflow.state.DefaultKeys;
+import io.distric.workflow.state.KeyOrigin;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.List;
@@ -11,11 +11,11 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Says which {@link DefaultKeys} the partitions of a namespace use. Thread-safe.
+ * Says which {@link KeyOrigin} the partitions of a namespace have. Thread-safe.
  *
  * @param configured {@code coordinate.defaultKeys} of this coordinator
  */
-record DefaultKeysReport(Partitions partitions, String configured) {
+record KeyOriginReport(Partitions partitions, String configured) {
 
   /** Adds the metric by which {@code distric doctor} finds a setting without effect. */
   void addMetric(MeterRegistry registry) {
@@ -39,8 +39,8 @@ record DefaultKeysReport(Partitions partitions, String configured) {
   /** A new partition is about to get its level and its choice. */
   private String used(PartitionMachine machine) {
     if (machine.isNew()) {
-      return DefaultKeys.named(configured).orElse(DefaultKeys.MESSAGE).word();
+      return KeyOrigin.named(configured).orElse(KeyOrigin.MESSAGE).word();
     }
-    return DefaultKeys.of(machine.gauges().level(), machine.engine().values()).word();
+    return KeyOrigin.of(machine.gauges().level(), machine.engine().values()).word();
   }
 }
