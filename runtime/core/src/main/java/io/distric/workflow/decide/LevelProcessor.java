@@ -9,6 +9,7 @@ import io.distric.workflow.decide.draft.Decision;
 import io.distric.workflow.plan.WorkflowPlan;
 import io.distric.workflow.state.DefinitionTable;
 import io.distric.workflow.state.EngineState;
+import io.distric.workflow.state.KeyOrigin;
 import io.distric.workflow.state.StateHeader;
 import io.distric.workflow.state.StoredMeaning;
 import io.distric.workflow.state.instance.InstanceState;
@@ -44,6 +45,7 @@ final class LevelProcessor {
         && state.level > EngineFeature.LEVEL_MIN) {
       decision.change(state.values, StoredMeaning.OF_WORKFLOWS.set(Meaning.ofLevel(state.level)));
     }
+    keepDefaultKeys(decision, state, level);
     if (EngineFeature.TASK_OWNERS.isIn(level) && !state.has(EngineFeature.TASK_OWNERS)) {
       markOwnTaskTypes(decision, state, TaskOwners.TYPES, TaskOwners.undecided(true));
     }
@@ -58,6 +60,16 @@ final class LevelProcessor {
       SortedMap<DefinitionTable.Key, DefinitionTable.Use> plans, WorkflowPlan old) {
     DefinitionTable.Use use = plans.get(new DefinitionTable.Key(old.workflow, old.version));
     return use == null || use.plan == old || old.body != null ? null : use.plan;
+  }
+
+  /** Data that has never had the keys of messages does not get them by an upgrade. */
+  private static void keepDefaultKeys(Decision decision, EngineState state, int level) {
+    boolean isNew = state.level == EngineFeature.LEVEL_MIN && state.nextSequence == 0;
+    if (EngineFeature.CHOSEN_KEYS.isIn(level)
+        && !state.has(EngineFeature.KEYS_OF_MESSAGES)
+        && !isNew) {
+      decision.change(state.values, KeyOrigin.INSTANCE.toCommand());
+    }
   }
 
   /** Workflows of older releases cannot mean the built-in tasks that begin with this level. */
