@@ -40,17 +40,22 @@ final class LevelProcessor {
     }
     decision.change(
         state.header, new StateHeader.LevelRaised(level, List.copyOf(plans.values()), instances));
-    if (EngineFeature.STORED_MEANINGS.isIn(level)
-        && !state.has(EngineFeature.STORED_MEANINGS)
-        && state.level > EngineFeature.LEVEL_MIN) {
-      decision.change(state.values, StoredMeaning.OF_WORKFLOWS.set(Meaning.ofLevel(state.level)));
-    }
-    keepDefaultKeys(decision, state, level);
+    keepMeaning(decision, state, level);
+keepDefaultKeys(decision, state, level);
     if (EngineFeature.TASK_OWNERS.isIn(level) && !state.has(EngineFeature.TASK_OWNERS)) {
       markOwnTaskTypes(decision, state, TaskOwners.TYPES, TaskOwners.undecided(true));
     }
     if (EngineFeature.DECISION_TASKS.isIn(level) && !state.has(EngineFeature.DECISION_TASKS)) {
       markOwnTaskTypes(decision, state, TaskOwners.LATER_TYPES, TaskOwners.laterUndecided());
+    }
+  }
+
+  /** Stores the meaning that the workflows have had so far. */
+  private static void keepMeaning(Decision decision, EngineState state, int level) {
+    if (EngineFeature.STORED_MEANINGS.isIn(level)
+        && !state.has(EngineFeature.STORED_MEANINGS)
+        && state.level > EngineFeature.LEVEL_MIN) {
+      decision.change(state.values, StoredMeaning.OF_WORKFLOWS.set(Meaning.ofLevel(state.level)));
     }
   }
 
