@@ -33,6 +33,7 @@ record ThreadRules(String root) {
               "Explanations",
               "ResultWaits",
               "Secrets",
+              "TimedLookup",
               "Webhooks"),
           "an attempt of a task gets a thread, and so do its time limit and its process",
           Set.of(

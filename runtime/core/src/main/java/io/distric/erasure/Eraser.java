@@ -14,9 +14,11 @@ import java.util.stream.Gatherers;
 /**
  * Sends the commands of one erasure. Each method can be repeated after an interruption, and blocks.
  *
+ * @param earlier for a restore: the ids that the erasure has found in the original cluster
  * @param log applies the commands
  */
-public record Eraser(SearchedData data, Erasure erasure, ErasureSearch.Subject subject, Log log) {
+public record Eraser(
+    SearchedData data, Erasure erasure, ErasureSearch.Subject subject, FoundIds earlier, Log log) {
 
   /** Maximum number of targets in a command, which messages wait for. */
   private static final int PAGE = 50;
@@ -34,12 +36,12 @@ public record Eraser(SearchedData data, Erasure erasure, ErasureSearch.Subject s
    * @param leavesOpen whether open instances and their data are only named
    */
   public Findings search(boolean leavesOpen) throws IOException, InterruptedException {
-    return new ErasureSearch(data, erasure, subject)
+    return new ErasureSearch(data, erasure, subject, earlier)
         .run(leavesOpen ? ErasureSearch.Open.STAY : ErasureSearch.Open.END);
   }
 
   private Findings searchAtRest() throws IOException, InterruptedException {
-    return new ErasureSearch(data, erasure, subject).run(ErasureSearch.Open.END_AT_REST);
+    return new ErasureSearch(data, erasure, subject, earlier).run(ErasureSearch.Open.END_AT_REST);
   }
 
   /**

@@ -50,6 +50,8 @@ public final class ErasureSearch {
   private final Set<List<String>> messageNames = new HashSet<>();
   private final Set<List<String>> namedMessages = new HashSet<>();
   private final Set<List<String>> ownKeys = new HashSet<>();
+  private final Set<List<String>> signals = new HashSet<>();
+  private final FoundIds.Builder hashes;
 
   /** What happens to the selected open instances after a search. */
   public enum Open {
@@ -68,11 +70,13 @@ public final class ErasureSearch {
     public static final Subject NONE = new Subject(_ -> false, _ -> false);
   }
 
-  public ErasureSearch(SearchedData data, Erasure erasure, Subject subject) {
+  /** Creates a search. It also selects the ids that the erasure has found earlier. */
+  public ErasureSearch(SearchedData data, Erasure erasure, Subject subject, FoundIds earlier) {
     this.data = data;
     this.erasure = erasure;
     this.subject = subject;
-    this.selection = new Selection(erasure, data.hiddenBy(erasure.id(), 0));
+    this.selection = new Selection(erasure, data.hiddenBy(erasure.id(), 0), earlier);
+    this.hashes = new FoundIds.Builder(erasure);
   }
 
   /**
@@ -134,6 +138,7 @@ public final class ErasureSearch {
     for (MessageRound.Message message : messages) {
       messageIds.addAll(message.ids);
       messageNames.add(message.name);
+      signals.addAll(message.signals);
       if (message.named) {
         namedMessages.add(message.name);
       }
@@ -166,7 +171,22 @@ public final class ErasureSearch {
         keptFor(),
         states.stream()
             .flatMap(state -> state.broadcasts().stream())
-            .anyMatch(broadcast -> messageNames.contains(name(broadcast.routed()))));
+            .anyMatch(broadcast -> messageNames.contains(name(broadcast.routed()))),
+        hashes(messageIds));
+  }
+
+  private FoundIds hashes(Set<UUID> messageIds) {
+    targets.stream()
+        .filter(target -> target.kind() == Kind.INSTANCE)
+        .forEach(target -> hashes.add(FoundIds.Kind.INSTANCE, target.id()));
+    messageIds.forEach(id -> hashes.add(FoundIds.Kind.EVENT, id));
+    signals.forEach(id -> hashes.add(FoundIds.Kind.SIGNAL, id));
+    for (List<String> name : messageNames) {
+      hashes.add(FoundIds.Kind.MESSAGE, name);
+      hashes.add(FoundIds.Kind.TEXT, List.of(name.getLast()));
+    }
+    ownKeys.forEach(key -> hashes.add(FoundIds.Kind.TEXT, List.of(key.getLast())));
+    return hashes.build();
   }
 
   /**
@@ -192,6 +212,9 @@ public final class ErasureSearch {
     for (KeptSignals.Kept kept : state.keptSignals()) {
       if (belongs(kept.routed())) {
         targets.add(new ErasureTarget(Kind.KEPT_SIGNAL, kept.id()));
+        signals.add(id(kept.routed()));
+      } else {
+        signals.remove(id(kept.routed()));
       }
     }
     for (Cooldowns.Cooldown cooldown : state.cooldowns()) {
@@ -203,6 +226,7 @@ public final class ErasureSearch {
         (id, record) -> {
           if (belongs(record, messageIds)) {
             targets.add(new ErasureTarget(Kind.RECEIPT, id));
+            hashes.add(FoundIds.Kind.EVENT, eventId(record));
             messageNames.add(List.of(record.client(), record.messageId()));
           }
         });
@@ -219,6 +243,7 @@ public final class ErasureSearch {
             || erasure.selectsMessage(kept.signal().sender(), kept.messageId())
             || ownKeys.contains(List.of(kept.workflow(), key));
     return namedMessages.contains(name(kept))
+        || selection.earlier.has(FoundIds.Kind.SIGNAL, id(kept))
         || (selected && (messageNames.contains(name(kept)) || !isNewer(kept)));
   }
 
@@ -244,16 +269,26 @@ public final class ErasureSearch {
 
   private boolean belongs(Cooldowns.Cooldown cooldown) {
     return selection.has(cooldown.instance())
+        || selection.earlier.hasInstance(cooldown.instance())
         || (InstanceIds.createdAt(cooldown.instance()) <= erasure.time()
             && erasure.selectsKey(cooldown.key().workflow(), cooldown.key().businessKey()));
   }
 
   private boolean belongs(DedupRecord record, Set<UUID> messageIds) {
     return record.receipt().instances().stream().anyMatch(selection::has)
-        || messageIds.contains(ErasedIds.ofMessage(record.messageId(), record.time()))
+        || messageIds.contains(eventId(record))
+        || selection.earlier.has(FoundIds.Kind.EVENT, eventId(record))
         || (record.time() <= erasure.time()
             && !record.client().startsWith(SentSignal.client(""))
             && erasure.selectsMessage(record.client(), record.messageId()));
+  }
+
+  private static UUID eventId(DedupRecord record) {
+    return ErasedIds.ofMessage(record.messageId(), record.time());
+  }
+
+  private static List<String> id(RoutedSignal kept) {
+    return MessageRound.signalId(name(kept), kept.workflow(), String.valueOf(kept.key()));
   }
 
   private static List<String> name(RoutedSignal routed) {

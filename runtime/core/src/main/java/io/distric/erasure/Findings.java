@@ -19,6 +19,7 @@ import java.util.UUID;
  * @param remainders the instances that the result names
  * @param keptFor the workflows for whose other keys signals of erased messages stay
  * @param delivering whether a selected signal is still on its way to many instances
+ * @param hashes the ids by which a restore finds the same data
  */
 public record Findings(
     List<ErasureTarget> targets,
@@ -28,7 +29,8 @@ public record Findings(
     Map<String, Long> counts,
     Map<Remainder, SortedSet<UUID>> remainders,
     SortedSet<String> keptFor,
-    boolean delivering) {
+    boolean delivering,
+    FoundIds hashes) {
 
   /** Returns a sentence for the result for each workflow of {@link #keptFor}. */
   public List<String> leftSignals() {

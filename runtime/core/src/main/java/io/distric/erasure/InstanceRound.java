@@ -27,8 +27,9 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Visits all instances once, and selects those of an erasure: the ones that its selector names,
- * their children, their restarts, and the ones that they have started. Confined to one thread.
+ * Visits all instances once, and selects those of an erasure: the ones that its selector names or
+ * that it has found earlier, their children, their restarts, and the ones that they have started.
+ * Confined to one thread.
  */
 final class InstanceRound {
 
@@ -173,6 +174,7 @@ final class InstanceRound {
   private boolean belongs(Candidate candidate) {
     boolean belongs =
         selection.has(candidate.id)
+            || selection.earlier.hasInstance(candidate.id)
             || (candidate.parent != null && selection.has(candidate.parent))
             || (!candidate.part && isSelectedItself(candidate));
     String key = belongs || candidate.part || selection.keys.isEmpty() ? null : candidate.key();

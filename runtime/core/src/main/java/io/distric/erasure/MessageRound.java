@@ -48,6 +48,9 @@ final class MessageRound {
     /** The ids that hide its events. */
     final Set<UUID> ids = new LinkedHashSet<>();
 
+    /** Its signals by business key that no other instance has got, see {@link #signalId}. */
+    final Set<List<String>> signals = new HashSet<>();
+
     /** Whether the selector names it, by its id or its subject. */
     boolean named;
 
@@ -121,13 +124,16 @@ final class MessageRound {
         named
             || (accepted.client().equals(Client.WORKFLOWS)
                 && selection.sent.contains(accepted.messageId()));
-    boolean own = source || accepted.instances().stream().anyMatch(selection::has);
+    UUID id = ErasedIds.ofMessage(accepted.messageId(), accepted.time());
+    boolean own =
+        source
+            || accepted.instances().stream().anyMatch(selection::has)
+            || selection.earlier.has(FoundIds.Kind.EVENT, id);
     if (!own && !selection.followed.contains(name)) {
       current.remove(name);
       return;
     }
     Message message = begin(name);
-    UUID id = ErasedIds.ofMessage(accepted.messageId(), accepted.time());
     message.ids.add(id);
     message.own = own;
     message.named = named;
@@ -144,8 +150,12 @@ final class MessageRound {
     String key = signal.key();
     boolean reaches = instance != null && selection.has(instance);
     boolean early = signal.time() <= erasure.time();
+    UUID id = ErasedIds.ofMessage(signal.messageId(), signal.time());
+    List<String> signalId = key == null ? null : signalId(name, signal.workflow(), key);
     boolean own =
         (reaches && signal.labels().isEmpty())
+            || selection.earlier.has(FoundIds.Kind.EVENT, id)
+            || (signalId != null && selection.earlier.has(FoundIds.Kind.SIGNAL, signalId))
             || (early
                 && (erasure.selects(signal.labels())
                     || (key != null && erasure.selectsKey(signal.workflow(), key))
@@ -161,13 +171,21 @@ final class MessageRound {
       selection.followed.add(name);
       message = begin(name);
     }
-    message.ids.add(ErasedIds.ofMessage(signal.messageId(), signal.time()));
+    message.ids.add(id);
     message.own |= own;
     message.linked |= linked;
     if (instance != null && !reaches) {
       message.signalledOthers = true;
       message.reached(instance);
+      message.signals.remove(signalId);
+    } else if (signalId != null) {
+      message.signals.add(signalId);
     }
+  }
+
+  /** Returns the id of a signal, which is the same while it is kept and after its delivery. */
+  static List<String> signalId(List<String> message, String workflow, String key) {
+    return List.of(message.getFirst(), message.getLast(), workflow, key);
   }
 
   private Message begin(List<String> name) {

@@ -26,6 +26,9 @@ final class Selection {
 
   final Erasure erasure;
 
+  /** The ids that the erasure has found in the cluster whose backup is searched. */
+  final FoundIds earlier;
+
   /**
    * The instances, and the messages that lead to instances, in the order in which they were found.
    */
@@ -55,7 +58,8 @@ final class Selection {
    *
    * @param hidden the ids that the erasure hides already
    */
-  Selection(Erasure erasure, ErasedIds hidden) {
+  Selection(Erasure erasure, ErasedIds hidden, FoundIds earlier) {
+    this.earlier = earlier;
     this.erasure = erasure;
     this.hidden = hidden;
   }
@@ -72,6 +76,10 @@ final class Selection {
   }
 
   void leave(Remainder kind, UUID instance) {
+    // Only the history database may have had such an instance, and no backup has this database.
+    if ((kind == Remainder.PARENT || kind == Remainder.RECEIVER) && earlier.hasInstance(instance)) {
+      return;
+    }
     SortedSet<UUID> ids = remainders.computeIfAbsent(kind, _ -> new TreeSet<>());
     if (ids.size() < TARGETS_MAX) {
       ids.add(instance);

@@ -87,6 +87,11 @@ public final class DatabaseHistory implements HistoryStore, AutoCloseable {
     return purge.erasedUpTo(partition);
   }
 
+  /** See {@link HistoryBackend#namespaceTables}. */
+  public List<String> namespaceTables() throws IOException {
+    return backend.namespaceTables();
+  }
+
   /** Begins to delete expired instances, and to remove deleted ones from the files. */
   public void purge() {
     purge.ask();

@@ -62,6 +62,14 @@ public interface HistoryBackend extends AutoCloseable {
    */
   boolean expire(long now) throws IOException;
 
+  /**
+   * Returns the {@link HistoryTables#prefix} of each namespace other than {@code default} that has
+   * tables on the same server, also of those that the cluster does not know.
+   */
+  default List<String> namespaceTables() throws IOException {
+    return List.of();
+  }
+
   /** Removes deleted instances from the files, if the node can. May take many minutes. */
   default void compact() throws IOException {}
 

@@ -20,11 +20,20 @@ public final class HistoryTables {
    * privilege, and a setting of the session, which connection pools such as PgBouncer do not keep.
    */
   public static String prefix(Scope scope) {
-    if (scope.isDefault()) {
-      return PREFIX;
-    }
-    String name = scope.name().replaceAll("[^a-z0-9]", "_");
-    String id = scope.id().replaceAll("[^a-z0-9]", "");
+    return scope.isDefault() ? PREFIX : prefix(scope.name(), scope.id());
+  }
+
+  /** Returns whether a prefix is that of a namespace with a name, and any id. */
+  public static boolean isOfName(String prefix, String namespace) {
+    int end = prefix.length() - 1;
+    return end > ID_CHARS
+        && prefix.equals(prefix(namespace, prefix.substring(end - ID_CHARS, end)));
+  }
+
+  /** Returns the prefix of a namespace other than {@code default}. */
+  public static String prefix(String namespace, String namespaceId) {
+    String name = namespace.replaceAll("[^a-z0-9]", "_");
+    String id = namespaceId.replaceAll("[^a-z0-9]", "");
     return "%s%s_%s_"
         .formatted(
             PREFIX,

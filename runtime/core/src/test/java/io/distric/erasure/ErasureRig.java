@@ -159,6 +159,7 @@ final class ErasureRig implements AutoCloseable {
         kind == Erasure.Kind.SUBJECT
             ? new ErasureSearch.Subject(_ -> false, it -> value.equals(it.text(Field.SUBJECT)))
             : ErasureSearch.Subject.NONE,
+        FoundIds.NONE,
         (to, command) -> {
           if (commandsLeft-- == 0) {
             throw new IOException("the leader is gone");

@@ -1,9 +1,11 @@
 package io.distric.storage;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.distric.backup.RecoveredFolder;
 import io.distric.config.ConfigLoader;
 import io.distric.storage.contract.TestHistory;
 import io.distric.storage.postgresql.PostgresServer;
@@ -75,14 +77,7 @@ final class NamespaceHistoryTest {
     try (PostgresServer server = PostgresServer.start("fsync=off");
         Connection database = connect(server)) {
       // given
-      start(
-          Map.of(
-              "history.store",
-              "postgresql",
-              "history.url",
-              server.url(),
-              "history.password",
-              PostgresServer.PASSWORD));
+      start(settings(server));
       String pay = prefix("pay", create("pay", 2));
       String pay2 = prefix("pay2", create("pay2", 3));
       TestHistory.await(() -> stored(database, pay) == 2 && stored(database, pay2) == 3);
@@ -96,6 +91,59 @@ final class NamespaceHistoryTest {
       assertEquals(3, stored(database, pay2));
       assertEquals(List.of(0, 1, 3), listed());
     }
+  }
+
+  /** May download the server. */
+  @Test
+  @Timeout(value = 10, unit = TimeUnit.MINUTES)
+  void shouldNameTheTablesFromBeforeARecoveryUntilTheyAreDropped() throws Exception {
+    try (PostgresServer server = PostgresServer.start("fsync=off");
+        Connection database = connect(server)) {
+      // given
+      start(settings(server));
+      String old = prefix("pay", create("pay", 2));
+      String other = prefix("pay2", create("pay2", 1));
+      TestHistory.await(() -> stored(database, old) == 2 && stored(database, other) == 1);
+      assertFalse(send("default", "GET", "/cluster/findings", "").contains("old data"));
+      node.stop();
+      RecoveredFolder.of(dir.resolve("data")).separate();
+      start(settings(server));
+      TestHistory.await(
+          () -> relations(database, "distric_pay_") > relations(database, old) && answers("pay"));
+
+      // when
+      String started = send("pay", "POST", "/erasures", "{\"message\": \"m-1\"}");
+      String action = "/bulk-actions/" + new JsonObject(started).getString("bulk_action_id");
+      TestHistory.await(() -> send("pay", "GET", action, "").contains("purged"));
+
+      // then
+      String result = send("pay", "GET", action, "");
+      assertTrue(result.contains("old_tables") && result.contains(old), result);
+      assertFalse(result.contains(other), result);
+      assertTrue(send("pay", "GET", "/cluster/findings", "").contains(old));
+      assertEquals(2, stored(database, old));
+      server.execute("drop table " + old + "instances");
+      String findings = send("default", "GET", "/cluster/findings", "");
+      assertTrue(findings.contains(other) && !findings.contains(old), findings);
+    }
+  }
+
+  private boolean answers(String namespace) {
+    try {
+      return !send(namespace, "GET", "/instances", "").isEmpty();
+    } catch (AssertionError _) {
+      return false;
+    }
+  }
+
+  private static Map<String, String> settings(PostgresServer server) {
+    return Map.of(
+        "history.store",
+        "postgresql",
+        "history.url",
+        server.url(),
+        "history.password",
+        PostgresServer.PASSWORD);
   }
 
   private static Connection connect(PostgresServer server) throws IOException, SQLException {

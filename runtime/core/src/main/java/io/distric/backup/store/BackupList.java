@@ -55,6 +55,29 @@ public record BackupList(BackupTarget target, List<BackupName> names) {
     return names.stream().map(BackupName::cluster).distinct().toList();
   }
 
+  /**
+   * Returns the clusters whose newest or oldest backup can have a namespace with an origin. So they
+   * are related to this namespace by restores.
+   */
+  public List<String> clustersWith(String origin) throws IOException {
+    List<String> related = new ArrayList<>();
+    for (String cluster : clusters()) {
+      List<BackupName> own = only(it -> it.cluster().equals(cluster)).names;
+      if (mayHave(own.getFirst(), origin) || mayHave(own.getLast(), origin)) {
+        related.add(cluster);
+      }
+    }
+    return related;
+  }
+
+  private boolean mayHave(BackupName name, String origin) throws IOException {
+    try {
+      return name.partial() || new StoredBackup(target, name).origins().contains(origin);
+    } catch (UnusableObjectException unusable) {
+      return unusable.reason() == Reason.DAMAGED;
+    }
+  }
+
   /** Returns the backups that began before a time. */
   public BackupList before(Instant time, Instant now) throws IOException {
     List<BackupName> earlier = new ArrayList<>();

@@ -102,10 +102,10 @@ public final class FactsErasure {
               for (KeptMessage kept : messages) {
                 Forget.Message id = new Forget.Message(kept.client(), kept.id());
                 if (kept.receivedAt() > erasure.time()) {
-                  if (erased.messages().contains(id)) {
+                  if (erased.hasMessage(id)) {
                     later.computeIfAbsent(chunk, _ -> new ArrayList<>()).add(id);
                   }
-                } else if (erased.messages().contains(id)
+                } else if (erased.hasMessage(id)
                     || erasure.selectsMessage(kept.client(), kept.id())
                     || subject.selects(kept)) {
                   byChunk.computeIfAbsent(chunk, _ -> new ArrayList<>()).add(id);

@@ -4,8 +4,10 @@ import io.distric.command.Erasure;
 import io.distric.dsl.value.Json;
 import io.distric.dsl.value.MalformedJson;
 import io.distric.dsl.value.Value;
+import io.distric.erasure.FoundIds;
 import io.distric.facts.Forget;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.regex.Pattern;
@@ -25,6 +27,7 @@ public final class Mentions {
   private final Erasure erasure;
   private final ErasureHints hints;
   private final Set<UUID> instances;
+  private final FoundIds earlier;
 
   /** The business keys and message ids. */
   private final Set<String> ids;
@@ -35,6 +38,7 @@ public final class Mentions {
     this.erasure = erasure;
     this.hints = ErasureHints.of(erasure);
     this.instances = erased.instances();
+    this.earlier = erased.earlier();
     this.ids =
         Stream.concat(
                 erased.businessKeys().stream(), erased.messages().stream().map(Forget.Message::id))
@@ -47,6 +51,7 @@ public final class Mentions {
     this.erasure = all.erasure;
     this.hints = all.hints;
     this.instances = all.instances;
+    this.earlier = all.earlier;
     this.ids = all.ids;
     this.onlyInstances = true;
   }
@@ -58,11 +63,12 @@ public final class Mentions {
 
   /** Returns whether a text has the id of an erased instance. */
   public boolean hasInstance(String text) {
-    return !instances.isEmpty()
+    return !(instances.isEmpty() && earlier.isEmpty())
         && INSTANCE
             .matcher(text)
             .results()
-            .anyMatch(it -> instances.contains(UUID.fromString(it.group())));
+            .map(it -> UUID.fromString(it.group()))
+            .anyMatch(id -> instances.contains(id) || earlier.hasInstance(id));
   }
 
   /** Returns whether a text has the value, a business key, a message id or an instance. */
@@ -79,6 +85,7 @@ public final class Mentions {
 
   private boolean isId(String text) {
     return ids.contains(text)
+        || (!text.isEmpty() && earlier.has(FoundIds.Kind.TEXT, List.of(text)))
         || (!text.isEmpty() && text.length() == hints.length() && erasure.hasValue(text));
   }
 

@@ -4,6 +4,7 @@ import io.distric.api.InstanceFilter;
 import io.distric.api.InstanceRecord;
 import io.distric.storage.EventJournal.Gap;
 import io.distric.storage.HistoryBackend;
+import io.distric.storage.HistoryTables;
 import io.distric.storage.InstanceCodec;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.sqlclient.Row;
@@ -111,6 +112,14 @@ final class PostgresHistory implements HistoryBackend {
         from pg_class join pg_namespace on pg_namespace.oid = relnamespace
         where nspname = current_schema() and relname::text = any($1::text[])
       """;
+
+  private static final String TABLES =
+      """
+      select tablename::text from pg_tables
+        where schemaname = current_schema() and tablename::text ~ $1 order by 1
+      """;
+
+  private static final String INSTANCES = "instances";
 
   /**
    * Changes nothing if another coordinator has moved the {@link #position}. The part {@code
@@ -367,6 +376,18 @@ final class PostgresHistory implements HistoryBackend {
   @Override
   public void erase(List<UUID> instances) throws IOException {
     delete(DELETE_ERASED, sizeRow().addArrayOfUUID(instances.toArray(UUID[]::new)));
+  }
+
+  @Override
+  public List<String> namespaceTables() throws IOException {
+    // In the statement, the prefix would be replaced by that of this namespace.
+    String names = "^" + HistoryTables.PREFIX + "[a-z0-9_]+_[0-9a-f]{12}_" + INSTANCES + "$";
+    List<String> prefixes = new ArrayList<>();
+    for (Row row : database.run(TABLES, Tuple.of(names))) {
+      String table = row.getString(0);
+      prefixes.add(table.substring(0, table.length() - INSTANCES.length()));
+    }
+    return prefixes;
   }
 
   @Override

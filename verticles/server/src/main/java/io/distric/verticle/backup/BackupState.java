@@ -9,7 +9,6 @@ import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HexFormat;
 import java.util.Optional;
 
 /**
@@ -56,14 +55,15 @@ public record BackupState(
   }
 
   private static String owner(RunningNamespace home) {
-    BackupConfig config = home.config.backup();
-    byte[] target = (config.endpoint() + " " + config.target()).getBytes(StandardCharsets.UTF_8);
-    return home.identity.clusterId()
-        + "\n"
-        + HexFormat.of().formatHex(Sha256.digest().digest(target));
+    return home.identity.clusterId() + "\n" + targetHash(home.config.backup());
   }
 
-  private static Optional<BackupState> stored(RunningNamespace home) {
+  static String targetHash(BackupConfig config) {
+    return Sha256.hex(config.endpoint() + " " + config.target());
+  }
+
+  /** Returns the state for the target that was used last, also by the origin of a restore. */
+  static Optional<BackupState> stored(RunningNamespace home) {
     return Optional.ofNullable(home.table.values().get(KEY))
         .map(bytes -> new JsonObject(new String(bytes, StandardCharsets.UTF_8)))
         .map(

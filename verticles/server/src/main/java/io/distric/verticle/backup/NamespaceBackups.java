@@ -3,11 +3,13 @@ package io.distric.verticle.backup;
 import io.distric.access.NamespaceInfo;
 import io.distric.access.Tickets;
 import io.distric.api.ProblemCode;
+import io.distric.backup.store.BackupTarget;
 import io.distric.backup.store.ClusterBackups;
 import io.distric.backup.store.Upload;
 import io.distric.verticle.cluster.NamespaceDirectory.Holder;
 import io.distric.verticle.entrance.Fronts;
 import io.distric.verticle.refusal.RefusedException;
+import io.distric.verticle.running.RunningNamespace;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -26,6 +28,7 @@ import java.util.function.Supplier;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Gets the backups of the namespaces for a backup of the cluster: from this node if it serves them,
@@ -44,6 +47,7 @@ public final class NamespaceBackups {
   private static final int PROBLEM_BYTES_MAX = 1_000;
 
   private final Fronts fronts;
+  private final RunningNamespace home;
   private final Tickets tickets;
   private final InstantSource clock;
 
@@ -52,19 +56,37 @@ public final class NamespaceBackups {
 
   private volatile Supplier<Optional<ClusterBackups>> own = Optional::empty;
 
-  public NamespaceBackups(Fronts fronts, Tickets tickets, InstantSource clock) {
+  private volatile @Nullable BackupTarget target;
+
+  /**
+   * Creates the object of a node.
+   *
+   * @param home the namespace {@code default}
+   */
+  public NamespaceBackups(Fronts fronts, RunningNamespace home, InstantSource clock) {
     this.clock = clock;
-    this.tickets = tickets;
+    this.home = home;
+    this.tickets = home.clients.tickets();
     this.fronts = fronts;
   }
 
   /** Returns the backups of the cluster; empty until it uses the target of this node. */
-  public Optional<ClusterBackups> own() {
+  Optional<ClusterBackups> own() {
     return own.get();
   }
 
-  void share(Supplier<Optional<ClusterBackups>> backups) {
+  /** Returns the target of this node; empty until it is open. */
+  Optional<BackupTarget> target() {
+    return Optional.ofNullable(target);
+  }
+
+  RunningNamespace home() {
+    return home;
+  }
+
+  void share(BackupTarget opened, Supplier<Optional<ClusterBackups>> backups) {
     own = backups;
+    target = opened;
   }
 
   /** Uses a namespace of this node until the result is closed. */

@@ -61,7 +61,7 @@ final class ScheduledBackups {
     requireOutsideOfData(home.config);
     this.target = BackupTarget.open(config);
     home.resources.add("backup target", target);
-    others.share(this::own);
+    others.share(target, this::own);
     gauge(Metrics.BACKUP_AGE, () -> Math.max(0, age().toSeconds()));
     gauge(Metrics.BACKUP_INTERVAL, config.every()::toSeconds);
     gauge(Metrics.BACKUP_SAVED, () -> state().filter(BackupState::saved).isPresent() ? 1 : 0);
@@ -107,7 +107,8 @@ final class ScheduledBackups {
     }
     BackupState state = state().orElse(null);
     if (state == null) {
-      var _ = home.table.put(List.of(BackupState.first(home, Instant.now()).toCommand()));
+      var _ =
+          home.table.put(FormerTargets.replaceWith(home, BackupState.first(home, Instant.now())));
     } else if (others.allRun() || started.plus(NAMESPACES_START_MAX).isBefore(Instant.now())) {
       ClusterBackups backups = new ClusterBackups(target, state.folder());
       BackupState result = deleteOld(backups, write(backups, state));

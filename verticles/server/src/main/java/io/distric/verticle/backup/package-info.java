@@ -1,4 +1,4 @@
-/** Writes backups, and ends the hold of a restored cluster. */
+/** Writes backups, ends the hold of a restored cluster, and finds the copies that it has left. */
 @NullMarked
 package io.distric.verticle.backup;
 

@@ -9,14 +9,9 @@ import io.distric.replica.SupervisedGroup;
 import io.distric.telemetry.Metrics;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
-import java.nio.file.DirectoryStream;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -35,7 +30,6 @@ public final class Sweep {
   private static final long PATIENCE_MILLIS_MIN = 5000;
   private static final long PATIENCE_MILLIS_MAX = 600_000;
 
-  private final DataFolder folder;
   private final Replicas replicas;
   private final Partitions partitions;
   private final NodeConfig config;
@@ -51,7 +45,7 @@ public final class Sweep {
   /** Reads how far earlier sweeps have got. */
   public Sweep(DataFolder folder, Replicas replicas, Partitions partitions, NodeConfig config)
       throws IOException {
-    this.folder = folder;
+
     this.replicas = replicas;
     this.partitions = partitions;
     this.config = config;
@@ -102,15 +96,6 @@ public final class Sweep {
             .mapToLong(SweptFile.Swept::beganAt)
             .reduce(now, Math::min);
     return Math.max(0, now - oldest - withinMillis) / 1000.0;
-  }
-
-  /** Returns the folders with old copies of the data, which only an operator deletes. Blocks. */
-  public List<String> unreached() throws IOException {
-    List<String> found = new ArrayList<>();
-    try (DirectoryStream<Path> old = Files.newDirectoryStream(folder.dir(), "removed-*")) {
-      old.forEach(copy -> found.add(copy.toString()));
-    }
-    return found.stream().sorted().toList();
   }
 
   private NextRound round() throws IOException, InterruptedException {

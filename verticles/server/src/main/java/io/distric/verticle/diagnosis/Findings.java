@@ -17,6 +17,8 @@ public final class Findings {
   /** Maximum number of pauses that get a finding of their own. */
   public static final int PAUSES_MAX = 20;
 
+  private static final String OLD_COPY = "no erasure and no retention reaches the old data in ";
+
   private final List<Finding> found = new ArrayList<>();
   private final List<Report> reports = new ArrayList<>();
 
@@ -35,6 +37,10 @@ public final class Findings {
     found.addAll(PartitionHints.of(report, limitedTypes));
   }
 
+  public void add(Finding finding) {
+    found.add(finding);
+  }
+
   public void add(SecretReport secrets) {
     found.addAll(SecretFindings.of(secrets));
   }
@@ -46,7 +52,7 @@ public final class Findings {
 
   /**
    * Adds those findings of a coordinator that only it can know: why a namespace does not work on
-   * the others, and why a backup failed.
+   * the others, why a backup failed, and where old copies are.
    */
   public void addOfCoordinator(List<OpenPoint> all) {
     all.stream()
@@ -54,8 +60,19 @@ public final class Findings {
             it ->
                 it.what().startsWith("namespace '")
                     || it.what().startsWith(BackupFindings.FAILURE)
+                    || it.what().startsWith(OLD_COPY)
                     || it.what().equals(BackupFindings.UNENCRYPTED))
         .forEach(this::add);
+  }
+
+  /** Adds only the old copies among the findings of a coordinator. */
+  public void addOldCopies(List<OpenPoint> all) {
+    all.stream().filter(it -> it.what().startsWith(OLD_COPY)).forEach(this::add);
+  }
+
+  /** Returns the hint for a copy of the data that only an operator can remove. */
+  public static Finding oldCopy(String place, String removal) {
+    return new Finding(false, OLD_COPY + place, "when nobody needs this data, " + removal);
   }
 
   /** Adds why the last scheduled backup failed. */

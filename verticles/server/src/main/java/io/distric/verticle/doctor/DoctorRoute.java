@@ -9,6 +9,7 @@ import io.distric.codec.JsonText;
 import io.distric.protocol.Addresses;
 import io.distric.protocol.Question;
 import io.distric.verticle.backup.BackupState;
+import io.distric.verticle.backup.OldCopies;
 import io.distric.verticle.cluster.Coordinators;
 import io.distric.verticle.diagnosis.Diagnosis;
 import io.distric.verticle.diagnosis.Finding;
@@ -27,6 +28,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
@@ -40,7 +42,8 @@ record DoctorRoute(
     MemberSubject members,
     SecretSubject secrets,
     WorkerSubject workers,
-    PauseSubject pauses)
+    PauseSubject pauses,
+    OldCopies oldCopies)
     implements Routes {
 
   @Override
@@ -60,11 +63,12 @@ record DoctorRoute(
         .compose(report -> vertx.executeBlocking(() -> ownCondition(report), false));
   }
 
-  private byte[] ownCondition(JsonText endpointReport) {
+  private byte[] ownCondition(JsonText endpointReport) throws IOException {
     JsonText out = new JsonText(1 << 16).object();
     out.name("health").raw(monitoring.readiness().toBytes());
     out.name("metrics").text(monitoring.metrics());
     members.refusedCertificates(out);
+    out.name("old_folders").raw(json(hints(oldCopies.folders())).toBytes());
     out.name("namespace_faults").raw(json(monitoring.namespaceFaults()).toBytes());
     return out.name("endpoints").raw(endpointReport.toBytes()).endObject().toBytes();
   }
@@ -117,8 +121,9 @@ record DoctorRoute(
                       namespace.config.scope().name()),
                   answer.object("endpoints").objects("endpoints", Endpoint::new),
                   workers.limitedTypes());
+              addListed(answer, "old_folders", findings);
               if (withNamespaces) {
-                addFaults(answer, findings);
+                addListed(answer, "namespace_faults", findings);
               }
             });
     for (String node : answers.missing()) {
@@ -127,6 +132,7 @@ record DoctorRoute(
     findings.add(new SecretReport(Json.parseObject(secretReport.toString())));
     findings.addPauses(Json.parseObject(pauses.list(Findings.PAUSES_MAX).toString()));
     addBackups(cluster, answers, findings);
+    hints(oldCopies.inStores(withNamespaces)).forEach(findings::add);
     return findings.list();
   }
 
@@ -149,10 +155,14 @@ record DoctorRoute(
         answers.byNode().size() + answers.missing().size());
   }
 
-  /** The answer of an older release has no faults. */
-  private static void addFaults(JsonMap answer, Findings findings) {
+  private static List<Finding> hints(List<OldCopies.Copy> copies) {
+    return copies.stream().map(it -> Findings.oldCopy(it.place(), it.advice())).toList();
+  }
+
+  /** The answer of an older release lacks the field. */
+  private static void addListed(JsonMap answer, String field, Findings findings) {
     answer
-        .findObject("namespace_faults")
+        .findObject(field)
         .ifPresent(faults -> faults.objects("findings", OpenPoint::new).forEach(findings::add));
   }
 

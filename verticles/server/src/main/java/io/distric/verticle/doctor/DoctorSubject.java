@@ -1,5 +1,6 @@
 package io.distric.verticle.doctor;
 
+import io.distric.verticle.backup.OldCopies;
 import io.distric.verticle.members.MemberSubject;
 import io.distric.verticle.monitoring.MonitoringSubject;
 import io.distric.verticle.pauses.PauseSubject;
@@ -17,13 +18,14 @@ public record DoctorSubject(
     MemberSubject members,
     SecretSubject secrets,
     WorkerSubject workers,
-    PauseSubject pauses)
+    PauseSubject pauses,
+    OldCopies oldCopies)
     implements Subject {
 
   @Override
   public List<Routes> routes() {
     return List.of(
         new ChecklistRoute(namespace),
-        new DoctorRoute(namespace, monitoring.own(), members, secrets, workers, pauses));
+        new DoctorRoute(namespace, monitoring.own(), members, secrets, workers, pauses, oldCopies));
   }
 }

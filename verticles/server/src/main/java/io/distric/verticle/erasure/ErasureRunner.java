@@ -6,6 +6,7 @@ import io.distric.api.Problem;
 import io.distric.api.ProblemCode;
 import io.distric.catalog.log.Author;
 import io.distric.command.Command;
+import io.distric.command.EngineFeature;
 import io.distric.erasure.Findings;
 import io.distric.erasure.TooMuchDataException;
 import io.distric.job.NextRound;
@@ -46,6 +47,12 @@ final class ErasureRunner {
           "backup_target",
           "the data in a restored backup, until the backup target has this erasure; see 'distric"
               + " doctor'");
+
+  private static final Note WITHOUT_IDS =
+      Note.of(
+          "backup_target",
+          "in a restored backup, the data that got its label, key or subject after this backup,"
+              + " because this erasure has run before 'distric cluster finish-upgrade'");
 
   private final RunningNamespace namespace;
   private final ClusterTable table;
@@ -129,6 +136,10 @@ final class ErasureRunner {
     private void complete() throws InterruptedException {
       // A log that does not run has no members.
       if (stores.unconfirmed(order).isEmpty() && !order.confirmations(table.values()).isEmpty()) {
+        if (stores.ids().of(order.erasure()).isPresent()) {
+          // The coordinators can have found further ids.
+          awaitCopy();
+        }
         progress = progress.at(Stage.PURGED, "");
         end(BulkState.COMPLETED, "");
       }
@@ -185,13 +196,23 @@ final class ErasureRunner {
         postpone("waits for a signal that is on its way to many instances");
       } else if (!endsEarly() && store(progress.at(Stage.HIDING, ""))) {
         stores.erase(order.erasure(), found);
-        if (!upload.awaitCopy(order.erasure())) {
-          List<Note> notes =
-              Stream.concat(progress.notes().stream(), Stream.of(NOT_COPIED)).toList();
-          progress = progress.with(progress.found(), notes);
+        if (namespace.config.backup().enabled() && !table.has(EngineFeature.ERASED_IDS)) {
+          note(WITHOUT_IDS);
         }
+        awaitCopy();
         var _ = store(progress.hiddenAt(namespace.sweep.positions()));
       }
+    }
+
+    private void awaitCopy() throws InterruptedException {
+      if (!progress.notes().contains(NOT_COPIED) && !upload.awaitCopy(order.erasure())) {
+        note(NOT_COPIED);
+      }
+    }
+
+    private void note(Note left) {
+      List<Note> notes = Stream.concat(progress.notes().stream(), Stream.of(left)).toList();
+      progress = progress.with(progress.found(), notes);
     }
 
     private void handleOpen(List<UUID> open) throws IOException, InterruptedException {

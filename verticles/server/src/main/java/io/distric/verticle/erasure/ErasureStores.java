@@ -1,17 +1,22 @@
 package io.distric.verticle.erasure;
 
+import io.distric.command.Command;
+import io.distric.command.EngineFeature;
 import io.distric.command.Erasure;
 import io.distric.command.ErasureTarget;
 import io.distric.erasure.Eraser;
 import io.distric.erasure.ErasureSearch;
 import io.distric.erasure.Findings;
+import io.distric.erasure.FoundIds;
 import io.distric.erasure.SearchedData;
 import io.distric.erasure.copies.CopyReport;
 import io.distric.erasure.copies.Erased;
 import io.distric.erasure.copies.SubjectSearch;
 import io.distric.facts.Forget;
+import io.distric.verticle.backup.OldCopies;
 import io.distric.verticle.data.Partitions;
 import io.distric.verticle.erasure.ErasureProgress.Note;
+import io.distric.verticle.gateway.ClusterTable;
 import io.distric.verticle.running.RunningNamespace;
 import io.distric.workflow.state.Erasures;
 import java.io.IOException;
@@ -26,7 +31,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** The stores of a namespace on this node, as erasures use them. Thread-safe. */
-record ErasureStores(RunningNamespace namespace, OtherCopies copies) {
+record ErasureStores(RunningNamespace namespace, OtherCopies copies, OldCopies old) {
 
   private static final int EXAMPLES_MAX = 20;
 
@@ -63,6 +68,7 @@ record ErasureStores(RunningNamespace namespace, OtherCopies copies) {
         data,
         erasure,
         new ErasureSearch.Subject(subject::selects, subject::selects),
+        FoundIds.NONE,
         (partition, command) -> {
           var _ = namespace.gateway.submit(partition, command);
         });
@@ -84,12 +90,7 @@ record ErasureStores(RunningNamespace namespace, OtherCopies copies) {
     found.leftSignals().forEach(it -> notes.add(Note.of("kept_signal", it)));
     CopyReport elsewhere = copies.erase(erasure, erased(found), true);
     elsewhere.notErased().forEach(it -> notes.add(Note.of("copy", it)));
-    for (String folder : namespace.sweep.unreached()) {
-      notes.add(
-          Note.of(
-              "folder",
-              "old data in %s of coordinator %s".formatted(folder, namespace.identity.nodeId())));
-    }
+    old.ofErasure().forEach(it -> notes.add(Note.of(it.kind(), "old data in " + it.place())));
     if (erasure.kind() == Erasure.Kind.SUBJECT) {
       notes.add(NEEDS_LABEL);
     } else if (copies.hasFacts()) {
@@ -112,6 +113,7 @@ record ErasureStores(RunningNamespace namespace, OtherCopies copies) {
 
   /** Erases the findings. It can be repeated after an interruption. */
   void erase(Erasure erasure, Findings found) throws IOException, InterruptedException {
+    storeIds(erasure, found.hashes().with(copies.messagesOfSubject(erasure)));
     // The copies come first, because a search does not find hidden data again.
     var _ = copies.erase(erasure, erased(found), false);
     eraser(erasure).erase(found);
@@ -119,8 +121,29 @@ record ErasureStores(RunningNamespace namespace, OtherCopies copies) {
 
   /** Erases what a coordinator has found after the request has returned. */
   void eraseRest(Erasure erasure, Findings rest) throws IOException, InterruptedException {
+    storeIds(erasure, rest.hashes());
     copies.eraseRest(erasure, erased(rest));
     eraser(erasure).erase(rest);
+  }
+
+  private void storeIds(Erasure erasure, FoundIds found) throws IOException {
+    if (ids().of(erasure).isEmpty()) {
+      // An erasure that has begun to hide data without its ids must not pass for a complete one.
+      if (!namespace.table.has(EngineFeature.ERASED_IDS)
+          || !erasures().hiddenBy(erasure.id()).isEmpty()) {
+        return;
+      }
+      if (!ids().hasRoom()) {
+        throw new IOException("waits for the end of earlier erasures, which have found many ids");
+      }
+    }
+    for (Command page : ids().commandsToAdd(erasure, found)) {
+      var _ = namespace.gateway.submit(ClusterTable.PARTITION, page);
+    }
+  }
+
+  StoredIds ids() {
+    return new StoredIds(namespace.table.values());
   }
 
   /** Returns the index of the last entry with commands that each partition has applied. */

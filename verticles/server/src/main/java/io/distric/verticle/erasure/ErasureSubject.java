@@ -1,7 +1,7 @@
 package io.distric.verticle.erasure;
 
 import io.distric.catalog.runs.UnmatchedMessages;
-import io.distric.verticle.backup.NamespaceBackups;
+import io.distric.verticle.backup.BackupSubject;
 import io.distric.verticle.bulk.OtherActions;
 import io.distric.verticle.facts.FactsSubject;
 import io.distric.verticle.instances.InstanceSubject;
@@ -22,16 +22,17 @@ public final class ErasureSubject implements Subject {
       InstanceSubject instances,
       FactsSubject facts,
       UnmatchedMessages unmatched,
-      NamespaceBackups backups) {
+      BackupSubject backups) {
     this.namespace = namespace;
     ErasureUpload upload = new ErasureUpload(namespace, backups::own);
     upload.start();
     ErasureStores stores =
-        new ErasureStores(namespace, new OtherCopies(namespace, facts, unmatched));
+        new ErasureStores(
+            namespace, new OtherCopies(namespace, facts, unmatched), backups.oldCopies());
     erasures = new ErasureActions(namespace, stores, instances.filterNames());
     new ErasureRunner(namespace, stores, instances.instances(), upload).start();
     new ErasureConfirmer(namespace, stores).start();
-    new ErasureUpkeep(namespace, stores, InstantSource.system()).start();
+    new ErasureUpkeep(namespace, stores, upload, InstantSource.system()).start();
   }
 
   /** Returns the erasures for the routes of bulk actions. */

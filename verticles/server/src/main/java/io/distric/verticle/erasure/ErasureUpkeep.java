@@ -16,9 +16,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Keeps the stored data of erasures bounded. Only the leader of the first partition works. */
-record ErasureUpkeep(RunningNamespace namespace, ErasureStores stores, InstantSource clock) {
+record ErasureUpkeep(
+    RunningNamespace namespace, ErasureStores stores, ErasureUpload upload, InstantSource clock) {
+
+  private static final Logger LOG = LoggerFactory.getLogger(ErasureUpkeep.class);
 
   /** A cancelled attempt can still report its log lines, which the hidden ids keep out. */
   private static final long HIDING_MILLIS = Duration.ofHours(1).toMillis();
@@ -47,6 +52,7 @@ record ErasureUpkeep(RunningNamespace namespace, ErasureStores stores, InstantSo
       }
     }
     removeOldest();
+    removeOldestIds();
   }
 
   /** A restore has applied an erasure. The coordinators confirm it like any other. */
@@ -99,6 +105,17 @@ record ErasureUpkeep(RunningNamespace namespace, ErasureStores stores, InstantSo
                 keys(order, values).map(key -> new Command.SetValue(key, null, null)).toList());
       } else if (order.progress(values).stage() == ErasureProgress.Stage.PURGED) {
         forget(order.id());
+      }
+    }
+  }
+
+  private void removeOldestIds() throws InterruptedException {
+    for (StoredIds.Pages pages : stores.ids().surplus()) {
+      if (namespace.table.put(pages.removal()) && upload.lacks(pages)) {
+        LOG.warn(
+            "The ids of erasure {} were dropped for lack of room, and the backup target may lack"
+                + " them. Then a restore applies only its selector, and says so",
+            pages.erasure());
       }
     }
   }

@@ -10,10 +10,13 @@ import io.distric.verticle.running.RunningNamespace;
 import io.distric.workflow.PartitionEngine;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
+import java.util.NavigableSet;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -31,14 +34,23 @@ final class ErasureUpload {
   private static final long WAIT_NANOS_MAX = TimeUnit.SECONDS.toNanos(5);
   private static final long POLL_MILLIS = 20;
 
+  /** Number of objects that are read back in each {@code backup.every}. */
+  private static final int CHECKED_MAX = 100;
+
   private final RunningNamespace namespace;
   private final Supplier<Optional<ClusterBackups>> backups;
 
-  /** The ids of the erasures that the target has. */
-  private final Set<String> copied = ConcurrentHashMap.newKeySet();
+  /** The ids of the erasures that the target has, and the names of their found ids. */
+  private final NavigableSet<String> copied = new ConcurrentSkipListSet<>();
 
   /** The last list that the target has completely. */
   private List<Erasure> complete = List.of();
+
+  /** The keys of the {@link StoredIds} that belong to this list. */
+  private List<String> completeKeys = List.of();
+
+  /** The last object that was read back. */
+  private String checked = "";
 
   private long compareAt = System.nanoTime();
   private boolean failing;
@@ -70,12 +82,23 @@ final class ErasureUpload {
       return true;
     }
     long start = System.nanoTime();
-    while (!copied.contains(erasure.id())
-        && works()
-        && System.nanoTime() - start < WAIT_NANOS_MAX) {
+    while (!has(erasure) && works() && System.nanoTime() - start < WAIT_NANOS_MAX) {
       TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
     }
-    return copied.contains(erasure.id());
+    return has(erasure);
+  }
+
+  private boolean has(Erasure erasure) {
+    return copied.contains(erasure.id()) && ids().of(erasure).filter(this::lacks).isEmpty();
+  }
+
+  /** Returns whether a target should have some ids, and is not known to have them. */
+  boolean lacks(StoredIds.Pages pages) {
+    return namespace.config.backup().enabled() && !copied.contains(pages.name());
+  }
+
+  private StoredIds ids() {
+    return new StoredIds(namespace.table.values());
   }
 
   /** A held cluster may be the test of a restore, whose erasures must not reach the original. */
@@ -86,8 +109,14 @@ final class ErasureUpload {
   /** Does not ask the store, which can hang. */
   private boolean isBehind() {
     return works()
-        && namespace.partitions.machine(0).engine().erasures().list().stream()
-            .anyMatch(erasure -> !copied.contains(erasure.id()));
+        && (namespace.partitions.machine(0).engine().erasures().list().stream()
+                .anyMatch(erasure -> !copied.contains(erasure.id()))
+            || ids().all().stream().anyMatch(this::isDue));
+  }
+
+  /** An erasure is listed only after it has stored all pages of its search. */
+  private boolean isDue(StoredIds.Pages pages) {
+    return copied.contains(pages.erasure()) && lacks(pages);
   }
 
   private NextRound round() throws InterruptedException {
@@ -105,8 +134,8 @@ final class ErasureUpload {
       }
       if (!failing) {
         LOG.warn(
-            "An erasure was not copied to the backup target, so that a restore would bring its data"
-                + " back. The node tries again: {}",
+            "The erasures in the backup target cannot be written or checked, so that a restore"
+                + " could bring their data back. The node tries again: {}",
             failed.getMessage());
       }
       failing = true;
@@ -117,8 +146,9 @@ final class ErasureUpload {
   @SuppressWarnings("ReferenceEquality") // the state returns the same list until it changes
   private void copy(PartitionEngine engine) throws IOException {
     List<Erasure> erasures = engine.erasures().list();
+    List<String> keys = ids().keys();
     boolean compares = System.nanoTime() - compareAt >= 0;
-    if (erasures.isEmpty() || (erasures == complete && !compares)) {
+    if (erasures.isEmpty() || (erasures == complete && keys.equals(completeKeys) && !compares)) {
       return;
     }
     ClusterBackups own =
@@ -135,7 +165,8 @@ final class ErasureUpload {
     }
     if (compares) {
       // Somebody can have emptied the target, or deleted a damaged object.
-      Set<String> present = list.ids();
+      Set<String> present = new HashSet<>(list.ids());
+      list.foundNames().values().forEach(present::addAll);
       copied.retainAll(present);
       copied.addAll(present);
       compareAt = System.nanoTime() + namespace.config.backup().every().toNanos();
@@ -147,6 +178,32 @@ final class ErasureUpload {
         copied.add(erasure.id());
       }
     }
+    for (StoredIds.Pages pages : ids().all().reversed()) {
+      if (isDue(pages)) {
+        list.addFound(pages.name(), pages.joined());
+        copied.add(pages.name());
+      }
+    }
     complete = erasures;
+    completeKeys = keys;
+    if (compares) {
+      readBack(list);
+    }
+  }
+
+  /** Checks the next objects. The following round writes damaged ones again. */
+  private void readBack(ErasureList list) throws IOException {
+    for (int left = Math.min(CHECKED_MAX, copied.size()); left > 0 && !copied.isEmpty(); left--) {
+      checked = Objects.requireNonNullElseGet(copied.higher(checked), copied::first);
+      if (list.isDamaged(checked)) {
+        LOG.warn(
+            "The object '{}' in the list of erasures in '{}' is damaged. The node writes it again,"
+                + " if it still has its content",
+            checked,
+            list.target());
+        copied.remove(checked);
+        complete = List.of();
+      }
+    }
   }
 }

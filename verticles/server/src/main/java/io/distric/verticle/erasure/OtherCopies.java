@@ -5,6 +5,7 @@ import io.distric.catalog.keys.AccessService;
 import io.distric.catalog.runs.UnmatchedMessages;
 import io.distric.command.Command;
 import io.distric.command.Erasure;
+import io.distric.erasure.FoundIds;
 import io.distric.erasure.copies.AuditErasure;
 import io.distric.erasure.copies.CopyReport;
 import io.distric.erasure.copies.Erased;
@@ -15,6 +16,7 @@ import io.distric.erasure.copies.SubjectSearch;
 import io.distric.facts.FactsCommand;
 import io.distric.facts.FactsLog;
 import io.distric.facts.FactsMachine;
+import io.distric.facts.Forget;
 import io.distric.verticle.bulk.StoredBulkActions;
 import io.distric.verticle.facts.FactsSubject;
 import io.distric.verticle.gateway.ClusterTable;
@@ -80,6 +82,24 @@ final class OtherCopies {
       facts.submit(command);
     }
     eraseMentions(new Mentions(erasure, erased), false, new CopyReport());
+  }
+
+  /** Returns the kept messages of a subject. The catalog of a backup can lack their schema. */
+  FoundIds messagesOfSubject(Erasure erasure) throws InterruptedException {
+    FoundIds.Builder ids = new FoundIds.Builder(erasure);
+    if (erasure.kind() == Erasure.Kind.SUBJECT) {
+      FactsMachine current = currentFacts(erasure.time());
+      for (FactsCommand command :
+          FactsErasure.messageCommands(
+              erasure, Erased.NOTHING, namespace.activeCatalog(), current)) {
+        if (command instanceof Forget forget) {
+          forget
+              .messages()
+              .forEach(it -> ids.add(FoundIds.Kind.MESSAGE, List.of(it.client(), it.id())));
+        }
+      }
+    }
+    return ids.build();
   }
 
   /** Returns a state that has the messages up to a time. */

@@ -5,6 +5,7 @@ import io.distric.backup.RestoreStep;
 import io.distric.backup.RestoredState;
 import io.distric.backup.store.BackupTarget;
 import io.distric.backup.store.ErasureList;
+import io.distric.backup.store.UnusableObjectException;
 import io.distric.catalog.ActiveCatalog;
 import io.distric.catalog.StoredCatalog;
 import io.distric.catalog.log.CatalogEntry;
@@ -15,6 +16,7 @@ import io.distric.command.Erasure;
 import io.distric.erasure.Eraser;
 import io.distric.erasure.ErasureSearch;
 import io.distric.erasure.Findings;
+import io.distric.erasure.FoundIds;
 import io.distric.erasure.SearchedData;
 import io.distric.erasure.copies.AuditErasure;
 import io.distric.erasure.copies.CopyReport;
@@ -34,6 +36,7 @@ import java.io.InterruptedIOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -60,8 +63,8 @@ public record RestoredErasures(BackupTarget target, Consumer<String> output)
     try (RestoredState state = new RestoredState(folder)) {
       PartitionEngine first = state.openFirst();
       Set<String> done = done(first);
-      List<Erasure> missing =
-          new ErasureList(target, first.origin()).read(id -> !done.contains(id));
+      ErasureList list = new ErasureList(target, first.origin());
+      List<Erasure> missing = list.read(id -> !done.contains(id));
       if (missing.isEmpty()) {
         return;
       }
@@ -71,7 +74,7 @@ public record RestoredErasures(BackupTarget target, Consumer<String> output)
                   missing.size(),
                   missing.size() == 1 ? "erasure" : "erasures",
                   namespace.isEmpty() ? "default" : namespace));
-      applyAll(state, missing);
+      applyAll(state, list, missing);
     } catch (UncheckedIOException failed) {
       throw new IOException(failed.getMessage(), failed);
     } catch (InterruptedException stopped) {
@@ -96,14 +99,16 @@ public record RestoredErasures(BackupTarget target, Consumer<String> output)
         .collect(Collectors.toSet());
   }
 
-  private void applyAll(RestoredState state, List<Erasure> erasures)
+  private void applyAll(RestoredState state, ErasureList list, List<Erasure> erasures)
       throws IOException, InterruptedException {
     state.openRest(EngineFeature.ERASURE);
     ActiveCatalog catalog = StoredCatalog.compile(state.catalog());
+    Map<String, List<String>> names = list.foundNames();
     for (Erasure erasure : erasures) {
+      FoundIds earlier = readIds(list, erasure, names.getOrDefault(erasure.id(), List.of()));
       makeRoom(state);
       try {
-        apply(state, catalog, erasure);
+        apply(state, catalog, erasure, earlier);
       } catch (IOException failed) {
         throw new IOException(
             "the erasure %s cannot be applied to this backup: %s. Choose a later backup"
@@ -113,6 +118,33 @@ public record RestoredErasures(BackupTarget target, Consumer<String> output)
     }
     state.rewriteJournals();
     state.save();
+  }
+
+  /** Joins all versions of the ids. Without them, the selector still finds most of the data. */
+  private FoundIds readIds(ErasureList list, Erasure erasure, List<String> names)
+      throws IOException {
+    if (names.isEmpty()) {
+      warnOfLaterLinks(
+          erasure,
+          "the target lacks the ids that it has found, as for all erasures below engine level 9");
+    }
+    FoundIds all = FoundIds.read(erasure, List.of());
+    for (String name : names) {
+      try {
+        all = all.with(FoundIds.read(erasure, List.of(list.readFound(name))));
+      } catch (UnusableObjectException unusable) {
+        warnOfLaterLinks(erasure, String.valueOf(unusable.getMessage()));
+      }
+    }
+    return all;
+  }
+
+  private void warnOfLaterLinks(Erasure erasure, String why) {
+    warn(
+        erasure,
+        ("data that got its label, key or subject after this backup, if there is any. Look for it"
+                + " before the cluster starts its work, and erase it again. Cause: %s")
+            .formatted(why));
   }
 
   /** The state holds a limited number of ids. They are not needed when no file has their data. */
@@ -129,7 +161,7 @@ public record RestoredErasures(BackupTarget target, Consumer<String> output)
     }
   }
 
-  private void apply(RestoredState state, ActiveCatalog catalog, Erasure erasure)
+  private void apply(RestoredState state, ActiveCatalog catalog, Erasure erasure, FoundIds earlier)
       throws IOException, InterruptedException {
     // Engine time passes the erasure, so that it does not cover the data of the new cluster.
     long time = erasure.time() + 1;
@@ -142,9 +174,11 @@ public record RestoredErasures(BackupTarget target, Consumer<String> output)
                 new FileHistory(state.journals(), Integer.MAX_VALUE)),
             erasure,
             new ErasureSearch.Subject(subject::selects, subject::selects),
+            earlier,
             (partition, command) -> state.submit(partition, command, time));
     Findings found = eraser.endOpen();
-    CopyReport copies = eraseCopies(state, catalog, erasure, ErasureStores.erased(found));
+    CopyReport copies =
+        eraseCopies(state, catalog, erasure, ErasureStores.erased(found).with(earlier));
     eraser.erase(found);
     found
         .remainders()
@@ -153,6 +187,9 @@ public record RestoredErasures(BackupTarget target, Consumer<String> output)
                 warn(
                     erasure, kind.description() + " " + ids.stream().limit(EXAMPLES_MAX).toList()));
     found.leftSignals().forEach(note -> warn(erasure, note));
+    if (found.delivering()) {
+      warn(erasure, "a signal that is on its way to many instances; erase again after the start");
+    }
     copies.notErased().forEach(note -> warn(erasure, note));
   }
 

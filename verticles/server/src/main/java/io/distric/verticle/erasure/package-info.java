@@ -17,6 +17,7 @@
  *   <li>A client can stop an erasure only before it hides data.
  *   <li>An instance is hidden only after its end, because an undo needs its data. Only a restore
  *       ends open instances without their undos.
+ *   <li>The hashes of the found ids are in {@code StoredIds} before their data is hidden.
  *   <li>Each step can be repeated. A new leader searches again, and finds the rest.
  *   <li>An erasure that has hidden data completes only when each current coordinator has confirmed
  *       it.

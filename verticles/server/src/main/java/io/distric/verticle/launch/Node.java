@@ -198,8 +198,7 @@ public final class Node implements RunningNode {
     identity = home.identity;
 
     NodePorts opened = new NodePorts(home);
-    NamespaceBackups backups =
-        new NamespaceBackups(opened.fronts(), home.clients.tickets(), InstantSource.system());
+    NamespaceBackups backups = new NamespaceBackups(opened.fronts(), home, InstantSource.system());
     NamespaceMetrics metrics =
         new NamespaceMetrics(identity.nodeId(), budgets::namespaces, System::nanoTime);
     NamespaceSubject namespaces = new NamespaceSubject(home, budgets, metrics);

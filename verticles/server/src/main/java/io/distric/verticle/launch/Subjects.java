@@ -93,7 +93,7 @@ final class Subjects {
     sources = new SourceSubject(namespace);
     webhooks = new WebhookSubject(namespace);
     streams = new StreamSubject(namespace);
-    ErasureSubject erasures = new ErasureSubject(namespace, instances, facts, unmatched, backups);
+    ErasureSubject erasures = new ErasureSubject(namespace, instances, facts, unmatched, backup);
     List<Subject> all =
         List.of(
             facts,
@@ -112,7 +112,8 @@ final class Subjects {
             new BulkSubject(namespace, instances, erasures.asBulkActions()),
             erasures,
             new MessageSubject(namespace, facts.reads(), unmatched),
-            new DoctorSubject(namespace, monitoring, members, secrets, workers, pauses),
+            new DoctorSubject(
+                namespace, monitoring, members, secrets, workers, pauses, backup.oldCopies()),
             ofCluster);
     api = router(all, catalog.gate());
   }

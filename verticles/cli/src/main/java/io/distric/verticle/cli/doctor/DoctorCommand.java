@@ -53,6 +53,7 @@ public final class DoctorCommand implements CliCommand {
     Terminal terminal = session.terminal();
     Findings collected = new Findings();
     Client cluster = node.client();
+    boolean asked = false;
     for (URI url : cluster.urls()) {
       Client client = cluster.at(url);
       try {
@@ -70,7 +71,11 @@ public final class DoctorCommand implements CliCommand {
         if (report.cluster().getJsonArray("namespaces", new JsonArray()).size() > 1
             || BackupFindings.isFailing(report)) {
           optional(client.cluster()::findings).ifPresent(collected::addOfCoordinator);
+        } else if (!asked) {
+          // One coordinator names the copies of all.
+          optional(client.cluster()::findings).ifPresent(collected::addOldCopies);
         }
+        asked = true;
         if (production) {
           client.cluster().checklist().forEach(collected::add);
         }

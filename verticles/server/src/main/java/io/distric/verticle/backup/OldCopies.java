@@ -1,0 +1,225 @@
+package io.distric.verticle.backup;
+
+import io.distric.backup.store.BackupList;
+import io.distric.backup.store.BackupTarget;
+import io.distric.backup.store.ClusterBackups;
+import io.distric.config.Scope;
+import io.distric.storage.DatabaseHistory;
+import io.distric.storage.HistoryTables;
+import io.distric.verticle.gateway.ClusterTable;
+import io.distric.verticle.running.RunningNamespace;
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Finds the copies of a namespace's data that no erasure and no retention reaches, such as those
+ * that a restore leaves behind. It deletes nothing, because they can belong to another cluster.
+ * Thread-safe; the methods block for a few seconds at most.
+ */
+public final class OldCopies {
+
+  private static final Duration PATIENCE = Duration.ofSeconds(3);
+
+  /** The result of an erasure names at most this many copies of a kind. */
+  private static final int NAMED_MAX = 10;
+
+  private final RunningNamespace namespace;
+  private final NamespaceBackups backups;
+  private final TimedLookup clusters = new TimedLookup(this::relatedClusters, PATIENCE);
+  private final TimedLookup tables = new TimedLookup(this::unusedTables, PATIENCE);
+
+  /**
+   * A copy.
+   *
+   * @param kind its name in the result of an erasure
+   * @param place where it is
+   * @param advice how to remove it
+   */
+  public record Copy(String kind, String place, String advice) {}
+
+  OldCopies(RunningNamespace namespace, NamespaceBackups backups) {
+    this.namespace = namespace;
+    this.backups = backups;
+  }
+
+  /** Returns the copies for the result of an erasure, also those that cannot be ruled out. */
+  public List<Copy> ofErasure() throws IOException, InterruptedException {
+    List<Copy> all = new ArrayList<>(limited(folders()));
+    all.addAll(waiting());
+    try {
+      all.addAll(limited(tables(false)));
+    } catch (IOException _) {
+      all.add(unlisted("old_tables", "tables from before a restore", "the history database"));
+    }
+    List<String> listed = List.of();
+    try {
+      listed = clusters();
+      all.addAll(limited(listed.stream().map(OldCopies::ofCluster).toList()));
+    } catch (IOException _) {
+      all.add(unlisted("old_backups", "backups from before a restore", "the backup target"));
+    }
+    List<String> former = new ArrayList<>(FormerTargets.folders(backups.home()));
+    former.removeAll(listed);
+    all.addAll(limited(former.stream().map(OldCopies::inFormerTarget).toList()));
+    return all;
+  }
+
+  /**
+   * Returns the tables and backups that are known to exist. Other findings report a store that does
+   * not answer.
+   *
+   * @param ofAllNamespaces whether the tables of other namespaces count too
+   */
+  public List<Copy> inStores(boolean ofAllNamespaces) throws InterruptedException {
+    List<Copy> all = new ArrayList<>();
+    try {
+      all.addAll(tables(ofAllNamespaces));
+    } catch (IOException _) {
+      // The lag of the history shows this.
+    }
+    try {
+      clusters().forEach(cluster -> all.add(ofCluster(cluster)));
+    } catch (IOException _) {
+      // The next backup fails, or is late.
+    }
+    return all;
+  }
+
+  /** Returns the folders on this coordinator. */
+  public List<Copy> folders() throws IOException {
+    Path data = folderOf(backups.home());
+    Path own = folderOf(namespace);
+    String ofRestore = Pattern.quote(data.getFileName() + ".") + "(replaced|restore)-\\d+";
+    List<Path> found = new ArrayList<>(children(data, name -> name.startsWith("removed-")));
+    found.addAll(children(data.resolveSibling(""), name -> name.matches(ofRestore)));
+    found.addAll(children(data.resolve("namespaces"), name -> name.startsWith("incomplete-")));
+    found.addAll(children(own, name -> name.startsWith("removed-")));
+    if (!namespace.config.history().store().equals("rocksdb")) {
+      found.addAll(children(own, "history"::equals));
+    }
+    return found.stream().distinct().sorted().map(this::ofFolder).toList();
+  }
+
+  /**
+   * Returns restored data that waits for the name of this namespace. It has a finding of its own.
+   */
+  private List<Copy> waiting() throws IOException {
+    String name = "restored-" + namespace.config.scope().name();
+    return children(folderOf(backups.home()).resolve("namespaces"), name::equals).stream()
+        .map(this::ofFolder)
+        .toList();
+  }
+
+  private Copy ofFolder(Path folder) {
+    String place = folder + " of coordinator " + backups.home().identity.nodeId();
+    return new Copy("folder", place, "delete the folder");
+  }
+
+  private static Path folderOf(RunningNamespace of) {
+    return Path.of(of.config.node().data()).toAbsolutePath().normalize();
+  }
+
+  private static List<Path> children(Path folder, Predicate<String> named) throws IOException {
+    List<Path> found = new ArrayList<>();
+    try (DirectoryStream<Path> all =
+        Files.newDirectoryStream(folder, it -> named.test(String.valueOf(it.getFileName())))) {
+      all.forEach(found::add);
+    } catch (NoSuchFileException | AccessDeniedException _) {
+      // The node needs no right to list the folder around its data.
+    }
+    return found;
+  }
+
+  private List<Copy> tables(boolean ofAllNamespaces) throws IOException, InterruptedException {
+    Scope scope = namespace.config.scope();
+    // A restored 'default' goes on with its tables.
+    if (!namespace.config.history().enabled() || (scope.isDefault() && !ofAllNamespaces)) {
+      return List.of();
+    }
+    return tables.get().stream()
+        .filter(prefix -> scope.isDefault() || HistoryTables.isOfName(prefix, scope.name()))
+        .map(
+            prefix ->
+                new Copy(
+                    "old_tables",
+                    "the tables %s* of the history database, which no namespace of this cluster uses"
+                        .formatted(prefix),
+                    "drop the tables with SQL"))
+        .toList();
+  }
+
+  private List<String> unusedTables() throws IOException {
+    if (!(namespace.partitions.history() instanceof DatabaseHistory database)) {
+      return List.of();
+    }
+    List<String> present = database.namespaceTables();
+    String own = HistoryTables.prefix(namespace.config.scope());
+    Set<String> used =
+        backups.listed().values().stream()
+            .map(it -> HistoryTables.prefix(it.name(), it.id()))
+            .collect(Collectors.toSet());
+    return present.stream()
+        .filter(prefix -> !used.contains(prefix) && !prefix.equals(own))
+        .toList();
+  }
+
+  private List<String> clusters() throws IOException, InterruptedException {
+    return namespace.config.backup().enabled() ? clusters.get() : List.of();
+  }
+
+  private List<String> relatedClusters() throws IOException {
+    BackupTarget target = backups.target().orElseThrow(() -> new IOException("it is not open yet"));
+    BackupList all = BackupList.of(target);
+    String own = backups.own().map(ClusterBackups::cluster).orElse("");
+    String origin = namespace.partitions.machine(ClusterTable.PARTITION).engine().origin();
+    return all.only(it -> !it.cluster().equals(own)).clustersWith(origin);
+  }
+
+  private static Copy ofCluster(String cluster) {
+    return new Copy(
+        "old_backups",
+        "the backups of the cluster %s in the backup target, which this cluster never deletes"
+            .formatted(cluster),
+        "and that cluster is gone for good, delete backups/%1$s, objects/%1$s and running/%1$s in the target"
+            .formatted(cluster));
+  }
+
+  private static Copy inFormerTarget(String cluster) {
+    return new Copy(
+        "old_backups",
+        ("the backups of the cluster %s in a former backup target, unless you have deleted them. A"
+                + " restore from there does not apply this erasure")
+            .formatted(cluster),
+        "delete the former target");
+  }
+
+  private static Copy unlisted(String kind, String what, String store) {
+    return new Copy(
+        kind,
+        "%s, if there are any: %s could not be listed".formatted(what, store),
+        "see 'distric doctor'");
+  }
+
+  private static List<Copy> limited(List<Copy> copies) {
+    if (copies.size() <= NAMED_MAX) {
+      return copies;
+    }
+    Copy next = copies.get(NAMED_MAX);
+    String rest = "%d further places of this kind".formatted(copies.size() - NAMED_MAX);
+    return Stream.concat(
+            copies.stream().limit(NAMED_MAX), Stream.of(new Copy(next.kind, rest, next.advice)))
+        .toList();
+  }
+}
