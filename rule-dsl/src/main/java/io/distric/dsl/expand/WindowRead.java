@@ -1,9 +1,11 @@
 package io.distric.dsl.expand;
 
 import io.distric.dsl.ast.Expr;
+import io.distric.dsl.meaning.Meaning;
 import io.distric.dsl.print.ExpressionPrinter;
 import io.distric.dsl.source.Span;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * A place where a rule reads a window.
@@ -27,6 +29,21 @@ public record WindowRead(
 
   /** The name of the values among the facts of a message, such as {@code failures[user]}. */
   public String name() {
-    return window.name() + key.map(it -> "[" + ExpressionPrinter.print(it) + "]").orElse("");
+    return window.name()
+        + key.map(it -> "[" + ExpressionPrinter.print(it) + "]" + countings(it)).orElse("");
+  }
+
+  /** Reads with one name share their code, but the text of a key does not show its meaning. */
+  private static String countings(Expr key) {
+    return SubExpressions.deep(key).stream()
+        .map(
+            part ->
+                part instanceof Expr.At at
+                        && at.countsFromEnd() != at.written().isFromEnd(Meaning.CURRENT)
+                    ? " (%s from the %s)"
+                        .formatted(
+                            ExpressionPrinter.print(at), at.countsFromEnd() ? "end" : "start")
+                    : "")
+        .collect(Collectors.joining());
   }
 }

@@ -24,6 +24,11 @@ public enum Counting {
     };
   }
 
+  /** Whether the result is the same with each meaning. */
+  public boolean isFixed() {
+    return this == FROM_START || this == FROM_END;
+  }
+
   /** Returns the counting that gives the results of one meaning wherever it is evaluated. */
   public Counting fixedTo(Meaning meaning) {
     return isFromEnd(meaning) ? FROM_END : FROM_START;

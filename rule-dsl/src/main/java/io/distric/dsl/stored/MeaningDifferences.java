@@ -3,7 +3,9 @@ package io.distric.dsl.stored;
 import io.distric.dsl.ast.Decision;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Model;
+import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.expand.SubExpressions;
+import io.distric.dsl.expand.WorkflowConstants;
 import io.distric.dsl.meaning.Counting;
 import io.distric.dsl.meaning.Meaning;
 import io.distric.dsl.print.ExpressionPrinter;
@@ -28,6 +30,7 @@ public final class MeaningDifferences {
   private static final int SHOWN_MAX = 5;
 
   private final NegativeConstants constants;
+  private final WorkflowConstants ofWorkflows;
 
   /** The tables and windows. Their keys are not positions. */
   private final Set<String> keyed = new HashSet<>();
@@ -35,6 +38,7 @@ public final class MeaningDifferences {
   /** Takes the model that the declarations belong to. */
   public MeaningDifferences(Model model) {
     constants = new NegativeConstants(model.constants());
+    ofWorkflows = new WorkflowConstants(model);
     model.tables().forEach(table -> keyed.add(table.name()));
     model.windows().forEach(window -> keyed.add(window.name()));
   }
@@ -77,8 +81,11 @@ public final class MeaningDifferences {
   }
 
   private List<Expr.At> positions(Object declaration) {
-    return DeclarationTree.expressions(declaration).stream()
-        .flatMap(whole -> SubExpressions.deep(whole).stream())
+    // The constants that a workflow reads have its meaning.
+    Object whole =
+        declaration instanceof Workflow workflow ? ofWorkflows.bind(workflow) : declaration;
+    return DeclarationTree.expressions(whole).stream()
+        .flatMap(expr -> SubExpressions.deep(expr).stream())
         .filter(Expr.At.class::isInstance)
         .map(Expr.At.class::cast)
         .filter(this::mayBeNegativePosition)

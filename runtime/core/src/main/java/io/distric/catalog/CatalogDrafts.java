@@ -11,6 +11,7 @@ import io.distric.config.IngestConfig;
 import io.distric.dsl.ast.Dialects;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.match.Matcher;
+import io.distric.dsl.meaning.Meaning;
 import io.distric.dsl.source.Diagnostic;
 import io.distric.dsl.source.SourceText;
 import java.util.ArrayList;
@@ -18,6 +19,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 
 /**
  * Checks and compiles rules together with a catalog, without storing them. Thread-safe. It has its
@@ -33,21 +35,28 @@ public final class CatalogDrafts {
 
   /** Compiles a text. Its items replace those of the catalog with the same id, from any origin. */
   public CatalogDraft over(ActiveCatalog base, SourceText source) {
-    return over(base, source, Set.of());
+    return over(base, source, Set.of(), base.meanings().get());
   }
 
   /** Compiles the catalog that a proposal would make, also without the items that it deletes. */
   public CatalogDraft over(ActiveCatalog base, ProposalDifference proposal) {
     SourceText before = new SourceText("catalog.json", proposal.before());
     Set<ItemKey> replaced = DeclaredItems.read(List.of(before), language).declarations().keySet();
-    return over(base, new SourceText("proposal.json", proposal.after()), replaced);
+    return over(
+        base,
+        new SourceText("proposal.json", proposal.after()),
+        replaced,
+        key -> proposal.meanings().getOrDefault(key, Meaning.CURRENT));
   }
 
   /** Removes those items of {@code replaced} that the text does not declare. */
-  private CatalogDraft over(ActiveCatalog base, SourceText source, Set<ItemKey> replaced) {
+  private CatalogDraft over(
+      ActiveCatalog base,
+      SourceText source,
+      Set<ItemKey> replaced,
+      Function<ItemKey, Meaning> meanings) {
     try {
-      DeclaredItems declared =
-          DeclaredItems.read(List.of(source), language).with(base.meanings().get());
+      DeclaredItems declared = DeclaredItems.read(List.of(source), language).with(meanings);
       List<Diagnostic> diagnostics = new ArrayList<>(declared.diagnostics());
       RefusedException.ifErrors(diagnostics);
       Set<ItemKey> removed = new HashSet<>(replaced);

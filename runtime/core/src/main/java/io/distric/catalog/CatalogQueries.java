@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Queries on one state of the catalog. Immutable. Answers may take some time. */
@@ -111,7 +112,7 @@ public final class CatalogQueries {
     // A proposal to end the approval of changes does not change any items.
     if (proposal.content().length == 0) {
       String nothing = language.join(List.of());
-      return new ProposalDifference(nothing, nothing, Map.of(), List.of());
+      return new ProposalDifference(nothing, nothing, Map.of(), List.of(), Map.of());
     }
     ProposedEdits proposed = ProposedEdits.decode(proposal.content());
     List<CatalogItem> before =
@@ -120,7 +121,9 @@ public final class CatalogQueries {
         language.join(before),
         language.join(proposed.items()),
         descriptors(proposed, current),
-        proposed.outdated(current));
+        proposed.outdated(current),
+        proposed.items().stream()
+            .collect(Collectors.toMap(CatalogItem::key, loader.inherited()::of)));
   }
 
   private static Map<String, String> descriptors(ProposedEdits proposed, CatalogItems current) {

@@ -203,7 +203,9 @@ final class CatalogWriter {
       }
       return done(view.current(), plan, dryRun);
     }
-    upgrade.check(plan);
+    if (!(change instanceof CatalogChange.Adopt)) {
+      upgrade.check(plan);
+    }
     long version = view.current() + 1;
     ChunkEditor.Edited edited =
         new ChunkEditor(base, config.blobBytes()).edit(plan.edits(), plan.notes());

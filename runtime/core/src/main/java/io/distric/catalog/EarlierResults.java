@@ -4,17 +4,24 @@ import io.distric.catalog.change.EarlierResult;
 import io.distric.catalog.item.Declaration;
 import io.distric.catalog.item.InheritedMeaning;
 import io.distric.catalog.item.ItemKey;
+import io.distric.catalog.item.ItemKind;
+import io.distric.dsl.ast.Model;
+import io.distric.dsl.ast.Rule;
+import io.distric.dsl.compile.RuleChange;
 import io.distric.telemetry.Health;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The active items whose results would differ with today's meaning. The search takes time in
- * proportion to the catalog, so it follows the activation. One thread updates; any thread reads.
+ * The active items whose results would differ with today's meaning. If only rules have changed, the
+ * others are not searched again. One thread updates; any thread reads.
  */
 final class EarlierResults {
 
@@ -23,16 +30,32 @@ final class EarlierResults {
 
   private volatile List<EarlierResult> found = List.of();
 
+  /** The model of the last search. */
+  private Model searched = Model.EMPTY;
+
   void update(ActiveCatalog active, InheritedMeaning inherited) {
-    Map<ItemKey, Declaration> all = new LinkedHashMap<>();
-    if (!inherited.isCurrent()) {
-      Declaration.each(active.model(), all::put);
+    if (inherited.isCurrent()) {
+      searched = Model.EMPTY;
+      found = List.of();
+      return;
     }
+    Model model = active.model();
+    SortedMap<ItemKey, EarlierResult> next = new TreeMap<>();
+    Model fresh = model;
+    if (model.withRules(List.of()).equals(searched.withRules(List.of()))) {
+      RuleChange change = RuleChange.between(searched, model);
+      found.forEach(it -> next.put(it.key(), it));
+      Stream.concat(change.removed().stream(), change.changed().stream().map(Rule::id))
+          .forEach(id -> next.remove(new ItemKey(ItemKind.RULE, id)));
+      fresh = Model.EMPTY.withRules(change.changed());
+    }
+    Map<ItemKey, Declaration> items = new LinkedHashMap<>();
+    Declaration.each(fresh, items::put);
+    EarlierResult.among(items, model, active.meanings().get())
+        .forEach(it -> next.put(it.key(), it));
     List<EarlierResult> known = found;
-    found =
-        all.isEmpty()
-            ? List.of()
-            : EarlierResult.among(all, active.model(), active.meanings().get());
+    found = List.copyOf(next.values());
+    searched = model;
     if (known.isEmpty() && !found.isEmpty()) {
       LOG.info(
           "Items of the catalog that keep the results of an earlier release: {}. 'distric doctor'"

@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * An item whose content differs between two catalog versions. Descriptor sets are without their
- * bytes.
+ * An item whose content or meaning differs between two catalog versions. Descriptor sets are
+ * without their bytes.
  *
  * @param before the item in the first version; empty if it does not exist there
  * @param after the item in the second version; empty if it does not exist there
@@ -39,7 +39,7 @@ public record ItemDifference(Optional<CatalogItem> before, Optional<CatalogItem>
     Optional<CatalogItem> after = next(news);
     while (before.isPresent() || after.isPresent()) {
       int order = order(before, after);
-      if (order != 0 || !before.orElseThrow().content().equals(after.orElseThrow().content())) {
+      if (order != 0 || !before.orElseThrow().hasResultsOf(after.orElseThrow())) {
         taker.accept(
             new ItemDifference(
                 order <= 0 ? before.map(DescriptorItem::brief) : Optional.empty(),

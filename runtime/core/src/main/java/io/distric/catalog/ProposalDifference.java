@@ -1,6 +1,7 @@
 package io.distric.catalog;
 
 import io.distric.catalog.item.ItemKey;
+import io.distric.dsl.meaning.Meaning;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,11 +17,17 @@ import java.util.Map;
  *     {@code removed}
  * @param outdated items that have changed since the proposal was made, so that it cannot be
  *     approved
+ * @param meanings the meanings of the items in {@code after}
  */
 public record ProposalDifference(
-    String before, String after, Map<String, String> descriptors, List<ItemKey> outdated) {
+    String before,
+    String after,
+    Map<String, String> descriptors,
+    List<ItemKey> outdated,
+    Map<ItemKey, Meaning> meanings) {
   public ProposalDifference {
     descriptors = Collections.unmodifiableMap(new LinkedHashMap<>(descriptors));
     outdated = List.copyOf(outdated);
+    meanings = Map.copyOf(meanings);
   }
 }

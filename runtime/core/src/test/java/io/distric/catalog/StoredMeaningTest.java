@@ -19,6 +19,9 @@ import io.distric.catalog.item.InheritedMeaning;
 import io.distric.catalog.item.ItemKey;
 import io.distric.config.NodeConfig;
 import io.distric.dsl.ast.Dialects;
+import io.distric.dsl.ast.Model;
+import io.distric.dsl.expand.FactReads;
+import io.distric.dsl.expand.WindowRead;
 import io.distric.dsl.match.Matcher;
 import io.distric.dsl.match.Matches;
 import io.distric.dsl.match.MessageView;
@@ -101,6 +104,39 @@ final class StoredMeaningTest {
     // then
     assertEquals(List.of("b"), adopted);
     assertEquals(List.of("a", "b"), matched());
+  }
+
+  @Test
+  void shouldNameAWorkflowWhoseConstantWouldChange() {
+    // given
+    catalog.done(
+        dsl("const XS = [1, 2]  const PICKED = XS[0 - 1]  workflow w { output { v: PICKED } }"));
+    catalog.meaning = level7(true);
+
+    // when
+    Done adopted = catalog.done(adopt(CatalogHarness.workflow("w")));
+
+    // then
+    assertEquals(1, warnings(adopted).size());
+    assertTrue(warnings(adopted).getFirst().startsWith("workflow 'w' gets other results"));
+  }
+
+  @Test
+  void shouldNotShareTheKeyOfAWindowBetweenMeanings() {
+    // given
+    String rule = "rule %s { when seen[xs[n]].count > 0  emit t {} }";
+    catalog.done(dsl("window seen { key id  over 1h }\n" + rule.formatted("old")));
+    catalog.meaning = level7(true);
+
+    // when
+    catalog.done(dsl(rule.formatted("new")));
+
+    // then
+    Model model = catalog.service.reference().get().model();
+    FactReads facts = new FactReads(model);
+    assertEquals(
+        List.of("seen[xs[n]]", "seen[xs[n]] (xs[n] from the end)"),
+        model.rules().stream().flatMap(it -> facts.of(it).stream()).map(WindowRead::name).toList());
   }
 
   @Test
@@ -192,6 +228,11 @@ final class StoredMeaningTest {
 
   private static Optional<InheritedMeaning> level7(boolean isFinal) {
     return Optional.of(new InheritedMeaning(Meaning.LEVEL_7, Meaning.LEVEL_7, isFinal));
+  }
+
+  private static CatalogChange dsl(String text) {
+    return new CatalogChange.Bundle(
+        List.of(CatalogHarness.source("a.distric", text)), false, OptionalLong.empty());
   }
 
   private static CatalogChange adopt(ItemKey... items) {

@@ -65,8 +65,11 @@ public final class DmnFile {
     try {
       DmnDeclaration declaration = declaration(decision);
       Translated translated = declaration.translate(meaning);
+      Reading reading = translated.reading();
+      boolean followsEngine =
+          reading.meaning() == Meaning.CURRENT && reading.engine() != DmnEngine.STANDARD;
       DmnSource.Translation translation =
-          meaning.isBefore(Meaning.LEVEL_8)
+          meaning.isBefore(Meaning.LEVEL_8) && !followsEngine
               ? translation(translated.withoutDoubt(), "")
               : translation(translated, change(declaration, translated));
       return decision.withDmn(source.translated(source.content().orElseThrow(), translation));

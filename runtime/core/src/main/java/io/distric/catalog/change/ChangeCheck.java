@@ -103,7 +103,7 @@ record ChangeCheck(
   }
 
   private void checkTasks(ItemKey key, Workflow workflow, List<Diagnostic> diagnostics) {
-    boolean edited = edits.byKey().containsKey(key);
+    boolean edited = edits.changesContent(key);
     for (Diagnostic found : TaskChecker.check(workflow, types, declared.file(key))) {
       diagnostics.add(edited ? found : CatalogFault.asWarning(found));
     }

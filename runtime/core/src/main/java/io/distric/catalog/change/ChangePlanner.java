@@ -20,6 +20,7 @@ import io.distric.catalog.log.ItemNotes;
 import io.distric.catalog.tasks.TaskTypes;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.source.Diagnostic;
+import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.Span;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -89,9 +90,12 @@ public final class ChangePlanner {
     }
     if (change instanceof CatalogChange.Adopt) {
       // The other warnings are as old as the items.
-      diagnostics.removeIf(it -> !CatalogFault.isWrongResult(it));
+      diagnostics.removeIf(
+          it ->
+              !CatalogFault.isWrongResult(it)
+                  && !it.code().equals(DiagnosticCode.WINDOW_EMPTIED.code()));
     }
-    diagnostics.addAll(EarlierResult.warnings(change, declared, model, meanings, edits));
+    diagnostics.addAll(EarlierResult.warnings(declared, model, meanings, edits));
     WorkflowDefinitions.renewIfConstantsDiffer(baseModel, model, edits);
     return new ChangePlan(
         edits.byKey(), edits.changes(), model, diagnostics, files, notes.toStore(!edits.isEmpty()));

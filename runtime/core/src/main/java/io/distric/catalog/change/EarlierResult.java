@@ -59,26 +59,24 @@ public record EarlierResult(ItemKey key, Meaning meaning, List<String> differenc
 
   /** Returns a warning for each item of a change that keeps such results, or loses them. */
   static List<Diagnostic> warnings(
-      CatalogChange change,
-      DeclaredItems declared,
-      Model model,
-      ItemMeanings meanings,
-      ItemEdits edits) {
+      DeclaredItems declared, Model model, ItemMeanings meanings, ItemEdits edits) {
     if (meanings.inherited().isCurrent()) {
       return List.of();
     }
-    boolean adopts = change instanceof CatalogChange.Adopt;
     Function<ItemKey, Meaning> after =
         key -> edits.stored(key).map(meanings.inherited()::of).orElseGet(() -> meanings.of(key));
-    return among(declared.declarations(), model, adopts ? meanings::of : after).stream()
-        .map(
-            it ->
-                CatalogFault.EARLIER_MEANING.at(
-                    declared.file(it.key),
-                    adopts ? Span.NONE : declared.span(it.key),
-                    adopts ? it.adopted() : it.message(),
-                    adopts ? ADOPTION_HINT : HINT))
+    Function<ItemKey, Meaning> earlier =
+        key -> after.apply(key) == Meaning.CURRENT ? meanings.of(key) : after.apply(key);
+    return among(declared.declarations(), model, earlier).stream()
+        .map(it -> it.warning(declared, after.apply(it.key) == Meaning.CURRENT))
         .toList();
+  }
+
+  private Diagnostic warning(DeclaredItems declared, boolean isAdopted) {
+    String file = declared.file(key);
+    return isAdopted
+        ? CatalogFault.EARLIER_MEANING.at(file, Span.NONE, adopted(), ADOPTION_HINT)
+        : CatalogFault.EARLIER_MEANING.at(file, declared.span(key), message(), HINT);
   }
 
   /** Returns a sentence for an item that keeps its meaning. */

@@ -130,6 +130,12 @@ final class ItemEdits {
     changes.add(new ItemChange(item.key(), ChangeType.DELETED, item.version()));
   }
 
+  /** Whether the change creates an item, or gives it another content. */
+  boolean changesContent(ItemKey key) {
+    Optional<String> content = stored(key).map(CatalogItem::content);
+    return content.isPresent() && !content.equals(base.find(key).map(CatalogItem::content));
+  }
+
   /** Returns an item that the change creates or updates. */
   Optional<CatalogItem> stored(ItemKey key) {
     return edits.getOrDefault(key, Optional.empty());

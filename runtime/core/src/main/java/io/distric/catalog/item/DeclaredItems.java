@@ -1,5 +1,8 @@
 package io.distric.catalog.item;
 
+import io.distric.dsl.ast.Decision;
+import io.distric.dsl.ast.DmnSource;
+import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Rule;
 import io.distric.dsl.meaning.Meaning;
@@ -12,6 +15,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -60,12 +64,20 @@ public final class DeclaredItems {
     declarations.replaceAll(
         (key, declaration) -> {
           Meaning meaning = meanings.apply(key);
-          if (key.kind() == ItemKind.DECISION && meaning.isBefore(Meaning.LEVEL_8)) {
+          Declaration given = declaration.with(meaning);
+          if (meaning.isBefore(Meaning.LEVEL_8)
+              && !dmnResult(given).equals(dmnResult(declaration))) {
             diagnostics.removeIf(it -> isAboutEngine(it, file(key), declaration.span()));
           }
-          return declaration.with(meaning);
+          return given;
         });
     return this;
+  }
+
+  private static Optional<Expr> dmnResult(Declaration declaration) {
+    return declaration instanceof Declaration.OfItem(Decision decision)
+        ? decision.dmn().flatMap(DmnSource::translation).map(DmnSource.Translation::withFaults)
+        : Optional.empty();
   }
 
   /** Before level 8, a DMN file did not follow the engine for which it was written. */

@@ -7,6 +7,7 @@ import io.distric.dsl.ast.Schema;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.expand.ReadPaths;
+import io.distric.dsl.expand.SubExpressions;
 import io.distric.dsl.expand.WorkflowConstants;
 import io.distric.dsl.print.ExpressionPrinter;
 import io.distric.dsl.print.ModelPrinter;
@@ -382,7 +383,7 @@ public final class StepTerms {
       String text, List<Expr> expressions, Function<Expr.Path, @Nullable Value> constants) {
     long hash = Mix.mix(0, text);
     for (Expr expr : expressions) {
-      hash = Mix.mix(hash, ExpressionPrinter.print(expr));
+      hash = Mix.mix(hash, ExpressionPrinter.print(expr) + ownMeaning(expr));
       for (Expr.Path path : ReadPaths.of(expr)) {
         Value value = constants.apply(path);
         if (value != null) {
@@ -391,6 +392,14 @@ public final class StepTerms {
       }
     }
     return hash;
+  }
+
+  /** Tells positions with a meaning of their own from those with the same text that inherit one. */
+  private static String ownMeaning(Expr expr) {
+    boolean isFixed =
+        SubExpressions.deep(expr).stream()
+            .anyMatch(part -> part instanceof Expr.At at && at.counting().isFixed());
+    return isFixed ? " with its own meaning" : "";
   }
 
   /** Returns the part of a constant or of the configuration that a path names. */

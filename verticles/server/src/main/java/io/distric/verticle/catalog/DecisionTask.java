@@ -2,6 +2,7 @@ package io.distric.verticle.catalog;
 
 import io.distric.catalog.ActiveCatalog;
 import io.distric.catalog.CatalogReference;
+import io.distric.dsl.ast.Model;
 import io.distric.dsl.compile.DecisionEvaluator;
 import io.distric.dsl.task.TaskDescriptions;
 import io.distric.dsl.value.Json;
@@ -22,7 +23,9 @@ final class DecisionTask implements HideableTask {
 
   private final CatalogReference catalogs;
   private final InstantSource clock;
-  private volatile @Nullable DecisionEvaluator last;
+  private volatile @Nullable Compiled last;
+
+  private record Compiled(Model model, DecisionEvaluator evaluator) {}
 
   DecisionTask(CatalogReference catalogs, InstantSource clock) {
     this.catalogs = catalogs;
@@ -50,13 +53,14 @@ final class DecisionTask implements HideableTask {
   }
 
   /** Concurrent calls can each create one, which only repeats work. */
+  @SuppressWarnings("ReferenceEquality") // one version can be read again with another meaning
   private DecisionEvaluator evaluator() {
     ActiveCatalog active = catalogs.get();
-    DecisionEvaluator known = last;
-    if (known == null || known.version() != active.version()) {
-      known = new DecisionEvaluator(active.model(), active.version());
+    Compiled known = last;
+    if (known == null || known.model != active.model()) {
+      known = new Compiled(active.model(), new DecisionEvaluator(active.model(), active.version()));
       last = known;
     }
-    return known;
+    return known.evaluator;
   }
 }

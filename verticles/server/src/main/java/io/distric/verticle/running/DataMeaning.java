@@ -12,7 +12,6 @@ import io.distric.verticle.cluster.ClusterUpgrade;
 import io.distric.verticle.gateway.ClusterTable;
 import io.distric.workflow.state.StoredMeaning;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
@@ -20,9 +19,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds out which release has run the data of a namespace before this one. The engine level of the
- * first partition says so, unless the upgrade to that release was never finished. So the first
- * upgraded coordinator also looks at the other coordinators and at its own folder, and stores the
- * result for all. Any thread can call {@link #get}.
+ * first partition says so, unless the upgrade to that release was never finished. So a coordinator
+ * that still runs it decides, or else the folder of the leader. The partition stores the result for
+ * all. Any thread can call {@link #get}.
  */
 final class DataMeaning {
 
@@ -111,17 +110,25 @@ final class DataMeaning {
     followLog();
     int level = partition.gauges().level();
     boolean isCurrent = caughtUp && partition.gauges().index() >= known.get().index;
-    boolean doubts = isCurrent && isInDoubt(level, table.values());
-    if (doubts && found == null) {
-      found = lastRelease(StoredMeaning.ofWorkflows(level, table.values()));
+    Map<String, byte[]> values = table.values();
+    Meaning ofLevel = StoredMeaning.ofWorkflows(level, values);
+    boolean doubts = isCurrent && isInDoubt(level, values);
+    Optional<Meaning> seen =
+        isCurrent && ofLevel.isBefore(Meaning.LEVEL_8) ? ofOlderCoordinator() : Optional.empty();
+    if (seen.isPresent()) {
+      found = seen.get();
+    } else if (doubts && found == null && decidesAlone()) {
+      found = hasRunLevel8 ? Meaning.LEVEL_8 : ofLevel;
     }
     Optional<InheritedMeaning> meaning = get();
     if (!meaning.equals(announced)) {
       announced = meaning;
       catalog.followMeaning();
     }
+    // A stored value is outdated if the cluster has returned to another release since.
+    boolean isOutdated = seen.isPresent() && !seen.equals(StoredMeaning.OF_RULES.in(values));
     Meaning own = found;
-    if (doubts && own != null && table.isAvailable()) {
+    if ((doubts || isOutdated) && own != null && table.isAvailable()) {
       table.putAtLeader(StoredMeaning.OF_RULES.set(own));
     }
     if (meaning.isEmpty()) {
@@ -146,20 +153,20 @@ final class DataMeaning {
     caughtUp = caughtUp || status.applied() >= committed;
   }
 
-  /** Returns null while a coordinator may still report an older release. */
-  private @Nullable Meaning lastRelease(Meaning ofLevel) {
-    List<Integer> others = upgrade.levelsOfOthers();
-    int oldest = others.stream().min(Integer::compare).orElse(EngineFeature.LEVEL_MAX);
-    if (!EngineFeature.STORED_MEANINGS.isIn(oldest)) {
-      return Meaning.ofLevel(oldest);
-    }
-    boolean waits =
-        others.isEmpty()
-            && log.status().members().size() > 1
+  private Optional<Meaning> ofOlderCoordinator() {
+    return upgrade.levelsOfOthers().stream()
+        .filter(level -> !EngineFeature.STORED_MEANINGS.isIn(level))
+        .min(Integer::compare)
+        .map(Meaning::ofLevel);
+  }
+
+  /** The folders can differ, so only the leader uses its own, after a report of the others. */
+  private boolean decidesAlone() {
+    ReplicaGroup.Status status = log.status();
+    boolean awaitsReport =
+        status.members().size() > 1
+            && upgrade.levelsOfOthers().isEmpty()
             && System.nanoTime() - committedAt < REPORT_TIMEOUT.toNanos();
-    if (waits) {
-      return null;
-    }
-    return hasRunLevel8 ? Meaning.LEVEL_8 : ofLevel;
+    return !awaitsReport && (status.leads() || !table.isAvailable());
   }
 }

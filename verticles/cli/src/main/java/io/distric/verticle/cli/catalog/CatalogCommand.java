@@ -146,7 +146,8 @@ public final class CatalogCommand implements CliCommand {
     String command =
         "distric catalog adopt "
             + checked
-            + items.stream().map(it -> " --item " + it).collect(Collectors.joining());
+            + items.stream().map(it -> " --item " + it).collect(Collectors.joining())
+            + (node.hasNamespaceOption() ? " --namespace " + node.namespace() : "");
     if (dryRun) {
       terminal
           .err()
