@@ -124,7 +124,7 @@ final class StoredMeaningTest {
   @Test
   void shouldNotShareTheKeyOfAWindowBetweenMeanings() {
     // given
-    String rule = "rule %s { when seen[xs[n]].count > 0  emit t {} }";
+    String rule = "rule %s { when seen[xs[n]].count > 0  emit \"t\" {} }";
     catalog.done(dsl("window seen { key id  over 1h }\n" + rule.formatted("old")));
     catalog.meaning = level7(true);
 
