@@ -1,6 +1,7 @@
 package io.distric.backup;
 
 import io.distric.access.NamespaceInfo;
+import io.distric.command.EngineFeature;
 import io.distric.replica.IdentityFile;
 import io.distric.replica.Replicas;
 import io.distric.replica.StoredLogs;
@@ -41,6 +42,9 @@ public record RestoredNamespace(
   private static final String REPLACES = "replaces ";
   private static final String ADDS = "adds ";
 
+  /** Released commands restore data up to this engine level into a cluster of any level. */
+  private static final int LEVEL_ALWAYS_ACCEPTED = 8;
+
   /**
    * Restores one namespace into the data folder of a coordinator, which may run. It adds the
    * namespace to its cluster as soon as the name is free.
@@ -70,6 +74,7 @@ public record RestoredNamespace(
       String node = IdentityFile.read(data).nodeId();
       BackupInfo info = fill(backup, namespace, new RestoredData(part, node, hold));
       requireSamePartitions(info, data);
+      requireLevel(part, data);
       Optional<NamespaceBudget> budget = budget(info, memoryPercent);
       if (budget.isPresent()) {
         DurableFile.replace(part.resolve(BUDGET), budget.get().text());
@@ -136,6 +141,25 @@ public record RestoredNamespace(
           ("namespace '%s' has %d partitions, but the cluster of '%s' has %d; restore it into a"
                   + " cluster with coordinate.partitions=%2$d")
               .formatted(info.namespace(), saved, data, present));
+    }
+  }
+
+  /** Older coordinators could not open the namespace, and the cluster could not return to them. */
+  private static void requireLevel(Path restored, Path data) throws IOException {
+    int present = StoredLogs.level(data.resolve("raft"));
+    // Without a note, or at the lowest level, the cluster is new and raises its level by itself.
+    if (present <= EngineFeature.LEVEL_MIN || present >= EngineFeature.LEVEL_MAX) {
+      return;
+    }
+    try (RestoredState state = new RestoredState(restored)) {
+      int needed = state.openFirst().gauges().level();
+      if (needed > Math.max(present, LEVEL_ALWAYS_ACCEPTED)) {
+        throw new IOException(
+            ("the namespace needs engine level %d, for its backup or for the erasures after it, but"
+                    + " the cluster of '%s' has level %d. Nothing was restored. Finish the upgrade"
+                    + " first with 'distric cluster finish-upgrade', and repeat the restore")
+                .formatted(needed, data, present));
+      }
     }
   }
 

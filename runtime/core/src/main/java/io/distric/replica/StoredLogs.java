@@ -1,6 +1,9 @@
 package io.distric.replica;
 
+import io.distric.storage.DurableFile;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -10,11 +13,27 @@ import java.util.Set;
 /** Examines the replicated logs in a folder before they are opened. */
 public final class StoredLogs {
 
+  private static final String LEVEL_FILE = "engine-level";
+
   private StoredLogs() {}
 
   /** Returns the names of the logs in a folder. Changes nothing. */
   public static Set<String> names(Path dir) throws IOException {
     return GroupFolders.stored(dir).keySet();
+  }
+
+  /** Returns the engine level that is noted beside the logs; 0: none. */
+  public static int level(Path dir) throws IOException {
+    Path file = dir.resolve(LEVEL_FILE);
+    String text = Files.exists(file) ? Files.readString(file, StandardCharsets.ISO_8859_1) : "";
+    return text.matches("\\d{1,9}\\n") ? Integer.parseInt(text.strip()) : 0;
+  }
+
+  /** Notes the engine level that the logs have reached, unless the note has it already. */
+  public static void noteLevel(Path dir, int level) throws IOException {
+    if (level > level(dir)) {
+      DurableFile.replace(dir.resolve(LEVEL_FILE), level + "\n");
+    }
   }
 
   /**

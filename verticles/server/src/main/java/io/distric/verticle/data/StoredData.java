@@ -2,12 +2,8 @@ package io.distric.verticle.data;
 
 import io.distric.config.NodeConfig;
 import io.distric.replica.StoredLogs;
-import io.distric.storage.DurableFile;
 import io.distric.workflow.state.snapshot.UnknownLevelException;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 
 /** Checks that a node can use its data folder, before the node changes anything in it. */
 public final class StoredData {
@@ -35,7 +31,8 @@ public final class StoredData {
                + " another data folder")
               .formatted(configured, folder.dir(), stored, stored));
     }
-    int level = level(folder);
+    // Without a note, the engine refuses a higher level when it reads the data.
+    int level = StoredLogs.level(folder.raft());
     if (level > engineLevelMax) {
       throw new IOException(
           "'%s' was not opened: %s"
@@ -45,24 +42,13 @@ public final class StoredData {
 
   /** Returns whether the folder has data that has not run at an engine level yet. */
   public static boolean isBelow(DataFolder folder, int level) throws IOException {
-    return folder.hasLogs() && level(folder) < level;
+    return folder.hasLogs() && StoredLogs.level(folder.raft()) < level;
   }
 
   /** Notes the engine level that the data has reached, unless the note has it already. */
   static void noteLevel(DataFolder folder, int level) throws IOException {
-    if (folder.hasLogs() && level > level(folder)) {
-      DurableFile.replace(levelFile(folder), level + "\n");
+    if (folder.hasLogs()) {
+      StoredLogs.noteLevel(folder.raft(), level);
     }
-  }
-
-  /** The noted level; 0: none. Then the engine refuses a higher level when it reads the data. */
-  private static int level(DataFolder folder) throws IOException {
-    Path file = levelFile(folder);
-    String text = Files.exists(file) ? Files.readString(file, StandardCharsets.ISO_8859_1) : "";
-    return text.matches("\\d{1,9}\n") ? Integer.parseInt(text.strip()) : 0;
-  }
-
-  private static Path levelFile(DataFolder folder) {
-    return folder.raft().resolve("engine-level");
   }
 }
