@@ -75,8 +75,10 @@ final class MovedFamily {
     return members;
   }
 
-  /** Moves the instances. Returns why this is impossible, or null. */
-  @Nullable String move() {
+  /**
+   * Moves the instances. Returns why this is impossible, or null. The caller settles the doubts.
+   */
+  @Nullable String move(Doubts doubts) {
     InstanceState instance = move.instance();
     if (Families.isTooLarge(instance, state.instances)) {
       return Families.TOO_MANY;
@@ -91,10 +93,10 @@ final class MovedFamily {
       checkNamedSteps(members.getFirst().after().header);
       decision.consequences.addAll(carries.effects());
     }
-    Doubts doubts = new Doubts(decision, move.command().options().acceptsUnrecorded());
+
     obstacle =
         obstacle == null ? decision.rules(instance).move(decision, members, doubts) : obstacle;
-    return obstacle == null ? doubts.settle() : obstacle;
+    return obstacle == null ? doubts.finalRefusal() : obstacle;
   }
 
   /** Adds an instance with its nested ones. The header has the new plan, input and place. */

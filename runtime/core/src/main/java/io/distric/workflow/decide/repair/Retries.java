@@ -72,19 +72,23 @@ public final class Retries {
     if (retry.way() instanceof Retry.UndoOnly) {
       DeadLetterUndos.decide(decision, id, failed);
     } else if (failed != null) {
-      decide(decision, failed, retry);
+      decide(decision, failed, retry, new Doubts(decision, retry.acceptsUnrecorded()));
     } else {
       decision.answer(
           state.instances.get(id) == null ? notFound(id) : refusal(id, ": it has not failed"));
     }
   }
 
-  /** Continues a dead letter from a state, which a move in the same decision can have changed. */
-  void decide(Decision decision, InstanceState failed, Command.RetryInstance retry) {
+  /**
+   * Continues a dead letter from a state, which a move in the same decision can have changed.
+   *
+   * @param doubts has those of the move; gets those of the retry, and is settled
+   */
+  void decide(Decision decision, InstanceState failed, Command.RetryInstance retry, Doubts doubts) {
     String step = retry.way() instanceof Retry.From(String id) ? id : null;
     PlanNode from = step == null ? null : failed.header.plan.named(step);
     BitSet anew = from == null ? new BitSet() : failed.header.plan.followers(from.ordinal());
-    Doubts doubts = new Doubts(decision, retry.acceptsUnrecorded());
+
     Outcome refusal = obstacle(decision.view(failed), step, anew, doubts);
     if (refusal != null) {
       decision.answer(refusal);

@@ -2,11 +2,13 @@ package io.distric.workflow.decide.repair;
 
 import io.distric.command.Command;
 import io.distric.command.EngineFeature;
+import io.distric.command.MoveOptions;
 import io.distric.command.Requester;
 import io.distric.command.Retry;
 import io.distric.command.TaggedFields;
 import io.distric.workflow.decide.draft.Decider;
 import io.distric.workflow.decide.draft.Decision;
+import io.distric.workflow.decide.draft.Doubts;
 import io.distric.workflow.decide.draft.Families;
 import io.distric.workflow.decide.draft.FollowUp;
 import io.distric.workflow.decide.draft.InstanceDraft;
@@ -52,11 +54,15 @@ final class SafeMoves {
     InstanceState instance = move.instance();
     Requester sender = move.command().requester();
     MovedFamily family = new MovedFamily(state, decision, move);
+    MoveOptions options = move.command().options();
+    Doubts doubts = new Doubts(decision, options.acceptsUnrecorded());
     String obstacle =
-        move.open() && move.command().options().retry()
+        move.open() && options.retry()
             ? "it has not failed, and so cannot be retried; move it without a retry"
             : MoveObstacles.ofInstance(instance, readsMessage(decision, move));
-    obstacle = obstacle == null ? family.move() : obstacle;
+    obstacle = obstacle == null ? family.move(doubts) : obstacle;
+    // A retry adds its own doubts, and then settles all, because one confirmation covers them.
+    obstacle = obstacle == null && !options.retry() ? doubts.settle() : obstacle;
     if (move.isRefused(decision, Outcome.Reason.NOT_POSSIBLE, obstacle)) {
       return;
     }
@@ -77,7 +83,7 @@ final class SafeMoves {
       decision.change(state.open, new OpenInstances.Moved(instance, moved));
       family.members().stream().skip(1).forEach(nested -> decision.change(state.open, nested));
     } else {
-      replaceDeadLetter(decision, moved, move.command());
+      replaceDeadLetter(decision, moved, move.command(), doubts);
     }
     if (decision.outcome() == Outcome.Done.DONE) {
       PendingAuditEntry.add(state.values, decision, instance.header, verdict);
@@ -120,17 +126,14 @@ final class SafeMoves {
   }
 
   private void replaceDeadLetter(
-      Decision decision, InstanceState moved, Command.MoveInstance move) {
+      Decision decision, InstanceState moved, Command.MoveInstance move, Doubts doubts) {
     if (move.options().retry()) {
       new Retries(state)
           .decide(
               decision,
               moved,
-              new Command.RetryInstance(
-                  move.instance(),
-                  move.requester(),
-                  new Retry.Continue(),
-                  move.options().acceptsUnrecorded()));
+              new Command.RetryInstance(move.instance(), move.requester(), new Retry.Continue()),
+              doubts);
     }
     if (decision.outcome() == Outcome.Done.DONE) {
       decision.change(state.deadLetters, new DeadLetters.Replaced(moved));

@@ -119,6 +119,19 @@ final class ConfirmedRetriesTest {
   }
 
   @Test
+  void shouldNameTheDoubtsOfAMoveAndOfItsRetryInOneRefusal() {
+    // given
+    MoveRig rig = failed(TRIP, "book 2", 9);
+
+    // when
+    String refusal = rig.apply(move(TRIP.replace("t.mail", "t.mail { v: 2 }")).apply(rig, false));
+
+    // then
+    assertTrue(refusal.contains("tasks of 'leg' could send other parameters"), refusal);
+    assertTrue(refusal.contains("it cannot tell which tasks of 'leg' need new keys"), refusal);
+  }
+
+  @Test
   void shouldListTheDoubtInADryRun() {
     // given
     MoveRig rig = failed(TRIP, "book 2", 9);
