@@ -41,7 +41,7 @@ final class LevelProcessor {
     decision.change(
         state.header, new StateHeader.LevelRaised(level, List.copyOf(plans.values()), instances));
     keepMeaning(decision, state, level);
-keepDefaultKeys(decision, state, level);
+    keepDefaultKeys(decision, state, level);
     if (EngineFeature.TASK_OWNERS.isIn(level) && !state.has(EngineFeature.TASK_OWNERS)) {
       markOwnTaskTypes(decision, state, TaskOwners.TYPES, TaskOwners.undecided(true));
     }
@@ -67,12 +67,16 @@ keepDefaultKeys(decision, state, level);
     return use == null || use.plan == old || old.body != null ? null : use.plan;
   }
 
-  /** Data that has never had the keys of messages does not get them by an upgrade. */
+  /**
+   * Data that has never had the keys of messages does not get them by an upgrade. Each release
+   * raises its data above the lowest level, so a partition that has this level is new, also if it
+   * has run workflows while it waited for a coordinator.
+   */
   private static void keepDefaultKeys(Decision decision, EngineState state, int level) {
-    boolean isNew = state.level == EngineFeature.LEVEL_MIN && state.nextSequence == 0;
+
     if (EngineFeature.CHOSEN_KEYS.isIn(level)
         && !state.has(EngineFeature.KEYS_OF_MESSAGES)
-        && !isNew) {
+        && state.level > EngineFeature.LEVEL_MIN) {
       decision.change(state.values, KeyOrigin.INSTANCE.toCommand());
     }
   }

@@ -140,13 +140,9 @@ final class EngineSettings {
     if (!canChoose) {
       return Optional.empty();
     }
-    if (EngineFeature.CHOSEN_KEYS.isIn(current)) {
-      return wanted.filter(it -> it != used).map(KeyOrigin::toCommand);
-    }
-    // A new cluster can run workflows at the lowest level while it waits for a coordinator.
-    boolean isNew = foundNew && current == EngineFeature.LEVEL_MIN;
+    // The entry that raises the level can change the choice.
     return wanted
-        .or(() -> Optional.of(KeyOrigin.MESSAGE).filter(_ -> isNew))
+        .filter(it -> it != used || !EngineFeature.CHOSEN_KEYS.isIn(current))
         .map(KeyOrigin::toCommand);
   }
 

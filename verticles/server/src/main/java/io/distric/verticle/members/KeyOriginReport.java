@@ -1,5 +1,6 @@
 package io.distric.verticle.members;
 
+import io.distric.command.EngineFeature;
 import io.distric.partition.PartitionMachine;
 import io.distric.telemetry.Metrics;
 import io.distric.verticle.data.Partitions;
@@ -38,7 +39,7 @@ record KeyOriginReport(Partitions partitions, String configured) {
 
   /** A new partition is about to get its level and its choice. */
   private String used(PartitionMachine machine) {
-    if (machine.isNew()) {
+    if (machine.gauges().level() == EngineFeature.LEVEL_MIN) {
       return KeyOrigin.named(configured).orElse(KeyOrigin.MESSAGE).word();
     }
     return KeyOrigin.of(machine.gauges().level(), machine.engine().values()).word();

@@ -86,11 +86,6 @@ final class Batches {
     return joined.withKey(key, joined.fields.with(Field.START_KEY, key));
   }
 
-  /** Returns whether the idempotency key of a batch follows from its messages. */
-  static boolean hasStartKey(InstanceHeader batch) {
-    return batch.idempotencyKey != null && !hasOwnKey(batch);
-  }
-
   /** Returns whether the rule of the first item has set the idempotency key. */
   private static boolean hasOwnKey(InstanceHeader batch) {
     return batch.idempotencyKey != null

@@ -27,6 +27,7 @@ import io.distric.workflow.plan.WorkflowPlan;
 import io.distric.workflow.state.EngineState;
 import io.distric.workflow.state.KeyOrigin;
 import io.distric.workflow.state.OpenInstances;
+import io.distric.workflow.state.StoredMeaning;
 import io.distric.workflow.state.instance.InstanceHeader;
 import io.distric.workflow.state.instance.InstanceState;
 import io.distric.workflow.state.messages.Broadcast;
@@ -35,6 +36,7 @@ import io.distric.workflow.state.messages.Cooldowns.Cooldown;
 import io.distric.workflow.state.steps.ApprovalHistory;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -268,10 +270,15 @@ public final class MessageStarts {
         : start;
   }
 
-  /** A start from a lower engine level has no mark. */
+  /**
+   * A start from a lower engine level has no mark, and keeps the keys of the level before the
+   * upgrade.
+   */
   private KeyOrigin keysOf(Start open) {
+    Map<String, byte[]> values = state.values.all();
     return KeyOrigin.named(open.header.fields.textOrEmpty(Field.DEFAULT_KEYS))
-        .orElse(Batches.hasStartKey(open.header) ? KeyOrigin.MESSAGE : keys);
+        .orElseGet(
+            () -> KeyOrigin.of(StoredMeaning.ofWorkflows(state.level, values).level(), values));
   }
 
   /** Returns the last batch, or the last postponed start, with the key of a run; or null. */

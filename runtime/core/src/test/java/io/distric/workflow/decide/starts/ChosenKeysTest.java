@@ -63,7 +63,7 @@ final class ChosenKeysTest {
   }
 
   @Test
-  void shouldKeepTheKeysOfTheLowestLevelIfItHasHadInstances() {
+  void shouldTakeTheLowestLevelForANewClusterAlsoIfItHasHadInstances() {
     // given
     StartRig rig = rig(PAY, "priority: 1", 1);
     rig.send(message(rig, "a"));
@@ -72,7 +72,7 @@ final class ChosenKeysTest {
     rig.world.run(new Command.RaiseLevel(9));
 
     // then
-    assertEquals(KeyOrigin.INSTANCE, KeyOrigin.of(9, rig.world.rig.engine.values()));
+    assertEquals(KeyOrigin.MESSAGE, KeyOrigin.of(9, rig.world.rig.engine.values()));
   }
 
   @ParameterizedTest
@@ -131,6 +131,32 @@ final class ChosenKeysTest {
     assertTrue(toInstance.getLast().matches(UUID_TEXT), toInstance::toString);
     assertTrue(toMessage.getFirst().matches(UUID_TEXT), toMessage::toString);
     assertEquals("d:pay", toMessage.getLast());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {BATCH, POSTPONE})
+  void shouldKeepTheKeysOfADelayedStartFromBeforeTheUpgrade(String options) {
+    // given
+    String unchanged = afterUpgrade(options, 8, KeyOrigin.MESSAGE);
+
+    // when
+    String ofLevel7 = afterUpgrade(options, 7, KeyOrigin.MESSAGE);
+    String ofLevel8 = afterUpgrade(options, 8, KeyOrigin.INSTANCE);
+
+    // then
+    assertTrue(ofLevel7.matches(UUID_TEXT), ofLevel7);
+    assertTrue(ofLevel8.endsWith(":pay"), ofLevel8);
+    assertEquals(unchanged, ofLevel8);
+  }
+
+  private static String afterUpgrade(String options, int level, KeyOrigin chosen) {
+    StartRig rig = rig(PAY, options, level);
+    rig.send(message(rig, "a"));
+    rig.world.run(new Command.RaiseLevel(9));
+    rig.world.run(chosen.toCommand());
+    rig.send(message(rig, "b"));
+    rig.world.advance(MINUTE);
+    return key(rig);
   }
 
   /** Returns the key of a start that has begun before a change, and that of the next start. */
