@@ -4,21 +4,32 @@ import io.distric.command.EngineFeature;
 import io.vertx.core.json.JsonObject;
 import java.util.Optional;
 
-/** Finds a coordinator whose {@code coordinate.defaultKeys} is not the choice in force. */
+/**
+ * Finds partitions with different default keys, and settings that differ from the choice in force.
+ */
 final class KeyFindings {
 
   private KeyFindings() {}
 
   static Optional<Finding> of(Diagnosis.Report report) {
+    String place = report.isOfDefault() ? "" : "namespace '%s': ".formatted(report.namespace());
+    String used = report.cluster().getString("default_keys", "");
+    if (used.equals("mixed")) {
+      return Optional.of(
+          new Finding(
+              true,
+              place
+                  + "the partitions have different default idempotency keys, so the keys of a new"
+                  + " instance depend on its partition",
+              "set coordinate.defaultKeys to the same value on all coordinators; see"
+                  + " docs/operate/default-keys.md"));
+    }
     if (report.metrics().sum("distric_default_keys_differing") == 0) {
       return Optional.empty();
     }
     String what =
         "%s%s has another coordinate.defaultKeys than the choice in force, which is '%s'"
-            .formatted(
-                report.isOfDefault() ? "" : "namespace '%s': ".formatted(report.namespace()),
-                report.name(),
-                report.cluster().getString("default_keys"));
+            .formatted(place, report.name(), used);
     int level =
         report.cluster().getJsonObject("engine_level", new JsonObject()).getInteger("used", 0);
     return Optional.of(
