@@ -17,8 +17,16 @@ public final class QueryNames {
 
   private static final Set<String> DRY_RUN = Set.of("dry_run");
 
-  /** These only delay the answer. Without them, a change is still the intended one. */
-  private static final Set<String> OF_THE_ANSWER = Set.of("wait", "timeout");
+  /**
+   * Releases without these parameters accept similar names, so a misspelling only causes a warning.
+   * Without them, a move or a retry is refused, or warns of what it lacks.
+   */
+  private static final Set<String> ADDED = Set.of("carry", "accept_unrecorded_effects");
+
+  /** The same for signals, where these parameters only delay the answer. */
+  private static final Set<String> ADDED_TO_SIGNALS = Set.of("wait", "timeout");
+
+  private static final Set<String> SIGNALS = Set.of("sendSignal", "sendSignalByKey");
 
   private QueryNames() {}
 
@@ -35,14 +43,15 @@ public final class QueryNames {
    * Returns the error for a request that changes something, if it has a misspelt parameter or asks
    * for a dry run that it does not have. The change would not be the intended one.
    */
-  public static @Nullable Problem refusal(Set<String> given, Set<String> known) {
+  public static @Nullable Problem refusal(String operation, Set<String> given, Set<String> known) {
     if (known.containsAll(given)) {
       return null;
     }
-    List<String> ofChange = known.stream().filter(it -> !OF_THE_ANSWER.contains(it)).toList();
+    Set<String> added = SIGNALS.contains(operation) ? ADDED_TO_SIGNALS : ADDED;
+    List<String> guarded = known.stream().filter(it -> !added.contains(it)).toList();
     for (String name : given) {
       Optional<String> meant =
-          Suggestion.nearest(name, ofChange).or(() -> Suggestion.nearest(name, DRY_RUN));
+          Suggestion.nearest(name, guarded).or(() -> Suggestion.nearest(name, DRY_RUN));
       if (!known.contains(name) && meant.isPresent()) {
         return ProblemCode.BAD_PARAMETER.at(
             "unknown parameter '%s', so nothing was changed; %s".formatted(name, hint(name, known)),

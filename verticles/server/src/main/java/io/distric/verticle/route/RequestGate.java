@@ -79,7 +79,8 @@ public final class RequestGate {
     }
     Set<String> parameters = parameters(context);
     if (!operation.reads()) {
-      RefusedException.ifPresent(QueryNames.refusal(parameters, operation.parameters()));
+      RefusedException.ifPresent(
+          QueryNames.refusal(operation.id(), parameters, operation.parameters()));
     }
     QueryNames.warn(parameters, operation.parameters(), call.warningsWithoutData());
     Runnable handle = () -> handle(call, handler);
