@@ -12,6 +12,7 @@ import io.distric.command.MoveOptions;
 import io.distric.protocol.CommandResult;
 import io.distric.verticle.gateway.Changed;
 import io.distric.verticle.gateway.PartitionGateway;
+import io.distric.verticle.gateway.UpgradeAdvice;
 import io.distric.verticle.refusal.RefusedException;
 import io.distric.verticle.repair.GivenValues;
 import io.distric.verticle.repair.UnrecordedEffects;
@@ -242,7 +243,7 @@ public final class WorkflowMoves {
     return Optional.of(
         reason == Outcome.Reason.NOT_FOUND
             ? ProblemCode.INSTANCE_NOT_FOUND.problem(message)
-            : ProblemCode.NOT_POSSIBLE.problem(message));
+            : UpgradeAdvice.addTo(ProblemCode.NOT_POSSIBLE.problem(message)));
   }
 
   /** Sends each command alone, because the reply to several commands has only one result. */
