@@ -41,7 +41,7 @@ const COLUMNS: Column<Result>[] = [
     ),
   },
   { title: 'Result', width: 100, cell: (result) => <Status of={result.status} /> },
-  { title: 'Reason', cell: (result) => result.error?.message },
+  { title: 'Reason', cell: (result) => result.error?.message ?? result.warnings?.join(' ') },
 ];
 
 function useBulk({ ids, apply, batchMax }: BulkProps) {

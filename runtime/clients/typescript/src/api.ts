@@ -1235,6 +1235,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/catalog/adopt-meaning": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Gives stored items today's meaning in place of that of an earlier release
+         * @description The diagnostics with the code R820 name the items whose results change. Send a dry run first.
+         */
+        post: operations["adoptMeaning"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/catalog/diff": {
         parameters: {
             query?: never;
@@ -3336,6 +3356,8 @@ export interface components {
             workflow_instance_id: string;
             /** @enum {string} */
             status: "done" | "refused";
+            /** @description the doubts that accept_unrecorded_effects has accepted for this instance */
+            warnings?: string[];
             error?: components["schemas"]["Failure"];
         };
         MoveResults: {
@@ -3688,6 +3710,13 @@ export interface components {
             };
             /** @description ids of the operations that the roles and the scope allow */
             operations: string[];
+        };
+        MeaningRequest: {
+            /** @description Default: all items */
+            items?: {
+                kind: string;
+                id: string;
+            }[];
         };
         ItemRollbackRequest: {
             /**
@@ -7395,6 +7424,42 @@ export interface operations {
         };
         responses: {
             /** @description Rolled back */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["CatalogOutcome"];
+                };
+            };
+            202: components["responses"]["Waiting"];
+            default: components["responses"]["Problem"];
+        };
+    };
+    adoptMeaning: {
+        parameters: {
+            query?: {
+                /** @description the same as If-Match */
+                if_version?: components["parameters"]["IfVersion"];
+                /** @description without effect: the answer comes when this coordinator uses the new rules */
+                wait?: components["parameters"]["CatalogWait"];
+                /** @description check the change and return its outcome, but do not apply it */
+                dry_run?: components["parameters"]["DryRun"];
+            };
+            header?: {
+                /** @description apply only if this is the catalog version, such as 3 */
+                "If-Match"?: components["parameters"]["IfCatalogVersion"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["MeaningRequest"];
+            };
+        };
+        responses: {
+            /** @description The items have today's meaning */
             200: {
                 headers: {
                     [name: string]: unknown;

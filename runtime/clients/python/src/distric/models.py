@@ -297,6 +297,7 @@ class MoveResult(TypedDict):
 class OperationResult(TypedDict):
     workflow_instance_id: str
     status: Literal['done', 'refused']
+    warnings: NotRequired[list[str]]
     error: NotRequired[Failure]
 
 

@@ -2,8 +2,14 @@ package io.distric.qa.released;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.distric.backup.BackupFile;
+import io.distric.backup.BackupInfo;
+import io.distric.backup.BackupSource;
+import io.distric.backup.RestoreStep;
+import io.distric.backup.RestoredNamespace;
 import io.distric.backup.RestoredState;
 import io.distric.command.EngineFeature;
 import io.distric.qa.fixtures.LocalCluster;
@@ -12,10 +18,12 @@ import io.distric.verticle.cli.Console;
 import io.distric.workflow.PartitionEngine;
 import io.distric.workflow.state.KeyOrigin;
 import io.vertx.core.json.JsonObject;
+import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalInt;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -87,6 +95,12 @@ final class Level7DataTest {
       }
       assertHas(run(5, "instance retry " + ids.getFirst() + ACCEPT, old), "finish-upgrade");
     }
+    try (LocalNode unfinished = LocalNode.start(8, dir, EMPTY)) {
+      LocalCluster.await("level 8", () -> used(status(unfinished, "default")) == 8);
+      String retry = "instance retry " + ids.getFirst();
+      assertHas(run(5, retry, unfinished), "finish-upgrade", ACCEPT);
+      assertHas(run(5, retry + " --dry-run", unfinished), "finish-upgrade", ACCEPT);
+    }
     try (LocalNode node = LocalNode.start(dir, EMPTY)) {
       var _ = key(node);
       String id = ids.getFirst();
@@ -97,7 +111,15 @@ final class Level7DataTest {
       assertHas(run(0, "instance retry " + id + " --dry-run" + ACCEPT, node), "doubt leg");
       assertHas(run(0, "instance retry " + id + ACCEPT, node), "you have accepted that");
       awaitDeadLetters(node);
-      assertHas(run(0, "dead-letter redrive " + id + ACCEPT, node), "done");
+      String redrive = "/api/v1/dead-letters/retry?accept_unrecorded_effects=true";
+      HttpResponse<String> redriven = post(node, redrive, "{\"instances\":[\"" + id + "\"]}");
+      assertHas(LocalNode.object(redriven).getJsonArray("warnings").encode(), "need new keys");
+      awaitDeadLetters(node);
+      assertHas(
+          run(0, "dead-letter redrive " + id + ACCEPT, node),
+          "done",
+          "warning: " + id,
+          "tasks of 'leg' need new keys");
       awaitDeadLetters(node);
       assertHas(
           run(0, "instance move " + id + " --retry" + ACCEPT, node), "you have accepted that");
@@ -156,6 +178,71 @@ final class Level7DataTest {
       assertEquals("instance", status(node, "team-0").getString("default_keys"));
       assertEquals("message", status(node, "default").getString("default_keys"));
     }
+  }
+
+  @Test
+  void shouldKeepTheKeysOfTheFirstRelease() throws Exception {
+    // given
+    ReleasedDataIT.unpack("data.zip", dir);
+
+    // when
+    try (LocalNode node = LocalNode.start(dir, EMPTY)) {
+      LocalCluster.await(
+          "the upgrade", () -> used(status(node, "default")) == EngineFeature.LEVEL_MAX);
+
+      // then
+      assertEquals("instance", status(node, "default").getString("default_keys"));
+    }
+  }
+
+  @Test
+  void shouldRefuseANamespaceThatErasuresRaiseAboveItsCluster() throws Exception {
+    // given
+    try (LocalNode node = LocalNode.start(8, dir, EMPTY)) {
+      LocalCluster.await("level 8", () -> used(status(node, "default")) == 8);
+    }
+    Path data = dir.resolve("data");
+
+    BackupSource plain = BackupFile.at(Path.of("../released/a4f23fec/backup.bin"));
+    BackupSource erased =
+        new WithStep(
+            plain,
+            (_, folder) -> {
+              try (RestoredState state = new RestoredState(folder)) {
+                var _ = state.openFirst();
+                state.openRest(EngineFeature.ERASURE);
+                state.save();
+              }
+            });
+
+    // when
+    IOException refusal = assertThrows(IOException.class, () -> restore(erased, data));
+
+    // then
+    assertHas(
+        String.valueOf(refusal.getMessage()),
+        "needs engine level 9",
+        "has level 8",
+        "finish-upgrade");
+    assertEquals(List.of(), RestoredNamespace.in(data));
+    restore(plain, data);
+    assertEquals(1, RestoredNamespace.in(data).size());
+  }
+
+  private record WithStep(BackupSource backup, RestoreStep afterRestore) implements BackupSource {
+    @Override
+    public BackupInfo read(BackupFile.Reader reader) throws IOException {
+      return backup.read(reader);
+    }
+
+    @Override
+    public long bytes() throws IOException {
+      return backup.bytes();
+    }
+  }
+
+  private static void restore(BackupSource backup, Path data) throws IOException {
+    var _ = RestoredNamespace.create(backup, "team-0", data, "team-0", false, OptionalInt.empty());
   }
 
   private static JsonObject status(LocalNode node, String namespace) throws Exception {

@@ -6,6 +6,7 @@ import io.distric.api.Problem;
 import io.distric.codec.JsonText;
 import io.distric.verticle.gateway.Changed;
 import io.distric.verticle.refusal.RefusedException;
+import io.distric.verticle.repair.Losses;
 import io.distric.verticle.repair.UnrecordedEffects;
 import io.distric.verticle.route.AuditedActions;
 import io.distric.verticle.route.BlockingReads;
@@ -15,8 +16,10 @@ import io.distric.verticle.route.JsonBody;
 import io.distric.verticle.route.PageJson;
 import io.distric.verticle.route.Parameters;
 import io.distric.verticle.route.Routes;
+import io.distric.workflow.outcome.MoveEffect;
 import io.distric.workflow.state.views.DeadLetter;
 import io.distric.workflow.state.views.DeadLetterGroup;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -42,10 +45,7 @@ record DeadLetterRoutes(DeadLetters deadLetters, BlockingReads threads, FilterNa
     handlers.on("listDeadLetterCauses", this::causes);
     handlers.on("listDeadLetters", this::instances);
     handlers.on("retryDeadLetters", this::retry);
-    handlers.on(
-        "discardDeadLetters",
-        call ->
-            each(call, "discard dead letters", ids -> deadLetters.discard(ids, call.workflows())));
+    handlers.on("discardDeadLetters", this::discard);
   }
 
   private void causes(Call call) {
@@ -163,38 +163,70 @@ record DeadLetterRoutes(DeadLetters deadLetters, BlockingReads threads, FilterNa
 
   private void retry(Call call) {
     boolean confirmed = OperatorRoutes.isConfirmed(call.request());
-    each(
+    String action =
+        "retry dead letters" + (confirmed ? UnrecordedEffects.forAudit(true) + ":" : "");
+    withIds(
         call,
-        "retry dead letters" + (confirmed ? UnrecordedEffects.forAudit(true) + ":" : ""),
-        ids -> deadLetters.retry(ids, call.workflows(), confirmed, call.client()));
-  }
-
-  private void each(
-      Call call,
-      String action,
-      Function<Set<UUID>, Changed<Map<UUID, Optional<Problem>>>> command) {
-    JsonBody.read(
-        call,
-        BODY_BYTES_MAX,
-        Set.of("instances"),
-        threads,
-        body -> {
-          Changed<Map<UUID, Optional<Problem>>> changed = command.apply(body.instances());
-          Map<UUID, Optional<Problem>> outcomes = changed.value();
-          AuditedActions.describe(call, action, outcomes);
-          JsonText out = new JsonText(1024).object().name("results").list();
-          outcomes.forEach((id, problem) -> write(out, id, problem.orElse(null)));
-          return out.endList().name("position").text(changed.position()).endObject();
+        ids -> {
+          Map<UUID, List<MoveEffect>> doubts =
+              confirmed ? deadLetters.doubts(ids, call.workflows(), call.client()) : Map.of();
+          return results(
+              call,
+              action,
+              deadLetters.retry(ids, call.workflows(), confirmed, call.client()),
+              doubts);
         });
   }
 
-  private static void write(JsonText out, UUID id, @Nullable Problem problem) {
+  private void discard(Call call) {
+    withIds(
+        call,
+        ids ->
+            results(
+                call,
+                "discard dead letters",
+                deadLetters.discard(ids, call.workflows()),
+                Map.of()));
+  }
+
+  private void withIds(Call call, Function<Set<UUID>, JsonText> action) {
+    JsonBody.read(
+        call, BODY_BYTES_MAX, Set.of("instances"), threads, body -> action.apply(body.instances()));
+  }
+
+  /** Audits the outcomes and returns them. Warns of the doubts of those that were not refused. */
+  private static JsonText results(
+      Call call,
+      String action,
+      Changed<Map<UUID, Optional<Problem>>> changed,
+      Map<UUID, List<MoveEffect>> doubts) {
+    AuditedActions.describe(call, action, changed.value());
+    List<MoveEffect> accepted = new ArrayList<>();
+    JsonText out = new JsonText(1024).object().name("results").list();
+    changed
+        .value()
+        .forEach(
+            (id, problem) -> {
+              List<MoveEffect> own =
+                  problem.isEmpty() ? doubts.getOrDefault(id, List.of()) : List.of();
+              accepted.addAll(own);
+              write(out, id, problem.orElse(null), Losses.warnings(own));
+            });
+    Losses.warnings(accepted).forEach(call.warnings()::add);
+    return out.endList().name("position").text(changed.position()).endObject();
+  }
+
+  private static void write(
+      JsonText out, UUID id, @Nullable Problem problem, List<String> warnings) {
     out.object();
     out.name("workflow_instance_id").id(id);
     out.name("status").text(problem == null ? "done" : "refused");
     if (problem != null) {
       out.name("error").object();
       out.name("code").text(problem.code()).name("message").text(problem.detail()).endObject();
+    }
+    if (!warnings.isEmpty()) {
+      out.name("warnings").texts(warnings);
     }
     out.endObject();
   }

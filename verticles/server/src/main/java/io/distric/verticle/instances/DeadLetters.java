@@ -12,11 +12,13 @@ import io.distric.verticle.gateway.PartitionGateway;
 import io.distric.verticle.refusal.RefusedException;
 import io.distric.verticle.repair.UnrecordedEffects;
 import io.distric.workflow.InstanceQueries;
+import io.distric.workflow.outcome.MoveEffect;
 import io.distric.workflow.state.views.DeadLetter;
 import io.distric.workflow.state.views.DeadLetterFilter;
 import io.distric.workflow.state.views.DeadLetterGroup;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.InstantSource;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -45,6 +47,7 @@ public final class DeadLetters {
                   + " request",
               1));
 
+  private final InstantSource clock = InstantSource.system();
   private final PartitionGateway gateway;
   private final InstanceQueries queries;
 
@@ -110,6 +113,25 @@ public final class DeadLetters {
         allowed,
         () -> RetryOrder.groups(ids, queries),
         id -> new Command.RetryInstance(id, client.requester(), new Retry.Continue(), confirmed));
+  }
+
+  /** Returns the doubts that a confirmed {@link #retry} would accept, for each dead letter. */
+  Map<UUID, List<MoveEffect>> doubts(Set<UUID> ids, NamePatterns allowed, Client client) {
+    // If this fails, the retries say so.
+    var _ = gateway.catchUp().join();
+    Map<UUID, List<MoveEffect>> doubts = new LinkedHashMap<>();
+    for (UUID id : ids) {
+      var retry = new Command.RetryInstance(id, client.requester(), new Retry.Continue(), true);
+      partition(id, allowed)
+          .ifPresent(
+              partition ->
+                  doubts.put(
+                      id,
+                      queries.previewRepair(partition, retry, clock.millis()).effects().stream()
+                          .filter(it -> it.kind() == MoveEffect.Kind.DOUBT)
+                          .toList()));
+    }
+    return doubts;
   }
 
   /** Removes instances from the dead letters. */

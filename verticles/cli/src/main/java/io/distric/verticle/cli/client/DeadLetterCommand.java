@@ -166,6 +166,9 @@ public final class DeadLetterCommand implements CliCommand {
           output.json()
               ? AnswerJson.of(result).encode()
               : result.instanceId() + " " + result.status() + why);
+      result
+          .warnings()
+          .forEach(it -> terminal.printError("warning: " + result.instanceId() + ": " + it));
     }
     if (rate < Integer.MAX_VALUE) {
       TimeUnit.MILLISECONDS.sleep(TimeUnit.SECONDS.toMillis(some.size()) / rate);
