@@ -3356,6 +3356,8 @@ export interface components {
             workflow_instance_id: string;
             /** @enum {string} */
             status: "done" | "refused";
+            /** @description the doubts that accept_unrecorded_effects has accepted for this instance */
+            warnings?: string[];
             error?: components["schemas"]["Failure"];
         };
         MoveResults: {
