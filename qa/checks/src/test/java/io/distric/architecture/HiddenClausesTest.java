@@ -52,7 +52,9 @@ final class HiddenClausesTest {
 
   /** These methods create a declaration that is not a copy. */
   private static final Set<String> CREATORS =
-      Set.of("io.distric.workflow.plan.WorkflowPlan.unusable");
+      Set.of(
+          "io.distric.workflow.plan.WorkflowPlan.unusable",
+          "io.distric.dsl.read.dmn.DmnFile.source");
 
   private static final JavaClasses OURS =
       new ClassFileImporter()

@@ -17,6 +17,22 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** A position counts from the end only if it begins with a minus sign or a negative constant. */
 final class NegativePositionsTest {
 
+  private static final String RULES =
+      """
+      const XS = [5, 10, 20]
+      const LAST = -1
+      const FIRST = 0
+      const SECOND = LAST - 1
+      const AT = { last: LAST }
+      const ROUNDED = round(-1.2)
+      const PICKED = XS[LAST]
+      macro last() = XS[LAST]
+      macro pick(i) = XS[i]
+      macro back(i) = XS[-i]
+      rule r { let fixed = -1  let minus = -one  when (%1$s ?? 0) == %2$d  reply { v: %1$s ?? 0 } }
+      test "t" { given { level: 0, one: 1 }  expect reply { v: %2$d } }
+      """;
+
   @ParameterizedTest
   @CsvSource({
     "XS[level - 1], 0",
@@ -48,24 +64,7 @@ final class NegativePositionsTest {
   })
   void shouldReadTheElement(String read, int expected) {
     // given
-    SourceText source =
-        new SourceText(
-            "a.distric",
-            """
-            const XS = [5, 10, 20]
-            const LAST = -1
-            const FIRST = 0
-            const SECOND = LAST - 1
-            const AT = { last: LAST }
-            const ROUNDED = round(-1.2)
-            const PICKED = XS[LAST]
-            macro last() = XS[LAST]
-            macro pick(i) = XS[i]
-            macro back(i) = XS[-i]
-            rule r { let fixed = -1  let minus = -one  when (%1$s ?? 0) == %2$d  reply { v: %1$s ?? 0 } }
-            test "t" { given { level: 0, one: 1 }  expect reply { v: %2$d } }
-            """
-                .formatted(read, expected));
+    SourceText source = new SourceText("a.distric", RULES.formatted(read, expected));
     ReadResult result = new SourceReader().read(source);
     assertEquals(List.of(), result.diagnostics());
     Model model = result.model();
