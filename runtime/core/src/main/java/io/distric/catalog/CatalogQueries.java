@@ -12,6 +12,7 @@ import io.distric.catalog.log.CatalogView;
 import io.distric.catalog.log.DescriptorItem;
 import io.distric.catalog.log.Manifest;
 import io.distric.dsl.ast.RulesById;
+import io.distric.dsl.meaning.Meaning;
 import io.distric.dsl.print.LanguagePrinter;
 import io.distric.dsl.source.SourceText;
 import java.util.ArrayList;
@@ -144,6 +145,18 @@ public final class CatalogQueries {
         .flatMap(items -> items.page(ItemKind.DESCRIPTOR, "", Integer.MAX_VALUE).stream())
         .map(DescriptorItem::brief)
         .toList();
+  }
+
+  /**
+   * Returns the items of a version that do not inherit their meaning, in the order of their keys.
+   */
+  public Map<ItemKey, Meaning> ownMeanings(long number) {
+    Map<ItemKey, Meaning> meanings = new LinkedHashMap<>();
+    if (!loader.inherited().isCurrent()) {
+      new CatalogItems(view, manifest(number))
+          .each(item -> item.meaning().ifPresent(own -> meanings.put(item.key(), own)));
+    }
+    return meanings;
   }
 
   /** Returns all items of a version as one JSON text, which can be applied as a bundle. */

@@ -140,6 +140,19 @@ final class StoredMeaningTest {
   }
 
   @Test
+  void shouldWarnIfAnItemMayHaveLostItsMeaningWithItsName() {
+    // given
+    catalog.done(folder(text("a", 1)));
+    catalog.meaning = level7(true);
+
+    // when
+    Done renamed = catalog.done(folder(text("b", 1)));
+
+    // then
+    assertTrue(warnings(renamed).getFirst().startsWith("rule 'b' gets other results"));
+  }
+
+  @Test
   void shouldRefuseAnAdoptionDuringTheUpgrade() {
     // given
     catalog.done(bundle(text("a", 1)));

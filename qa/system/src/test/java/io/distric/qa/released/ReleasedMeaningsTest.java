@@ -65,6 +65,7 @@ final class ReleasedMeaningsTest {
 
       // then
       assertAnswers(TODAY, node, input);
+      assertEquals(1, run("catalog", "diff", "--url", node.node().url()));
       String waiting = "/instances/" + sample.getString("instance");
       post(node, waiting + "/signals", new JsonObject().put("name", "go"));
       assertEquals(

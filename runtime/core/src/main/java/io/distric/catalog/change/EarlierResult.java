@@ -4,6 +4,7 @@ import io.distric.catalog.item.CatalogFault;
 import io.distric.catalog.item.Declaration;
 import io.distric.catalog.item.DeclaredItems;
 import io.distric.catalog.item.ItemKey;
+import io.distric.catalog.item.ItemKind;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.meaning.Meaning;
 import io.distric.dsl.source.Diagnostic;
@@ -65,8 +66,15 @@ public record EarlierResult(ItemKey key, Meaning meaning, List<String> differenc
     }
     Function<ItemKey, Meaning> after =
         key -> edits.stored(key).map(meanings.inherited()::of).orElseGet(() -> meanings.of(key));
+    // A new item can be a deleted one with another name.
+    Map<ItemKind, Meaning> deleted = edits.deletedMeanings();
+    Function<ItemKey, Meaning> before =
+        key ->
+            meanings.base().contains(key)
+                ? meanings.of(key)
+                : deleted.getOrDefault(key.kind(), Meaning.CURRENT);
     Function<ItemKey, Meaning> earlier =
-        key -> after.apply(key) == Meaning.CURRENT ? meanings.of(key) : after.apply(key);
+        key -> after.apply(key) == Meaning.CURRENT ? before.apply(key) : after.apply(key);
     return among(declared.declarations(), model, earlier).stream()
         .map(it -> it.warning(declared, after.apply(it.key) == Meaning.CURRENT))
         .toList();

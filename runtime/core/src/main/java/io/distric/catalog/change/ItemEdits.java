@@ -12,7 +12,9 @@ import io.distric.dsl.value.Json;
 import io.distric.dsl.value.Value;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -31,6 +33,7 @@ final class ItemEdits {
   private final long now;
   private final SortedMap<ItemKey, Optional<CatalogItem>> edits = new TreeMap<>();
   private final List<ItemChange> changes = new ArrayList<>();
+  private final Map<ItemKind, Meaning> deletedMeanings = new EnumMap<>(ItemKind.class);
 
   ItemEdits(ItemMeanings meanings, long now) {
     this.base = meanings.base();
@@ -125,9 +128,15 @@ final class ItemEdits {
     notes.deleted(item);
     if (meanings.inherited().of(item) != Meaning.CURRENT) {
       notes.deletedWithEarlierMeaning(item);
+      deletedMeanings.put(item.key().kind(), meanings.inherited().of(item));
     }
     edits.put(item.key(), Optional.empty());
     changes.add(new ItemChange(item.key(), ChangeType.DELETED, item.version()));
+  }
+
+  /** Returns the earlier meanings of the deleted items. */
+  Map<ItemKind, Meaning> deletedMeanings() {
+    return deletedMeanings;
   }
 
   /** Whether the change creates an item, or gives it another content. */

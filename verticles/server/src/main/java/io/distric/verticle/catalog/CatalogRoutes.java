@@ -4,11 +4,13 @@ import io.distric.api.ProblemCode;
 import io.distric.catalog.CatalogQueries;
 import io.distric.catalog.CatalogService;
 import io.distric.catalog.change.CatalogChange;
+import io.distric.catalog.item.ItemKey;
 import io.distric.catalog.item.ItemKind;
 import io.distric.catalog.log.CatalogVersion;
 import io.distric.codec.JsonText;
 import io.distric.config.CatalogConfig;
 import io.distric.config.NodeConfig;
+import io.distric.dsl.meaning.Meaning;
 import io.distric.dsl.source.SourceText;
 import io.distric.verticle.authoring.DraftLint;
 import io.distric.verticle.facts.FactsReads;
@@ -26,6 +28,7 @@ import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.function.BiConsumer;
 
@@ -175,6 +178,13 @@ final class CatalogRoutes implements Routes {
       out.name("descriptors").object();
       queries.descriptors(number).forEach(item -> out.name(item.key().id()).number(item.version()));
       out.endObject();
+      Map<ItemKey, Meaning> meanings = queries.ownMeanings(number);
+      if (!meanings.isEmpty()) {
+        out.name("meanings").object();
+        meanings.forEach(
+            (key, own) -> out.name(key.kind().word() + "/" + key.id()).number(own.level()));
+        out.endObject();
+      }
     }
     return out.endObject();
   }

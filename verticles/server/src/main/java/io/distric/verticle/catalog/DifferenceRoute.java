@@ -81,6 +81,7 @@ record DifferenceRoute(VersionDifferences differences, BlockingReads reads) impl
       return;
     }
     out.object().name("version").number(item.get().version());
+    item.get().meaning().ifPresent(own -> out.name("meaning").number(own.level()));
     if (content) {
       out.name("content").raw(item.get().content().getBytes(StandardCharsets.UTF_8));
     }

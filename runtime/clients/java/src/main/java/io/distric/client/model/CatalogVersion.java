@@ -2,6 +2,7 @@ package io.distric.client.model;
 
 import io.distric.client.json.JsonMap;
 import java.time.Instant;
+import java.util.Optional;
 
 /**
  * A version of the catalog.
@@ -42,5 +43,13 @@ public record CatalogVersion(JsonMap json) implements View {
   /** The versions of the descriptor sets, by their ids. */
   public JsonMap descriptors() {
     return json.object("descriptors");
+  }
+
+  /**
+   * The items that do not have the meaning of the stored data, as {@code KIND/ID}, with the engine
+   * level of their own. Empty if there are none.
+   */
+  public Optional<JsonMap> meanings() {
+    return json.findObject("meanings");
   }
 }

@@ -148,21 +148,29 @@ public final class CatalogCommand implements CliCommand {
             + checked
             + items.stream().map(it -> " --item " + it).collect(Collectors.joining())
             + (node.hasNamespaceOption() ? " --namespace " + node.namespace() : "");
-    if (dryRun) {
-      terminal
-          .err()
-          .println(
-              answer.changes().isEmpty()
-                  ? "The items have today's meaning already."
-                  : "Nothing was changed. To give the items today's meaning, run: " + command);
-    } else if (version == null && !answer.diagnostics().isEmpty()) {
+    if (!dryRun && version == null && !answer.diagnostics().isEmpty()) {
       throw CliException.usage(
           "nothing was changed, because results would change; to accept this, run: " + command);
-    } else {
+    }
+    if (!dryRun) {
       answer = catalog.adoptMeaning(items(), ChangeOptions.NONE.ifVersion(checked));
     }
-    terminal.print(answer.json().toString());
+    terminal.print(output.json() ? answer.json().toString() : summary(answer, command));
     ProposalCommand.tellIfWaitingForApproval(terminal, answer.proposal());
+  }
+
+  private static String summary(CatalogChange answer, String command) {
+    if (answer.changes().isEmpty()) {
+      return "The items have today's meaning already.";
+    }
+    if (answer.isDryRun()) {
+      return (answer.diagnostics().isEmpty() ? "No result would change. " : "")
+          + "This was a dry run. To give the items today's meaning, run: "
+          + command;
+    }
+    return answer.proposal().isPresent()
+        ? "The items keep their meaning until the approval."
+        : "The items have today's meaning in catalog version " + answer.catalogVersion() + ".";
   }
 
   private List<Catalog.Item> items() throws CliException {
