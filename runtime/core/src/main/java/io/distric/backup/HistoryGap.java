@@ -2,13 +2,16 @@ package io.distric.backup;
 
 import io.distric.access.NamespaceInfo;
 import io.distric.storage.JournalCopy;
+import java.util.List;
 
 /**
  * History that a restore has left out, because its pieces are damaged.
  *
  * @param namespace its name in the backup; empty for {@code default}
+ * @param causes why each of its pieces could not be read
  */
-public record HistoryGap(String namespace, int partition, JournalCopy.Loss loss) {
+public record HistoryGap(
+    String namespace, int partition, JournalCopy.Loss loss, List<String> causes) {
 
   /** Describes the gap for the operator. */
   public String text() {

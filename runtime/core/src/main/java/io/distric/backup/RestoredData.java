@@ -17,6 +17,7 @@ import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -39,6 +40,9 @@ final class RestoredData {
 
   /** The offsets at which journal files lack pieces. */
   private final Map<Path, List<Long>> holes = new TreeMap<>();
+
+  /** Why the pieces of each hole could not be read. */
+  private final Map<JournalCopy.Hole, List<String>> causes = new HashMap<>();
 
   /**
    * Begins to restore.
@@ -95,6 +99,10 @@ final class RestoredData {
             out.write(withoutRecords);
           } else {
             holes.computeIfAbsent(file, _ -> new ArrayList<>()).add(Files.size(file));
+            causes
+                .computeIfAbsent(
+                    new JournalCopy.Hole(file, Files.size(file)), _ -> new ArrayList<>())
+                .add(String.valueOf(lost.getMessage()));
           }
         }
       }
@@ -122,7 +130,11 @@ final class RestoredData {
         Path journal = folder.resolve("journal").resolve(log.getKey());
         int partition = partition(log.getKey());
         for (var loss : JournalCopy.complete(journal, partition, log.getValue().index(), holes)) {
-          backup.leftOut(new HistoryGap(info.namespace(), partition, loss));
+          List<String> why =
+              loss.holes().stream()
+                  .flatMap(it -> causes.getOrDefault(it, List.of()).stream())
+                  .toList();
+          backup.leftOut(new HistoryGap(info.namespace(), partition, loss, why));
         }
       }
     }

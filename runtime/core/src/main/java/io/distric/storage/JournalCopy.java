@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
@@ -181,8 +182,13 @@ public final class JournalCopy implements Closeable {
    * @param to last index
    * @param after time of the last record before them
    * @param before time of the first record after them
+   * @param holes those that have caused the loss
    */
-  public record Loss(long from, long to, Optional<Instant> after, Optional<Instant> before) {}
+  public record Loss(
+      long from, long to, Optional<Instant> after, Optional<Instant> before, List<Hole> holes) {}
+
+  /** A place at which a restored file lacks bytes. */
+  public record Hole(Path file, long offset) {}
 
   /**
    * Completes a journal that was restored from a copy. Without files, it begins after the log
@@ -200,20 +206,31 @@ public final class JournalCopy implements Closeable {
       Files.createDirectories(dir);
       folder.create(index + 1);
     }
-    List<Long> lost = new ArrayList<>();
+    // The first missing log entry of each hole.
+    Map<Hole, Long> lost = new LinkedHashMap<>();
     for (SegmentName name : folder.names()) {
-      List<Long> offsets = holes.get(dir.resolve(name.segmentFile()));
+      Path file = dir.resolve(name.segmentFile());
+      List<Long> offsets = holes.get(file);
       if (offsets != null) {
-        lost.addAll(folder.split(name, offsets, index));
+        List<Long> entries = folder.split(name, offsets, index);
+        for (int i = 0; i < offsets.size(); i++) {
+          lost.put(new Hole(file, offsets.get(i)), entries.get(i));
+        }
       }
     }
     List<Segment> segments = folder.open(Long.MAX_VALUE);
     folder.mark(segments.getLast().extent().lastIndex(), index);
     List<Loss> losses = new ArrayList<>();
     for (EventJournal.Gap gap : SegmentReads.gaps(segments)) {
-      if (lost.stream().anyMatch(entry -> gap.from() <= entry && entry <= gap.to())) {
+      List<Hole> causes =
+          lost.entrySet().stream()
+              .filter(it -> gap.from() <= it.getValue() && it.getValue() <= gap.to())
+              .map(Map.Entry::getKey)
+              .toList();
+      if (!causes.isEmpty()) {
         losses.add(
-            new Loss(gap.from(), gap.to(), timeBefore(segments, gap), timeAfter(segments, gap)));
+            new Loss(
+                gap.from(), gap.to(), timeBefore(segments, gap), timeAfter(segments, gap), causes));
       }
     }
     return losses;

@@ -11,6 +11,7 @@ import io.distric.backup.store.ReadBack;
 import io.distric.config.ConfigLoader;
 import io.distric.qa.fixtures.LocalNode;
 import io.distric.storage.DurableFile;
+import io.distric.storage.JournalCopy;
 import io.distric.verticle.cli.Console;
 import io.vertx.core.json.JsonObject;
 import java.io.File;
@@ -93,7 +94,7 @@ final class DamagedBackupTest {
     try (LocalNode node = start("old")) {
       awaitBackup();
       run(0, "erase --message m-1 --url " + node.node().url());
-      await("the entry", () -> Files.exists(target.resolve("erasures")));
+      await("the entry and its ids", () -> Files.exists(target.resolve("erased-ids")));
       awaitBackup();
     }
     keepOnly(List.of(rows().getLast().getString("id"), rows().getFirst().getString("id")));
@@ -104,9 +105,14 @@ final class DamagedBackupTest {
     for (Path object : files(target)) {
       intact.put(object, Files.readAllBytes(object));
     }
+    assertFalse(
+        run(0, restore("whole") + " --id " + rows().getLast().getString("id"))
+            .matches("(?s).*(not erased|has lost).*"));
     List<String> results = new ArrayList<>();
 
     for (Path object : intact.keySet()) {
+      String name = target.relativize(object).toString();
+      boolean hasRecords = !isEmptyJournalFile(name);
       for (Damage damage : Damage.values()) {
         // when
         damage.apply(object);
@@ -114,7 +120,7 @@ final class DamagedBackupTest {
 
         // then
         for (JsonObject row : rows()) {
-          results.add(assertAsListed(row, damage + " " + object));
+          results.add(assertAsListed(row, damage, name, hasRecords));
         }
         reset(intact);
       }
@@ -124,15 +130,34 @@ final class DamagedBackupTest {
         results::toString);
   }
 
+  /** The rewrite after an erasure can leave such a file, and its loss causes no gap. */
+  private boolean isEmptyJournalFile(String object) throws IOException {
+    try (BackupTarget opened = open()) {
+      return Arrays.equals(opened.get(object), JournalCopy.emptyFile(0));
+    }
+  }
+
   /** Restores a backup, and returns the damage in its row. */
-  private String assertAsListed(JsonObject row, String what) throws IOException {
+  private String assertAsListed(JsonObject row, Damage done, String object, boolean hasRecords)
+      throws IOException {
     String damage = row.getString("damage");
     Console console = new Console();
     int code = console.run(restore("new") + " --skip-damaged --id " + row.getString("id"));
-    String output = what + ": " + row + "\n" + console.out() + console.err();
+    String output = done + " " + object + ": " + row + "\n" + console.out() + console.err();
     assertEquals(damage.equals("none"), row.getString("state").equals("good"), output);
     assertEquals(code == 0, Files.exists(dir.resolve("new/data")), output);
-    assertEquals(damage.equals("history"), output.contains(GAP), output);
+    boolean gap = damage.equals("history") && hasRecords;
+    assertEquals(gap, output.contains(GAP), output);
+    assertEquals(gap, output.contains("cause: the object '" + object), output);
+    if (object.startsWith("eras") && code == 0) {
+      // A backup from before the erasure needs its objects, and must not lack one in silence.
+      boolean needed = row.getString("id").equals(rows().getLast().getString("id"));
+      assertTrue(
+          !needed || output.contains("not erased by") || output.contains("has lost the erasure"),
+          output);
+    }
+    assertEquals(
+        object.startsWith("erasures/") && done != Damage.DELETE, damage.equals("erasure"), output);
     switch (damage) {
       case "none", "history" -> assertEquals(0, code, output);
       case "erasure" -> assertTrue(code == 0 || console.err().contains("erasure"), output);

@@ -198,7 +198,7 @@ public record BackupList(BackupTarget target, List<BackupName> names) {
       rows.add(read(name));
     }
     Set<Piece> usable = new HashSet<>();
-    Set<String> erasures = new HashSet<>();
+    List<String> erasures = damagedErasures();
     for (String cluster : clusters()) {
       ClusterBackups backups = new ClusterBackups(target, cluster);
       usable.addAll(
@@ -206,12 +206,11 @@ public record BackupList(BackupTarget target, List<BackupName> names) {
               rows.stream()
                   .flatMap(it -> it.backup.stream())
                   .flatMap(it -> it.manifest().pieces())));
-      erasures.addAll(damagedErasures(backups));
     }
     rows.replaceAll(
         row ->
             row.backup
-                .map(it -> damage(it.manifest(), usable, erasures))
+                .map(it -> damage(it.manifest(), usable::contains, erasures))
                 .filter(damage -> damage != Damage.NONE)
                 .map(damage -> new Row(row.name, State.DAMAGED, row.backup, damage))
                 .orElse(row));
@@ -219,8 +218,8 @@ public record BackupList(BackupTarget target, List<BackupName> names) {
   }
 
   /** Operators delete a damaged entry, and without a running cluster its note stays. */
-  private List<String> damagedErasures(ClusterBackups backups) throws IOException {
-    List<String> damaged = new ArrayList<>(backups.notes().objects());
+  private List<String> damagedErasures() throws IOException {
+    List<String> damaged = new ArrayList<>(DamageNotes.ofErasures(target).objects());
     damaged.removeIf(object -> !BackupName.isErasure(object));
     if (!damaged.isEmpty()) {
       damaged.retainAll(new HashSet<>(target.names(BackupName.ERASURES)));
@@ -228,9 +227,9 @@ public record BackupList(BackupTarget target, List<BackupName> names) {
     return damaged;
   }
 
-  private static Damage damage(Manifest manifest, Set<Piece> usable, Set<String> erasures) {
+  static Damage damage(Manifest manifest, Predicate<Piece> usable, List<String> erasures) {
     List<Manifest.File> files =
-        manifest.files().filter(file -> !usable.containsAll(file.pieces())).toList();
+        manifest.files().filter(file -> !file.pieces().stream().allMatch(usable)).toList();
     if (!files.stream().allMatch(Manifest.File::isHistory)) {
       return Damage.STATE;
     }

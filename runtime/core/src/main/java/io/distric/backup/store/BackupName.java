@@ -28,6 +28,10 @@ public record BackupName(String cluster, String id, String base, boolean partial
   static final String OBJECTS = "objects/";
   static final String CHECKS = "checks/";
   static final String ERASURES = "erasures/";
+
+  /** Releases that know no ids do not read this folder. */
+  static final String ERASED_IDS = "erased-ids/";
+
   static final Comparator<BackupName> NEWEST_FIRST =
       Comparator.comparing(BackupName::id).reversed();
 
@@ -35,7 +39,8 @@ public record BackupName(String cluster, String id, String base, boolean partial
   private static final Pattern NAME =
       Pattern.compile("\\w+/([\\w-]+)/(%1$s)\\.(%1$s|%2$s)(\\.partial)?".formatted(ID, NO_BASE));
   private static final Pattern PIECE = Pattern.compile(OBJECTS + "[\\w-]+/" + ID + "-\\d+");
-  private static final Pattern ERASURE = Pattern.compile(ERASURES + "\\w+/[\\w/-]+");
+  private static final Pattern ERASURE = Pattern.compile(ERASURES + "\\w+/[\\w-]+");
+  private static final Pattern IDS = Pattern.compile(ERASED_IDS + "\\w+/[\\w-]+\\.\\p{XDigit}+");
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmssSSS'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
@@ -68,6 +73,21 @@ public record BackupName(String cluster, String id, String base, boolean partial
   /** Does the same as {@link #isPiece} for the entries in the lists of erasures. */
   static boolean isErasure(String object) {
     return ERASURE.matcher(object).matches();
+  }
+
+  /** Does the same as {@link #isPiece} for the ids that erasures have found. */
+  static boolean isErasedIds(String object) {
+    return IDS.matcher(object).matches();
+  }
+
+  /** Returns whether an object is an entry in a list of erasures, or has its ids. */
+  public static boolean isOfErasure(String object) {
+    return isErasure(object) || isErasedIds(object);
+  }
+
+  /** Returns the origin of an object for which {@link #isOfErasure} holds. */
+  static String originOf(String object) {
+    return object.substring(object.indexOf('/') + 1, object.lastIndexOf('/'));
   }
 
   /** Returns the time at which the backup began. */

@@ -14,6 +14,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
 import java.util.zip.Deflater;
@@ -32,6 +33,7 @@ public final class BackupTarget implements Closeable {
 
   private static final int HEADER_BYTES = 12;
   private static final int BUFFER_BYTES = 1 << 16;
+  private static final int WITNESSES_MAX = 3;
 
   private final String address;
   private final ObjectStore store;
@@ -102,20 +104,13 @@ public final class BackupTarget implements Closeable {
   }
 
   /**
-   * Returns the content of an object.
+   * Returns the content of an object. It also counts as damaged if the store reports an error for
+   * it twice, and returns another object after each error, as a disk with a bad sector does.
    *
    * @throws UnusableObjectException if it is missing or damaged, or has another key
    */
   public byte[] get(String name) throws IOException {
-    byte[] stored;
-    try {
-      stored = store.get(name).orElse(null);
-    } catch (IOException | LinkageError failed) {
-      throw failure("read", name, failed);
-    }
-    if (stored == null) {
-      throw missing(name);
-    }
+    byte[] stored = download(name).orElseThrow(() -> missing(name));
     checkHeader(name, ByteBuffer.wrap(stored));
     var encrypted = new ByteArrayInputStream(stored, HEADER_BYTES, stored.length);
     try (InputStream in = key.decrypting(encrypted, name);
@@ -126,37 +121,55 @@ public final class BackupTarget implements Closeable {
     }
   }
 
-  /**
-   * Does the same as {@link #get(String)}. An object also counts as damaged if the store fails on
-   * it twice, but returns another one in between, as a disk with a bad sector does.
-   *
-   * @param witness the other object
-   */
-  byte[] get(String name, String witness) throws IOException {
-    try {
-      return get(name);
-    } catch (IOException failed) {
-      if (failed instanceof UnusableObjectException || !isReadable(witness)) {
-        throw failed;
+  private Optional<byte[]> download(String name) throws IOException {
+    for (int attempt = 1; ; attempt++) {
+      try {
+        return store.get(name);
+      } catch (ObjectStore.NoAnswerException | LinkageError failed) {
+        throw failure("read", name, failed);
+      } catch (IOException failed) {
+        IOException failure = failure("read", name, failed);
+        if (Thread.currentThread().isInterrupted() || !returnsOtherThan(name)) {
+          throw failure;
+        }
+        if (attempt > 1) {
+          throw new UnusableObjectException(
+              Reason.DAMAGED, String.valueOf(failure.getMessage()), failed);
+        }
       }
-    }
-    try {
-      return get(name);
-    } catch (IOException again) {
-      if (again instanceof UnusableObjectException || Thread.currentThread().isInterrupted()) {
-        throw again;
-      }
-      throw new UnusableObjectException(Reason.DAMAGED, String.valueOf(again.getMessage()), again);
     }
   }
 
-  private boolean isReadable(String name) {
+  private boolean returnsOtherThan(String name) {
     try {
-      var _ = get(name);
-      return true;
+      // The pieces are needed only if the target has a single backup, or its manifests fail.
+      return returnsOneIn(BackupName.MANIFESTS, name) || returnsOneIn(BackupName.OBJECTS, name);
     } catch (IOException _) {
       return false;
     }
+  }
+
+  private boolean returnsOneIn(String folder, String except) throws IOException {
+    List<String> witnesses = new ArrayList<>();
+    store.list(
+        folder,
+        (name, _) -> {
+          if (witnesses.size() < WITNESSES_MAX && !name.equals(except)) {
+            witnesses.add(name);
+          }
+        });
+    for (String witness : witnesses) {
+      try {
+        if (store.get(witness).isPresent()) {
+          return true;
+        }
+      } catch (ObjectStore.NoAnswerException down) {
+        throw down;
+      } catch (IOException _) {
+        // This object can have a bad sector too.
+      }
+    }
+    return false;
   }
 
   private void checkHeader(String name, ByteBuffer header) throws UnusableObjectException {
@@ -200,6 +213,10 @@ public final class BackupTarget implements Closeable {
     } catch (IOException | LinkageError failed) {
       throw failure("delete", name, failed);
     }
+  }
+
+  String keyId() {
+    return key.idText();
   }
 
   UnusableObjectException missing(String name) {

@@ -1,17 +1,22 @@
 package io.distric.backup.store;
 
-import io.distric.backup.store.UnusableObjectException.Reason;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
 
 /**
  * How far a cluster has read its target back. Each object has a fixed place on a circle, and a hand
  * goes round at least once in a period. So the work is spread evenly, and objects that come and go
  * change the turn of no other.
+ *
+ * <p>The progress is the name of an empty object. So it cannot be damaged, and no object is
+ * replaced.
  *
  * @param hand the first place that was not read
  * @param time the hand has moved as far as it had to until this time
@@ -20,7 +25,11 @@ record CheckProgress(long hand, Instant time) {
 
   static final long CIRCLE = 1L << Integer.SIZE;
 
-  private static final int FORMAT = 1;
+  /** A serial number, the hand and the time. */
+  private static final Pattern NAME = Pattern.compile(".*/(\\d{12})-(\\d{1,10})-(\\d{1,15})");
+
+  /** A store that locks its objects for weeks has many names that cannot be deleted yet. */
+  private static final int REFUSALS_MAX = 3;
 
   /**
    * Returns the stored progress, which is at most one period behind.
@@ -36,27 +45,39 @@ record CheckProgress(long hand, Instant time) {
   }
 
   private static CheckProgress stored(ClusterBackups backups, Instant last) throws IOException {
-    try {
-      ByteBuffer in = ByteBuffer.wrap(backups.target().get(name(backups)));
-      return in.getInt() == FORMAT
-          ? new CheckProgress(in.getLong(), Instant.ofEpochMilli(in.getLong()))
-          : new CheckProgress(0, last);
-    } catch (UnusableObjectException unusable) {
-      if (unusable.reason() == Reason.OTHER_KEY) {
-        throw unusable;
-      }
-      return new CheckProgress(0, last);
-    }
+    List<Matcher> names = names(backups);
+    return names.isEmpty()
+        ? new CheckProgress(0, last)
+        : new CheckProgress(
+            Long.parseLong(names.getLast().group(2)),
+            Instant.ofEpochMilli(Long.parseLong(names.getLast().group(3))));
   }
 
   void write(ClusterBackups backups) throws IOException {
-    ByteBuffer out = ByteBuffer.allocate(Integer.BYTES + 2 * Long.BYTES);
-    out.putInt(FORMAT).putLong(hand).putLong(time.toEpochMilli());
-    backups.target().put(name(backups), out.array());
+    List<Matcher> earlier = names(backups);
+    long serial = earlier.isEmpty() ? 0 : Long.parseLong(earlier.getLast().group(1)) + 1;
+    String name = String.format(Locale.ROOT, "%012d-%d-%d", serial, hand, time.toEpochMilli());
+    backups.target().put(folder(backups) + name, new byte[0]);
+    for (int i = 0, refusals = 0; i < earlier.size() && refusals < REFUSALS_MAX; i++) {
+      try {
+        backups.target().delete(earlier.get(i).group());
+      } catch (IOException _) {
+        // Only the last name counts, and the next round tries again.
+        refusals++;
+      }
+    }
   }
 
-  private static String name(ClusterBackups backups) {
-    return BackupName.CHECKS + backups.cluster() + "/progress";
+  /** Returns the stored names, the oldest first. */
+  private static List<Matcher> names(ClusterBackups backups) throws IOException {
+    return backups.target().names(folder(backups)).stream()
+        .map(NAME::matcher)
+        .filter(Matcher::matches)
+        .toList();
+  }
+
+  private static String folder(ClusterBackups backups) {
+    return BackupName.CHECKS + backups.cluster() + "/progress/";
   }
 
   /** Returns how far the hand is from an object. */

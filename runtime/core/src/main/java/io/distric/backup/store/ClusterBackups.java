@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -147,7 +148,8 @@ public record ClusterBackups(BackupTarget target, String cluster) {
 
   /**
    * Deletes the backups that are older than a time, and the objects that only they use. Keeps the
-   * newest backup, and the newest one that has all namespaces and objects.
+   * newest backup, the newest one that has all namespaces and objects, and the newest one that
+   * lacks at most history.
    */
   public void deleteOld(Instant now, Duration keep) throws IOException {
     new Expiry(this, now, new Deletions(target, System::nanoTime)).run(keep);
@@ -179,6 +181,14 @@ public record ClusterBackups(BackupTarget target, String cluster) {
     Set<String> damaged = notes().objects();
     usable.removeIf(piece -> damaged.contains(piece.object()));
     return usable;
+  }
+
+  /** Does the same as {@link #usable} for pieces that are not known yet, with more memory. */
+  Predicate<Piece> usableNow() throws IOException {
+    Map<String, Long> sizes = new HashMap<>();
+    listObjects(sizes::put);
+    sizes.keySet().removeAll(notes().objects());
+    return piece -> sizes.getOrDefault(piece.object(), -1L) == piece.bytes();
   }
 
   /** Returns the pieces whose objects exist and have the right size. */

@@ -18,12 +18,13 @@ final class Deletions {
   private @Nullable IOException first;
   private int failures;
   private int failuresInRow;
-  private long lastSuccessNanos;
+
+  /** The time in the failed calls of this row. Listings between them do not count. */
+  private long failingNanos;
 
   Deletions(BackupTarget target, LongSupplier nanos) {
     this.target = target;
     this.nanos = nanos;
-    this.lastSuccessNanos = nanos.getAsLong();
   }
 
   /**
@@ -32,16 +33,18 @@ final class Deletions {
    * @throws IOException if the store seems to delete nothing
    */
   boolean delete(String object) throws IOException {
+    long start = nanos.getAsLong();
     try {
       target.delete(object);
       failuresInRow = 0;
-      lastSuccessNanos = nanos.getAsLong();
+      failingNanos = 0;
       return true;
     } catch (IOException failed) {
       first = first == null ? failed : first;
       failures++;
       failuresInRow++;
-      boolean slow = nanos.getAsLong() - lastSuccessNanos > FAILING_MAX.toNanos();
+      failingNanos += nanos.getAsLong() - start;
+      boolean slow = failingNanos > FAILING_MAX.toNanos();
       if (Thread.currentThread().isInterrupted() || (slow && failuresInRow >= SLOW_FAILURES_MAX)) {
         throw failed;
       }

@@ -1,5 +1,6 @@
 package io.distric.backup.store;
 
+import io.distric.backup.store.UnusableObjectException.Reason;
 import io.distric.codec.DamagedBytesException;
 import io.distric.codec.WireReader;
 import io.distric.codec.WireWriter;
@@ -9,10 +10,11 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -25,45 +27,44 @@ import java.util.stream.Stream;
  */
 public record ErasureList(BackupTarget target, String origin) {
 
-  private static final String FOLDER = "erasures/";
-
-  /** Releases that know no ids do not read this folder. */
-  private static final String FOUND_FOLDER = "erased-ids/";
-
   private static final int FORMAT = 1;
-
-  /** Leaves out the temporary files of a store. */
-  private static final Pattern NAME = Pattern.compile(FOLDER + "\\w+/[\\w-]+");
-
-  private static final Pattern FOUND_NAME =
-      Pattern.compile(FOUND_FOLDER + "\\w+/[\\w-]+\\.\\p{XDigit}+");
 
   /** Returns whether a target has an erasure of any namespace. */
   public static boolean isInUse(BackupTarget target) throws IOException {
-    return names(target, FOLDER, NAME).findAny().isPresent();
+    return names(target, BackupName.ERASURES).findAny().isPresent();
   }
 
   /**
-   * Reads all erasures, and throws if one is damaged, or if one of some origins has another key.
+   * Reads all erasures, and notes the damaged ones. Throws if one is damaged, or if one of some
+   * origins has another key.
    */
   public static void verify(BackupTarget target, Set<String> origins) throws IOException {
+    DamageNotes notes = DamageNotes.ofErasures(target);
+    Set<String> noted = notes.objects();
+    UnusableObjectException first = null;
     for (String name :
-        Stream.concat(names(target, FOLDER, NAME), names(target, FOUND_FOLDER, FOUND_NAME))
+        Stream.concat(names(target, BackupName.ERASURES), names(target, BackupName.ERASED_IDS))
             .toList()) {
-      try {
-        var _ = name.startsWith(FOLDER) ? read(target, name) : readFound(target, name);
-      } catch (UnusableObjectException unusable) {
-        if (unusable.reason() != UnusableObjectException.Reason.OTHER_KEY
-            || origins.stream().anyMatch(origin -> name.contains("/" + origin + "/"))) {
-          throw unusable;
-        }
+      if (!origins.contains(BackupName.originOf(name)) && hasOtherKey(target, name)) {
+        continue;
       }
+      try {
+        var _ = BackupName.isErasure(name) ? read(target, name) : readFound(target, name);
+        if (noted.contains(name)) {
+          notes.tryToRemove(name);
+        }
+      } catch (UnusableObjectException unusable) {
+        first = first == null ? unusable : first;
+      }
+    }
+    if (first != null) {
+      throw first;
     }
   }
 
   /** Returns the ids of the erasures. */
   public Set<String> ids() throws IOException {
-    return names(target, folder(), NAME)
+    return names(target, folder())
         .map(name -> name.substring(folder().length()))
         .collect(Collectors.toSet());
   }
@@ -87,7 +88,7 @@ public record ErasureList(BackupTarget target, String origin) {
 
   /** Returns the names of the objects with found ids, by the ids of their erasures. */
   public Map<String, List<String>> foundNames() throws IOException {
-    return names(target, foundFolder(), FOUND_NAME)
+    return names(target, foundFolder())
         .map(name -> name.substring(foundFolder().length()))
         .collect(Collectors.groupingBy(name -> name.substring(0, name.indexOf('.'))));
   }
@@ -109,19 +110,84 @@ public record ErasureList(BackupTarget target, String origin) {
     return readFound(target, foundFolder() + name);
   }
 
-  /** Downloads an erasure, or an object of {@link #foundNames}. */
-  public boolean isDamaged(String name) throws IOException {
+  /** Returns the ids of the erasures whose entry is gone, although the target has their ids. */
+  public Set<String> lost() throws IOException {
+    // A cluster writes the entry first, so this order is safe while it runs.
+    Set<String> lost = new TreeSet<>(foundNames().keySet());
+    lost.removeAll(ids());
+    return lost;
+  }
+
+  /**
+   * Writes the objects again that were found damaged. An object that cannot be written keeps its
+   * note.
+   *
+   * @param erasures those that the cluster has
+   * @param hashes returns all ids that an erasure has found, which replace each damaged version
+   * @return the names of the mended objects
+   */
+  public List<String> mend(List<Erasure> erasures, Function<Erasure, Optional<byte[]>> hashes)
+      throws IOException {
+    DamageNotes notes = DamageNotes.ofErasures(target);
+    List<String> mended = new ArrayList<>();
+    for (String object : notes.objects()) {
+      Erasure erasure = erasures.stream().filter(it -> isOf(it, object)).findAny().orElse(null);
+      if (erasure != null && replace(object, erasure, hashes)) {
+        notes.tryToRemove(object);
+        mended.add(object);
+      }
+    }
+    return mended;
+  }
+
+  private boolean isOf(Erasure erasure, String object) {
+    return object.equals(folder() + erasure.id())
+        || object.startsWith(foundFolder() + erasure.id() + ".");
+  }
+
+  private boolean replace(
+      String object, Erasure erasure, Function<Erasure, Optional<byte[]>> hashes) {
     try {
-      var _ = target.get((name.contains(".") ? foundFolder() : folder()) + name);
+      if (!isDamaged(object)) {
+        return false;
+      }
+      if (BackupName.isErasure(object)) {
+        add(erasure);
+      } else {
+        byte[] found = hashes.apply(erasure).orElse(null);
+        if (found == null) {
+          return false;
+        }
+        addFound(object.substring(foundFolder().length()), found);
+      }
+      return !isDamaged(object);
+    } catch (IOException _) {
+      // A store can refuse to replace an object. The check of the backups reports its note.
       return false;
-    } catch (UnusableObjectException unusable) {
-      return unusable.reason() != UnusableObjectException.Reason.OTHER_KEY;
     }
   }
 
-  private static Stream<String> names(BackupTarget target, String folder, Pattern form)
-      throws IOException {
-    return target.names(folder).stream().filter(form.asMatchPredicate());
+  /** An object with another key belongs to another cluster, which needs it. */
+  private boolean isDamaged(String object) throws IOException {
+    return fault(target, object).equals(Optional.of(Reason.DAMAGED));
+  }
+
+  private static boolean hasOtherKey(BackupTarget target, String object) throws IOException {
+    return fault(target, object).equals(Optional.of(Reason.OTHER_KEY));
+  }
+
+  private static Optional<Reason> fault(BackupTarget target, String object) throws IOException {
+    try {
+      var _ = target.get(object);
+      return Optional.empty();
+    } catch (UnusableObjectException unusable) {
+      return Optional.of(unusable.reason());
+    }
+  }
+
+  /** Leaves out the temporary files of a store. */
+  private static Stream<String> names(BackupTarget target, String folder) throws IOException {
+    return target.names(folder).stream().filter(BackupName::isOfErasure);
   }
 
   private static byte[] readFound(BackupTarget target, String name) throws IOException {
@@ -136,6 +202,8 @@ public record ErasureList(BackupTarget target, String origin) {
         throw in.unknown("format");
       }
       return content.apply(in);
+    } catch (UnusableObjectException unusable) {
+      throw DamageNotes.ofErasures(target).tryToAdd(name, unusable);
     } catch (DamagedBytesException unknown) {
       throw new IOException(
           "the erasure '%s' in '%s' needs the newer release that wrote it".formatted(name, target),
@@ -150,17 +218,18 @@ public record ErasureList(BackupTarget target, String origin) {
       throw new UnusableObjectException(
           unusable.reason(),
           unusable.getMessage()
-              + ". A restore needs this erasure. If you delete the object, a running cluster writes"
-              + " it again; without one, repeat the erasure after the restore",
+              + ". A restore needs this erasure. A running cluster that has it writes a damaged one"
+              + " again within backup.every. Without one, delete the object, restore with --hold,"
+              + " and repeat the erasure, because its data is back",
           unusable);
     }
   }
 
   private String folder() {
-    return FOLDER + origin + "/";
+    return BackupName.ERASURES + origin + "/";
   }
 
   private String foundFolder() {
-    return FOUND_FOLDER + origin + "/";
+    return BackupName.ERASED_IDS + origin + "/";
   }
 }

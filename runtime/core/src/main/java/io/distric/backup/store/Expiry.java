@@ -1,5 +1,7 @@
 package io.distric.backup.store;
 
+import io.distric.backup.store.BackupList.Damage;
+import io.distric.backup.store.Manifest.Piece;
 import io.distric.backup.store.UnusableObjectException.Reason;
 import java.io.IOException;
 import java.time.Duration;
@@ -7,6 +9,7 @@ import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -72,9 +75,9 @@ record Expiry(ClusterBackups backups, Instant now, Deletions deletions) {
     if (old.isEmpty()) {
       return;
     }
-    String good = lastGood(names);
+    Set<BackupName> needed = needed(names);
     for (BackupName name : old.reversed()) {
-      if (!name.id().equals(good)) {
+      if (!needed.contains(name)) {
         deletions.delete(name.manifest());
       }
     }
@@ -110,29 +113,39 @@ record Expiry(ClusterBackups backups, Instant now, Deletions deletions) {
         .orElse(now);
   }
 
-  /** Returns the id of the newest backup that has all namespaces and objects, or an empty text. */
-  private String lastGood(List<BackupName> names) throws IOException {
-    for (BackupName name : names) {
-      if (!name.partial() && isComplete(name)) {
-        return name.id();
+  /**
+   * Returns the newest backup that has all namespaces and objects, and the newest one that has all
+   * namespaces and an intact state. One damaged piece of history can be part of all backups.
+   */
+  private Set<BackupName> needed(List<BackupName> names) throws IOException {
+    List<BackupName> whole = names.stream().filter(it -> !it.partial()).toList();
+    Predicate<Piece> usable = backups.usableNow();
+    Set<BackupName> needed = new HashSet<>();
+    for (BackupName name : whole.isEmpty() ? List.of(names.getFirst()) : whole) {
+      Damage damage = damage(name, usable);
+      if (damage == Damage.NONE) {
+        needed.add(name);
+        return needed;
+      }
+      if (damage == Damage.HISTORY && needed.isEmpty()) {
+        needed.add(name);
       }
     }
-    if (names.stream().allMatch(BackupName::partial) && isComplete(names.getFirst())) {
-      return "";
+    if (needed.isEmpty()) {
+      throw new IOException(
+          "no backup in '%s' is complete; see 'distric backup verify'".formatted(backups.target()));
     }
-    throw new IOException(
-        "no backup in '%s' is complete; see 'distric backup verify'".formatted(backups.target()));
+    return needed;
   }
 
-  private boolean isComplete(BackupName name) throws IOException {
+  private Damage damage(BackupName name, Predicate<Piece> usable) throws IOException {
     try {
-      Manifest manifest = Manifest.read(backups.target(), name.manifest());
-      return manifest.pieces().allMatch(backups.usable(manifest.pieces())::contains);
+      return BackupList.damage(Manifest.read(backups.target(), name.manifest()), usable, List.of());
     } catch (UnusableObjectException unusable) {
       if (unusable.reason() == Reason.OTHER_KEY) {
         throw unusable;
       }
-      return false;
+      return Damage.MANIFEST;
     }
   }
 

@@ -17,6 +17,7 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.regex.Pattern;
 
 /** Stores each object as a file. Thread-safe. */
 record FolderStore(Path root) implements ObjectStore {
@@ -25,6 +26,11 @@ record FolderStore(Path root) implements ObjectStore {
   private static final int WRITE_BYTES_MAX = 1 << 16;
 
   private static final String TEMPORARY = ".part";
+
+  /** The errors of a network file system. The JDK has only their texts. */
+  private static final Pattern NO_ANSWER =
+      Pattern.compile(
+          "timed out|Host is down|Stale file handle|not connected|temporarily unavailable");
 
   /** Returns whether a listed name is that of a write that has not ended. */
   static boolean isTemporary(String name) {
@@ -121,15 +127,17 @@ record FolderStore(Path root) implements ObjectStore {
     // No file stays open.
   }
 
-  private static IOException explained(IOException failed) {
+  static IOException explained(IOException failed) {
     String reason = String.valueOf(failed.getMessage());
     if (reason.contains("No space left") || reason.contains("quota exceeded")) {
       return new IOException(
           "its disk is full. Free space, use a larger disk, or lower backup.keep", failed);
     }
-    return new IOException(
+    String message =
         "%s: %s. Check that the target is a folder, that it is mounted, and that this user has access"
-            .formatted(failed.getClass().getSimpleName(), reason),
-        failed);
+            .formatted(failed.getClass().getSimpleName(), reason);
+    return NO_ANSWER.matcher(reason).find()
+        ? new NoAnswerException(message, failed)
+        : new IOException(message, failed);
   }
 }

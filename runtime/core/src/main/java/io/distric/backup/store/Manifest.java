@@ -54,10 +54,9 @@ record Manifest(List<Part> parts, Map<String, String> skipped) {
     return files().flatMap(it -> it.pieces().stream());
   }
 
-  /** Returns whether an object is in the list of erasures of one of the namespaces. */
+  /** Returns whether an object of an erasure belongs to one of the namespaces. */
   boolean hasErasureList(String object) {
-    return parts.stream()
-        .anyMatch(it -> object.startsWith(BackupName.ERASURES + it.info().origin() + "/"));
+    return parts.stream().anyMatch(it -> it.info().origin().equals(BackupName.originOf(object)));
   }
 
   byte[] toBytes() throws IOException {

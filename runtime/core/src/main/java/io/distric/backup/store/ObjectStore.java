@@ -20,10 +20,23 @@ public interface ObjectStore extends Closeable {
     void object(String name, long bytes) throws IOException;
   }
 
+  /** A time-out, a broken connection or a busy store. It says nothing about the object. */
+  final class NoAnswerException extends IOException {
+    private static final long serialVersionUID = 1L;
+
+    public NoAnswerException(String message, Exception cause) {
+      super(message, cause);
+    }
+  }
+
   /** Stores the first bytes of an array durably. The object appears completely or not at all. */
   void put(String name, byte[] content, int length) throws IOException;
 
-  /** Returns at most {@link #OBJECT_BYTES_MAX} bytes of an object; empty if it does not exist. */
+  /**
+   * Returns at most {@link #OBJECT_BYTES_MAX} bytes of an object; empty if it does not exist.
+   *
+   * @throws NoAnswerException if the failure must not count as damage of the object
+   */
   Optional<byte[]> get(String name) throws IOException;
 
   /** Lists the objects in a folder, such as {@code a/b/}, and in its subfolders, in any order. */

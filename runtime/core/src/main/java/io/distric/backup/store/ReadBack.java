@@ -18,8 +18,8 @@ import java.util.function.BooleanSupplier;
 
 /**
  * Reads those objects of a cluster whose turn has come, and notes the damaged ones: pieces,
- * manifests and erasures. A manifest also counts as damaged if one of its pieces is missing.
- * Confined to one thread.
+ * manifests, erasures and their ids. A manifest also counts as damaged if one of its pieces is
+ * missing. Confined to one thread.
  */
 public final class ReadBack {
 
@@ -40,7 +40,7 @@ public final class ReadBack {
 
   private final ClusterBackups backups;
   private final Limits limits;
-  private final String witness;
+
   private final Manifest newest;
   private final Set<String> noted;
   private final Set<String> found = new HashSet<>();
@@ -49,6 +49,9 @@ public final class ReadBack {
   private final Map<String, List<Piece>> listed = new HashMap<>();
 
   private int listedPieces;
+
+  /** Why the round has not done all of its work; empty if it has. */
+  private String failure = "";
 
   /**
    * The limits of a round.
@@ -77,51 +80,72 @@ public final class ReadBack {
    * @param hitsNewest whether it has found new damage in the newest backup
    * @param behind for how long the oldest object that it has left out has been due
    * @param isBehind whether damage can stay unknown for longer than the limits allow
+   * @param failure why the round has ended early, or has not stored its progress; empty if all is
+   *     well
    */
-  public record Result(boolean hitsNewest, Duration behind, boolean isBehind) {}
+  public record Result(boolean hitsNewest, Duration behind, boolean isBehind, String failure) {}
 
   private record Turn(String object, long bytes, long distance) {}
 
-  private ReadBack(ClusterBackups backups, Limits limits, String witness, Manifest newest)
-      throws IOException {
+  private ReadBack(ClusterBackups backups, Limits limits, Manifest newest) throws IOException {
     this.backups = backups;
     this.limits = limits;
-    this.witness = witness;
+
     this.newest = newest;
     this.noted = backups.notes().objects();
+    noted.addAll(DamageNotes.ofErasures(backups.target()).objects());
   }
 
   /** Runs a round. Writes nothing to a target without backups, or with another key. */
   public static Result run(ClusterBackups backups, Instant now, Limits limits) throws IOException {
     List<BackupName> names = backups.names(BackupName.MANIFESTS);
     if (names.isEmpty()) {
-      return new Result(false, Duration.ZERO, false);
+      return new Result(false, Duration.ZERO, false, "");
     }
-    ClusterBackups.Base base = backups.base(names);
-    BackupName readable =
-        names.stream().filter(it -> it.id().equals(base.id())).findAny().orElse(names.getFirst());
-    return new ReadBack(backups, limits, readable.manifest(), base.manifest()).run(names, now);
+    return new ReadBack(backups, limits, backups.base(names).manifest()).run(names, now);
   }
 
-  /** Returns the names of the objects that were found damaged, and are not mended. */
+  /**
+   * Returns the names of the objects that were found damaged, and are not mended. Leaves out the
+   * erasures of namespaces that the newest backup lacks.
+   */
   public static List<String> damaged(ClusterBackups backups) throws IOException {
-    return List.copyOf(backups.notes().objects());
+    List<String> damaged = new ArrayList<>(DamageNotes.ofErasures(backups.target()).objects());
+    if (!damaged.isEmpty()) {
+      Manifest newest = backups.base(backups.names(BackupName.MANIFESTS)).manifest();
+      damaged.removeIf(object -> !BackupName.isOfErasure(object) || !newest.hasErasureList(object));
+    }
+    damaged.addAll(backups.notes().objects());
+    return damaged;
   }
 
   private Result run(List<BackupName> names, Instant now) throws IOException {
     Duration period = limits.period();
     CheckProgress progress = CheckProgress.read(backups, now, now.minus(limits.every), period);
-    List<Turn> turns = turns(progress);
-    recheck();
-    long reached = read(turns, progress.due(now, period));
-    checkListedPieces();
-    CheckProgress next = progress.moved(reached, now, period);
-    next.write(backups);
+    try {
+      List<Turn> turns = turns(progress);
+      recheck();
+      long reached = read(turns, progress.due(now, period));
+      checkListedPieces();
+      CheckProgress next = progress.moved(reached, now, period);
+      next.write(backups);
+      progress = next;
+    } catch (IOException failed) {
+      remember(failed);
+    }
     boolean hitsNewest =
         found.contains(names.getFirst().manifest())
             || newest.pieces().anyMatch(piece -> found.contains(piece.object()));
-    Duration behind = Duration.between(next.time(), now);
-    return new Result(hitsNewest, behind, behind.compareTo(limits.reserve()) > 0);
+    Duration behind = Duration.between(progress.time(), now);
+    return new Result(hitsNewest, behind, behind.compareTo(limits.reserve()) > 0, failure);
+  }
+
+  /** A failure must not hide the damage that the round has found. */
+  private void remember(IOException failed) throws IOException {
+    if (Thread.currentThread().isInterrupted()) {
+      throw failed;
+    }
+    failure = failure.isEmpty() ? String.valueOf(failed.getMessage()) : failure;
   }
 
   /** Returns the next objects, and removes the notes of objects that are gone. */
@@ -140,7 +164,9 @@ public final class ReadBack {
         };
     backups.listObjects(listing);
     backups.target().list(backups.manifests() + "/", listing);
+    // Older backups can have other namespaces than the newest one, so all lists count.
     backups.target().list(BackupName.ERASURES, listing);
+    backups.target().list(BackupName.ERASED_IDS, listing);
     for (String object : gone) {
       markIntact(object);
     }
@@ -148,7 +174,7 @@ public final class ReadBack {
   }
 
   private static boolean isOurs(String object) {
-    return BackupName.isPiece(object) || isManifest(object) || BackupName.isErasure(object);
+    return BackupName.isPiece(object) || isManifest(object) || BackupName.isOfErasure(object);
   }
 
   private static boolean isManifest(String object) {
@@ -159,13 +185,16 @@ public final class ReadBack {
     List<String> all = new ArrayList<>(noted);
     Collections.shuffle(all);
     for (String object : all.subList(0, Math.min(all.size(), RECHECKS_MAX))) {
-      if (!limits.isLate.getAsBoolean()) {
-        check(object);
+      if (limits.isLate.getAsBoolean() || !tryToCheck(object)) {
+        return;
       }
     }
   }
 
-  /** Reads at least one object. Returns the distance of the first one that it leaves out. */
+  /**
+   * Reads at least one object, unless the store fails. Returns the distance of the first one that
+   * it leaves out.
+   */
   private long read(List<Turn> turns, long due) throws IOException {
     long bytes = 0;
     for (int i = 0; i < turns.size(); i++) {
@@ -176,15 +205,28 @@ public final class ReadBack {
       if (canStop && (enough || listedPieces > LISTED_PIECES_MAX || limits.isLate.getAsBoolean())) {
         return turn.distance;
       }
-      check(turn.object);
+      if (!tryToCheck(turn.object)) {
+        return turn.distance;
+      }
       bytes += turn.bytes;
     }
     return turns.size() < OBJECTS_MAX ? CheckProgress.CIRCLE : turns.getLast().distance;
   }
 
+  /** Returns false if the store has failed, so that nothing is known about the object. */
+  private boolean tryToCheck(String object) throws IOException {
+    try {
+      check(object);
+      return true;
+    } catch (IOException failed) {
+      remember(failed);
+      return false;
+    }
+  }
+
   private void check(String object) throws IOException {
     try {
-      byte[] content = backups.target().get(object, witness);
+      byte[] content = backups.target().get(object);
       if (isManifest(object)) {
         List<Piece> pieces = Manifest.parse(backups.target(), object, content).pieces().toList();
         listed.put(object, pieces);
@@ -196,7 +238,7 @@ public final class ReadBack {
       // Another node may have deleted the object, and other clusters may have other keys.
       boolean foreign =
           unusable.reason() == Reason.OTHER_KEY
-              && BackupName.isErasure(object)
+              && BackupName.isOfErasure(object)
               && !newest.hasErasureList(object);
       if (unusable.reason() != Reason.MISSING && !foreign) {
         markDamaged(object);
@@ -220,15 +262,22 @@ public final class ReadBack {
   }
 
   private void markDamaged(String object) throws IOException {
-    if (noted.add(object)) {
+    if (!noted.contains(object)) {
+      notesOn(object).add(object);
+      noted.add(object);
       found.add(object);
-      backups.notes().add(object);
     }
   }
 
   private void markIntact(String object) {
     if (noted.remove(object)) {
-      backups.notes().tryToRemove(object);
+      notesOn(object).tryToRemove(object);
     }
+  }
+
+  private DamageNotes notesOn(String object) {
+    return BackupName.isOfErasure(object)
+        ? DamageNotes.ofErasures(backups.target())
+        : backups.notes();
   }
 }

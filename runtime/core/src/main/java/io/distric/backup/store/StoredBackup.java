@@ -7,7 +7,6 @@ import io.distric.backup.HistoryGap;
 import io.distric.backup.LostPieceException;
 import io.distric.backup.RestoreStep;
 import io.distric.backup.store.Manifest.Piece;
-import io.distric.backup.store.UnusableObjectException.Reason;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -144,40 +143,11 @@ public final class StoredBackup implements BackupSource {
     return manifest.files().sorted(Comparator.comparing(Manifest.File::isHistory)).toList();
   }
 
-  /** Notes in the target which erasures of its namespaces are damaged. */
-  public void noteDamagedErasures() throws IOException {
-    for (String object : target.names(BackupName.ERASURES)) {
-      if (BackupName.isErasure(object) && manifest.hasErasureList(object)) {
-        try {
-          var _ = target.get(object, name.manifest());
-        } catch (UnusableObjectException unusable) {
-          var _ = noted(object, unusable);
-        }
-      }
-    }
-  }
-
   private byte[] download(Piece piece) throws IOException {
     try {
-      return target.get(piece.object(), name.manifest());
+      return target.get(piece.object());
     } catch (UnusableObjectException unusable) {
-      throw noted(piece.object(), unusable);
-    }
-  }
-
-  /** Adds a note, if this user may write to the target. A list sees missing objects by itself. */
-  private UnusableObjectException noted(String object, UnusableObjectException unusable) {
-    try {
-      if (unusable.reason() != Reason.MISSING) {
-        notes().add(object);
-      }
-      return unusable;
-    } catch (IOException refused) {
-      return new UnusableObjectException(
-          unusable.reason(),
-          unusable.getMessage()
-              + " ('backup list' may not show this, because the target has refused the note)",
-          refused);
+      throw notes().tryToAdd(piece.object(), unusable);
     }
   }
 

@@ -114,6 +114,17 @@ final class DeletionsTest {
     assertThrows(IOException.class, () -> deletions.delete("slow"));
   }
 
+  @Test
+  void shouldNotCountTheTimeBetweenRefusedDeletions() throws IOException {
+    AtomicLong nanos = new AtomicLong();
+    Deletions deletions = new Deletions(refusing("locked").target(), nanos::get);
+
+    for (int i = 0; i < 5; i++) {
+      nanos.addAndGet(Duration.ofMinutes(5).toNanos());
+      assertFalse(deletions.delete("locked"));
+    }
+  }
+
   private ClusterBackups refusing(String prefix) {
     return rig.node(
         (call, name) -> {

@@ -1,13 +1,16 @@
 package io.distric.backup.store;
 
+import static io.distric.backup.store.TargetRig.EVERY;
+import static io.distric.backup.store.TargetRig.WITHIN_MINUTES;
 import static io.distric.backup.store.TargetRig.at;
+import static io.distric.backup.store.TargetRig.check;
+import static io.distric.backup.store.TargetRig.limits;
 import static io.distric.backup.store.TargetRig.write;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.distric.backup.store.BackupList.Row;
 import io.distric.backup.store.BackupList.State;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -18,16 +21,12 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 final class ReadBackTest {
-
-  private static final Duration EVERY = Duration.ofMinutes(1);
-  private static final int WITHIN_MINUTES = 10;
 
   @TempDir private Path dir;
   private TargetRig rig;
@@ -53,7 +52,7 @@ final class ReadBackTest {
       // then
       assertTrue(read.size() < 300, "reads: " + read.size());
       read.forEach(name -> lastRead.put(name, now));
-      for (String name : rig.names("")) {
+      for (String name : rig.names("").stream().filter(it -> !it.startsWith("checks/")).toList()) {
         assertTrue(now - lastRead.computeIfAbsent(name, _ -> now) < WITHIN_MINUTES, name);
       }
     }
@@ -82,16 +81,16 @@ final class ReadBackTest {
     // given
     rig.write(0, "shared", "0");
     rig.write(1, "shared", "1");
-    flip(rig.names("objects/").getFirst());
+    rig.flip(rig.names("objects/").getFirst());
     assertTrue(check(rig.backups, 1).hitsNewest());
-    assertEquals(List.of(State.DAMAGED, State.DAMAGED), states());
+    assertEquals(List.of(State.DAMAGED, State.DAMAGED), rig.states());
 
     // when
     assertEquals(1, rig.write(2, "shared", "2").mended());
 
     // then
     assertEquals(List.of("shared", "0"), rig.all().getFirst());
-    assertEquals(List.of(State.GOOD, State.GOOD, State.GOOD), states());
+    assertEquals(List.of(State.GOOD, State.GOOD, State.GOOD), rig.states());
     assertEquals(List.of(), ReadBack.damaged(rig.backups));
   }
 
@@ -102,7 +101,7 @@ final class ReadBackTest {
       rig.objects.clear();
       rig.write(0, "shared");
       String piece = rig.names("objects/").getFirst();
-      flip(piece);
+      rig.flip(piece);
       check(rig.backups, 0);
       ClusterBackups locked =
           rig.node(
@@ -117,7 +116,7 @@ final class ReadBackTest {
 
       // then
       assertEquals(List.of("shared"), rig.newest());
-      assertEquals(List.of(State.GOOD, State.DAMAGED), states());
+      assertEquals(List.of(State.GOOD, State.DAMAGED), rig.states());
     }
   }
 
@@ -130,15 +129,15 @@ final class ReadBackTest {
     rig.write(3, "good");
     List<String> objects = rig.names("objects/");
     List<String> manifests = rig.names("backups/");
-    flip(objects.getFirst());
+    rig.flip(objects.getFirst());
     rig.objects.remove(objects.get(1));
-    flip(manifests.get(2));
+    rig.flip(manifests.get(2));
 
     // when
     assertFalse(check(rig.backups, 3).hitsNewest());
 
     // then
-    assertEquals(List.of(State.GOOD, State.DAMAGED, State.DAMAGED, State.DAMAGED), states());
+    assertEquals(List.of(State.GOOD, State.DAMAGED, State.DAMAGED, State.DAMAGED), rig.states());
     assertEquals(
         List.of(manifests.get(1), manifests.get(2), objects.getFirst()),
         ReadBack.damaged(rig.backups));
@@ -151,12 +150,12 @@ final class ReadBackTest {
   void shouldKeepTheLastBackupThatIsNotDamaged() throws IOException {
     rig.write(0, "good");
     rig.write(1, "flipped");
-    flip(rig.names("objects/").getLast());
+    rig.flip(rig.names("objects/").getLast());
     check(rig.backups, 1);
 
     rig.backups.deleteOld(at(100), EVERY);
 
-    assertEquals(List.of(State.DAMAGED, State.GOOD), states());
+    assertEquals(List.of(State.DAMAGED, State.GOOD), rig.states());
   }
 
   @Test
@@ -182,12 +181,12 @@ final class ReadBackTest {
             });
 
     // when, then
-    assertThrows(IOException.class, () -> check(down, 0));
-    assertEquals(List.of(State.GOOD), states());
+    assertTrue(check(down, 0).failure().endsWith("it is down"));
+    assertEquals(List.of(State.GOOD), rig.states());
     check(badSector, 1);
     assertEquals(List.of(bad), ReadBack.damaged(rig.backups));
     check(rig.backups, 2);
-    assertEquals(List.of(State.GOOD), states());
+    assertEquals(List.of(State.GOOD), rig.states());
   }
 
   @Test
@@ -209,7 +208,7 @@ final class ReadBackTest {
     // given
     StoredBackup backup = new StoredBackup(rig.target, rig.write(0, "a", "b", "c").name());
     List<String> damaged = rig.names("objects/").subList(0, 2);
-    damaged.forEach(this::flip);
+    damaged.forEach(rig::flip);
 
     // when
     String message = assertThrows(IOException.class, backup::verify).getMessage();
@@ -217,15 +216,15 @@ final class ReadBackTest {
     // then
     assertTrue(message.contains("2 of its objects"), message);
     assertEquals(damaged, ReadBack.damaged(rig.backups));
-    damaged.forEach(this::flip);
+    damaged.forEach(rig::flip);
     backup.verify();
-    assertEquals(List.of(State.GOOD), states());
+    assertEquals(List.of(State.GOOD), rig.states());
   }
 
   @Test
   void shouldSayIfVerifyMayNotNoteTheDamage() throws IOException {
     BackupName name = rig.write(0, "a").name();
-    flip(rig.names("objects/").getFirst());
+    rig.flip(rig.names("objects/").getFirst());
     ClusterBackups readOnly =
         rig.node(
             (call, _) -> {
@@ -245,26 +244,5 @@ final class ReadBackTest {
     return IntStream.rangeClosed(0, shared)
         .mapToObj(n -> n == 0 ? "state " + minute : "history " + n)
         .toArray(String[]::new);
-  }
-
-  private static ReadBack.Result check(ClusterBackups node, int minute) throws IOException {
-    return ReadBack.run(node, at(minute), limits(() -> false));
-  }
-
-  private static ReadBack.Limits limits(BooleanSupplier isLate) {
-    return new ReadBack.Limits(Duration.ofMinutes(WITHIN_MINUTES), EVERY, isLate, () -> {});
-  }
-
-  private void flip(String object) {
-    rig.objects.computeIfPresent(
-        object,
-        (_, bytes) -> {
-          bytes[bytes.length - 1] ^= 1;
-          return bytes;
-        });
-  }
-
-  private List<State> states() throws IOException {
-    return BackupList.of(rig.target).rows().stream().map(Row::state).toList();
   }
 }

@@ -7,6 +7,7 @@ import io.distric.backup.BackupOutput;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,11 +15,14 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 
 /** A target in memory. The files of its backups are texts. */
 final class TargetRig {
 
   static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
+  static final Duration EVERY = Duration.ofMinutes(1);
+  static final int WITHIN_MINUTES = 10;
 
   final NavigableMap<String, byte[]> objects = new TreeMap<>();
   final BackupKey key;
@@ -88,5 +92,37 @@ final class TargetRig {
 
   List<String> names(String folder) {
     return objects.keySet().stream().filter(name -> name.startsWith(folder)).toList();
+  }
+
+  static ReadBack.Result check(ClusterBackups node, int minute) throws IOException {
+    return ReadBack.run(node, at(minute), limits(() -> false));
+  }
+
+  static ReadBack.Limits limits(BooleanSupplier isLate) {
+    return new ReadBack.Limits(Duration.ofMinutes(WITHIN_MINUTES), EVERY, isLate, () -> {});
+  }
+
+  void flip(String object) {
+    objects.computeIfPresent(
+        object,
+        (_, bytes) -> {
+          bytes[bytes.length - 1] ^= 1;
+          return bytes;
+        });
+  }
+
+  /** Returns the states of all backups, the newest first. */
+  List<BackupList.State> states() throws IOException {
+    return BackupList.of(target).rows().stream().map(BackupList.Row::state).toList();
+  }
+
+  /** Returns a node whose store throws for the calls that begin with a text, such as "get a/". */
+  ClusterBackups failing(String calls, IOException failure) {
+    return node(
+        (call, name) -> {
+          if ((call + " " + name).startsWith(calls)) {
+            throw failure;
+          }
+        });
   }
 }

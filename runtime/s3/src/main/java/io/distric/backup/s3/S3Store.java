@@ -9,6 +9,7 @@ import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import software.amazon.awssdk.core.exception.RetryableException;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.core.sync.RequestBody;
@@ -30,6 +31,9 @@ record S3Store(S3Client client, String bucket, String prefix) implements ObjectS
   private static final int FORBIDDEN = 403;
   private static final int SERVER_ERROR = 500;
   private static final int INSUFFICIENT_STORAGE = 507;
+
+  /** The statuses of time-outs, of a busy store, and of a proxy that does not reach it. */
+  private static final Set<Integer> NO_ANSWER = Set.of(408, 429, 502, 503, 504);
 
   @Override
   public void put(String name, byte[] content, int length) throws IOException {
@@ -116,17 +120,19 @@ record S3Store(S3Client client, String bucket, String prefix) implements ObjectS
       return new IOException("the bucket '%s' does not exist; create it".formatted(bucket), failed);
     }
     if (!(failed instanceof S3Exception refused)) {
-      return new IOException(
+      return new NoAnswerException(
           "%s. Check backup.endpoint, the network and the access key"
               .formatted(failed.getMessage()),
           failed);
     }
     String code = Objects.requireNonNullElse(refused.awsErrorDetails().errorCode(), "");
     String text = Objects.requireNonNullElse(refused.awsErrorDetails().errorMessage(), "");
-    return new IOException(
+    String message =
         "the store answered %d %s (%s). %s"
-            .formatted(refused.statusCode(), code, text, advice(refused.statusCode(), code)),
-        failed);
+            .formatted(refused.statusCode(), code, text, advice(refused.statusCode(), code));
+    return NO_ANSWER.contains(refused.statusCode()) || code.equals("RequestTimeout")
+        ? new NoAnswerException(message, failed)
+        : new IOException(message, failed);
   }
 
   private static String advice(int status, String code) {

@@ -1,5 +1,6 @@
 package io.distric.verticle.backup;
 
+import io.distric.backup.store.BackupName;
 import io.distric.backup.store.ClusterBackups;
 import io.distric.backup.store.ReadBack;
 import io.distric.config.BackupConfig;
@@ -51,7 +52,9 @@ record BackupCheck(ClusterBackups backups, BackupConfig config) {
     if (!damaged.isEmpty()) {
       parts.add(describe(damaged));
     }
-    if (result.isBehind() && result.behind().compareTo(BEHIND_MIN) > 0) {
+    if (!result.failure().isEmpty()) {
+      parts.add("failed: " + result.failure());
+    } else if (result.isBehind() && result.behind().compareTo(BEHIND_MIN) > 0) {
       parts.add(
           ("is behind, so it can miss damage for longer than backup.checkWithin (%s). If this"
                   + " lasts, raise this setting, or lower backup.keep")
@@ -62,18 +65,24 @@ record BackupCheck(ClusterBackups backups, BackupConfig config) {
 
   private String describe(List<String> damaged) {
     int shown = Math.min(damaged.size(), EXAMPLES_MAX);
-    boolean erasure = damaged.stream().anyMatch(object -> object.startsWith("erasures/"));
-    return ("found damage in '%s' that the cluster has not mended: '%s'%s. 'distric backup list"
-            + " --all' shows the damaged backups; delete their manifests in '%s' when you do not"
-            + " need them%s")
-        .formatted(
-            backups.target(),
-            String.join("', '", damaged.subList(0, shown)),
-            shown == damaged.size() ? "" : " and %d more".formatted(damaged.size() - shown),
-            backups.manifests(),
-            erasure
-                ? ". If the object is an erasure, delete only the object: its cluster writes it"
-                    + " again"
-                : "");
+    String text =
+        "found damage in '%s' that the cluster has not mended: '%s'%s"
+            .formatted(
+                backups.target(),
+                String.join("', '", damaged.subList(0, shown)),
+                shown == damaged.size() ? "" : " and %d more".formatted(damaged.size() - shown));
+    if (!damaged.stream().allMatch(BackupName::isOfErasure)) {
+      text +=
+          (". 'distric backup list --all' shows the damaged backups; delete their manifests in '%s'"
+                  + " when you do not need them")
+              .formatted(backups.manifests());
+    }
+    if (damaged.stream().anyMatch(BackupName::isOfErasure)) {
+      text +=
+          ". The cluster writes the object of an erasure again within backup.every, if it has its"
+              + " content. Otherwise keep the object while backups from before the erasure exist,"
+              + " because without it a restore brings erased data back";
+    }
+    return text;
   }
 }

@@ -13,7 +13,6 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.NavigableSet;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
@@ -34,9 +33,6 @@ final class ErasureUpload {
   private static final long WAIT_NANOS_MAX = TimeUnit.SECONDS.toNanos(5);
   private static final long POLL_MILLIS = 20;
 
-  /** Number of objects that are read back in each {@code backup.every}. */
-  private static final int CHECKED_MAX = 100;
-
   private final RunningNamespace namespace;
   private final Supplier<Optional<ClusterBackups>> backups;
 
@@ -48,9 +44,6 @@ final class ErasureUpload {
 
   /** The keys of the {@link StoredIds} that belong to this list. */
   private List<String> completeKeys = List.of();
-
-  /** The last object that was read back. */
-  private String checked = "";
 
   private long compareAt = System.nanoTime();
   private boolean failing;
@@ -187,23 +180,17 @@ final class ErasureUpload {
     complete = erasures;
     completeKeys = keys;
     if (compares) {
-      readBack(list);
+      mend(list, erasures);
     }
   }
 
-  /** Checks the next objects. The following round writes damaged ones again. */
-  private void readBack(ErasureList list) throws IOException {
-    for (int left = Math.min(CHECKED_MAX, copied.size()); left > 0 && !copied.isEmpty(); left--) {
-      checked = Objects.requireNonNullElseGet(copied.higher(checked), copied::first);
-      if (list.isDamaged(checked)) {
-        LOG.warn(
-            "The object '{}' in the list of erasures in '{}' is damaged. The node writes it again,"
-                + " if it still has its content",
-            checked,
-            list.target());
-        copied.remove(checked);
-        complete = List.of();
-      }
+  /** Replaces what the check of the backups, or a command, has found damaged. */
+  private void mend(ErasureList list, List<Erasure> erasures) throws IOException {
+    for (String object : list.mend(erasures, it -> ids().of(it).map(StoredIds.Pages::joined))) {
+      LOG.warn(
+          "The object '{}' in '{}' was damaged, and was written again. Check the store",
+          object,
+          list.target());
     }
   }
 }

@@ -13,7 +13,6 @@ import io.distric.backup.store.BackupKey;
 import io.distric.backup.store.BackupTarget;
 import io.distric.backup.store.ErasureList;
 import io.distric.backup.store.StoredBackup;
-import io.distric.backup.store.UnusableObjectException;
 import io.distric.client.Client;
 import io.distric.config.ConfigException;
 import io.distric.verticle.cli.client.NodeOption;
@@ -198,7 +197,7 @@ public final class BackupCommand implements CliCommand {
     try (BackupTarget target = targets.open(place)) {
       StoredBackup backup = targets.choose(target);
       if (verb == Verb.verify) {
-        verifyErasures(target, backup);
+        ErasureList.verify(target, backup.origins());
       }
       List<HistoryGap> gaps = new ArrayList<>();
       if (skipDamaged) {
@@ -206,23 +205,31 @@ public final class BackupCommand implements CliCommand {
       }
       read(terminal, backup.with(session.erasures().of(target, terminal::print)));
       printGaps(terminal, gaps);
+      printLostErasures(terminal, target, backup);
       terminal.print(
           "The backup is %s old."
               .formatted(BackupFindings.spell(Duration.between(backup.time(), Instant.now()))));
     }
   }
 
-  private static void verifyErasures(BackupTarget target, StoredBackup backup) throws IOException {
-    try {
-      ErasureList.verify(target, backup.origins());
-    } catch (UnusableObjectException unusable) {
-      backup.noteDamagedErasures();
-      throw unusable;
+  private static void printLostErasures(Terminal terminal, BackupTarget target, StoredBackup backup)
+      throws IOException {
+    for (String origin : backup.origins()) {
+      for (String id : new ErasureList(target, origin).lost()) {
+        terminal.printError(
+            ("warning: the target has lost the erasure %1$s, so a restore of an older backup brings"
+                 + " its data back. Repeat the erasure after such a restore. When no such backup is"
+                 + " left, delete 'erased-ids/%2$s/%1$s.*'")
+                .formatted(id, origin));
+      }
     }
   }
 
   private static void printGaps(Terminal terminal, List<HistoryGap> gaps) {
-    gaps.forEach(gap -> terminal.printError("warning: the history has a gap: " + gap.text()));
+    for (HistoryGap gap : gaps) {
+      terminal.printError("warning: the history has a gap: " + gap.text());
+      gap.causes().forEach(cause -> terminal.printError("  cause: " + cause));
+    }
     if (!gaps.isEmpty()) {
       terminal.printError(
           "The events, accepted messages and finished instances in a gap are lost, because their"
