@@ -34,6 +34,12 @@ final class LaterClausesTest {
 
       schema order match large(amount) subject customer { customer: string, amount: int }
 
+      decision fee from "fee.dmn" {
+        engine "standard"
+        content "<definitions xmlns='https://www.omg.org/spec/DMN/20191111/MODEL/'><decision name='fee'>\
+      <literalExpression><text>1</text></literalExpression></decision></definitions>"
+      }
+
       workflow ship {
         defaults { strict_values: true }
         allow { read: ["support"] }
@@ -213,16 +219,28 @@ final class LaterClausesTest {
     if (chosen.length == method.getParameterCount()) {
       return keys(method.invoke(record, chosen)).equals(keys(record));
     }
-    for (Method getter :
-        methodsReturning(record, method.getGenericParameterTypes()[chosen.length])) {
-      if (getter.getParameterCount() == 0) {
-        Object[] more =
-            Stream.concat(Stream.of(chosen), Stream.of(getter.invoke(record))).toArray();
-        if (keepsClauses(record, method, more)) {
-          return true;
-        }
+    for (Object value : values(record, method.getGenericParameterTypes()[chosen.length])) {
+      if (keepsClauses(
+          record, method, Stream.concat(Stream.of(chosen), Stream.of(value)).toArray())) {
+        return true;
       }
     }
     return false;
+  }
+
+  /** Returns the values of a type that a record has, also those in an optional. */
+  private static List<Object> values(Record record, Type type) throws ReflectiveOperationException {
+    List<Object> values = new ArrayList<>();
+    for (Method getter : methodsReturning(record, type)) {
+      if (getter.getParameterCount() == 0) {
+        values.add(getter.invoke(record));
+      }
+    }
+    for (RecordComponent component : record.getClass().getRecordComponents()) {
+      if (component.getAccessor().invoke(record) instanceof Optional<?> optional) {
+        optional.filter(it -> it.getClass().equals(type)).ifPresent(values::add);
+      }
+    }
+    return values;
   }
 }

@@ -63,8 +63,7 @@ final class SilentValuesTest {
           R344 | signal dunning.paid with { key: id%s }           | ~~            | , keep: 1d
           R250 | reply { v: list[%s] }                            | 1.5           | 1
           R250 | reply { v: list[%s] }                            | true          | name
-          R250 | reply { v: [1, 2][%s] }                          | LAST          | -1
-          R250 | reply { v: list[%s] }                            | LAST          | -1
+          R250 | let n = -1  reply { v: list[%s] }                | n             | LAST
           R250 | reply { v: %s[1.5] }                             | [1, 2]        | loans
           """)
   void shouldWarnOfASlipInARule(String code, String action, String wrong, String right) {
@@ -200,7 +199,7 @@ final class SilentValuesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"1.5", "true", "LAST"})
+  @CsvSource({"1.5", "true"})
   void shouldSayHowToMarkAPositionAsIntended(String position) {
     String rule = "rule r { when t == 1 reply { v: [1, 2][%s] } }".formatted(position);
     String hint = check(new SourceText("a.distric", CATALOG + rule, Map.of())).getFirst().hint();
