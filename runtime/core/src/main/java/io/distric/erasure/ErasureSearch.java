@@ -49,7 +49,7 @@ public final class ErasureSearch {
   private final Set<ErasureTarget> targets = new LinkedHashSet<>();
   private final Set<List<String>> messageNames = new HashSet<>();
   private final Set<List<String>> namedMessages = new HashSet<>();
-  private final Set<List<String>> ownKeys = new HashSet<>();
+  private final Set<List<String>> sharedKeys = new HashSet<>();
   private final Set<List<String>> signals = new HashSet<>();
   private final FoundIds.Builder hashes;
 
@@ -122,14 +122,21 @@ public final class ErasureSearch {
 
   private List<MessageRound.Message> readMessages(InstanceRound instances)
       throws IOException, InterruptedException {
-    ownKeys.clear();
-    ownKeys.addAll(selection.keys);
-    ownKeys.removeAll(instances.sharedKeys);
-    MessageRound round = new MessageRound(selection, subject.message, ownKeys);
+    sharedKeys.clear();
+    sharedKeys.addAll(instances.sharedKeys);
+    MessageRound round = new MessageRound(selection, subject.message, this::isOwnKey);
     for (EventJournal journal : data.journals()) {
       round.read(journal);
     }
     return round.finish();
+  }
+
+  private boolean isOwnKey(List<String> key) {
+    return selection.hasKey(key) && !sharedKeys.contains(key);
+  }
+
+  private List<List<String>> ownKeys() {
+    return selection.keys.stream().filter(this::isOwnKey).toList();
   }
 
   private Findings findings(InstanceRound instances, List<MessageRound.Message> messages)
@@ -165,7 +172,7 @@ public final class ErasureSearch {
         List.copyOf(targets),
         List.copyOf(instances.open),
         Set.copyOf(messageNames),
-        ownKeys.stream().map(List::getLast).collect(Collectors.toUnmodifiableSet()),
+        ownKeys().stream().map(List::getLast).collect(Collectors.toUnmodifiableSet()),
         counts(instances, messages.size()),
         Collections.unmodifiableMap(selection.remainders),
         keptFor(),
@@ -185,7 +192,11 @@ public final class ErasureSearch {
       hashes.add(FoundIds.Kind.MESSAGE, name);
       hashes.add(FoundIds.Kind.TEXT, List.of(name.getLast()));
     }
-    ownKeys.forEach(key -> hashes.add(FoundIds.Kind.TEXT, List.of(key.getLast())));
+    for (List<String> key : ownKeys()) {
+      // The journal can have lost the events of a signal that a backup still keeps for this key.
+      hashes.add(FoundIds.Kind.KEY, key);
+      hashes.add(FoundIds.Kind.TEXT, List.of(key.getLast()));
+    }
     return hashes.build();
   }
 
@@ -241,7 +252,7 @@ public final class ErasureSearch {
     boolean selected =
         erasure.selectsKey(kept.workflow(), key)
             || erasure.selectsMessage(kept.signal().sender(), kept.messageId())
-            || ownKeys.contains(List.of(kept.workflow(), key));
+            || isOwnKey(List.of(kept.workflow(), key));
     return namedMessages.contains(name(kept))
         || selection.earlier.has(FoundIds.Kind.SIGNAL, id(kept))
         || (selected && (messageNames.contains(name(kept)) || !isNewer(kept)));

@@ -34,7 +34,11 @@ public final class FoundIds {
     /** The client and the id of a message, and the workflow and the key of one of its signals. */
     SIGNAL,
     /** A business key or the id of a message, as other texts can quote it. */
-    TEXT
+    TEXT,
+    /** A workflow and a business key that only erased instances have. */
+    KEY,
+    /** The id of a bulk action. */
+    BULK_ACTION
   }
 
   private FoundIds(String salt, long[] hashes) {

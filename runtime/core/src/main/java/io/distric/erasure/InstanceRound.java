@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Visits all instances once, and selects those of an erasure: the ones that its selector names or
- * that it has found earlier, their children, their restarts, and the ones that they have started.
- * Confined to one thread.
+ * that it has found earlier, their children, their restarts and originals, and the ones that they
+ * have started. Confined to one thread.
  */
 final class InstanceRound {
 
@@ -177,8 +177,9 @@ final class InstanceRound {
             || selection.earlier.hasInstance(candidate.id)
             || (candidate.parent != null && selection.has(candidate.parent))
             || (!candidate.part && isSelectedItself(candidate));
-    String key = belongs || candidate.part || selection.keys.isEmpty() ? null : candidate.key();
-    if (key != null && selection.keys.contains(List.of(candidate.workflow, key))) {
+    boolean hasKeys = !selection.keys.isEmpty() || !selection.earlier.isEmpty();
+    String key = belongs || candidate.part || !hasKeys ? null : candidate.key();
+    if (key != null && selection.hasKey(List.of(candidate.workflow, key))) {
       sharedKeys.add(List.of(candidate.workflow, key));
     }
     return belongs;
@@ -189,7 +190,10 @@ final class InstanceRound {
     // All detached instances of a batch have the message id of its first item.
     boolean named = matches && !(erasure.kind() == Erasure.Kind.MESSAGE && candidate.isDerived());
     Set<String> messages = selection.runs.getOrDefault(candidate.id, Set.of());
-    if (!named && messages.isEmpty() && !followsSelected(candidate)) {
+    if (!named
+        && messages.isEmpty()
+        && !followsSelected(candidate)
+        && !precedesSelected(candidate)) {
       if (matches) {
         selection.leave(Remainder.RECEIVER, candidate.id);
       }
@@ -237,6 +241,13 @@ final class InstanceRound {
         || candidate.restartOf().filter(selection::has).isPresent();
   }
 
+  /** The record of a dead letter in the history lacks the labels that a later move has added. */
+  private boolean precedesSelected(Candidate candidate) {
+    return erasure.kind() == Erasure.Kind.LABEL
+        && selection.repeated.contains(candidate.id)
+        && !isOfAnother(candidate);
+  }
+
   private boolean isNamed(Candidate candidate) {
     return switch (erasure.kind()) {
       case LABEL -> erasure.selects(Labels.of(candidate.fields));
@@ -272,6 +283,7 @@ final class InstanceRound {
     if (key != null) {
       selection.keys.add(List.of(candidate.workflow, key));
     }
+    candidate.restartOf().ifPresent(selection.repeated::add);
     record.tasks().forEach(this::follow);
   }
 

@@ -33,7 +33,7 @@ final class MessageRound {
   private final Selection selection;
   private final Erasure erasure;
   private final Predicate<Event.MessageAccepted> hasSubject;
-  private final Set<List<String>> ownKeys;
+  private final Predicate<List<String>> isOwnKey;
   private final List<Message> found = new ArrayList<>();
 
   /** The last message of each client and id. A client can use an id again. */
@@ -79,14 +79,16 @@ final class MessageRound {
   /**
    * Creates a round.
    *
-   * @param ownKeys the workflows and business keys that only selected instances have
+   * @param isOwnKey says whether only selected instances have a workflow and business key
    */
   MessageRound(
-      Selection selection, Predicate<Event.MessageAccepted> hasSubject, Set<List<String>> ownKeys) {
+      Selection selection,
+      Predicate<Event.MessageAccepted> hasSubject,
+      Predicate<List<String>> isOwnKey) {
     this.selection = selection;
     this.erasure = selection.erasure;
     this.hasSubject = hasSubject;
-    this.ownKeys = ownKeys;
+    this.isOwnKey = isOwnKey;
   }
 
   void read(EventJournal journal) throws IOException, InterruptedException {
@@ -161,7 +163,7 @@ final class MessageRound {
                     || (key != null && erasure.selectsKey(signal.workflow(), key))
                     || erasure.selectsMessage(signal.client(), signal.messageId())));
     boolean linked =
-        reaches || (early && key != null && ownKeys.contains(List.of(signal.workflow(), key)));
+        reaches || (early && key != null && isOwnKey.test(List.of(signal.workflow(), key)));
     Message message = current.get(name);
     if (message == null && !own && !linked) {
       return;

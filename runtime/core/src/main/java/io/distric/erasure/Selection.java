@@ -40,6 +40,9 @@ final class Selection {
   /** The instances that selected ones have started as detached. */
   final Set<UUID> detached = new HashSet<>();
 
+  /** The ended instances that selected ones repeat. */
+  final Set<UUID> repeated = new HashSet<>();
+
   /** For each instance, the ids of the selected and the sent messages whose runs name it. */
   final Map<UUID, Set<String>> runs = new HashMap<>();
 
@@ -71,6 +74,11 @@ final class Selection {
         || hidden.contains(instance);
   }
 
+  /** Returns whether a selected instance has a workflow and business key, or had them earlier. */
+  boolean hasKey(List<String> key) {
+    return keys.contains(key) || earlier.has(FoundIds.Kind.KEY, key);
+  }
+
   void addRun(UUID instance, String messageId) {
     runs.computeIfAbsent(instance, _ -> new HashSet<>()).add(messageId);
   }
@@ -88,7 +96,7 @@ final class Selection {
 
   /** Returns a number that grows with the knowledge. */
   int size() {
-    return chain.size() + sent.size() + detached.size() + followed.size();
+    return chain.size() + sent.size() + detached.size() + repeated.size() + followed.size();
   }
 
   /** Returns whether the search has to give up. It then adds nothing more. */

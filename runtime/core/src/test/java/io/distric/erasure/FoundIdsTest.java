@@ -66,6 +66,28 @@ final class FoundIdsTest {
   }
 
   @Test
+  void shouldEraseAKeptSignalWhoseEventsTheOriginalHasLost() throws Exception {
+    // given: the backup also has a key that another customer has used
+    signal(List.of(backup), "m1", "own");
+    signal(List.of(backup), "m2", "other");
+    backup.start("m3", "order", "{'id':'shared','customer':'c-8'}");
+    signal(List.of(backup), "m4", "shared");
+    signal(List.of(backup), "m5", "shared");
+    original.now = backup.now;
+    original.start("m6", "order", "{'id':'own','customer':'c-7'}");
+    original.start("m7", "order", "{'id':'shared','customer':'c-7'}");
+
+    // when
+    Findings found = eraseInBoth();
+
+    // then
+    assertEquals(Set.of(List.of("shop", "m1")), found.messages());
+    assertFalse(backup.state().contains("for-own"));
+    assertTrue(backup.state().contains("for-other"));
+    assertTrue(backup.state().contains("for-shared"));
+  }
+
+  @Test
   void shouldFindTheMentionsOfDataThatTheBackupLacks() throws Exception {
     // given
     signal("m1", "own");
@@ -106,6 +128,10 @@ final class FoundIdsTest {
   }
 
   private void signal(String id, String... keys) {
+    signal(List.of(original, backup), id, keys);
+  }
+
+  private static void signal(List<ErasureRig> rigs, String id, String... keys) {
     List<MessageSignals.RuleSignal> signals =
         Stream.of(keys)
             .map(
@@ -113,7 +139,7 @@ final class FoundIdsTest {
                     new MessageSignals.RuleSignal(
                         "rule", "order", "paid", key, json("'for-" + key + "'"), 60_000, Reach.ONE))
             .toList();
-    for (ErasureRig rig : List.of(original, backup)) {
+    for (ErasureRig rig : rigs) {
       rig.send(id, new MessageSignals(signals, List.of(), 1 << 20).addTo(NONE));
     }
   }

@@ -29,6 +29,7 @@ final class LinkedData {
       rule order { when type == "order"  run order { customer: customer } with { key: order } }
       rule family { when type == "family"  run family { customer: customer, mark: mark } }
       rule flaky { when type == "flaky"  run flaky { customer: customer, mark: mark } }
+      rule claim { when type == "claim"  run claim { customer: customer, mark: mark } }
       rule item {
         when type == "item"
         run digest { customer: customer, mark: mark } with { key: customer, batch: { quiet: 1h } }
@@ -44,6 +45,7 @@ final class LinkedData {
       workflow remind { labels { customer: input.customer }  wait end: signal("end") }
       workflow digest { %3$s  wait end: signal("end") }
       workflow flaky { %1$s  wait end: signal("end") with { timeout: 1ms } }
+      workflow claim { %1$s  wait end: signal("end")  task check: core.fail { message: input.mark } after end }
       workflow family {
         %1$s
         workflow ended: plain { mark: input.mark }
@@ -76,6 +78,10 @@ final class LinkedData {
     DEAD_LETTER,
     /** An instance is moved, cancelled, and restarted without the label. */
     RESTART,
+    /** A dead letter is moved and restarted. Its record in the history never gets the label. */
+    RESTARTED_DEAD_LETTER,
+    /** The reason of a pause and the filter of a bulk action are older than the label. */
+    FREE_TEXTS,
     BUSINESS_KEY,
     MESSAGE,
     /** Messages and the values of a window are older than the schema with the subject. */
@@ -106,20 +112,26 @@ final class LinkedData {
           case BATCH -> sendBoth("item", "item");
           case POSTPONED -> send("remind");
           case RESTART -> send("loan");
-          case DEAD_LETTER -> sendAndAwait("flaky", "failed", 1);
+          case DEAD_LETTER, RESTARTED_DEAD_LETTER -> sendAndAwait("flaky", "failed", 1);
+          case FREE_TEXTS -> storeTexts();
           case SUBJECT -> sendBoth("visit", "ask");
         };
   }
 
   void link() throws Exception {
     switch (way) {
-      case MOVE, FAMILY, BATCH, DEAD_LETTER -> post("move", "");
+      case MOVE, FAMILY, BATCH, DEAD_LETTER, FREE_TEXTS -> post("move", "");
       case KEPT_SIGNAL, LOST_SIGNAL -> send("order");
       case POSTPONED -> send("remind", JsonObject.of("owner", customer));
       case RESTART -> {
         post("move", "");
         post("cancel", "");
         post("restart", JsonObject.of("input", JsonObject.of("mark", marker)).encode());
+      }
+      case RESTARTED_DEAD_LETTER -> {
+        post("move", "");
+        JsonObject input = JsonObject.of("mark", marker, "customer", customer);
+        post("restart", JsonObject.of("input", input).encode());
       }
       case BUSINESS_KEY -> send("note");
       case MESSAGE -> post("signals", signal());
@@ -133,7 +145,16 @@ final class LinkedData {
       case BUSINESS_KEY -> Optional.of("--workflow loan --business-key " + marker);
       case MESSAGE -> Optional.of("--message " + marker + "-0");
       case SUBJECT -> Optional.of("--subject " + customer);
-      case MOVE, KEPT_SIGNAL, LOST_SIGNAL, FAMILY, BATCH, POSTPONED, DEAD_LETTER, RESTART ->
+      case MOVE,
+          KEPT_SIGNAL,
+          LOST_SIGNAL,
+          FAMILY,
+          BATCH,
+          POSTPONED,
+          DEAD_LETTER,
+          RESTART,
+          RESTARTED_DEAD_LETTER,
+          FREE_TEXTS ->
           Optional.empty();
     };
   }
@@ -142,6 +163,24 @@ final class LinkedData {
     instance = sendBoth("loan", "loan");
     send("note");
     post("signals", signal());
+    return instance;
+  }
+
+  private String storeTexts() throws Exception {
+    instance = send("claim");
+    post("pause?reason=" + marker, "");
+    post("resume", "");
+    post("signals", JsonObject.of("name", "end").encode());
+    await("it fails", () -> node.instance(instance).getString("status").equals("failed"));
+    JsonObject filter = JsonObject.of("error_text", marker);
+    byte[] order =
+        JsonObject.of("action", "discard", "dry_run", true, "filter", filter)
+            .encode()
+            .getBytes(UTF_8);
+    String id =
+        checked(node.post("/api/v1/bulk-actions", "application/json", order))
+            .getString("bulk_action_id");
+    await("the action ends", () -> node.json("/api/v1/bulk-actions/" + id).containsKey("ended_at"));
     return instance;
   }
 

@@ -127,7 +127,7 @@ final class RandomRestoreTest {
     assertEquals(2, answer.statusCode() / 100, answer::body);
   }
 
-  /** Returns the markers of each instance, of the messages and of the windows. */
+  /** Returns the markers of each instance, and of the messages, texts of operators and windows. */
   private static Map<String, Set<String>> shown(LocalNode node) throws Exception {
     Map<String, Set<String>> shown = new TreeMap<>();
     for (Object listed : node.json("/api/v1/instances?limit=1000").getJsonArray("instances")) {
@@ -138,6 +138,8 @@ final class RandomRestoreTest {
           markers(instance.encode()));
     }
     String url = " --url " + node.node().url();
+    shown.put("audit log", markers(run(0, "audit export" + url)));
+    shown.put("bulk actions", markers(node.get("/api/v1/bulk-actions").body()));
     shown.put("messages", markers(run(0, "message export --since 1h" + url)));
     for (List<String> customers : List.of(ERASED, NEIGHBOURS)) {
       for (String customer : customers) {

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.qa.fixtures.FileSearch;
 import io.distric.qa.fixtures.LocalNode;
+import io.distric.verticle.cli.Console;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -209,6 +210,22 @@ final class RestoredErasuresTest {
     assertTrue(result.contains("before 'distric cluster finish-upgrade'"), result);
     assertTrue(output.contains("the target lacks the ids"), output);
     assertEquals(List.of("IBAN-ANN"), markers("second"));
+    assertFalse(output.contains("gap"), output);
+    assertTrue(restoreWithGap(old).contains("link to them was in a gap of the history"));
+  }
+
+  /** Removes one object after the other, and returns the output of the first restore with a gap. */
+  private String restoreWithGap(String before) throws IOException {
+    for (Path object : site.files("objects")) {
+      Path away = Files.move(object, dir.resolve("away"));
+      Console console = new Console();
+      var _ = console.run(site.restore("gap") + " --replace --skip-damaged --before " + before);
+      Files.move(away, object);
+      if (console.err().contains("the history has a gap")) {
+        return console.out() + console.err();
+      }
+    }
+    throw new AssertionError("no object has only history");
   }
 
   @Test
@@ -239,6 +256,7 @@ final class RestoredErasuresTest {
         assertTrue(output.contains("data.replaced-"), output);
         assertFalse(output.contains(unrelated), output);
       }
+      assertTrue(doctor.contains("checks/" + lost), doctor);
     }
     BackupSite moved = new BackupSite(dir, dir.resolve("other"));
     try (LocalNode node = moved.start("first")) {

@@ -4,8 +4,15 @@ import io.distric.access.AccessState;
 import io.distric.access.AuditDetails;
 import io.distric.access.AuditRecord;
 import io.distric.workflow.decide.guards.PendingAuditEntry;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -21,6 +28,10 @@ public record AuditErasure(Mentions mentions, Set<String> bulkActions) {
   public static final String BULK_ACTION = "done: start bulk action ";
 
   private static final int NAMED_MAX = 20;
+
+  /** Maximum number of lookups in the history, which can be slow. */
+  private static final int LOOKUPS_MAX = 200;
+
   private static final Pattern BULK_ID = Pattern.compile(BULK_ACTION + "(\\w+)");
 
   /** The parameters that were free texts in records without a seal. */
@@ -56,6 +67,49 @@ public record AuditErasure(Mentions mentions, Set<String> bulkActions) {
     return numbers;
   }
 
+  /**
+   * Names the records that keep their details, and whose instances are gone. Nothing tells whether
+   * they belong to the erasure.
+   *
+   * @param ofBulkAction returns the instances of a bulk action, as far as they are known
+   */
+  public void nameUnlinked(
+      AccessState log,
+      Function<String, List<UUID>> ofBulkAction,
+      StoredInstances stored,
+      CopyReport report)
+      throws IOException {
+    List<String> named = new ArrayList<>();
+    Map<List<UUID>, Boolean> linked = new HashMap<>();
+    for (AuditRecord record :
+        log.auditWithArchive()
+            .filter(it -> !it.details().isEmpty() && !hasErasedDetails(it))
+            .toList()) {
+      Optional<String> action = startedAction(record.what());
+      List<UUID> ids =
+          action.map(ofBulkAction).orElseGet(() -> Mentions.instancesIn(record.what()).toList());
+      if (action.isEmpty() && ids.isEmpty()) {
+        continue;
+      }
+      if (named.size() == NAMED_MAX || linked.size() == LOOKUPS_MAX) {
+        named.add("possibly %d and later ones".formatted(record.number()));
+        break;
+      }
+      if (!linked.containsKey(ids)) {
+        linked.put(ids, stored.hasAny(ids));
+      }
+      if (Boolean.FALSE.equals(linked.get(ids))) {
+        named.add(Long.toString(record.number()));
+      }
+    }
+    if (!named.isEmpty()) {
+      report.leave(
+          "reasons, filters and payloads that can belong to anybody, because their instances have"
+              + " expired or are unknown, in the audit records "
+              + String.join(", ", named));
+    }
+  }
+
   private boolean hasErasedDetails(AuditRecord record) {
     if (record.details().isEmpty()) {
       return false;
@@ -64,12 +118,17 @@ public record AuditErasure(Mentions mentions, Set<String> bulkActions) {
     String text = record.details().text();
     return mentions.hasInstance(record.what())
         || startsErasedAction(record.what())
+        || startedAction(record.what()).filter(mentions::hasBulkAction).isPresent()
         || (record.hasFreeText() ? sought.isIn(text) : sought.isInJson(text));
   }
 
   private boolean startsErasedAction(String what) {
+    return startedAction(what).filter(bulkActions::contains).isPresent();
+  }
+
+  private static Optional<String> startedAction(String what) {
     Matcher id = BULK_ID.matcher(what);
-    return id.lookingAt() && bulkActions.contains(id.group(1));
+    return id.lookingAt() ? Optional.of(id.group(1)) : Optional.empty();
   }
 
   private boolean hasChainedValues(String what) {

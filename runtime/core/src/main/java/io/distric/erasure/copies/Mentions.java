@@ -64,11 +64,19 @@ public final class Mentions {
   /** Returns whether a text has the id of an erased instance. */
   public boolean hasInstance(String text) {
     return !(instances.isEmpty() && earlier.isEmpty())
-        && INSTANCE
-            .matcher(text)
-            .results()
-            .map(it -> UUID.fromString(it.group()))
-            .anyMatch(id -> instances.contains(id) || earlier.hasInstance(id));
+        && instancesIn(text).anyMatch(id -> instances.contains(id) || earlier.hasInstance(id));
+  }
+
+  /**
+   * For a restore: returns whether the erasure has covered a bulk action in the original cluster.
+   */
+  public boolean hasBulkAction(String id) {
+    return earlier.has(FoundIds.Kind.BULK_ACTION, List.of(id));
+  }
+
+  /** Returns the ids of instances in a text. */
+  static Stream<UUID> instancesIn(String text) {
+    return INSTANCE.matcher(text).results().map(it -> UUID.fromString(it.group()));
   }
 
   /** Returns whether a text has the value, a business key, a message id or an instance. */

@@ -19,7 +19,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 public final class ClusterValues implements StatePart<Command.SetValue> {
 
   private final ConcurrentSkipListMap<String, byte[]> values = new ConcurrentSkipListMap<>();
-  private final SortedMap<String, byte[]> view = Collections.unmodifiableSortedMap(values);
+  private volatile SortedMap<String, byte[]> view = Collections.unmodifiableSortedMap(values);
 
   @Override
   public SnapshotSection section() {
@@ -39,6 +39,14 @@ public final class ClusterValues implements StatePart<Command.SetValue> {
   /** Returns a view, which changes with later values. */
   public SortedMap<String, byte[]> all() {
     return view;
+  }
+
+  /**
+   * Shows the values of another state instead of its own ones. Its own changes then reach neither
+   * state: a dry run only adds entries for the audit log, which it does not read.
+   */
+  void share(ClusterValues other) {
+    view = other.view;
   }
 
   @Override

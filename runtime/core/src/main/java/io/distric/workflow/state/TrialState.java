@@ -1,6 +1,5 @@
 package io.distric.workflow.state;
 
-import io.distric.command.Command;
 import io.distric.command.TaggedFields;
 import io.distric.workflow.plan.WorkflowLanguage;
 import io.distric.workflow.state.instance.InstanceHeader;
@@ -35,9 +34,7 @@ public final class TrialState {
     trial.nextSequence = real.nextSequence;
     trial.nextPosition = real.nextPosition;
     trial.pauses.share(real.pauses);
-    real.values
-        .all()
-        .forEach((key, value) -> trial.values.apply(new Command.SetValue(key, value, null)));
+    trial.values.share(real.values);
     trial.definitions.level(real.level, List.of());
     for (DefinitionTable.Use use : definitions) {
       if (!trial.definitions.has(use.definition.workflow(), use.definition.version())) {

@@ -41,6 +41,23 @@ final class ClusterValuesTest {
   }
 
   @Test
+  void shouldShareValuesWithADryRunThatCannotChangeThem() {
+    // given
+    ClusterValues real = new ClusterValues();
+    real.apply(new Command.SetValue("kept", bytes("a"), null));
+    ClusterValues trial = new ClusterValues();
+    trial.share(real);
+
+    // when
+    trial.apply(new Command.SetValue("kept", null, null));
+    trial.apply(new Command.SetValue("added", bytes("b"), null));
+
+    // then
+    assertEquals(Set.of("kept"), real.all().keySet());
+    assertEquals(Set.of("kept"), trial.all().keySet());
+  }
+
+  @Test
   void shouldRefuseLongValues() {
     // when
     Applied refused = rig.apply(set("long", "x".repeat((64 << 10) + 1), null));

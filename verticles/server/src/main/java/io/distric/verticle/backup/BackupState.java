@@ -47,14 +47,17 @@ public record BackupState(
 
   /** Returns the state for a target that the cluster has not used last. */
   static BackupState first(RunningNamespace home, Instant now) {
-    String cluster = home.identity.clusterId();
     // A cluster that returns to an earlier target must find its backups, to delete the old ones.
     String folder =
-        stored(home)
-            .filter(it -> it.owner.startsWith(cluster + "\n"))
-            .map(BackupState::folder)
-            .orElseGet(() -> ClusterBackups.newFolder(cluster));
+        ownFolder(home).orElseGet(() -> ClusterBackups.newFolder(home.identity.clusterId()));
     return new BackupState(owner(home), folder, now, false, now, 0, "");
+  }
+
+  /** Returns the folder of this cluster, which is the same in each target. */
+  static Optional<String> ownFolder(RunningNamespace home) {
+    return stored(home)
+        .filter(it -> it.owner.startsWith(home.identity.clusterId() + "\n"))
+        .map(BackupState::folder);
   }
 
   private static String owner(RunningNamespace home) {

@@ -2,7 +2,6 @@ package io.distric.verticle.backup;
 
 import io.distric.backup.store.BackupList;
 import io.distric.backup.store.BackupTarget;
-import io.distric.backup.store.ClusterBackups;
 import io.distric.config.Scope;
 import io.distric.storage.DatabaseHistory;
 import io.distric.storage.HistoryTables;
@@ -56,16 +55,18 @@ public final class OldCopies {
 
   /** Returns the copies for the result of an erasure, also those that cannot be ruled out. */
   public List<Copy> ofErasure() throws IOException, InterruptedException {
-    List<Copy> all = new ArrayList<>(limited(folders()));
+    List<Copy> all =
+        new ArrayList<>(
+            limited(Stream.concat(ownFolders().stream(), nodeFolders().stream()).toList()));
     all.addAll(waiting());
     try {
-      all.addAll(limited(tables(false)));
+      all.addAll(limited(hasTables(false) ? ofTables(tables.get()) : List.of()));
     } catch (IOException _) {
       all.add(unlisted("old_tables", "tables from before a restore", "the history database"));
     }
     List<String> listed = List.of();
     try {
-      listed = clusters();
+      listed = hasTarget() ? clusters.get() : List.of();
       all.addAll(limited(listed.stream().map(OldCopies::ofCluster).toList()));
     } catch (IOException _) {
       all.add(unlisted("old_backups", "backups from before a restore", "the backup target"));
@@ -77,39 +78,49 @@ public final class OldCopies {
   }
 
   /**
-   * Returns the tables and backups that are known to exist. Other findings report a store that does
-   * not answer.
+   * Returns the tables and backups that are known to exist, by the last answer of each store. Other
+   * findings report a store that does not answer.
    *
    * @param ofAllNamespaces whether the tables of other namespaces count too
    */
   public List<Copy> inStores(boolean ofAllNamespaces) throws InterruptedException {
     List<Copy> all = new ArrayList<>();
     try {
-      all.addAll(tables(ofAllNamespaces));
+      all.addAll(hasTables(ofAllNamespaces) ? ofTables(tables.getOrLast()) : List.of());
     } catch (IOException _) {
       // The lag of the history shows this.
     }
     try {
-      clusters().forEach(cluster -> all.add(ofCluster(cluster)));
+      if (hasTarget()) {
+        clusters.getOrLast().forEach(cluster -> all.add(ofCluster(cluster)));
+      }
     } catch (IOException _) {
       // The next backup fails, or is late.
     }
     return all;
   }
 
-  /** Returns the folders on this coordinator. */
-  public List<Copy> folders() throws IOException {
-    Path data = folderOf(backups.home());
+  /** Returns the folders inside of the namespace's own one on this coordinator. */
+  public List<Copy> ownFolders() throws IOException {
     Path own = folderOf(namespace);
-    String ofRestore = Pattern.quote(data.getFileName() + ".") + "(replaced|restore)-\\d+";
-    List<Path> found = new ArrayList<>(children(data, name -> name.startsWith("removed-")));
-    found.addAll(children(data.resolveSibling(""), name -> name.matches(ofRestore)));
-    found.addAll(children(data.resolve("namespaces"), name -> name.startsWith("incomplete-")));
-    found.addAll(children(own, name -> name.startsWith("removed-")));
+    List<Path> found = new ArrayList<>(children(own, name -> name.startsWith("removed-")));
     if (!namespace.config.history().store().equals("rocksdb")) {
       found.addAll(children(own, "history"::equals));
     }
-    return found.stream().distinct().sorted().map(this::ofFolder).toList();
+    return found.stream().sorted().map(this::ofFolder).toList();
+  }
+
+  /** Returns the other folders on this coordinator, which can have the data of any namespace. */
+  public List<Copy> nodeFolders() throws IOException {
+    Path data = folderOf(backups.home());
+    String ofRestore = Pattern.quote(data.getFileName() + ".") + "(replaced|restore)-\\d+";
+    List<Path> found =
+        new ArrayList<>(children(data.resolveSibling(""), name -> name.matches(ofRestore)));
+    found.addAll(children(data.resolve("namespaces"), name -> name.startsWith("incomplete-")));
+    if (!data.equals(folderOf(namespace))) {
+      found.addAll(children(data, name -> name.startsWith("removed-")));
+    }
+    return found.stream().sorted().map(this::ofFolder).toList();
   }
 
   /**
@@ -142,13 +153,15 @@ public final class OldCopies {
     return found;
   }
 
-  private List<Copy> tables(boolean ofAllNamespaces) throws IOException, InterruptedException {
-    Scope scope = namespace.config.scope();
+  private boolean hasTables(boolean ofAllNamespaces) {
     // A restored 'default' goes on with its tables.
-    if (!namespace.config.history().enabled() || (scope.isDefault() && !ofAllNamespaces)) {
-      return List.of();
-    }
-    return tables.get().stream()
+    return namespace.config.history().enabled()
+        && (ofAllNamespaces || !namespace.config.scope().isDefault());
+  }
+
+  private List<Copy> ofTables(List<String> prefixes) {
+    Scope scope = namespace.config.scope();
+    return prefixes.stream()
         .filter(prefix -> scope.isDefault() || HistoryTables.isOfName(prefix, scope.name()))
         .map(
             prefix ->
@@ -156,7 +169,7 @@ public final class OldCopies {
                     "old_tables",
                     "the tables %s* of the history database, which no namespace of this cluster uses"
                         .formatted(prefix),
-                    "drop the tables with SQL"))
+                    "and no other cluster uses the tables, drop them with SQL"))
         .toList();
   }
 
@@ -175,14 +188,14 @@ public final class OldCopies {
         .toList();
   }
 
-  private List<String> clusters() throws IOException, InterruptedException {
-    return namespace.config.backup().enabled() ? clusters.get() : List.of();
+  private boolean hasTarget() {
+    return namespace.config.backup().enabled();
   }
 
   private List<String> relatedClusters() throws IOException {
     BackupTarget target = backups.target().orElseThrow(() -> new IOException("it is not open yet"));
     BackupList all = BackupList.of(target);
-    String own = backups.own().map(ClusterBackups::cluster).orElse("");
+    String own = BackupState.ownFolder(backups.home()).orElse("");
     String origin = namespace.partitions.machine(ClusterTable.PARTITION).engine().origin();
     return all.only(it -> !it.cluster().equals(own)).clustersWith(origin);
   }
@@ -192,7 +205,7 @@ public final class OldCopies {
         "old_backups",
         "the backups of the cluster %s in the backup target, which this cluster never deletes"
             .formatted(cluster),
-        "and that cluster is gone for good, delete backups/%1$s, objects/%1$s and running/%1$s in the target"
+        "and that cluster is gone for good, delete backups/%1$s, objects/%1$s, running/%1$s and checks/%1$s in the target"
             .formatted(cluster));
   }
 

@@ -22,6 +22,9 @@ final class TimedLookup {
   private final Duration patience;
   private final AtomicReference<@Nullable Request> last = new AtomicReference<>();
 
+  /** The answer of the last request that has succeeded, also after its deadline. */
+  private volatile @Nullable List<String> known;
+
   private record Request(FutureTask<List<String>> answer, long deadlineNanos) {}
 
   TimedLookup(Callable<List<String>> store, Duration patience) {
@@ -39,8 +42,27 @@ final class TimedLookup {
     }
   }
 
+  /** Does the same as {@link #get}, but prefers an earlier answer to an exception. */
+  List<String> getOrLast() throws IOException, InterruptedException {
+    try {
+      return get();
+    } catch (IOException failed) {
+      List<String> earlier = known;
+      if (earlier == null) {
+        throw failed;
+      }
+      return earlier;
+    }
+  }
+
+  private List<String> ask() throws Exception {
+    List<String> names = store.call();
+    known = names;
+    return names;
+  }
+
   private Request open() {
-    Request next = new Request(new FutureTask<>(store), System.nanoTime() + patience.toNanos());
+    Request next = new Request(new FutureTask<>(this::ask), System.nanoTime() + patience.toNanos());
     Request open =
         Objects.requireNonNull(
             last.updateAndGet(it -> it == null || it.answer.isDone() ? next : it));

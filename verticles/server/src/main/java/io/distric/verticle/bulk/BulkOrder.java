@@ -14,9 +14,10 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 
 /**
- * The request of a bulk action. The {@link ClusterTable} has up to three values for an action, and
- * each has one writer while it runs: the order, the {@link BulkProgress} of the leader, and the
- * wish to stop. The order changes only at the end of the action, and in an erasure after it.
+ * The request of a bulk action. The {@link ClusterTable} has up to four values for an action, and
+ * each has one writer while it runs: the order, the {@link BulkProgress} of the leader, the wish to
+ * stop, and the mark of an erasure. The order changes only at the end of the action, and in an
+ * erasure after it.
  *
  * @param body the JSON of the request
  * @param sender the client that started the action
@@ -64,6 +65,11 @@ record BulkOrder(
   /** The value is the name of the client that has stopped the action. */
   String stopKey() {
     return "bulk/stop/" + id;
+  }
+
+  /** The value exists while an erasure waits for the end of the action. It is empty. */
+  static String eraseKey(String id) {
+    return "bulk/erase/" + id;
   }
 
   BulkProgress progress(SortedMap<String, byte[]> values) {

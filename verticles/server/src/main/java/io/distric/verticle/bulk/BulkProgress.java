@@ -97,12 +97,8 @@ final class BulkProgress {
     first = Stream.concat(first.stream(), instances.stream()).distinct().limit(FIRST_MAX).toList();
   }
 
-  /** Returns whether the first instances that matched are all erased. */
-  boolean hasSelectedOnly(Mentions mentions) {
-    boolean known = state != BulkState.RUNNING || first.size() >= Math.min(total, FIRST_MAX);
-    return known
-        && !first.isEmpty()
-        && first.stream().allMatch(it -> mentions.hasInstance(it.toString()));
+  List<UUID> first() {
+    return first;
   }
 
   void selected(List<Target> targets, int needless, BulkPosition last) {

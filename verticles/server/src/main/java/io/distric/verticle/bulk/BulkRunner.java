@@ -81,7 +81,7 @@ final class BulkRunner {
 
   private NextRound check() throws InterruptedException {
     boolean busy = false;
-    for (BulkOrder order : table.leads() ? running() : List.<BulkOrder>of()) {
+    for (BulkOrder order : table.leads() ? unfinished() : List.<BulkOrder>of()) {
       busy |= advance(order);
     }
     if (busy) {
@@ -90,13 +90,14 @@ final class BulkRunner {
     return ended.containsAll(due.keySet()) ? IDLE : WAITING;
   }
 
-  private List<BulkOrder> running() {
+  /** An erasure can also mark an action just after its end. */
+  private List<BulkOrder> unfinished() {
     SortedMap<String, byte[]> values = table.values();
     Set<String> ids = BulkOrder.ids(values);
     due.keySet().retainAll(ids);
     ended.retainAll(ids);
     return ids.stream()
-        .filter(id -> !ended.contains(id))
+        .filter(id -> !ended.contains(id) || values.containsKey(BulkOrder.eraseKey(id)))
         .flatMap(id -> BulkOrder.find(values, id).stream())
         .toList();
   }
@@ -108,6 +109,7 @@ final class BulkRunner {
     BulkActions.Action action = BulkActions.Action.of(order, table.values());
     if (!action.runs()) {
       ended.add(order.id());
+      eraseIfMarked(action);
       return false;
     }
     boolean early = due.getOrDefault(order.id(), start) - start > 0;
@@ -143,6 +145,19 @@ final class BulkRunner {
       end(action, stored, BulkState.FAILED, "internal error; see the log of the leader");
     }
     return stored.changed;
+  }
+
+  private void eraseIfMarked(BulkActions.Action action) throws InterruptedException {
+    BulkOrder order = action.order();
+    String mark = BulkOrder.eraseKey(order.id());
+    if (table.values().containsKey(mark)) {
+      var _ = action.progress().tally().erase(_ -> true);
+      List<Command.SetValue> all =
+          new ArrayList<>(order.changesTo(BulkValues.erased(order.body())));
+      all.add(new Command.SetValue(order.progressKey(), action.progress().toBytes(), null));
+      all.add(new Command.SetValue(mark, null, null));
+      var _ = table.put(all);
+    }
   }
 
   private void step(BulkActions.Action action, Stored stored, long start)
@@ -253,7 +268,13 @@ final class BulkRunner {
             .filter(order -> order.progress(values).endedAt() != 0)
             .sorted(Comparator.comparingLong(order -> -order.progress(values).endedAt()))
             .skip(ENDED_MAX)
-            .flatMap(order -> Stream.of(order.key(), order.progressKey(), order.stopKey()))
+            .flatMap(
+                order ->
+                    Stream.of(
+                        order.key(),
+                        order.progressKey(),
+                        order.stopKey(),
+                        BulkOrder.eraseKey(order.id())))
             .map(key -> new Command.SetValue(key, null, null))
             .toList();
     if (!removals.isEmpty()) {

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -127,14 +128,20 @@ final class BulkTally {
    * @param all whether it concerns the whole action, whose values each detail can quote
    */
   boolean erase(Mentions mentions, boolean all) {
+    // A message of an erased instance can quote any of its values.
+    return erase(
+        group ->
+            all
+                || (group.count == 1 && mentions.hasInstance(group.examples.toString()))
+                || mentions.isIn(group.detail));
+  }
+
+  /** Removes the details of some groups. Returns whether there were any. */
+  boolean erase(Predicate<Group> concerned) {
     boolean found = false;
     for (Map<List<String>, Group> groups : List.of(refusals, effects)) {
       for (Group group : List.copyOf(groups.values())) {
-        // A message of an erased instance can quote any of its values.
-        boolean isExample = group.count == 1 && mentions.hasInstance(group.examples.toString());
-        if (!group.detail.isEmpty()
-            && !group.detail.equals(ERASED)
-            && (all || isExample || mentions.isIn(group.detail))) {
+        if (!group.detail.isEmpty() && !group.detail.equals(ERASED) && concerned.test(group)) {
           groups.remove(group.key());
           add(groups, new Group(group.kind, group.step, ERASED, group.count, group.examples));
           found = true;

@@ -1,12 +1,19 @@
 package io.distric.verticle.bulk;
 
 import io.distric.command.Command;
+import io.distric.command.EngineFeature;
 import io.distric.erasure.copies.CopyReport;
 import io.distric.erasure.copies.Mentions;
+import io.distric.erasure.copies.StoredInstances;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
@@ -20,51 +27,128 @@ public record StoredBulkActions(SortedMap<String, byte[]> values) {
     return BulkOrder.find(values, id).isPresent();
   }
 
-  /** Returns the ids of the actions that concern erased data, and have values in the audit log. */
-  public Set<String> concernedBy(Mentions mentions) {
-    return BulkOrder.all(values).stream()
-        .filter(it -> BulkValues.hasAudited(it.body()))
-        .filter(it -> isNamed(it, mentions) || it.progress(values).hasSelectedOnly(mentions))
-        .map(BulkOrder::id)
+  /** Returns the ids of the actions that concern erased data. */
+  public Set<String> concernedBy(Mentions mentions, StoredInstances stored) throws IOException {
+    Set<String> ids = new HashSet<>();
+    for (BulkOrder order : BulkOrder.all(values)) {
+      List<UUID> first = order.progress(values).first();
+      List<UUID> others =
+          first.stream().filter(it -> !mentions.hasInstance(it.toString())).toList();
+      if (mentions.hasBulkAction(order.id())
+          || BulkValues.names(order.body(), mentions.inTextFrom(order.createdAt()))
+          || (others.size() < first.size() && !stored.hasAny(others))) {
+        ids.add(order.id());
+      }
+    }
+    return ids;
+  }
+
+  /** Returns the instances that link an action to a customer; none if it is not stored. */
+  public List<UUID> firstInstances(String id) {
+    return BulkOrder.find(values, id).map(it -> it.progress(values).first()).orElse(List.of());
+  }
+
+  /** Returns those of some actions that have values in the audit log. */
+  public Set<String> withAuditedValues(Set<String> ids) {
+    return ids.stream()
+        .filter(
+            id ->
+                BulkOrder.find(values, id)
+                    .filter(it -> BulkValues.hasAudited(it.body()))
+                    .isPresent())
         .collect(Collectors.toSet());
   }
 
-  private static boolean isNamed(BulkOrder order, Mentions mentions) {
-    return BulkValues.names(order.body(), mentions.inTextFrom(order.createdAt()));
-  }
-
   /**
-   * Returns the commands that erase the values of the ended actions that concern erased data.
+   * Returns the commands that erase the values of actions in a running cluster. A running action
+   * needs its values, so it loses them at its end.
    *
-   * @param dropsPayloads whether the other ended actions lose the payloads that they have kept from
-   *     an older engine level
+   * @param concerned the result of {@link #concernedBy}
+   * @param level the engine level
    */
   public List<Command> commandsToErase(
-      Mentions mentions, boolean dropsPayloads, CopyReport report) {
+      Mentions mentions, Set<String> concerned, int level, CopyReport report) {
     List<Command> all = new ArrayList<>();
-    for (BulkOrder order : BulkOrder.all(values)) {
-      BulkProgress progress = order.progress(values);
-      boolean named = isNamed(order, mentions);
-      boolean concerned = named || progress.hasSelectedOnly(mentions);
-      String body = concerned ? BulkValues.erased(order.body()) : order.body();
-      boolean inProgress = progress.erase(mentions.inTextFrom(order.createdAt()), concerned);
-      boolean erases = inProgress || !body.equals(order.body());
-      if (progress.state() == BulkState.RUNNING) {
-        if (erases) {
-          String why =
-              concerned && !named
-                  ? " and has selected only erased instances"
-                  : "; erase again after its end";
-          report.leave("a value in bulk action %s, which still runs%s".formatted(order.id(), why));
-        }
-        continue;
-      }
-      report.count("bulk_actions", erases ? 1 : 0);
-      all.addAll(order.changesTo(dropsPayloads ? BulkValues.ended(order.id(), body) : body));
-      if (inProgress) {
-        all.add(new Command.SetValue(order.progressKey(), progress.toBytes(), null));
+    for (Change change : changes(mentions, concerned)) {
+      String id = change.order.id();
+      if (!change.runs()) {
+        all.addAll(change.commands(level, report));
+      } else if (change.erases() && EngineFeature.ERASED_REASONS.isIn(level)) {
+        all.add(new Command.SetValue(BulkOrder.eraseKey(id), new byte[0], null));
+        report.leave(
+            "the values of bulk action %1$s until its end, which erases them; see 'distric bulk stop %1$s'"
+                .formatted(id));
+      } else if (change.erases()) {
+        report.leave(
+            "a value in bulk action %s, which still runs; erase again after its end".formatted(id));
       }
     }
     return all;
+  }
+
+  /**
+   * Does the same as {@link #commandsToErase} for a restore. It stops the running actions that lose
+   * values, so that no restored file has these.
+   *
+   * @param stopped gets the ids of these actions
+   */
+  public List<Command> commandsForRestore(
+      Mentions mentions, Set<String> concerned, int level, Consumer<String> stopped) {
+    List<Command> all = new ArrayList<>();
+    for (Change change : changes(mentions, concerned)) {
+      BulkOrder order = change.order;
+      if (change.runs()
+          && !change.body.equals(order.body())
+          && !values.containsKey(order.stopKey())) {
+        all.add(
+            new Command.SetValue(
+                order.stopKey(), "restore".getBytes(StandardCharsets.UTF_8), null));
+        stopped.accept(order.id());
+      }
+      all.addAll(change.commands(level, new CopyReport()));
+    }
+    return all;
+  }
+
+  private List<Change> changes(Mentions mentions, Set<String> concerned) {
+    List<Change> all = new ArrayList<>();
+    for (BulkOrder order : BulkOrder.all(values)) {
+      BulkProgress progress = order.progress(values);
+      boolean whole = concerned.contains(order.id());
+      boolean inProgress = progress.erase(mentions.inTextFrom(order.createdAt()), whole);
+      all.add(
+          new Change(
+              order, whole ? BulkValues.erased(order.body()) : order.body(), progress, inProgress));
+    }
+    return all;
+  }
+
+  /**
+   * An action with its body and its progress after an erasure.
+   *
+   * @param inProgress whether the progress has lost values
+   */
+  private record Change(BulkOrder order, String body, BulkProgress progress, boolean inProgress) {
+
+    boolean runs() {
+      return progress.state() == BulkState.RUNNING;
+    }
+
+    boolean erases() {
+      return inProgress || !body.equals(order.body());
+    }
+
+    /** Each ended action also loses a payload that it has kept from an older engine level. */
+    List<Command> commands(int level, CopyReport report) {
+      report.count("bulk_actions", erases() ? 1 : 0);
+      boolean dropsPayload = !runs() && EngineFeature.ERASED_REASONS.isIn(level);
+      List<Command> all =
+          new ArrayList<>(
+              order.changesTo(dropsPayload ? BulkValues.ended(order.id(), body) : body));
+      if (inProgress) {
+        all.add(new Command.SetValue(order.progressKey(), progress.toBytes(), null));
+      }
+      return all;
+    }
   }
 }

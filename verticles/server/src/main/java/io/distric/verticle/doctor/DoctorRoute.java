@@ -68,7 +68,8 @@ record DoctorRoute(
     out.name("health").raw(monitoring.readiness().toBytes());
     out.name("metrics").text(monitoring.metrics());
     members.refusedCertificates(out);
-    out.name("old_folders").raw(json(hints(oldCopies.folders())).toBytes());
+    out.name("old_folders").raw(json(hints(oldCopies.ownFolders())).toBytes());
+    out.name("old_node_folders").raw(json(hints(oldCopies.nodeFolders())).toBytes());
     out.name("namespace_faults").raw(json(monitoring.namespaceFaults()).toBytes());
     return out.name("endpoints").raw(endpointReport.toBytes()).endObject().toBytes();
   }
@@ -123,6 +124,7 @@ record DoctorRoute(
                   workers.limitedTypes());
               addListed(answer, "old_folders", findings);
               if (withNamespaces) {
+                addListed(answer, "old_node_folders", findings);
                 addListed(answer, "namespace_faults", findings);
               }
             });

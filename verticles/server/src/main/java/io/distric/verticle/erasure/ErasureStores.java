@@ -113,7 +113,12 @@ record ErasureStores(RunningNamespace namespace, OtherCopies copies, OldCopies o
 
   /** Erases the findings. It can be repeated after an interruption. */
   void erase(Erasure erasure, Findings found) throws IOException, InterruptedException {
-    storeIds(erasure, found.hashes().with(copies.messagesOfSubject(erasure)));
+    storeIds(
+        erasure,
+        found
+            .hashes()
+            .with(copies.messagesOfSubject(erasure))
+            .with(copies.bulkActions(erasure, erased(found))));
     // The copies come first, because a search does not find hidden data again.
     var _ = copies.erase(erasure, erased(found), false);
     eraser(erasure).erase(found);
@@ -121,7 +126,7 @@ record ErasureStores(RunningNamespace namespace, OtherCopies copies, OldCopies o
 
   /** Erases what a coordinator has found after the request has returned. */
   void eraseRest(Erasure erasure, Findings rest) throws IOException, InterruptedException {
-    storeIds(erasure, rest.hashes());
+    storeIds(erasure, rest.hashes().with(copies.bulkActions(erasure, erased(rest))));
     copies.eraseRest(erasure, erased(rest));
     eraser(erasure).erase(rest);
   }

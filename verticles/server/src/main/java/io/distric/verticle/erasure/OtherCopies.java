@@ -22,6 +22,7 @@ import io.distric.verticle.refusal.RefusedException;
 import io.distric.verticle.running.RunningNamespace;
 import io.distric.workflow.PartitionEngine;
 import io.distric.workflow.decide.guards.PendingAuditEntry;
+import java.io.IOException;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.SortedMap;
@@ -61,7 +62,8 @@ final class OtherCopies {
   }
 
   /** Finds the copies, and erases them unless this is a dry run. Can be repeated. */
-  CopyReport erase(Erasure erasure, Erased erased, boolean dryRun) throws InterruptedException {
+  CopyReport erase(Erasure erasure, Erased erased, boolean dryRun)
+      throws IOException, InterruptedException {
     CopyReport report = new CopyReport();
     FactsMachine current = currentFacts(dryRun ? erasure.time() : now());
     List<FactsCommand> commands =
@@ -74,13 +76,22 @@ final class OtherCopies {
   }
 
   /** Erases the copies of data that was found later. Keys of windows and live rows stay. */
-  void eraseRest(Erasure erasure, Erased erased) throws InterruptedException {
+  void eraseRest(Erasure erasure, Erased erased) throws IOException, InterruptedException {
     for (FactsCommand command :
         FactsErasure.messageCommands(
             erasure, erased, namespace.activeCatalog(), currentFacts(now()))) {
       facts.submit(command);
     }
     eraseMentions(new Mentions(erasure, erased), false, new CopyReport());
+  }
+
+  /** Returns the bulk actions of an erasure. In a backup, they can have selected nothing yet. */
+  FoundIds bulkActions(Erasure erasure, Erased erased) throws IOException {
+    FoundIds.Builder ids = new FoundIds.Builder(erasure);
+    texts(new Mentions(erasure, erased))
+        .bulkActions()
+        .forEach(id -> ids.add(FoundIds.Kind.BULK_ACTION, List.of(id)));
+    return ids.build();
   }
 
   /** Returns the kept messages of a subject. The catalog of a backup can lack their schema. */
@@ -116,7 +127,7 @@ final class OtherCopies {
   }
 
   private void eraseMentions(Mentions mentions, boolean dryRun, CopyReport report)
-      throws InterruptedException {
+      throws IOException, InterruptedException {
     AccessService access = namespace.access().own();
     for (int partition = 0; partition < namespace.gateway.partitions() && !dryRun; partition++) {
       SortedMap<String, byte[]> values = namespace.partitions.machine(partition).engine().values();
@@ -128,14 +139,25 @@ final class OtherCopies {
     if (!access.catchUp()) {
       throw unavailable("the audit log has no leader");
     }
-    PartitionEngine first = namespace.partitions.machine(ClusterTable.PARTITION).engine();
-    TextErasure texts = TextErasure.find(access.state(), first, mentions, report);
-    if (!dryRun && !texts.records().isEmpty()) {
-      RefusedException.ifPresent(access.eraseDetails(texts.records()));
+    TextErasure texts = texts(mentions);
+    List<Long> records = texts.records(access.state(), report);
+    List<Command> commands = texts.commands(report);
+    if (dryRun) {
+      texts.namePauses(report);
+      texts.nameUnlinked(access.state(), report);
+      return;
     }
-    for (Command change : dryRun ? List.<Command>of() : texts.commands()) {
+    if (!records.isEmpty()) {
+      RefusedException.ifPresent(access.eraseDetails(records));
+    }
+    for (Command change : commands) {
       var _ = namespace.gateway.submit(ClusterTable.PARTITION, change);
     }
+  }
+
+  private TextErasure texts(Mentions mentions) throws IOException {
+    PartitionEngine first = namespace.partitions.machine(ClusterTable.PARTITION).engine();
+    return new TextErasure(first, namespace.queries, mentions);
   }
 
   private static RefusedException unavailable(String why) {

@@ -26,6 +26,7 @@ import io.distric.erasure.copies.SubjectSearch;
 import io.distric.facts.FactsCodec;
 import io.distric.facts.FactsCommand;
 import io.distric.facts.FactsMachine;
+import io.distric.partition.PartitionQueries;
 import io.distric.storage.FileHistory;
 import io.distric.workflow.PartitionEngine;
 import io.distric.workflow.state.Erasures;
@@ -102,8 +103,9 @@ public record RestoredErasures(BackupTarget target, Consumer<String> output)
     state.openRest(EngineFeature.ERASURE);
     ActiveCatalog catalog = StoredCatalog.compile(state.catalog(), state.meaning());
     Map<String, List<String>> names = list.foundNames();
+    boolean gaps = state.journals().stream().anyMatch(it -> !it.gaps().isEmpty());
     for (Erasure erasure : erasures) {
-      FoundIds earlier = readIds(list, erasure, names.getOrDefault(erasure.id(), List.of()));
+      FoundIds earlier = readIds(list, erasure, names.getOrDefault(erasure.id(), List.of()), gaps);
       makeRoom(state);
       try {
         apply(state, catalog, erasure, earlier);
@@ -119,11 +121,12 @@ public record RestoredErasures(BackupTarget target, Consumer<String> output)
   }
 
   /** Joins all versions of the ids. Without them, the selector still finds most of the data. */
-  private FoundIds readIds(ErasureList list, Erasure erasure, List<String> names)
+  private FoundIds readIds(ErasureList list, Erasure erasure, List<String> names, boolean gaps)
       throws IOException {
     if (names.isEmpty()) {
-      warnOfLaterLinks(
+      warnOfMissingLinks(
           erasure,
+          gaps,
           "the target lacks the ids that it has found, as for all erasures below engine level 9");
     }
     FoundIds all = FoundIds.read(erasure, List.of());
@@ -131,18 +134,19 @@ public record RestoredErasures(BackupTarget target, Consumer<String> output)
       try {
         all = all.with(FoundIds.read(erasure, List.of(list.readFound(name))));
       } catch (UnusableObjectException unusable) {
-        warnOfLaterLinks(erasure, String.valueOf(unusable.getMessage()));
+        warnOfMissingLinks(erasure, gaps, String.valueOf(unusable.getMessage()));
       }
     }
     return all;
   }
 
-  private void warnOfLaterLinks(Erasure erasure, String why) {
+  private void warnOfMissingLinks(Erasure erasure, boolean gaps, String why) {
+    String lost = gaps ? ", or whose link to them was in a gap of the history" : "";
     warn(
         erasure,
-        ("data that got its label, key or subject after this backup, if there is any. Look for it"
+        ("data that got its label, key or subject after this backup%s, if there is any. Look for it"
                 + " before the cluster starts its work, and erase it again. Cause: %s")
-            .formatted(why));
+            .formatted(lost, why));
   }
 
   /** The state holds a limited number of ids. They are not needed when no file has their data. */
@@ -176,7 +180,7 @@ public record RestoredErasures(BackupTarget target, Consumer<String> output)
             (partition, command) -> state.submit(partition, command, time));
     Findings found = eraser.endOpen();
     CopyReport copies =
-        eraseCopies(state, catalog, erasure, ErasureStores.erased(found).with(earlier));
+        eraseCopies(state, catalog, eraser, ErasureStores.erased(found).with(earlier));
     eraser.erase(found);
     found
         .remainders()
@@ -196,9 +200,9 @@ public record RestoredErasures(BackupTarget target, Consumer<String> output)
   }
 
   /** Does the same as {@link OtherCopies} in a node. */
-  private static CopyReport eraseCopies(
-      RestoredState state, ActiveCatalog catalog, Erasure erasure, Erased erased)
-      throws IOException {
+  private CopyReport eraseCopies(
+      RestoredState state, ActiveCatalog catalog, Eraser eraser, Erased erased) throws IOException {
+    Erasure erasure = eraser.erasure();
     CopyReport report = new CopyReport();
     FactsMachine facts = state.facts().orElse(null);
     if (facts != null) {
@@ -208,14 +212,18 @@ public record RestoredErasures(BackupTarget target, Consumer<String> output)
     }
     Mentions mentions = new Mentions(erasure, erased);
     PartitionEngine first = state.machines().getFirst().engine();
-    TextErasure texts = TextErasure.find(state.catalog().access(), first, mentions, report);
-    List<Long> records = texts.records();
+    PartitionQueries queries = new PartitionQueries(state.machines(), eraser.data().history());
+    TextErasure texts = new TextErasure(first, queries, mentions);
+    texts.namePauses(report);
+    List<Long> records = texts.records(state.catalog().access(), report);
     if (!records.isEmpty()) {
       TokenChange change = new TokenChange.EraseDetails(records);
       CatalogEntry entry = new CatalogEntry.Administer(erasure.time(), "", "", "", change);
       var _ = state.submit(RestoredState.CATALOG, CatalogEntryCodec.encode(entry));
     }
-    for (Command change : texts.commands()) {
+    String stops = "The bulk action %s is stopped, because the erasure %s removes its values.";
+    for (Command change :
+        texts.commandsForRestore(id -> output.accept(stops.formatted(id, erasure.id())))) {
       state.submit(0, change, 0);
     }
     return report;

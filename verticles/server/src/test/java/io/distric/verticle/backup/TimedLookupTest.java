@@ -7,8 +7,10 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 final class TimedLookupTest {
 
@@ -50,5 +52,36 @@ final class TimedLookupTest {
 
     // then
     assertEquals(List.of("n2"), lookup.get());
+  }
+
+  @Test
+  @Timeout(30)
+  void shouldKeepAnAnswerThatWasLate() throws Exception {
+    // given
+    Semaphore answers = new Semaphore(0);
+    TimedLookup lookup =
+        new TimedLookup(
+            () -> {
+              int number = requests.incrementAndGet();
+              answers.acquire();
+              return List.of("n" + number);
+            },
+            Duration.ofMillis(20));
+    assertThrows(IOException.class, lookup::getOrLast);
+
+    // when
+    answers.release();
+    while (requests.get() < 2) {
+      try {
+        lookup.get();
+      } catch (IOException _) {
+        // Each request is late.
+      }
+    }
+
+    // then
+    assertEquals(List.of("n1"), lookup.getOrLast());
+    assertThrows(IOException.class, lookup::get);
+    answers.release();
   }
 }

@@ -5,11 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.distric.command.Erasure;
-import io.distric.erasure.copies.Erased;
-import io.distric.erasure.copies.Mentions;
 import java.util.List;
-import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -52,7 +48,7 @@ final class BulkValuesTest {
     BulkProgress progress = new BulkProgress(new UUID(3, 3));
     progress.counted(2, oldestFirst);
     progress.matched(List.of(one));
-    assertFalse(progress.hasSelectedOnly(erasing(one)));
+
     progress.matched(List.of(two));
 
     // when
@@ -60,13 +56,6 @@ final class BulkValuesTest {
 
     // then
     assertEquals(progress.reached(), read.reached());
-    assertTrue(read.hasSelectedOnly(erasing(one, two)));
-    assertFalse(read.hasSelectedOnly(erasing(one)));
-  }
-
-  private static Mentions erasing(UUID... instances) {
-    return new Mentions(
-        Erasure.of("e", Erasure.Kind.LABEL, "customer", "c-7", "key", 0),
-        new Erased(Set.of(instances), Set.of(), Set.of()));
+    assertEquals(List.of(one, two), read.first());
   }
 }
