@@ -221,9 +221,12 @@ public record RestoredErasures(BackupTarget target, Consumer<String> output)
       CatalogEntry entry = new CatalogEntry.Administer(erasure.time(), "", "", "", change);
       var _ = state.submit(RestoredState.CATALOG, CatalogEntryCodec.encode(entry));
     }
-    String stops = "The bulk action %s is stopped, because the erasure %s removes its values.";
-    for (Command change :
-        texts.commandsForRestore(id -> output.accept(stops.formatted(id, erasure.id())))) {
+    Consumer<String> stopped =
+        id ->
+            output.accept(
+                "The bulk action %s is stopped, because the erasure %s removes its values."
+                    .formatted(id, erasure.id()));
+    for (Command change : texts.commandsForRestore(stopped)) {
       state.submit(0, change, 0);
     }
     return report;
