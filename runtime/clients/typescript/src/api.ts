@@ -3750,6 +3750,8 @@ export interface components {
         ItemInVersion: {
             /** Format: int64 */
             version: number;
+            /** @description the engine level of its meaning; missing if it has that of the stored data */
+            meaning?: number;
             /** @description the item as in a JSON rule file */
             content?: unknown;
         } | null;
@@ -3890,6 +3892,10 @@ export interface components {
             /** @description the whole catalog; absent in lists and with content=false */
             content?: {
                 [key: string]: unknown;
+            };
+            /** @description the items that do not have the meaning of the stored data, as KIND/ID, with the engine level of their own */
+            meanings?: {
+                [key: string]: number;
             };
             /** @description versions of the descriptor sets by their ids; absent like content */
             descriptors?: {
