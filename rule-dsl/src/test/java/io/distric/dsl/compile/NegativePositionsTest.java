@@ -29,8 +29,8 @@ final class NegativePositionsTest {
       macro last() = XS[LAST]
       macro pick(i) = XS[i]
       macro back(i) = XS[-i]
-      rule r { let fixed = -1  let minus = -one  when (%1$s ?? 0) == %2$d  reply { v: %1$s ?? 0 } }
-      test "t" { given { level: 0, one: 1 }  expect reply { v: %2$d } }
+      rule r { let fixed = -1  let minus = -one  when (READ ?? 0) == EXPECTED  reply { v: READ ?? 0 } }
+      test "t" { given { level: 0, one: 1 }  expect reply { v: EXPECTED } }
       """;
 
   @ParameterizedTest
@@ -64,7 +64,9 @@ final class NegativePositionsTest {
   })
   void shouldReadTheElement(String read, int expected) {
     // given
-    SourceText source = new SourceText("a.distric", RULES.formatted(read, expected));
+    SourceText source =
+        new SourceText(
+            "a.distric", RULES.replace("READ", read).replace("EXPECTED", String.valueOf(expected)));
     ReadResult result = new SourceReader().read(source);
     assertEquals(List.of(), result.diagnostics());
     Model model = result.model();
