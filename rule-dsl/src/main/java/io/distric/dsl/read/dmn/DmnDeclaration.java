@@ -30,7 +30,9 @@ record DmnDeclaration(Decision decision, XmlElement root) {
     return source().engine().flatMap(DmnEngine::named).orElseGet(() -> Engines.of(root));
   }
 
-  /** Translates it as a release does. What the release refuses gets today's meaning. */
+  /**
+   * Translates the file as a release does. A file that the release refuses gets today's meaning.
+   */
   Translated translate(Meaning meaning) throws DmnRefusal {
     if (namesEngine() || meaning == Meaning.CURRENT) {
       return current();

@@ -18,14 +18,14 @@ import java.util.function.Function;
 /**
  * An item whose results would differ with today's meaning.
  *
- * @param differences what would change; at least one
+ * @param differences the changes of its results; never empty
  */
 public record EarlierResult(ItemKey key, Meaning meaning, List<String> differences) {
 
-  /** Is a part of each {@link #message}. */
+  /** Each {@link #message} contains this text. */
   public static final String KEEPS = " keeps the results of release ";
 
-  /** What to do about a {@link #message}. */
+  /** The advice that follows a {@link #message}. */
   public static final String HINT =
       "these are the results that you had. 'distric catalog adopt --dry-run' lists all"
           + " such items, and says how to give them today's meaning";
