@@ -97,6 +97,7 @@ function ofFunction(name: string, { parameters, type }: ts.SignatureDeclaration)
 function alternatives(type: ts.TypeNode | undefined): string[] {
   if (!type) return [];
   if (ts.isUnionTypeNode(type)) return type.types.flatMap(alternatives);
+  if (ts.isParenthesizedTypeNode(type)) return [text(type), ...alternatives(type.type)];
   if (ts.isIntersectionTypeNode(type)) {
     const [only, ...more] = type.types.filter((it) => !hasOnlyOptionalFields(it));
     if (only && more.length === 0) return [text(type), ...alternatives(only)];
