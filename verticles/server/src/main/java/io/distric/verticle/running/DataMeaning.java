@@ -77,13 +77,14 @@ final class DataMeaning {
     // After a fault, the partition passes through its earlier levels again while it replays its
     // log.
     long index = partition.gauges().index();
-    Known now = new Known(index, find());
+    // If a new partition gets an old level, the last meaning holds until the next one is found.
+    Known now = new Known(index, find().or(() -> known.get().meaning));
     boolean isReplayed = partition.gauges().index() < index;
     return known.updateAndGet(last -> isReplayed || index < last.index ? last : now).meaning;
   }
 
   private Optional<InheritedMeaning> find() {
-    boolean knowsLevel = caughtUp || log.status().leads();
+    boolean knowsLevel = caughtUp || hasAllEntries();
 
     int level = partition.gauges().level();
     Map<String, byte[]> values = table.values();
@@ -145,12 +146,22 @@ final class DataMeaning {
   private void followLog() {
     boolean knowsCommit = log.knowsCommit();
     ReplicaGroup.Status status = log.status();
-    boolean follows = knowsCommit && !status.leader().isEmpty() && !status.elected();
-    if (committed == Long.MAX_VALUE && (follows || status.leads())) {
+    if (committed == Long.MAX_VALUE && (status.leads() || (knowsCommit && follows(status)))) {
       committed = status.commit();
       committedAt = System.nanoTime();
     }
     caughtUp = caughtUp || status.applied() >= committed;
+  }
+
+  private boolean hasAllEntries() {
+    boolean knowsCommit = log.knowsCommit();
+    ReplicaGroup.Status status = log.status();
+    return status.leads()
+        || (knowsCommit && follows(status) && status.applied() >= status.commit());
+  }
+
+  private static boolean follows(ReplicaGroup.Status status) {
+    return !status.leader().isEmpty() && !status.elected();
   }
 
   private Optional<Meaning> ofOlderCoordinator() {

@@ -17,6 +17,7 @@ final class AuditedParametersTest {
   /** Numbers, flags, times, positions, and names from the catalog or the cluster. */
   private static final Set<String> IMPERSONAL =
       Set.of(
+          "accept_unrecorded_effects",
           "confirm",
           "cursor",
           "dry_run",
