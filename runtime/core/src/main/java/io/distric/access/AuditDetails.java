@@ -6,8 +6,8 @@ import java.util.regex.Pattern;
 
 /**
  * The values of an audit record that can be personal data. The chain of hashes covers only their
- * seal, which ends the text of the record, or stands in the place of a free text. An erasure
- * deletes the salt with the values, so nobody can test guessed values against the seal afterwards.
+ * seal. The seal ends the text of the record, or replaces a free text in it. An erasure deletes the
+ * salt with the values, so nobody can test guessed values against the seal afterwards.
  *
  * @param salt random for each record; empty if there are no values
  */
@@ -47,7 +47,7 @@ public record AuditDetails(String salt, String text) {
     return " [details " + digits() + "]";
   }
 
-  /** Returns the seal that stands in the place of a free text. */
+  /** Returns the seal in the form that replaces a free text. */
   public String placeholder() {
     return "[sealed " + digits() + "]";
   }

@@ -51,7 +51,7 @@ public record AuditRecord(
     return new AuditRecord(number, version, root, when, who, what, from, previous, hash, others);
   }
 
-  /** Returns whether the details are a free text, whose seal stands inside of {@code what}. */
+  /** Returns whether {@code what} contains the seal of a free text. */
   public boolean hasFreeText() {
     return !details.isEmpty() && what.contains(details.placeholder());
   }

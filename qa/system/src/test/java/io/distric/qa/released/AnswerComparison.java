@@ -14,8 +14,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Compares the answers of a release with those of today, and learns which ids belong together.
- * {@code qa/released/README.md} has the rules.
+ * Compares recorded answers with new ones, and maps each recorded id to its new id. {@code
+ * qa/released/README.md} has the rules.
  */
 final class AnswerComparison {
 

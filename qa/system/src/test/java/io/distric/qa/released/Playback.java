@@ -169,7 +169,7 @@ final class Playback implements AutoCloseable {
     return "t=" + now + ",v1=" + HexFormat.of().formatHex(signature);
   }
 
-  /** Answers a task with its own request, so that its result shows what it has sent. */
+  /** Returns the request of an HTTP task as the response, so that the result contains it. */
   private static void echo(HttpExchange exchange) throws IOException {
     try (exchange) {
       JsonObject echo =

@@ -23,7 +23,7 @@ record Differences(Translated earlier, Translated today) {
 
   private static final int PHRASES_MAX = 5;
 
-  /** Says what is different with today's meaning. Empty if all results are the same. */
+  /** Returns a phrase for each change of the results. Empty if all results are the same. */
   List<String> phrases() {
     Set<String> phrases = new LinkedHashSet<>();
     if (earlier.doubt().isEmpty() && !today.doubt().isEmpty()) {

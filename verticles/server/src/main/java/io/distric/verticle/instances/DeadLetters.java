@@ -117,7 +117,7 @@ public final class DeadLetters {
 
   /** Returns the doubts that a confirmed {@link #retry} would accept, for each dead letter. */
   Map<UUID, List<MoveEffect>> doubts(Set<UUID> ids, NamePatterns allowed, Client client) {
-    // If this fails, the retries say so.
+    // The retries report a failure of this call.
     var _ = gateway.catchUp().join();
     Map<UUID, List<MoveEffect>> doubts = new LinkedHashMap<>();
     for (UUID id : ids) {

@@ -141,7 +141,7 @@ final class LegacyDoubts {
         || inside(node, children, visited).anyMatch(it -> lacksUndo(it, children, visited));
   }
 
-  /** Finds out whether a move could change what the undos do, or what old keys stand for. */
+  /** Adds a doubt if a move could change an undo, or the request that an old key identifies. */
   static void ofMove(InstanceDraft old, InstanceDraft moved, Doubts doubts) {
     if (!undoTerms(old).equals(undoTerms(moved))) {
       doubts.add(
