@@ -314,7 +314,9 @@ test('shows the change of somebody else before it replaces or deletes a live row
 
 test('opens the page although a request fails directly after the login', async (t) => {
   const page = await openConsole(t, browser, `${node.url}#/tables`);
-  await page.route('**/api/v1/namespaces', (route) => route.abort(), { times: 1 });
+  // The route stays after its one failure: a request that begins while the last route is removed can hang.
+  let requests = 0;
+  await page.route('**/api/v1/namespaces', (route) => (requests++ === 0 ? route.abort() : route.continue()));
 
   await logIn(page, node.key);
 
