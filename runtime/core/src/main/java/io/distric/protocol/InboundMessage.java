@@ -31,6 +31,8 @@ import org.jspecify.annotations.Nullable;
  * @param identity the client with its roles; null if it has none, as a schedule
  * @param generatedId whether a node has generated {@code idempotencyKey}, and evaluates the message
  *     again
+ * @param connection number of the connection or source within this node, whose messages keep their
+ *     order; {@link #ALONE} if there is none
  */
 public record InboundMessage(
     long correlation,
@@ -49,7 +51,19 @@ public record InboundMessage(
     boolean fixedId,
     @Nullable String recordTime,
     @Nullable Client identity,
-    boolean generatedId) {
+    boolean generatedId,
+    int connection) {
+
+  /** The {@link #connection} of a message that has no order with others. */
+  public static final int ALONE = 0;
+
+  /**
+   * Returns the number of a connection or source. Two of them rarely have the same number, and then
+   * keep a common order.
+   */
+  public static int numberOf(Object connection) {
+    return System.identityHashCode(connection) | Integer.MIN_VALUE;
+  }
 
   /** Formats of payloads. */
   public enum Format {
@@ -79,7 +93,8 @@ public record InboundMessage(
         fixedId,
         recordTime,
         identity,
-        generatedId);
+        generatedId,
+        connection);
   }
 
   /** Returns a copy that has an id if its payload has none. */
@@ -101,7 +116,8 @@ public record InboundMessage(
         fixedId,
         recordTime,
         identity,
-        generated);
+        generated,
+        connection);
   }
 
   /** Returns a reference to the span of the message, or null if the message is not traced. */

@@ -61,7 +61,8 @@ final class PayloadDecoderTest {
             true,
             null,
             null,
-            false);
+            false,
+            InboundMessage.ALONE);
 
     // when
     InboundMessage read = decoder.read(message);

@@ -53,6 +53,7 @@ final class TestBatches {
         false,
         null,
         null,
-        false);
+        false,
+        InboundMessage.ALONE);
   }
 }

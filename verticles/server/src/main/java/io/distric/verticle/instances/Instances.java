@@ -386,7 +386,8 @@ public final class Instances {
             false,
             null,
             client,
-            false);
+            false,
+            InboundMessage.ALONE);
     return gateway.accept(message, clock.millis());
   }
 

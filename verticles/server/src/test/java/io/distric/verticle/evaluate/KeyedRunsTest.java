@@ -107,7 +107,8 @@ final class KeyedRunsTest {
         false,
         null,
         null,
-        false);
+        false,
+        InboundMessage.ALONE);
   }
 
   private static byte[] json(String text) {

@@ -197,7 +197,8 @@ final class Stages implements AfterEachCallback, CountStage.Log {
         false,
         null,
         null,
-        false);
+        false,
+        InboundMessage.ALONE);
   }
 
   private void note(ReplyBatch batch) {

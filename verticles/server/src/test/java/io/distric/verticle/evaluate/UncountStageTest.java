@@ -138,7 +138,8 @@ final class UncountStageTest {
             false,
             null,
             null,
-            false);
+            false,
+            InboundMessage.ALONE);
     Batch batch = stages.batch("server", List.of(message));
     batch.use(rules);
     CountStage count = stages.countStage(HOUR);

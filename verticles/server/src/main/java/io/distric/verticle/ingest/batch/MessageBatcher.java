@@ -105,8 +105,7 @@ public final class MessageBatcher {
   /** Adds the messages of a body. {@link InboundMessage} describes the parameters. */
   void take(
       PendingTable.Answer answer,
-      Client client,
-      @Nullable String sender,
+      Origin origin,
       MessageHeaders headers,
       byte[] bytes,
       MessageSplitter in) {
@@ -114,7 +113,7 @@ public final class MessageBatcher {
     String key = headers.idempotencyKey();
     for (int item = 0; item < in.size(); item++) {
       String id = key == null ? null : key + '#' + item;
-      add(answer, item, client, sender, id, headers, bytes, in.offset(item), in.length(item));
+      add(answer, item, origin, id, headers, bytes, in.offset(item), in.length(item));
     }
     endRequest();
   }
@@ -123,16 +122,11 @@ public final class MessageBatcher {
    * Adds one of the messages of a request. They all stay in one batch, so that an overloaded node
    * refuses all or none. {@link #endRequest} must follow.
    */
-  void takePart(
-      PendingTable.Answer answer,
-      int item,
-      Client client,
-      @Nullable String sender,
-      EnvelopedMessage part) {
+  void takePart(PendingTable.Answer answer, int item, Origin origin, EnvelopedMessage part) {
     begin();
     MessageHeaders headers = part.headers();
     String id = headers.idempotencyKey();
-    add(answer, item, client, sender, id, headers, part.bytes(), part.offset(), part.length());
+    add(answer, item, origin, id, headers, part.bytes(), part.offset(), part.length());
   }
 
   void endRequest() {
@@ -145,14 +139,13 @@ public final class MessageBatcher {
   /** Adds one message. {@link InboundMessage} describes the parameters. */
   public void take(
       PendingTable.Answer answer,
-      Client client,
-      @Nullable String sender,
+      Origin origin,
       MessageHeaders headers,
       byte[] bytes,
       int offset,
       int length) {
     begin();
-    add(answer, 0, client, sender, headers.idempotencyKey(), headers, bytes, offset, length);
+    add(answer, 0, origin, headers.idempotencyKey(), headers, bytes, offset, length);
     if (localEvaluator != null && arrived.size() >= LOCAL_MESSAGES) {
       send();
     }
@@ -161,13 +154,13 @@ public final class MessageBatcher {
   private void add(
       PendingTable.Answer answer,
       int item,
-      Client client,
-      @Nullable String sender,
+      Origin origin,
       @Nullable String id,
       MessageHeaders headers,
       byte[] bytes,
       int offset,
       int length) {
+    Client client = origin.client();
     Span span = tracing.receive(headers.trace());
     arrived.add(
         new InboundMessage(
@@ -176,7 +169,7 @@ public final class MessageBatcher {
             id,
             headers.type(),
             headers.key(),
-            sender,
+            origin.address(),
             bytes,
             offset,
             length,
@@ -190,7 +183,8 @@ public final class MessageBatcher {
             headers.fixedId(),
             null,
             client,
-            false));
+            false,
+            origin.connection()));
     this.bytes += length;
   }
 

@@ -1,6 +1,5 @@
 package io.distric.verticle.ingest.batch;
 
-import io.distric.access.Client;
 import io.distric.api.ProblemCode;
 import io.distric.config.IngestConfig;
 import io.distric.dsl.match.message.MessagePackType;
@@ -165,16 +164,15 @@ public record MessageBody(
   }
 
   /** Sends the messages to the evaluator. */
-  public void send(
-      MessageBatcher batcher, PendingTable.Answer answer, Client client, @Nullable String sender) {
+  public void send(MessageBatcher batcher, PendingTable.Answer answer, Origin origin) {
     if (items == null) {
-      batcher.take(answer, client, sender, headers, bytes, offset, length);
+      batcher.take(answer, origin, headers, bytes, offset, length);
     } else if (items.size() == 0) {
       answer.replyToNone();
     } else if (type == MediaTypes.CLOUD_EVENTS) {
-      sendEvents(items, batcher, answer, client, sender);
+      sendEvents(items, batcher, answer, origin);
     } else {
-      batcher.take(answer, client, sender, headers, bytes, items);
+      batcher.take(answer, origin, headers, bytes, items);
     }
   }
 
@@ -183,18 +181,14 @@ public record MessageBody(
    * others are processed.
    */
   private void sendEvents(
-      MessageSplitter events,
-      MessageBatcher batcher,
-      PendingTable.Answer answer,
-      Client client,
-      @Nullable String sender) {
+      MessageSplitter events, MessageBatcher batcher, PendingTable.Answer answer, Origin origin) {
     for (int item = 0; item < events.size(); item++) {
       try {
         EnvelopedMessage event = CloudEvent.read(bytes, events.offset(item), events.length(item));
         Refused.ifPresent(event.headers().problem());
         MessageHeaders own = event.headers().withDefaultTrace(headers.trace());
         var traced = new EnvelopedMessage(own, event.bytes(), event.offset(), event.length());
-        batcher.takePart(answer, item, client, sender, traced);
+        batcher.takePart(answer, item, origin, traced);
       } catch (Refused e) {
         answer.reply(item, e.problem());
       } catch (IOException e) {

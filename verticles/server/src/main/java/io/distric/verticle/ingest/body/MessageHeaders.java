@@ -263,7 +263,8 @@ public record MessageHeaders(
         fixedId(),
         null,
         null,
-        false);
+        false,
+        InboundMessage.ALONE);
   }
 
   /** Returns the error if a header is empty or too long. */

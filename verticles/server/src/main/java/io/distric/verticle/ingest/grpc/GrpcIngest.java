@@ -13,6 +13,7 @@ import io.distric.grpc.v1.SendRequest;
 import io.distric.grpc.v1.SendResponse;
 import io.distric.protocol.Addresses;
 import io.distric.protocol.Evaluator;
+import io.distric.protocol.InboundMessage;
 import io.distric.telemetry.MessageLimit;
 import io.distric.tracing.Tracing;
 import io.distric.verticle.http.KeyGate;
@@ -21,6 +22,7 @@ import io.distric.verticle.ingest.batch.IngestLimits;
 import io.distric.verticle.ingest.batch.IngestMeters;
 import io.distric.verticle.ingest.batch.MessageBatcher;
 import io.distric.verticle.ingest.batch.MessageBody;
+import io.distric.verticle.ingest.batch.Origin;
 import io.distric.verticle.ingest.batch.PendingTable;
 import io.distric.verticle.ingest.batch.WaitingRoom;
 import io.distric.verticle.ingest.body.Envelope;
@@ -211,7 +213,11 @@ public final class GrpcIngest {
       MessageBody body = MessageBody.readOne(contentType(message), headers, payload, config);
       meters.received(1, payload.length);
       SocketAddress remote = request.connection().remoteAddress();
-      body.send(batcher, answer, client, remote == null ? null : remote.hostAddress());
+      String address = remote == null ? null : remote.hostAddress();
+      body.send(
+          batcher,
+          answer,
+          new Origin(client, address, InboundMessage.numberOf(request.connection())));
       return true;
     } catch (Refused e) {
       answer.reply(0, e.problem());

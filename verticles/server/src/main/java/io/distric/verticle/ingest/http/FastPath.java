@@ -2,6 +2,7 @@ package io.distric.verticle.ingest.http;
 
 import io.distric.api.Reply;
 import io.distric.codec.GrowingBytes;
+import io.distric.protocol.InboundMessage;
 import io.distric.verticle.http.HalfClose;
 import io.distric.verticle.http.MemoryBudget;
 import io.distric.verticle.ingest.batch.PendingTable;
@@ -45,6 +46,7 @@ public final class FastPath extends ChannelDuplexHandler implements PendingTable
 
   private final MessageResource messages;
   private final MemoryBudget memory;
+  private final int connection;
   private final RetryWatch retries = new RetryWatch();
 
   /**
@@ -80,7 +82,8 @@ public final class FastPath extends ChannelDuplexHandler implements PendingTable
   /** Number of requests that Vert.x handles and has not answered yet. */
   private int passed;
 
-  FastPath(MessageResource messages, MemoryBudget memory) {
+  FastPath(MessageResource messages, MemoryBudget memory, int connection) {
+    this.connection = connection;
     this.messages = messages;
     this.memory = memory;
   }
@@ -90,7 +93,10 @@ public final class FastPath extends ChannelDuplexHandler implements PendingTable
       HttpConnection connection, MessageResource messages, MemoryBudget memory) {
     ChannelPipeline pipeline = Connections.handlerOf(connection).pipeline();
     if (pipeline.get(HalfClose.ENCODER) != null && pipeline.get(HalfClose.IDLE) != null) {
-      pipeline.addAfter(HalfClose.IDLE, NAME, new FastPath(messages, memory));
+      pipeline.addAfter(
+          HalfClose.IDLE,
+          NAME,
+          new FastPath(messages, memory, InboundMessage.numberOf(connection)));
     }
   }
 
@@ -302,7 +308,7 @@ public final class FastPath extends ChannelDuplexHandler implements PendingTable
     answering = true;
     client = request.client().name();
     byte[] message = release();
-    if (messages.take(this, request, message, size)) {
+    if (messages.take(this, request, connection, message, size)) {
       return;
     }
     answering = false;

@@ -6,13 +6,13 @@ import io.distric.api.ProblemCode;
 import io.distric.api.Receipt;
 import io.distric.api.Reply;
 import io.distric.telemetry.MessageLimit;
-import io.distric.verticle.http.ClientAddress;
 import io.distric.verticle.http.HttpResponses;
 import io.distric.verticle.http.Refused;
 import io.distric.verticle.http.Warnings;
 import io.distric.verticle.ingest.batch.CollectedReplies;
 import io.distric.verticle.ingest.batch.IngestParts;
 import io.distric.verticle.ingest.batch.MessageBody;
+import io.distric.verticle.ingest.batch.Origin;
 import io.distric.verticle.ingest.batch.PendingTable;
 import io.distric.verticle.ingest.batch.ResultWait;
 import io.distric.verticle.ingest.body.MessageHeaders;
@@ -123,7 +123,8 @@ public final class MessageResource implements Upload.Receiver {
    *
    * @return false if the normal path has to handle the request
    */
-  boolean take(PendingTable.Answer answer, PlainRequest request, byte[] bytes, int length) {
+  boolean take(
+      PendingTable.Answer answer, PlainRequest request, int connection, byte[] bytes, int length) {
     MessageSplitter.blankByteOrderMark(bytes, length);
     int first = MessageSplitter.firstByte(bytes, length);
     if (first == length || bytes[first] != '{' || request.headers().problem() != null) {
@@ -134,9 +135,10 @@ public final class MessageResource implements Upload.Receiver {
     if (client.scope().rate() != null || !parts.limits().admits(client.name())) {
       return false;
     }
+    Origin origin = new Origin(client, request.sender(), connection);
     fastPathRequests++;
     parts.meters().received(1, length);
-    parts.batcher().take(answer, client, request.sender(), request.headers(), bytes, 0, length);
+    parts.batcher().take(answer, origin, request.headers(), bytes, 0, length);
     return true;
   }
 
@@ -185,7 +187,7 @@ public final class MessageResource implements Upload.Receiver {
           body.items() == null
               ? single(request, client, wait, body)
               : several(request, client, wait, body);
-      body.send(parts.batcher(), answer, client, ClientAddress.of(request));
+      body.send(parts.batcher(), answer, Origin.of(client, request));
     } catch (Refused e) {
       HttpResponses.problem(request, e.problem());
     }

@@ -226,6 +226,7 @@ public final class SourceIngest extends VerticleBase {
         ignoreMessageId || headers.fixedId(),
         record.id() == null && record.context() != null ? record.context().time() : null,
         client,
-        false);
+        false,
+        InboundMessage.numberOf(this));
   }
 }

@@ -4,6 +4,7 @@ import io.distric.access.Client;
 import io.distric.access.NamespaceInfo;
 import io.distric.api.Problem;
 import io.distric.api.ProblemCode;
+import io.distric.protocol.InboundMessage;
 import io.distric.verticle.http.InputEnd;
 import io.distric.verticle.http.KeyGate;
 import io.distric.verticle.http.NamespaceHeader;
@@ -11,6 +12,7 @@ import io.distric.verticle.http.Refused;
 import io.distric.verticle.ingest.batch.CollectedReplies;
 import io.distric.verticle.ingest.batch.IngestParts;
 import io.distric.verticle.ingest.batch.MessageBody;
+import io.distric.verticle.ingest.batch.Origin;
 import io.distric.verticle.ingest.batch.PendingTable;
 import io.vertx.core.MultiMap;
 import io.vertx.core.buffer.Buffer;
@@ -252,7 +254,7 @@ final class FrameConnection implements FrameReader.Receiver {
                   port.answers().replies(answer(), id, replies, body.lines());
                   answered(bytes);
                 });
-    body.send(parts.batcher(), answer, client, sender);
+    body.send(parts.batcher(), answer, new Origin(client, sender, InboundMessage.numberOf(this)));
   }
 
   /** Reading continues in {@link #flush}. */

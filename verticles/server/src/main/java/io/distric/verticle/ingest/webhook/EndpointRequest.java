@@ -19,6 +19,7 @@ import io.distric.verticle.http.ClientAddress;
 import io.distric.verticle.http.HttpResponses;
 import io.distric.verticle.http.MemoryBudget;
 import io.distric.verticle.ingest.batch.IngestParts;
+import io.distric.verticle.ingest.batch.Origin;
 import io.distric.verticle.ingest.body.MessageHeaders;
 import io.distric.verticle.ingest.body.MessageSplitter;
 import io.distric.verticle.ingest.http.ReceiptResponses;
@@ -213,13 +214,12 @@ final class EndpointRequest implements Upload.Receiver {
             .with(MessageContext.of(null, null, message.headers()))
             .traced(MessageHeaders.traceOf(request.headers()));
     parts.meters().received(1, json.length);
-    String sender = ClientAddress.of(request);
+
     parts
         .batcher()
         .take(
             (_, reply) -> answer(reply, message.answer()),
-            Client.named(client, endpoint.roles()),
-            sender,
+            Origin.of(Client.named(client, endpoint.roles()), request),
             headers,
             json,
             0,

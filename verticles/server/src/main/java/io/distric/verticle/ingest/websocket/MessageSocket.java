@@ -4,10 +4,12 @@ import io.distric.access.Client;
 import io.distric.api.Problem;
 import io.distric.api.ProblemJson;
 import io.distric.codec.JsonText;
+import io.distric.protocol.InboundMessage;
 import io.distric.verticle.http.Refused;
 import io.distric.verticle.ingest.batch.CollectedReplies;
 import io.distric.verticle.ingest.batch.IngestParts;
 import io.distric.verticle.ingest.batch.MessageBody;
+import io.distric.verticle.ingest.batch.Origin;
 import io.distric.verticle.ingest.batch.PendingTable;
 import io.distric.verticle.ingest.batch.ResultWait;
 import io.distric.verticle.ingest.body.MessageHeaders;
@@ -147,8 +149,7 @@ final class MessageSocket {
       body.send(
           parts.batcher(),
           collect(answer, body.size(), body.items() != null),
-          client.identity,
-          client.address);
+          new Origin(client.identity, client.address, InboundMessage.numberOf(this)));
     } catch (Refused e) {
       JsonText text = new JsonText(256);
       ProblemJson.write(text, e.problem(), MessageResource.PATH);

@@ -33,6 +33,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 final class MessageBatcherTest {
 
   private static final long TURN_NANOS = 1_000_000;
+  private static final Origin ORIGIN = new Origin(new Client("client", Set.of()), null, 1);
   private static final MessageHeaders NO_HEADERS = MessageHeaders.of(null, null, null, null);
 
   private final Slow evaluator = new Slow();
@@ -122,8 +123,8 @@ final class MessageBatcherTest {
 
     // then
     List<Taken> expected = List.of(new Taken(40, 0));
-    Client client = new Client("client", Set.of());
-    inOneTurn(test, () -> body.send(batcher, (_, _) -> {}, client, null), expected, expected);
+
+    inOneTurn(test, () -> body.send(batcher, (_, _) -> {}, ORIGIN), expected, expected);
   }
 
   @Test
@@ -168,14 +169,7 @@ final class MessageBatcherTest {
   private void singles(int count) {
     byte[] body = {'{', '}'};
     for (int i = 0; i < count; i++) {
-      batcher.take(
-          (item, reply) -> {},
-          new Client("client", Set.of()),
-          null,
-          NO_HEADERS,
-          body,
-          0,
-          body.length);
+      batcher.take((item, reply) -> {}, ORIGIN, NO_HEADERS, body, 0, body.length);
     }
   }
 
@@ -184,8 +178,7 @@ final class MessageBatcherTest {
     byte[] body = line.repeat(count).getBytes(StandardCharsets.UTF_8);
     try {
       MessageSplitter lines = MediaTypes.NDJSON.split(body, body.length, count);
-      batcher.take(
-          (item, reply) -> {}, new Client("client", Set.of()), null, NO_HEADERS, body, lines);
+      batcher.take((item, reply) -> {}, ORIGIN, NO_HEADERS, body, lines);
     } catch (Refused e) {
       throw new AssertionError(e);
     }

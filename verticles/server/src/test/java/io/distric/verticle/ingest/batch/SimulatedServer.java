@@ -125,6 +125,7 @@ final class SimulatedServer {
         false,
         null,
         null,
-        false);
+        false,
+        InboundMessage.ALONE);
   }
 }

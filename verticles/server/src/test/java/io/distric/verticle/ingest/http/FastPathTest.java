@@ -59,7 +59,7 @@ final class FastPathTest {
     messages =
         new MessageResource(
             null, new IngestParts(config, gate, null, pending, limits, meters, null), null, null);
-    channel = new EmbeddedChannel(new FastPath(messages, pending.memory()));
+    channel = new EmbeddedChannel(new FastPath(messages, pending.memory(), 1));
     channel.freezeTime();
     waiting = pending.add((item, reply) -> {}, 0, 2, 0);
     IntStream.range(0, 10_000).forEach(_ -> limits.delayAfterRefusal());
