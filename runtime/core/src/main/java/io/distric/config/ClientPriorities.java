@@ -32,9 +32,13 @@ public final class ClientPriorities {
     return byClient.isEmpty();
   }
 
+  /** Returns the share of a client in a busy node, from 1 to 10. */
+  public int weight(String client) {
+    return 1 + byClient.getOrDefault(client, byClient.getOrDefault(OTHERS, HIGHEST));
+  }
+
   /** Returns the percentage of each limit up to which the messages of a client are accepted. */
   public int percent(String client) {
-    int others = byClient.getOrDefault(OTHERS, HIGHEST);
-    return PERCENT_PER_STEP * (1 + byClient.getOrDefault(client, others));
+    return PERCENT_PER_STEP * weight(client);
   }
 }

@@ -30,13 +30,13 @@ import java.time.Duration;
  * @param validation what happens to messages that violate their schema. {@code flag}: their
  *     receipts list the violations, and rules can test {@code is_valid()}; {@code strict}: they are
  *     refused; {@code off}: messages are not checked
- * @param queueAgeMax how long a message should wait for its reply at most. If more than 4096
- *     messages of an event loop are without a reply, and they would wait longer, the excess gets
- *     status 429. Raise it if replies take more than 400 ms even without load
+ * @param queueAgeMax how long a message should wait for its reply at most. A client whose queue
+ *     stays longer, and who keeps sending, gets status 429 for the excess. A burst can wait for
+ *     several times as long. Raise it if replies take more than 400 ms even without load
  * @param priorities priorities of clients, from 0 to 9. With {@code reports=2,*=6}, the client
  *     {@code reports} has priority 2, and all others have 6. Empty: all have 9. A client with
- *     priority {@code p} gets status 429 when {@code 10 * (p + 1)} percent of a limit of the node
- *     are in use, so 70 % with priority 6
+ *     priority {@code p} gets {@code p + 1} shares of a busy node. It gets status 429 when {@code
+ *     10 * (p + 1)} percent of a limit of the node are in use, so 70 % with priority 6
  * @param endpointRoles the roles that authors may give to endpoints, separated by commas; {@code
  *     *}: all that are not built in. An endpoint with another role refuses its requests
  */

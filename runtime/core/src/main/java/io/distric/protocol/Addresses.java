@@ -5,7 +5,7 @@ import io.distric.api.LiveEvent;
 /** Addresses on the event bus, for messages between the verticles of a node. */
 public final class Addresses {
 
-  /** Receives {@link MessageBatch}es, which are distributed among the evaluate verticles. */
+  /** Receives the {@link MessageBatch}es for the first evaluator. */
   public static final String EVALUATE = "distric.evaluate";
 
   /** Receives {@link WorkerHello}s. */
@@ -84,6 +84,11 @@ public final class Addresses {
   /** Receives messages for {@link #coordinate} if the leader of the partition is another node. */
   public static String leader(int partition) {
     return "distric.leader." + partition;
+  }
+
+  /** Receives the {@link MessageBatch}es for an evaluator, whose numbers begin with 0. */
+  public static String evaluator(int number) {
+    return number == 0 ? EVALUATE : EVALUATE + "." + number;
   }
 
   /** Receives the {@link ReplyBatch}es for an HTTP server or for a connection of another node. */

@@ -125,6 +125,13 @@ public record InboundMessage(
     return start.size() == 0 ? null : start.text(TaggedFields.Field.TRACE);
   }
 
+  /**
+   * Returns the number of its evaluator. One connection has one evaluator, and so keeps its order.
+   */
+  public int evaluator(int evaluators) {
+    return Math.floorMod(connection == ALONE ? correlation : connection, evaluators);
+  }
+
   /** Returns a hash of the payload's bytes. */
   public long hash() {
     return Xxh64.hash(bytes, offset, length);

@@ -45,6 +45,15 @@ public final class Metrics {
   /** Gauge: bytes of messages without a reply, and of request bodies that are being received. */
   public static final String INGEST_BYTES = "distric.ingest.bytes";
 
+  /** Gauge: messages that wait in the queues of their clients, and have not been evaluated. */
+  public static final String INGEST_WAITING = "distric.ingest.waiting";
+
+  /** Gauge: how many messages may be in work at once; the others wait in queues. */
+  public static final String INGEST_WORK_LIMIT = "distric.ingest.work.limit";
+
+  /** Gauge: for how long a client has overloaded the node, by tag {@link #CLIENT}; up to ten. */
+  public static final String INGEST_OVERLOAD = "distric.ingest.overload.seconds";
+
   /** Gauge: messages that are evaluated or wait for their evaluation. */
   public static final String EVALUATE_QUEUE = "distric.evaluate.queue";
 
@@ -452,6 +461,9 @@ public final class Metrics {
 
   /** Tag: the limit that was reached, by its configuration key. */
   public static final String LIMIT = "limit";
+
+  /** Tag with the name of a client. */
+  public static final String CLIENT = "client";
 
   private Metrics() {}
 }

@@ -1,18 +1,27 @@
 package io.distric.qa.api;
+import java.io.IOException;
 
+import static io.distric.qa.fixtures.LocalCluster.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.qa.fixtures.FrameClient;
 import io.distric.qa.fixtures.FrameClient.Answer;
 import io.distric.qa.fixtures.LocalNode;
+import io.distric.verticle.cli.Console;
 import java.io.ByteArrayOutputStream;
+import java.net.http.HttpResponse;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,13 +33,18 @@ final class OverloadTest {
       rules: [{id: all, actions: [{workflow: one}]}]
       workflows: [{id: one, tasks: [{id: a, task: core.noop}]}]
       """;
-  private static final int CLIENTS = 64;
+
+  private static final int CONNECTIONS = 64;
+  private static final String BATCH = "[{}" + ",{}".repeat(199) + "]";
 
   private LocalNode node;
 
-  @BeforeEach
-  void start(@TempDir Path dir) throws Exception {
-    node = LocalNode.start(dir, CATALOG, "ports.tcp", "0", "ingest.queueAgeMax", "1ms");
+  @TempDir private Path dir;
+
+  private void start(String insecure) throws Exception {
+    node =
+        LocalNode.start(
+            dir, CATALOG, "ports.tcp", "0", "ingest.queueAgeMax", "1ms", "http.insecure", insecure);
   }
 
   @AfterEach
@@ -41,6 +55,7 @@ final class OverloadTest {
   @Test
   void shouldSlowDownStreamsInsteadOfRefusingThem() throws Exception {
     // given
+    start("true");
     int count = 1900;
     ByteArrayOutputStream frames = new ByteArrayOutputStream();
     for (int i = 1; i <= count; i++) {
@@ -66,31 +81,63 @@ final class OverloadTest {
   }
 
   @Test
-  void shouldRefuseTheExcessOfManyClientsWithoutAnEffect() throws Exception {
+  void shouldRefuseOnlyTheClientThatFloodsAndNameIt() throws Exception {
     // given
-    List<FrameClient> clients = new ArrayList<>();
-    for (int i = 0; i < CLIENTS; i++) {
-      clients.add(FrameClient.open(node.node()));
-    }
-    String batch = "[{}" + ",{}".repeat(299) + "]";
+    start("false");
+    String admin = node.node().key().orElseThrow();
+    String flood = newKey(admin, "flood");
+    String quiet = newKey(admin, "quiet");
+    Map<String, HttpResponse<String>> answers = new ConcurrentHashMap<>();
+    AtomicBoolean goesOn = new AtomicBoolean(true);
 
     // when
-    for (int i = 0; i < CLIENTS; i++) {
-      clients.get(i).send(1, FrameClient.MESSAGES, "idempotency-key: batch-" + i, batch);
-    }
-    List<Answer> answers = new ArrayList<>();
-    for (FrameClient client : clients) {
-      answers.add(client.read());
-    }
-
-    // then: only the accepted batches are repetitions when they come again
-    assertTrue(answers.stream().anyMatch(it -> it.body().contains("ingest.queueAgeMax")));
-    for (int i = 0; i < CLIENTS; i++) {
-      try (FrameClient client = clients.get(i)) {
-        Answer again = client.message("idempotency-key: batch-" + i, batch);
-        assertEquals(202, again.status(), again::toString);
-        assertEquals(answers.get(i).status() == 202, again.body().contains("\"duplicate\":true"));
+    try (ExecutorService connections = Executors.newVirtualThreadPerTaskExecutor()) {
+      for (int i = 0; i < CONNECTIONS; i++) {
+        var _ =
+            connections.submit(
+                () -> {
+                  while (goesOn.get()) {
+                    String id = UUID.randomUUID().toString();
+                    answers.put(id, node.send(BATCH, "X-API-Key", flood, "Idempotency-Key", id));
+                  }
+                  return null;
+                });
+      }
+      try {
+        await("the overload", () -> metrics(admin)
+                        .contains("distric_ingest_overload_seconds{client=\"flood\"}"));
+        for (int i = 0; i < 5; i++) {
+          assertEquals(202, node.send("{}", "X-API-Key", quiet).statusCode());
+        }
+      } finally {
+        goesOn.set(false);
       }
     }
+
+    // then
+    String refused =
+        answers.keySet().stream()
+            .filter(id -> answers.get(id).statusCode() == 429)
+            .findAny()
+            .orElseThrow();
+    assertEquals("1", answers.get(refused).headers().firstValue("Retry-After").orElseThrow());
+    assertTrue(answers.get(refused).body().contains("client 'flood'"), answers.get(refused)::body);
+    await("its end", () -> !metrics(admin)
+                    .contains("distric_ingest_overload_seconds{"));
+    HttpResponse<String> again = node.send(BATCH, "X-API-Key", flood, "Idempotency-Key", refused);
+    assertEquals(202, again.statusCode(), again::body);
+    assertFalse(again.body().contains("\"duplicate\":true"), "a refused batch has had an effect");
   }
+
+  private String newKey(String admin, String name) {
+    Console console = new Console();
+    String line =
+        "token create " + name + " --role client --url " + node.node().url() + " --key " + admin;
+    assertEquals(0, console.run(line), console::err);
+    return console.out().strip();
+  }
+
+private String metrics(String key) throws Exception {
+return node.get("/metrics", "X-API-Key", key).body();
+}
 }

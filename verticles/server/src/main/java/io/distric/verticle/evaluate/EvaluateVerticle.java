@@ -118,7 +118,7 @@ public final class EvaluateVerticle extends VerticleBase implements Evaluator {
     registry.gauge(Metrics.EVALUATE_QUEUE, tags, outbox, Outbox::expected);
     return vertx
         .eventBus()
-        .<MessageBatch>localConsumer(Addresses.EVALUATE, message -> take(message.body()))
+        .<MessageBatch>localConsumer(Addresses.evaluator(instance), message -> take(message.body()))
         .completion();
   }
 

@@ -5,13 +5,14 @@ import io.distric.protocol.Addresses;
 import io.distric.protocol.EventBatch;
 import io.distric.verticle.entrance.Entrance;
 import io.distric.verticle.http.KeyGate;
+import io.distric.verticle.ingest.batch.ClientQueues;
+import io.distric.verticle.ingest.batch.Evaluators;
 import io.distric.verticle.ingest.batch.IngestLimits;
 import io.distric.verticle.ingest.batch.IngestMeters;
 import io.distric.verticle.ingest.batch.IngestParts;
 import io.distric.verticle.ingest.batch.MessageBatcher;
 import io.distric.verticle.ingest.batch.PendingTable;
 import io.distric.verticle.ingest.batch.ResultWaits;
-import io.distric.verticle.ingest.batch.WaitingRoom;
 import io.distric.verticle.ingest.http.Explanations;
 import io.distric.verticle.ingest.http.FastPath;
 import io.distric.verticle.ingest.http.MessageResource;
@@ -53,17 +54,20 @@ public final class IngestEntrance implements Entrance {
         new PendingTable(
             config.ingest().inflightMax(), gate.memory().addServer(setup.evaluators()));
     IngestMeters meters = new IngestMeters(setup.registry());
-    meters.watch(pending, instance);
+    ClientQueues queues = new ClientQueues(config, pending, meters, setup.overloads());
+    meters.watch(pending, queues, instance);
     String address = Addresses.replies("http-" + instance);
     MessageBatcher batcher =
         new MessageBatcher(
             context,
-            vertx.eventBus(),
             address,
             pending,
-            new WaitingRoom(config, pending, meters),
-            setup.evaluators(),
-            replies -> pending.reply(replies, meters),
+            queues,
+            new Evaluators(
+                vertx.eventBus(),
+                setup.evaluators(),
+                config.ingest().instances(),
+                replies -> pending.reply(replies, meters)),
             config.evaluate().slice().toNanos(),
             setup.tracing());
     ResultWaits waits =
@@ -73,7 +77,7 @@ public final class IngestEntrance implements Entrance {
             config.ingest().inflightMax(),
             config.coordinate().partitions());
     pending.listen(vertx, address, meters, config.coordinate().proposalTimeout());
-    IngestLimits limits = new IngestLimits(config.ingest(), gate.rates(), pending, meters);
+    IngestLimits limits = new IngestLimits(config.ingest(), gate.rates(), pending, queues, meters);
     parts = new IngestParts(config, gate, batcher, pending, limits, meters, waits);
     otherRoute = setup.otherRoutes().apply(vertx);
     endpoints =

@@ -7,6 +7,7 @@ import io.distric.secret.Secrets;
 import io.distric.tracing.Tracing;
 import io.distric.verticle.facts.FactsReads;
 import io.distric.verticle.http.KeyGate;
+import io.distric.verticle.ingest.batch.OverloadReport;
 import io.distric.verticle.instances.StateWaits;
 import io.distric.workflow.InstanceQueries;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -22,6 +23,7 @@ import java.util.function.Function;
  * @param config configuration of the namespace
  * @param gate identifies its clients by their keys
  * @param evaluators already deployed. One on the same event loop is called directly
+ * @param overloads reports the clients that send too much
  * @param queries finds workflow instances that have ended
  * @param catalogs current catalog for explanations and endpoints
  * @param secrets verify the requests of endpoints
@@ -32,6 +34,7 @@ public record IngestSetup(
     NodeConfig config,
     KeyGate gate,
     List<? extends Evaluator> evaluators,
+    OverloadReport overloads,
     InstanceQueries queries,
     Function<Vertx, StateWaits> stateWaits,
     CatalogReference catalogs,

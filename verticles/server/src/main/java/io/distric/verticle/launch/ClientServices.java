@@ -10,6 +10,7 @@ import io.distric.verticle.entrance.Entrance;
 import io.distric.verticle.http.ClientAddress;
 import io.distric.verticle.http.HttpResponses;
 import io.distric.verticle.http.KeyGate;
+import io.distric.verticle.ingest.batch.OverloadReport;
 import io.distric.verticle.ingest.grpc.GrpcIngest;
 import io.distric.verticle.link.Reflection;
 import io.distric.verticle.refusal.GrpcResponses;
@@ -40,6 +41,7 @@ final class ClientServices implements Entrance {
       Vertx vertx,
       RunningNamespace namespace,
       List<? extends Evaluator> evaluators,
+      OverloadReport overloads,
       StreamSubject streams) {
     NodeConfig config = namespace.config;
     gate = namespace.clients.gate();
@@ -52,7 +54,13 @@ final class ClientServices implements Entrance {
     server = GrpcServer.server(vertx, options);
     ingest =
         new GrpcIngest(
-            vertx, config, gate, evaluators, namespace.registry, namespace.shared.tracing());
+            vertx,
+            config,
+            gate,
+            evaluators,
+            overloads,
+            namespace.registry,
+            namespace.shared.tracing());
     ingest.mount(server);
     streams.mount(vertx, server);
     Reflection.mount(server);

@@ -14,6 +14,7 @@ import io.distric.verticle.erasure.ErasureSubject;
 import io.distric.verticle.facts.FactsSubject;
 import io.distric.verticle.http.KeyGate;
 import io.distric.verticle.ingest.IngestSetup;
+import io.distric.verticle.ingest.batch.OverloadReport;
 import io.distric.verticle.instances.InstanceSubject;
 import io.distric.verticle.members.MemberSubject;
 import io.distric.verticle.messages.MessageSubject;
@@ -57,6 +58,7 @@ final class Subjects {
   private final FactsSubject facts;
   private final InstanceSubject instances;
   private final List<Evaluator> evaluators;
+  private final OverloadReport overloads;
   private final WebhookSubject webhooks;
   private final StreamSubject streams;
 
@@ -79,6 +81,7 @@ final class Subjects {
         new UnmatchedMessages(config.ingest().unmatchedBytesMax(), config.scope());
     Verticles verticles = new Verticles(namespace);
     evaluators = verticles.deployEvaluators(facts.log(), unmatched);
+    overloads = new OverloadReport(config.scope(), namespace.registry);
     verticles.deployPartitions();
     verticles.deployWorkers(facts);
 
@@ -142,6 +145,7 @@ final class Subjects {
         namespace.config,
         namespace.clients.gate(),
         evaluators,
+        overloads,
         namespace.queries,
         instances::stateWaits,
         namespace.catalog.reference(),
@@ -154,7 +158,7 @@ final class Subjects {
 
   /** Creates the services for gRPC, on the event loop of their port. */
   Entrance grpc(Vertx vertx) {
-    return new ClientServices(vertx, namespace, evaluators, streams);
+    return new ClientServices(vertx, namespace, evaluators, overloads, streams);
   }
 
   /** Waits until the logs are open and the watched folder was read. */

@@ -9,12 +9,12 @@ import io.distric.config.IngestConfig;
 import io.distric.config.Scope;
 import io.distric.telemetry.MessageLimit;
 import io.distric.verticle.http.KeyGate;
+import io.distric.verticle.http.MemoryBudget;
 import io.distric.verticle.http.NamespaceRate;
 import io.distric.verticle.http.RateLimits;
 import io.vertx.core.Vertx;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,14 +29,16 @@ public final class IngestLimits {
   /** A stream is slowed down at this percentage of the use at which its client is refused. */
   private static final int STREAM_PERCENT = 95;
 
+  /** A client with a long queue can use so much of a limit, so that others still find room. */
+  private static final int LONG_QUEUE_PERCENT = 90;
+
   private final IngestConfig config;
   private final Scope scope;
   private final ClientPriorities priorities;
   private final RateLimits rates;
   private final PendingTable pending;
   private final IngestMeters meters;
-  private final RefusalPace pace;
-  private final LongSupplier clock;
+  private final ClientQueues queues;
 
   /**
    * Creates the limits of one server.
@@ -44,19 +46,12 @@ public final class IngestLimits {
    * @param rates limits of the clients, see {@link KeyGate#rates}
    */
   public IngestLimits(
-      IngestConfig config, RateLimits rates, PendingTable pending, IngestMeters meters) {
-    this(config, rates, pending, meters, System::nanoTime);
-  }
-
-  /** Creates limits that notice an overload with another clock, which returns nanoseconds. */
-  public IngestLimits(
       IngestConfig config,
       RateLimits rates,
       PendingTable pending,
-      IngestMeters meters,
-      LongSupplier clock) {
-    this.clock = clock;
-    this.pace = new RefusalPace(clock.getAsLong());
+      ClientQueues queues,
+      IngestMeters meters) {
+    this.queues = queues;
     this.config = config;
     this.scope = config.scope();
     this.priorities = new ClientPriorities(config);
@@ -69,7 +64,9 @@ public final class IngestLimits {
   public boolean admits(String client) {
     boolean admitted =
         pending.hasRoomFor(1)
-            && use().percent < priorities.percent(client)
+            && usedPercent() < priorities.percent(client)
+            && !queues.refuses(client)
+            && takenReserve(client, 1) == null
             && NamespaceRate.refusal(scope, 1) == null
             && rates.take(client, 1, System.nanoTime()) == 0;
     if (admitted) {
@@ -80,13 +77,11 @@ public final class IngestLimits {
 
   /**
    * Returns for how many nanoseconds the server does not read from a connection that got status
-   * 429, see {@link RefusalPace}. This is 0 unless clients without a priority of their own are
-   * refused.
+   * 429, see {@link RefusalPace}. This is 0 unless the node is overloaded.
    */
   public long delayAfterRefusal() {
-    long now = clock.getAsLong();
-    return use().percent >= priorities.percent("*")
-        ? pace.delayNanos(pending.limit().answeredPerSecond(now), now)
+    return queues.isOverloaded() || usedPercent() >= priorities.percent("*")
+        ? queues.delayNanos()
         : 0;
   }
 
@@ -100,43 +95,32 @@ public final class IngestLimits {
   }
 
   /**
-   * Returns whether messages of a client are refused, or soon will be. A stream that has waiting
-   * messages then stops reading, so that it is slowed down instead of refused.
+   * Returns whether further messages of a client would have to wait, or would soon be refused. A
+   * stream that has waiting messages then stops reading, so that it is slowed down instead.
    */
   public boolean areNear(String client) {
-    return 100 * measure().percent >= (long) STREAM_PERCENT * priorities.percent(client);
+    return queues.hasQueue(client)
+        || 100 * usedPercent() >= (long) STREAM_PERCENT * priorities.percent(client);
   }
 
-  /** How much of a limit is in use. */
-  private record Use(MessageLimit limit, long percent) {}
-
-  /** Returns the limit of which most is in use, and notices an overload. */
-  private Use use() {
-    Use use = measure();
-    if (use.percent >= ALL) {
-      pending.limit().reached(pending.size(), clock.getAsLong());
-    }
-    return use;
+  private long usedPercent() {
+    return 100L * pending.size() / config.inflightMax();
   }
 
-  private Use measure() {
-    long now = clock.getAsLong();
-    int size = pending.size();
-    int max = config.inflightMax();
-    if (pending.limit().isOverloaded(now)) {
-      max = Math.min(max, pending.limit().messagesInOverload(config.queueAgeMax(), now));
+  /**
+   * Returns the limit whose last part a client would take although it has a long queue, or null.
+   */
+  private @Nullable MessageLimit takenReserve(String client, int messages) {
+    if (!queues.hasLongQueue(client)) {
+      return null;
     }
-    // During an overload, OverloadLimit allows fewer messages than ingest.inflightMax, so that they
-    // do not wait for too long. Errors and metrics then name ingest.queueAgeMax as the limit.
-    boolean overloaded = max < config.inflightMax();
-    Use use =
-        new Use(overloaded ? MessageLimit.QUEUE_AGE : MessageLimit.INFLIGHT, 100L * size / max);
-    // The age matters only if many messages wait: clients can send large batches.
-    if (size > OverloadLimit.BURST_MAX) {
-      long age = 100 * pending.oldestNanos(now) / config.queueAgeMax().toNanos();
-      use = age > use.percent ? new Use(MessageLimit.QUEUE_AGE, age) : use;
+    long allowed = (long) config.inflightMax() * priorities.percent(client) / ALL;
+    if (100L * (pending.size() + messages) > LONG_QUEUE_PERCENT * allowed) {
+      return MessageLimit.INFLIGHT;
     }
-    return use;
+    MemoryBudget memory = pending.memory();
+    long reserve = memory.bytesMax() / ALL * (ALL - LONG_QUEUE_PERCENT);
+    return memory.hasRoomFor(reserve) ? null : MessageLimit.INFLIGHT_BYTES;
   }
 
   /** Counts messages for the limits of the node, and then for the rate of the client's key. */
@@ -166,6 +150,10 @@ public final class IngestLimits {
   /** Does not count for the namespace, because refused messages must not use up its rate. */
   private @Nullable Problem refusalByName(String client, int messages) {
     // First, because messages without room must not count for the rate of the client.
+    Problem overload = overload(client, messages);
+    if (overload != null) {
+      return overload;
+    }
     if (!pending.hasRoomFor(messages)) {
       meters.shed(MessageLimit.INFLIGHT, messages);
       return ProblemCode.OVERLOADED.retry(
@@ -176,10 +164,6 @@ public final class IngestLimits {
               + config.inflightMax()
               + "; try again",
           1);
-    }
-    Problem overload = overload(client, messages);
-    if (overload != null) {
-      return overload;
     }
     Problem flooded = NamespaceRate.refusal(scope, messages);
     if (flooded != null) {
@@ -195,12 +179,24 @@ public final class IngestLimits {
 
   /** Returns the error if the node is too busy for messages of a client. */
   public @Nullable Problem overload(String client, int messages) {
-    Use use = use();
+    Problem stayed = queues.refusal(client, messages);
+    if (stayed != null) {
+      return stayed;
+    }
+    MessageLimit nearlyFull = takenReserve(client, messages);
+    if (nearlyFull != null) {
+      return queues.overload(client, messages, nearlyFull);
+    }
+    return beyondPriority(client, messages);
+  }
+
+  private @Nullable Problem beyondPriority(String client, int messages) {
+    long used = usedPercent();
     int percent = priorities.percent(client);
-    if (use.percent < percent) {
+    if (used < percent) {
       return null;
     }
-    meters.shed(use.limit, messages);
+    meters.shed(MessageLimit.INFLIGHT, messages);
     String reserved =
         percent < ALL
             ? ", but accepts messages of client '%s' only below %d %% (see ingest.priorities)"
@@ -208,9 +204,8 @@ public final class IngestLimits {
             : "";
     return ProblemCode.OVERLOADED.retry(
         "the node is overloaded: it uses "
-            + use.percent
-            + " % of "
-            + use.limit.key()
+            + used
+            + " % of ingest.inflightMax"
             + reserved
             + "; try again",
         1);

@@ -41,10 +41,12 @@ public final class IngestMeters {
     MessageLimit.register(registry);
   }
 
-  public void watch(PendingTable pending, int instance) {
+  public void watch(PendingTable pending, ClientQueues queues, int instance) {
     Tags tags = Tags.of("instance", Integer.toString(instance));
     registry.gauge(Metrics.INGEST_INFLIGHT, tags, pending, PendingTable::size);
     registry.gauge(Metrics.INGEST_BYTES, tags, pending.memory(), MemoryBudget::held);
+    registry.gauge(Metrics.INGEST_WAITING, tags, queues, ClientQueues::waiting);
+    registry.gauge(Metrics.INGEST_WORK_LIMIT, tags, queues, ClientQueues::workLimit);
   }
 
   public void received(int messages, int length) {

@@ -2,31 +2,25 @@ package io.distric.verticle.ingest.batch;
 
 import io.distric.access.Client;
 import io.distric.command.TaggedFields;
-import io.distric.protocol.Addresses;
-import io.distric.protocol.Evaluator;
 import io.distric.protocol.InboundMessage;
 import io.distric.protocol.MessageBatch;
-import io.distric.protocol.ReplyBatch;
 import io.distric.tracing.Tracing;
 import io.distric.verticle.ingest.body.EnvelopedMessage;
 import io.distric.verticle.ingest.body.MessageHeaders;
 import io.distric.verticle.ingest.body.MessageSplitter;
-import io.distric.verticle.vertx.Delivery;
 import io.opentelemetry.api.trace.Span;
 import io.vertx.core.Context;
-import io.vertx.core.eventbus.EventBus;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Collects the messages that arrive in one turn of the event loop, and sends them in batches to an
  * evaluator. Batches for an evaluator on the same event loop are small, so that the first clients
- * get their response before all requests are read. While the node has enough work, batches stay in
- * the {@link WaitingRoom}. Confined to its context.
+ * get their response before all requests are read. While the node has enough work, requests stay in
+ * the {@link ClientQueues}. Confined to its context.
  */
 public final class MessageBatcher {
 
@@ -42,21 +36,28 @@ public final class MessageBatcher {
   private static final int TURN_MESSAGES_MAX = 32;
 
   private final Context context;
-  private final EventBus bus;
+
   private final String address;
   private final PendingTable pending;
-  private final WaitingRoom room;
+  private final ClientQueues queues;
   private final InstantSource clock = InstantSource.system();
-  private final @Nullable Evaluator localEvaluator;
-  private final Consumer<ReplyBatch> replies;
+  private final Evaluators evaluators;
   private final long turnNanosMax;
   private final Tracing tracing;
-  private List<InboundMessage> arrived = new ArrayList<>();
+  private final Consumer<Request> afterQueue = this::addToBatch;
+
+  /** The messages of the next batch, and their time of arrival. */
+  private List<InboundMessage> batch = new ArrayList<>();
+
+  private long batchReceivedAt;
+
+  /** The request whose messages are being added. */
+  private @Nullable Request request;
 
   /** Whether a message has arrived in this turn of the event loop. */
   private boolean turn;
 
-  /** Whether a timer is set for the first batch in the room. */
+  /** Whether a timer is set for the queues. */
   private boolean timed;
 
   private int bytes;
@@ -70,36 +71,27 @@ public final class MessageBatcher {
   /**
    * Creates the batcher of an event loop.
    *
-   * @param evaluators evaluators of the node; one on the same event loop is called directly
-   * @param replies receives the replies of that evaluator
+   * @param address receives the replies
    * @param turnNanosMax maximum time for evaluation in one turn of the event loop
    * @param tracing creates the spans of messages
    */
   public MessageBatcher(
       Context context,
-      EventBus bus,
       String address,
       PendingTable pending,
-      WaitingRoom room,
-      List<? extends Evaluator> evaluators,
-      Consumer<ReplyBatch> replies,
+      ClientQueues queues,
+      Evaluators evaluators,
       long turnNanosMax,
       Tracing tracing) {
     this.context = context;
-    this.bus = bus;
+
     this.address = address;
     this.pending = pending;
-    this.room = room;
-    this.localEvaluator = evaluators.stream().filter(Evaluator::isHere).findFirst().orElse(null);
-    this.replies = replies;
+    this.queues = queues;
+    this.evaluators = evaluators;
     this.turnNanosMax = turnNanosMax;
     this.tracing = tracing;
-    pending.afterReplies(this::onReplies);
-  }
-
-  /** Returns whether further messages would have to wait, because the node has enough work. */
-  public boolean isBusy() {
-    return room.wouldKeep(0, System.nanoTime());
+    pending.afterReplies(this::advance);
   }
 
   /** Adds the messages of a body. {@link InboundMessage} describes the parameters. */
@@ -119,8 +111,8 @@ public final class MessageBatcher {
   }
 
   /**
-   * Adds one of the messages of a request. They all stay in one batch, so that an overloaded node
-   * refuses all or none. {@link #endRequest} must follow.
+   * Adds one of the messages of a request. They all have the same answer, and stay in one batch, so
+   * that an overloaded node refuses all or none. {@link #endRequest} must follow.
    */
   void takePart(PendingTable.Answer answer, int item, Origin origin, EnvelopedMessage part) {
     begin();
@@ -130,9 +122,9 @@ public final class MessageBatcher {
   }
 
   void endRequest() {
-    if (localEvaluator != null
-        && (arrived.size() >= TURN_MESSAGES_MAX || this.bytes > TURN_BYTES_MAX)) {
-      send();
+    pass();
+    if (evaluators.areLocal() && (batch.size() >= TURN_MESSAGES_MAX || bytes > TURN_BYTES_MAX)) {
+      send(turnNanosMax - evaluatedNanos);
     }
   }
 
@@ -146,8 +138,9 @@ public final class MessageBatcher {
       int length) {
     begin();
     add(answer, 0, origin, headers.idempotencyKey(), headers, bytes, offset, length);
-    if (localEvaluator != null && arrived.size() >= LOCAL_MESSAGES) {
-      send();
+    pass();
+    if (evaluators.areLocal() && batch.size() >= LOCAL_MESSAGES) {
+      send(turnNanosMax - evaluatedNanos);
     }
   }
 
@@ -162,9 +155,12 @@ public final class MessageBatcher {
       int length) {
     Client client = origin.client();
     Span span = tracing.receive(headers.trace());
-    arrived.add(
+    if (request == null) {
+      request = queues.begin(client.name(), stamp, answer);
+    }
+    request.add(
         new InboundMessage(
-            pending.add(traced(span, answer, client.name(), length), item, length, nanos),
+            pending.add(traced(span, request, client.name(), length), item, length, nanos),
             client.name(),
             id,
             headers.type(),
@@ -185,7 +181,6 @@ public final class MessageBatcher {
             client,
             false,
             origin.connection()));
-    this.bytes += length;
   }
 
   private static PendingTable.Answer traced(
@@ -211,48 +206,55 @@ public final class MessageBatcher {
 
   private void endTurn(Void end) {
     turn = false;
-    if (!arrived.isEmpty()) {
-      send();
+    pass();
+    send(turnNanosMax - evaluatedNanos);
+    advance();
+  }
+
+  /** Adds the request that is complete to the batch, unless it has to wait. */
+  private void pass() {
+    Request complete = request;
+    request = null;
+    if (complete != null && queues.passes(complete)) {
+      addToBatch(complete);
     }
   }
 
-  private void send() {
-    List<InboundMessage> messages = arrived;
+  private void addToBatch(Request passed) {
+    if (passed.receivedAt() != batchReceivedAt) {
+      send(0);
+      batchReceivedAt = passed.receivedAt();
+    }
+    for (InboundMessage message : passed.takeMessages()) {
+      batch.add(message);
+      bytes += message.length();
+    }
+  }
+
+  /** Sends the batch. If it is small, it may be evaluated at once, for at most so long. */
+  private void send(long nanosMax) {
+    List<InboundMessage> messages = batch;
+    if (messages.isEmpty()) {
+      return;
+    }
     boolean small = messages.size() <= TURN_MESSAGES_MAX && bytes <= TURN_BYTES_MAX;
-    arrived =
-        new ArrayList<>(localEvaluator == null ? Math.max(16, messages.size()) : LOCAL_MESSAGES);
+    batch = new ArrayList<>(evaluators.areLocal() ? LOCAL_MESSAGES : Math.max(16, messages.size()));
     bytes = 0;
-    MessageBatch batch = new MessageBatch(address, stamp, messages);
-    if (room.keeps(batch, System.nanoTime())) {
-      advance();
-    } else {
-      evaluate(batch, small ? turnNanosMax - evaluatedNanos : 0);
-    }
+    long used =
+        evaluators.take(new MessageBatch(address, batchReceivedAt, messages), small ? nanosMax : 0);
+    evaluatedNanos += used;
   }
 
-  private void evaluate(MessageBatch batch, long nanosMax) {
-    if (localEvaluator == null) {
-      bus.send(Addresses.EVALUATE, batch, Delivery.LOCAL);
-    } else {
-      evaluatedNanos += localEvaluator.take(batch, replies, nanosMax);
-    }
-  }
-
-  private void onReplies() {
-    if (!room.isEmpty()) {
-      room.onReplies(System.nanoTime());
-      advance();
-    }
-  }
-
-  /** Lets batches leave the room. */
+  /** Lets requests leave their queues. Their batch follows those that have not waited. */
   private void advance() {
-    long now = System.nanoTime();
-    room.advance(now, batch -> evaluate(batch, 0));
-    if (!room.isEmpty() && !timed) {
+    boolean hadQueues = queues.waiting() > 0;
+    queues.advance(afterQueue);
+    if (hadQueues) {
+      send(0);
+    }
+    if (!timed && queues.needsTime()) {
       timed = true;
-      long millis = Math.max(0, TimeUnit.NANOSECONDS.toMillis(room.due() - now)) + 1;
-      context.owner().setTimer(millis, this::onTimer);
+      context.owner().setTimer(ClientQueues.JUDGE_MILLIS, this::onTimer);
     }
   }
 

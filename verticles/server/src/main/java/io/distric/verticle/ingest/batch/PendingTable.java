@@ -1,6 +1,5 @@
 package io.distric.verticle.ingest.batch;
 
-import io.distric.api.Problem;
 import io.distric.api.ProblemCode;
 import io.distric.api.Reply;
 import io.distric.protocol.ReplyBatch;
@@ -9,9 +8,7 @@ import io.distric.tracing.Tracing;
 import io.distric.verticle.http.MemoryBudget;
 import io.vertx.core.Vertx;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.Arrays;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,14 +24,13 @@ public final class PendingTable {
   private static final int NONE = -1;
   private static final long SWEEP_MILLIS = 1000;
   private static final int OUTCOME_UNKNOWN_RETRY_SECONDS = 1;
-  private static final long SAMPLE_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
   /** Memory for a waiting message in addition to its bytes. */
   public static final long OVERHEAD = 512;
 
   private final int capacity;
   private final MemoryBudget memory;
-  private final OverloadLimit limit;
+
   private @Nullable Answer[] answers = new Answer[64];
   private int[] items = new int[64];
   private int[] uses = new int[64];
@@ -42,11 +38,8 @@ public final class PendingTable {
   private long[] since = new long[64];
   private int[] lengths = new int[64];
 
-  /** A message for each 10 ms, oldest first, to find out how long the oldest ones wait. */
-  private final ArrayDeque<Long> samples = new ArrayDeque<>();
-
   private Runnable afterReplies = () -> {};
-  private long sampledAt;
+
   private int firstFree = NONE;
   private int slots;
   private int size;
@@ -63,7 +56,6 @@ public final class PendingTable {
   public PendingTable(int capacity, MemoryBudget memory) {
     this.capacity = capacity;
     this.memory = memory;
-    this.limit = new OverloadLimit(System.nanoTime());
   }
 
   /** Receives the replies to the messages of a request. */
@@ -82,11 +74,6 @@ public final class PendingTable {
   /** Returns the memory limit that includes waiting messages. */
   public MemoryBudget memory() {
     return memory;
-  }
-
-  /** Returns the limit for waiting messages while the server is overloaded. */
-  OverloadLimit limit() {
-    return limit;
   }
 
   /** Sets an action that runs after each batch of replies. */
@@ -120,25 +107,7 @@ public final class PendingTable {
     lengths[slot] = length;
     memory.keep(length + OVERHEAD);
     size++;
-    long correlation = (long) uses[slot] << 32 | slot;
-    if (samples.isEmpty() || nanos - sampledAt >= SAMPLE_NANOS) {
-      sampledAt = nanos;
-      dropAnsweredSamples();
-      samples.addLast(correlation);
-    }
-    return correlation;
-  }
-
-  private void dropAnsweredSamples() {
-    while (!samples.isEmpty() && !isWaiting(samples.getFirst())) {
-      samples.removeFirst();
-    }
-  }
-
-  /** Returns for how long the oldest message has waited, to about 10 ms. */
-  long oldestNanos(long now) {
-    dropAnsweredSamples();
-    return samples.isEmpty() ? 0 : now - since(samples.getFirst());
+    return (long) uses[slot] << 32 | slot;
   }
 
   /** Returns the time when the message was added, or 0 if it does not wait. */
@@ -181,23 +150,12 @@ public final class PendingTable {
               "the node did not get a result for the message in time; the message may have been"
                   + " accepted, so send it again with the same id",
               OUTCOME_UNKNOWN_RETRY_SECONDS));
+      afterReplies.run();
     }
   }
 
   /** Passes on a reply. Ignores it if the message does not wait. */
   public void reply(long correlation, Reply reply) {
-    if (isWaiting(correlation)) {
-      limit.answered();
-      end(correlation, reply);
-    }
-  }
-
-  /** Replies to a message that was not evaluated. It does not count for the rate of replies. */
-  void refuse(long correlation, Problem problem) {
-    end(correlation, problem);
-  }
-
-  private void end(long correlation, Reply reply) {
     int slot = (int) correlation;
     Answer answer = isWaiting(correlation) ? answers[slot] : null;
     if (answer == null) {

@@ -19,19 +19,34 @@ final class RefusalPace {
 
   static final long DELAY_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(250);
 
+  /** In this time, the weight of a reply in {@link #answeredPerSecond} falls to about a third. */
+  private static final double MEMORY_SECONDS = 0.25;
+
   /** When the last refused connection may continue. */
   private long last;
 
+  private double answeredPerSecond;
+  private long newAnswers;
+  private long averagedAt;
+
   RefusalPace(long nanos) {
     this.last = nanos - BURST_NANOS;
+    this.averagedAt = nanos;
   }
 
-  /**
-   * Counts a refusal. Returns for how long its connection has to wait; 0: not at all.
-   *
-   * @param answeredPerSecond messages that the server answers
-   */
-  long delayNanos(double answeredPerSecond, long nanos) {
+  /** Counts messages that got their replies. */
+  void answered(int messages) {
+    newAnswers += messages;
+  }
+
+  /** Counts a refusal. Returns for how long its connection has to wait; 0: not at all. */
+  long delayNanos(long nanos) {
+    double seconds = (nanos - averagedAt) / 1e9;
+    answeredPerSecond =
+        answeredPerSecond * Math.exp(-seconds / MEMORY_SECONDS)
+            + newAnswers / Math.max(MEMORY_SECONDS, seconds);
+    newAnswers = 0;
+    averagedAt = nanos;
     double perSecond = Math.max(PER_SECOND_MIN, answeredPerSecond / MESSAGES_PER_REFUSAL);
     long delay = Math.max(last - nanos, -BURST_NANOS) + (long) (1e9 / perSecond);
     last = nanos + Math.min(delay, DELAY_NANOS_MAX);

@@ -18,13 +18,15 @@ import io.distric.telemetry.MessageLimit;
 import io.distric.tracing.Tracing;
 import io.distric.verticle.http.KeyGate;
 import io.distric.verticle.http.Refused;
+import io.distric.verticle.ingest.batch.ClientQueues;
+import io.distric.verticle.ingest.batch.Evaluators;
 import io.distric.verticle.ingest.batch.IngestLimits;
 import io.distric.verticle.ingest.batch.IngestMeters;
 import io.distric.verticle.ingest.batch.MessageBatcher;
 import io.distric.verticle.ingest.batch.MessageBody;
 import io.distric.verticle.ingest.batch.Origin;
+import io.distric.verticle.ingest.batch.OverloadReport;
 import io.distric.verticle.ingest.batch.PendingTable;
-import io.distric.verticle.ingest.batch.WaitingRoom;
 import io.distric.verticle.ingest.body.Envelope;
 import io.distric.verticle.ingest.body.MessageHeaders;
 import io.distric.verticle.refusal.GrpcResponses;
@@ -79,6 +81,7 @@ public final class GrpcIngest {
       NodeConfig config,
       KeyGate gate,
       List<? extends Evaluator> evaluators,
+      OverloadReport overloads,
       MeterRegistry registry,
       Tracing tracing) {
     this.vertx = vertx;
@@ -90,21 +93,20 @@ public final class GrpcIngest {
     int servers = config.ingest().instances();
 
     pending = new PendingTable(config.ingest().inflightMax(), gate.memory().addServer(evaluators));
+    ClientQueues queues = new ClientQueues(config, pending, meters, overloads);
     // The HTTP servers have the numbers from 0.
-    meters.watch(pending, servers);
+    meters.watch(pending, queues, servers);
     uploads = new GrpcUploads(pending.memory(), meters);
-    limits = new IngestLimits(config.ingest(), gate.rates(), pending, meters);
+    limits = new IngestLimits(config.ingest(), gate.rates(), pending, queues, meters);
     String address = Addresses.replies("grpc");
     batcher =
         new MessageBatcher(
             context,
-            vertx.eventBus(),
             address,
             pending,
-            new WaitingRoom(config, pending, meters),
-            // With several evaluators, the event bus distributes the messages among them.
-            evaluators.size() == 1 ? evaluators : List.of(),
-            replies -> pending.reply(replies, meters),
+            queues,
+            new Evaluators(
+                vertx.eventBus(), evaluators, 1, replies -> pending.reply(replies, meters)),
             config.evaluate().slice().toNanos(),
             tracing);
     pending.listen(vertx, address, meters, config.coordinate().proposalTimeout());

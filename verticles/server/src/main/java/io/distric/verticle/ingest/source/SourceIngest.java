@@ -147,7 +147,8 @@ public final class SourceIngest extends VerticleBase {
 
   private void evaluate(List<InboundMessage> messages) {
     MessageBatch batch = new MessageBatch(address, InstantSource.system().millis(), messages);
-    vertx.eventBus().send(Addresses.EVALUATE, batch, Delivery.LOCAL);
+    int evaluator = messages.getFirst().evaluator(config.evaluate().instances());
+    vertx.eventBus().send(Addresses.evaluator(evaluator), batch, Delivery.LOCAL);
   }
 
   private MessageBody read(SourceRecord record) throws Refused {

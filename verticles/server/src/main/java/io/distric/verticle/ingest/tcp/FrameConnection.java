@@ -148,7 +148,7 @@ final class FrameConnection implements FrameReader.Receiver {
   @Override
   public boolean isFull() {
     return delayed
-        || (waitingBytes > 0 && (parts.batcher().isBusy() || parts.limits().areNear(clientName)))
+        || (waitingBytes > 0 && parts.limits().areNear(clientName))
         || waitingBytes >= port.waitingBytesMax(parts)
         || socket.writeQueueFull();
   }

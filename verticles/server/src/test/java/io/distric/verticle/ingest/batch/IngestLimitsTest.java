@@ -13,9 +13,6 @@ import io.distric.config.NodeConfig;
 import io.distric.verticle.http.MemoryBudget;
 import io.distric.verticle.http.RateLimits;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -30,7 +27,11 @@ final class IngestLimitsTest {
   void shouldRefuseClientsOfLowPriorityFirst() {
     // given
     PendingTable pending = new PendingTable(10_000, new MemoryBudget(1 << 30));
-    IngestLimits limits = limits(pending, "reports=2,*=8", "1h");
+    IngestLimits limits =
+        limits(
+            pending,
+            Map.of("ingest.inflightMax", "10000", "ingest.priorities", "reports=2,*=8"),
+            new RateLimits(0, BURST));
 
     // when
     for (int i = 0; i < 3_000; i++) {
@@ -48,55 +49,21 @@ final class IngestLimitsTest {
     assertNull(limits.refusal("orders", 1));
   }
 
-  @Test
-  void shouldRefuseMessagesWhileManyHaveWaitedTooLong() {
-    // given
-    PendingTable pending = new PendingTable(10_000, new MemoryBudget(1 << 30));
-    IngestLimits limits = limits(pending, "", "2s");
-    long longAgo = System.nanoTime() - Duration.ofSeconds(3).toNanos();
-
-    // when
-    List<Long> waiting = new ArrayList<>();
-    for (int i = 0; i < 4097; i++) {
-      waiting.add(pending.add((item, reply) -> {}, 0, 2, longAgo));
-    }
-    Problem refused = limits.refusal("orders", 1);
-    for (long answered : waiting.subList(0, 4000)) {
-      pending.reply(answered, ProblemCode.OVERLOADED.problem("scripted"));
-    }
-
-    // then
-    assertNotNull(refused);
-    assertTrue(refused.detail().contains("ingest.queueAgeMax"), refused::detail);
-    assertNull(limits.refusal("orders", 1));
-  }
-
-  private static IngestLimits limits(PendingTable pending, String priorities, String queueAgeMax) {
-    Map<String, String> settings =
-        Map.of(
-            "ingest.inflightMax",
-            "10000",
-            "ingest.priorities",
-            priorities,
-            "ingest.queueAgeMax",
-            queueAgeMax);
-    return new IngestLimits(
-        ConfigLoader.with(settings).ingest(),
-        new RateLimits(0, BURST),
-        pending,
-        new IngestMeters(new SimpleMeterRegistry()));
+  private static IngestLimits limits(
+      PendingTable pending, Map<String, String> settings, RateLimits rates) {
+    NodeConfig config = ConfigLoader.with(settings);
+    SimpleMeterRegistry registry = new SimpleMeterRegistry();
+    IngestMeters meters = new IngestMeters(registry);
+    ClientQueues queues =
+        new ClientQueues(config, pending, meters, new OverloadReport(config.scope(), registry));
+    return new IngestLimits(config.ingest(), rates, pending, queues, meters);
   }
 
   @Test
   void shouldNotCountRefusedMessagesForTheRateOfTheirClient() {
     // given
     PendingTable pending = new PendingTable(BURST, new MemoryBudget(1 << 20));
-    IngestLimits limits =
-        new IngestLimits(
-            NodeConfig.defaults().ingest(),
-            new RateLimits(PER_SECOND, BURST),
-            pending,
-            new IngestMeters(new SimpleMeterRegistry()));
+    IngestLimits limits = limits(pending, Map.of(), new RateLimits(PER_SECOND, BURST));
     long waiting = pending.add((item, reply) -> {}, 0, 2, System.nanoTime());
 
     // when

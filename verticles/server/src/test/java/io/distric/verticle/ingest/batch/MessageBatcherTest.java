@@ -1,9 +1,12 @@
 package io.distric.verticle.ingest.batch;
+import java.util.concurrent.atomic.AtomicInteger;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.distric.access.Client;
+import io.distric.config.ConfigLoader;
 import io.distric.config.NodeConfig;
+import io.distric.protocol.Addresses;
 import io.distric.protocol.Evaluator;
 import io.distric.protocol.MessageBatch;
 import io.distric.protocol.ReplyBatch;
@@ -16,11 +19,13 @@ import io.distric.verticle.ingest.body.MessageSplitter;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
+import io.vertx.junit5.Checkpoint;
 import io.vertx.junit5.VertxExtension;
 import io.vertx.junit5.VertxTestContext;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -44,18 +49,21 @@ final class MessageBatcherTest {
   @BeforeEach
   void open(Vertx vertx) {
     context = vertx.getOrCreateContext();
-    batcher =
-        new MessageBatcher(
-            context,
-            vertx.eventBus(),
-            "ingest",
-            pending,
-            new WaitingRoom(
-                NodeConfig.defaults(), pending, new IngestMeters(new SimpleMeterRegistry())),
-            List.of(evaluator),
-            replies -> {},
-            TURN_NANOS,
-            Tracing.OFF);
+    batcher = batcher(new Evaluators(vertx.eventBus(), List.of(evaluator), 1, replies -> {}));
+  }
+
+  private MessageBatcher batcher(Evaluators evaluators) {
+    NodeConfig config = ConfigLoader.with(Map.of("coordinate.proposalTimeout", "1s"));
+    SimpleMeterRegistry registry = new SimpleMeterRegistry();
+    OverloadReport report = new OverloadReport(config.scope(), registry);
+    return new MessageBatcher(
+        context,
+        "ingest",
+        pending,
+        new ClientQueues(config, pending, new IngestMeters(registry), report),
+        evaluators,
+        TURN_NANOS,
+        Tracing.OFF);
   }
 
   /**
@@ -128,7 +136,50 @@ final class MessageBatcherTest {
   }
 
   @Test
-  void shouldEmptyTheRoomAlthoughNoReplyArrives(VertxTestContext test) {
+  void shouldSendAllMessagesOfAConnectionToOneOfSeveralEvaluators(
+      Vertx vertx, VertxTestContext test) {
+    // given
+    Evaluators several =
+        new Evaluators(vertx.eventBus(), List.of(evaluator, new Slow(), new Slow()), 1, _ -> {});
+    MessageBatcher toSeveral = batcher(several);
+    AtomicInteger received = new AtomicInteger();
+    for (int i = 0; i < 3; i++) {
+      int number = i;
+      vertx
+          .eventBus()
+          .<MessageBatch>localConsumer(
+              Addresses.evaluator(number),
+              batch ->
+                  batch
+                      .body()
+                      .messages()
+                      .forEach(
+                          message -> {
+                            // then
+                            test.verify(() -> assertEquals(message.connection() % 3, number));
+                            if (received.incrementAndGet() == 30) {
+test.completeNow();
+}
+                          }));
+    }
+
+    // when
+    context.runOnContext(
+        _ ->
+            IntStream.range(0, 30)
+                .forEach(
+                    i ->
+                        toSeveral.take(
+                            (_, _) -> {},
+                            new Origin(ORIGIN.client(), null, 1 + i % 5),
+                            NO_HEADERS,
+                            new byte[2],
+                            0,
+                            2)));
+  }
+
+  @Test
+  void shouldEmptyTheQueuesAlthoughNoReplyArrives(VertxTestContext test) {
     context.runOnContext(
         _ -> {
           // when

@@ -1,209 +1,191 @@
 package io.distric.verticle.ingest.batch;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.util.stream.IntStream;
+import io.distric.qa.random.Seed;
+import io.distric.telemetry.Metrics;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Simulates bursts, elections and slow replies, which a server must not take for an overload. */
 final class OrdinaryLoadTest {
 
-  private static final int NEVER = Integer.MAX_VALUE;
+  private final long seed = Seed.get();
 
-  private static final String PRIORITIES = "reports=2,orders=9,*=6";
-
-  private SimulatedServer server = new SimulatedServer("");
+  static LongStream seeds() {
+    return Seed.random().longs(Integer.getInteger("distric.runs", 20));
+  }
 
   @ParameterizedTest
-  @ValueSource(ints = {2, 4, 20})
-  void shouldEndAnOverloadAlthoughRepliesAreSlow(int messagesPerMilli) {
+  @MethodSource("seeds")
+  void shouldRefuseNothingBelowFourFifthsOfTheCapacity(long story) {
     // given
-    run(5_000, messagesPerMilli, 300);
-    run(3_000, messagesPerMilli, NEVER);
-    assertTrue(server.refused() > 0);
-    run(12_000, messagesPerMilli, 300);
-    int refused = server.refused();
+    SplittableRandom random = new SplittableRandom(story);
+    double capacity = 300 * Math.pow(100_000 / 300.0, random.nextDouble());
+    SimulatedEntrances cluster = new SimulatedEntrances(3, capacity, story, Map.of());
+    int delay = List.of(2, 10, 50, 300).get(random.nextInt(4));
+    cluster.delay = _ -> delay;
+    // A longer pause of a fast cluster would reach ingest.inflightMax.
+    int pause = random.nextInt(capacity > 30_000 ? 800 : 2_500);
+    int pauseAt = random.nextInt(6_000);
+    cluster.isPaused = now -> now >= pauseAt && now < pauseAt + pause;
+    int count = random.nextInt(1, 4);
+    double each = random.nextDouble(0.5, 0.8) * capacity / count;
+    SimulatedClient[] clients = new SimulatedClient[count];
+    for (int i = 0; i < count; i++) {
+      int batch = (int) Math.max(1, each / random.nextInt(10, 1_000));
+      int connections = random.nextBoolean() ? SimulatedClient.UNLIMITED : 16;
+      clients[i] = new SimulatedClient("client-" + i, each, batch).over(connections);
+    }
 
     // when
-    run(10_000, messagesPerMilli, 300);
+    cluster.run(12_000, clients);
 
     // then
-    assertEquals(refused, server.refused());
+    for (SimulatedClient client : clients) {
+      assertEquals(0, client.refused, () -> capacity + "/s, " + delay + " ms, " + client);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "800, 30, 8, 500, 5500",
+    "100000, 5, 40, 1000, 700",
+    "100000, 170, 9, 1000, 1000",
+    "100000, 450, 9, 1000, 2000",
+    "6000, 10, 200, 100, 3700",
+    "6000, 10, 3, 10000, 5500"
+  })
+  void shouldWorkOffABurst(int capacity, int delay, int requests, int batch, int millisMax) {
+    // given
+    SimulatedEntrances cluster = cluster(1, capacity, delay);
+    SimulatedClient burst = SimulatedClient.burst(requests, batch);
+    SimulatedClient sameClient = new SimulatedClient(burst.name, 20, 1);
+
+    // when
+    cluster.run(6_000, burst, sameClient);
+
+    // then
+    assertEquals(requests * batch, burst.answered);
+    assertEquals(0, sameClient.refused);
+    assertTrue(burst.p99(0) < millisMax, () -> burst.p99(0) + " ms");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1000, 4", "1400, 3", "500, 8"})
+  void shouldTakeMoreThanItsCapacityForAShortTime(int millis, int factor) {
+    // given
+    SimulatedClient peak = new SimulatedClient("orders", factor * 6_000, 100).between(0, millis);
+    SimulatedClient after = new SimulatedClient("orders", 2_000, 10).between(millis, 10_000);
+
+    // when
+    cluster(1, 6_000, 10).run(10_000, peak, after);
+
+    // then
+    assertEquals(0, peak.refused + after.refused);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {300, 800, 6_000})
+  void shouldLetAnImportWaitForItsReplies(int capacity) {
+    // given
+    SimulatedClient importer = new SimulatedClient("import", 100_000, 100).over(16);
+
+    // when
+    cluster(3, capacity, 30).run(30_000, importer);
+
+    // then
+    assertEquals(0, importer.refused);
+    assertTrue(importer.rate(3_000, 30_000) > 0.9 * capacity, importer::toString);
   }
 
   @Test
   void shouldKeepAHighRateAlthoughRepliesAreSlow() {
     // given
-    IntStream.range(1, 20).forEach(perMilli -> run(1_000, perMilli, 300));
+    SimulatedClient steady = new SimulatedClient("orders", 20_000, 100);
 
     // when
-    server.longestWaitMillis = 0;
-    run(10_000, 20, 300);
+    cluster(1, 50_000, 300).run(20_000, steady);
 
     // then
-    assertEquals(0, server.refused());
-    assertEquals(300, server.longestWaitMillis);
-  }
-
-  @Test
-  void shouldTakeConcurrentBatchesAfterSlowReplies() {
-    // given
-    server.offer("orders", 2);
-    run(5_000, 0, 400);
-
-    // when
-    IntStream.range(0, 3).forEach(_ -> server.offer("orders", 600));
-
-    // then
-    assertEquals(0, server.refused());
-  }
-
-  @Test
-  void shouldTakeABurstOfALowPriorityWhenItIsNew() {
-    // given
-    server = new SimulatedServer(PRIORITIES);
-
-    // when
-    IntStream.range(0, 8).forEach(_ -> server.offer("reports", 512));
-
-    // then
-    assertEquals(0, server.refused());
-    assertFalse(server.limits.areNear("reports"));
-  }
-
-  @Test
-  void shouldTakeALargeBurstThatItCanAnswerInTime() {
-    // given
-    server.answersPerMilli = 100;
-
-    // when
-    IntStream.range(0, 40).forEach(_ -> server.offer("orders", 1_000));
-    run(1_000, 0, 5);
-
-    // then
-    assertEquals(40_000, server.answered);
+    assertEquals(0, steady.refused);
+    assertTrue(steady.p99(6_000) < 350, () -> steady.p99(6_000) + " ms");
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {170, 450})
-  void shouldTakeALargeBurstAlthoughRepliesAreSlow(int replyMillis) {
-    // when
-    IntStream.range(0, 9).forEach(_ -> server.offer("orders", 1_000));
-    run(1_000, 0, replyMillis);
-
-    // then
-    assertEquals(9_000, server.answered);
-  }
-
-  @Test
-  void shouldWaitForAPauseOfLessThanASecondAtAHighRate() {
+  @ValueSource(ints = {2_000, 4_000, 20_000})
+  void shouldNoticeThatRepliesHaveBecomeSlow(int perSecond) {
     // given
-    server.answersPerMilli = 30;
-    run(2_000, 10, 10);
+    SimulatedEntrances cluster = cluster(1, 50_000, 10);
+    cluster.delay = now -> now < 5_000 ? 10 : 300;
+    SimulatedClient steady = new SimulatedClient("orders", perSecond, 10);
 
     // when
-    run(900, 10, NEVER);
-    run(2_000, 10, 10);
+    cluster.run(20_000, steady);
 
     // then
-    assertEquals(0, server.refused());
+    assertEquals(0, steady.refused, steady::toString);
+    assertTrue(steady.p99(14_000) < 350, () -> steady.p99(14_000) + " ms");
   }
 
-  @Test
-  void shouldNotDelayMessagesWhileFewWait() {
-    // when
-    run(2_048, 2, NEVER);
-
-    // then
-    assertEquals(4_096, server.evaluated);
-  }
-
-  @Test
-  void shouldNotRefuseAHighPriorityBecauseALowOneFloods() {
+  @ParameterizedTest
+  @CsvSource({"30000, 10000, 900", "6000, 2000, 2000", "6000, 4500, 2000", "6000, 4000, 4000"})
+  void shouldWaitForAnElection(int capacity, int perSecond, int millis) {
     // given
-    server = new SimulatedServer(PRIORITIES);
-    server.answersPerMilli = 25;
+    SimulatedEntrances cluster = cluster(1, capacity, 10);
+    cluster.isPaused = now -> now >= 3_000 && now < 3_000 + millis;
+    SimulatedClient steady = new SimulatedClient("orders", perSecond, 10);
 
-    for (int milli = 0; milli < 3_000; milli++) {
-      // when
-      server.offer("reports", 200);
-      int refused = server.refused();
-      server.run(1, 1);
+    // when
+    cluster.run(20_000, steady);
 
-      // then
-      assertEquals(refused, server.refused());
-    }
+    // then
+    assertEquals(0, steady.refused, steady::toString);
+    assertTrue(steady.p99(0) < millis + 500, steady::toString);
   }
 
   @Test
-  void shouldLetFewMessagesWaitForALargeBatch() {
+  void shouldAnswerMessagesWhileOthersOfTheirClientWaitForALogWithoutALeader() {
     // given
-    server.offer("orders", 10_000);
+    SimulatedClient healthy = new SimulatedClient("orders", 100, 1);
+    SimulatedClient stalled = new SimulatedClient("orders", 100, 1).between(1_000, 30_000);
+    stalled.isStalled = true;
 
     // when
-    run(900, 1, 900);
-    run(2_000, 0, 900);
+    cluster(1, 6_000, 10).run(30_000, healthy, stalled);
 
     // then
-    assertEquals(10_900, server.answered);
+    assertEquals(0, healthy.refused);
+    assertTrue(healthy.p99(0) < 100, healthy::toString);
   }
 
   @Test
-  void shouldTakeTheMessagesOfAWebSocketThatReadsAhead() {
-    // when
-    IntStream.range(0, 1024).forEach(_ -> server.offer("orders", 2));
-    run(900, 0, NEVER);
-    server.offer("orders", 2);
-
-    // then
-    assertEquals(0, server.refused());
-  }
-
-  @Test
-  void shouldWaitForAnElectionWhenItIsNew() {
-    // when
-    run(2_000, 2, NEVER);
-    run(5_000, 2, 20);
-
-    // then
-    assertEquals(0, server.refused());
-  }
-
-  @Test
-  void shouldSlowDownAStreamBeforeItsClientIsRefused() {
+  void shouldNotBlameAClientForALongOutage() {
     // given
-    server = new SimulatedServer(PRIORITIES);
-    server.offer("reports", 5_000);
+    SimulatedEntrances cluster = cluster(1, 6_000, 10);
+    SimulatedClient stalled = new SimulatedClient("orders", 2_000, 10);
+    stalled.isStalled = true;
 
     // when
-    run(295, 0, NEVER);
+    cluster.runOn(15_000, stalled);
 
-    // then
-    assertTrue(server.limits.areNear("reports"));
-    assertTrue(server.limits.admits("reports"));
-    assertFalse(server.limits.areNear("orders"));
+    // then: requests end after coordinate.proposalTimeout
+    assertTrue(stalled.refused > 5_000, stalled::toString);
+    assertEquals(0, stalled.refusedAtOnce);
+    assertTrue(cluster.registry.find(Metrics.INGEST_OVERLOAD).gauges().isEmpty());
   }
 
-  @Test
-  void shouldPaceRefusalsIfPrioritiesKeepTheLimitFromBeingReached() {
-    // given
-    server = new SimulatedServer(PRIORITIES);
-    server.offer("other", 5_000);
-    run(700, 0, NEVER);
-
-    // when
-    IntStream.range(0, 1_000).forEach(_ -> server.limits.delayAfterRefusal());
-
-    // then
-    assertTrue(server.limits.delayAfterRefusal() > 0);
-  }
-
-  private void run(int millis, int messagesPerMilli, int replyMillis) {
-    server.replyMillis = replyMillis;
-    server.run(millis, messagesPerMilli);
+  private SimulatedEntrances cluster(int entrances, int capacity, int delay) {
+    SimulatedEntrances cluster = new SimulatedEntrances(entrances, capacity, seed, Map.of());
+    cluster.delay = _ -> delay;
+    return cluster;
   }
 }

@@ -17,8 +17,9 @@ final class RefusalPaceTest {
 
     // then
     assertEquals(0, burst);
-    assertEquals(1_000_000, pace.delayNanos(0, 0));
-    assertEquals(1_100_000, pace.delayNanos(80_000, 0));
+    assertEquals(1_000_000, pace.delayNanos(0));
+    pace.answered(20_000);
+    assertEquals(1_100_000, pace.delayNanos(0));
   }
 
   @Test
@@ -28,10 +29,10 @@ final class RefusalPaceTest {
 
     // then
     assertEquals(RefusalPace.DELAY_NANOS_MAX, flood);
-    assertEquals(0, pace.delayNanos(0, TimeUnit.SECONDS.toNanos(1)));
+    assertEquals(0, pace.delayNanos(TimeUnit.SECONDS.toNanos(1)));
   }
 
   private long longestDelay(int refusals) {
-    return LongStream.range(0, refusals).map(_ -> pace.delayNanos(0, 0)).max().orElseThrow();
+    return LongStream.range(0, refusals).map(_ -> pace.delayNanos(0)).max().orElseThrow();
   }
 }

@@ -14,9 +14,11 @@ import io.distric.config.IngestConfig;
 import io.distric.config.NodeConfig;
 import io.distric.verticle.http.KeyGate;
 import io.distric.verticle.http.MemoryBudget;
+import io.distric.verticle.ingest.batch.ClientQueues;
 import io.distric.verticle.ingest.batch.IngestLimits;
 import io.distric.verticle.ingest.batch.IngestMeters;
 import io.distric.verticle.ingest.batch.IngestParts;
+import io.distric.verticle.ingest.batch.OverloadReport;
 import io.distric.verticle.ingest.batch.PendingTable;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.netty.buffer.Unpooled;
@@ -55,7 +57,9 @@ final class FastPathTest {
     KeyGate gate = gate(config.ingest());
     IngestMeters meters = new IngestMeters(new SimpleMeterRegistry());
     // The clock stands still, so the refusals below use up the pace.
-    IngestLimits limits = new IngestLimits(config.ingest(), gate.rates(), pending, meters, () -> 0);
+    OverloadReport report = new OverloadReport(config.scope(), new SimpleMeterRegistry());
+    ClientQueues queues = new ClientQueues(config, pending, meters, report, () -> 0);
+    IngestLimits limits = new IngestLimits(config.ingest(), gate.rates(), pending, queues, meters);
     messages =
         new MessageResource(
             null, new IngestParts(config, gate, null, pending, limits, meters, null), null, null);
