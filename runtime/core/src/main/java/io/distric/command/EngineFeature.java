@@ -542,6 +542,9 @@ public enum EngineFeature {
   /** The leader can reserve slots for the tasks with certain parameters. */
   PARAMETER_DEMANDS(9),
 
+  /** Snapshots say since when the ready tasks have waited. */
+  READY_TIMES(9),
+
   /** The leader stores the log lines of an attempt whose worker was lost. */
   KEPT_LIVE_LOGS(9),
 

@@ -22,6 +22,7 @@ import io.distric.workflow.state.SnapshotMark;
 import io.distric.workflow.state.StateView;
 import io.distric.workflow.state.snapshot.UnknownLevelException;
 import io.distric.workflow.state.tables.InstanceFiles;
+import io.distric.workflow.state.views.OldestTask;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -301,6 +302,14 @@ public final class PartitionMachine implements LogMachine {
   /** See {@link PartitionEngine#runningIds}. Blocks, so that event loops must not call it. */
   public synchronized List<UUID> runningIds(Set<String> sessions) {
     return engine.runningIds(sessions);
+  }
+
+  /**
+   * See {@link InstanceLists#oldestTasks}; none while a snapshot is read. Blocks, so that event
+   * loops must not call it.
+   */
+  public List<OldestTask> oldestTasks() {
+    return restores ? List.of() : read(InstanceLists::oldestTasks);
   }
 
   /** See {@link PartitionEngine#sessionOf}. Can read the disk, so event loops must not call it. */

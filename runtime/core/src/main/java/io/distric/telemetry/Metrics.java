@@ -195,6 +195,9 @@ public final class Metrics {
   /** Gauge: tasks that a further worker could start, by tags {@link #TYPE} and {@code workers}. */
   public static final String TASKS_STARTABLE = "distric.tasks.startable";
 
+  /** Gauge: how long the oldest ready task has waited, by {@link #TYPE} and {@code limited}. */
+  public static final String TASKS_WAITING = "distric.tasks.waiting.seconds";
+
   /** Gauge: seconds since the ten oldest attempts that hang should have ended, by their task. */
   public static final String ATTEMPTS_HANGING = "distric.attempts.hanging";
 

@@ -10,12 +10,14 @@ import io.distric.workflow.state.SignalFate;
 import io.distric.workflow.state.instance.InstanceHeader;
 import io.distric.workflow.state.instance.InstanceIds;
 import io.distric.workflow.state.instance.Lineage;
+import io.distric.workflow.state.queue.ReadyPositions;
 import io.distric.workflow.state.views.AwaitedSignals;
 import io.distric.workflow.state.views.DeadLetter;
 import io.distric.workflow.state.views.DeadLetterFilter;
 import io.distric.workflow.state.views.DeadLetterGroup;
 import io.distric.workflow.state.views.InstanceCounts;
 import io.distric.workflow.state.views.InstanceRecords;
+import io.distric.workflow.state.views.OldestTask;
 import io.distric.workflow.state.views.OpenStep;
 import java.util.List;
 import java.util.Objects;
@@ -39,6 +41,21 @@ public final class InstanceLists {
 
   InstanceLists(EngineState state) {
     this.state = state;
+  }
+
+  /** Returns the oldest ready task of each type and connection, with and without a key. */
+  public List<OldestTask> oldestTasks() {
+    return state.ready.positions.firstOfGroups().entrySet().stream()
+        .map(first -> oldestTask(first.getKey(), first.getValue()))
+        .toList();
+  }
+
+  private OldestTask oldestTask(ReadyPositions.Group group, long position) {
+    boolean isLimited =
+        group.needsKey()
+            || state.taskLimits.all().containsKey(group.type())
+            || state.connectionLimits.all().containsKey(group.connection());
+    return new OldestTask(group.type(), isLimited, state.readyTimes.of(position).orElse(state.now));
   }
 
   /**

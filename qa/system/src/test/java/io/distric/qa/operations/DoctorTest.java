@@ -1,5 +1,6 @@
 package io.distric.qa.operations;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -7,8 +8,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.distric.qa.fixtures.HeldCalls;
 import io.distric.qa.fixtures.LocalNode;
 import io.distric.verticle.cli.Console;
+import io.distric.verticle.diagnosis.Metrics;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -39,6 +42,23 @@ final class DoctorTest {
       assertEquals(0, before);
       String findings = node.get("/api/v1/cluster/findings").body();
       assertTrue(findings.contains("1 tasks of type core.noop wait"), findings);
+    }
+  }
+
+  @Test
+  void shouldMeasureTheWaitOfATaskAcrossARestart() throws Exception {
+    // given
+    try (LocalNode node = LocalNode.start(dir, CATALOG, "execute.capacity", "0")) {
+      node.send("{}");
+      HeldCalls.await(() -> longestWait(node) >= 2);
+    }
+
+    // when
+    try (LocalNode node = LocalNode.start(dir, CATALOG, "execute.capacity", "0")) {
+      HeldCalls.await(() -> longestWait(node) >= 0);
+
+      // then
+      assertTrue(longestWait(node) >= 2);
     }
   }
 
@@ -84,5 +104,16 @@ final class DoctorTest {
     Console console = new Console();
     return console.run("doctor --url " + node.node().url()) == 1
         && console.out().contains("1 tasks of type core.noop wait, but no worker offers this type");
+  }
+
+  /** Returns the seconds of the oldest task; -1: the metric has no row. */
+  private static double longestWait(LocalNode node) {
+    Map<String, String> labels = Map.of("type", "core.noop", "limited", "false");
+    return Metrics.parse(assertDoesNotThrow(() -> node.get("/metrics")).body()).samples().stream()
+        .filter(
+            it -> it.name().equals("distric_tasks_waiting_seconds") && it.labels().equals(labels))
+        .mapToDouble(Metrics.Sample::value)
+        .max()
+        .orElse(-1);
   }
 }

@@ -26,6 +26,7 @@ import io.distric.workflow.state.EngineState;
 import io.distric.workflow.state.Expiry;
 import io.distric.workflow.state.instance.InstanceState;
 import io.distric.workflow.state.messages.Cooldowns;
+import io.distric.workflow.state.queue.ReadyTimes;
 import io.distric.workflow.state.queue.UnendedAttempts;
 import java.util.List;
 import java.util.UUID;
@@ -50,6 +51,8 @@ public final class EntryProcessor {
 
   public EntryProcessor(
       int partition, WorkflowLanguage language, EngineState state, long index, Entry entry) {
+    // Before the time changes, so that the tasks of a snapshot without times get that of its entry.
+    state.readyTimes.apply(new ReadyTimes.Reached(state.nextPosition, state.now));
     state.index = index;
     state.now = Math.max(state.now, entry.stamp());
     if (!state.dedup.salted()) {

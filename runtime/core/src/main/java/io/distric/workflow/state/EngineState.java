@@ -20,6 +20,7 @@ import io.distric.workflow.state.messages.RefusedRecords;
 import io.distric.workflow.state.messages.SourcePositions;
 import io.distric.workflow.state.queue.ClientUses;
 import io.distric.workflow.state.queue.ReadyQueue;
+import io.distric.workflow.state.queue.ReadyTimes;
 import io.distric.workflow.state.queue.Sessions;
 import io.distric.workflow.state.queue.TaskLane;
 import io.distric.workflow.state.queue.TaskLimits;
@@ -72,6 +73,7 @@ public final class EngineState {
   public final TaskLimits connectionLimits = new TaskLimits(SnapshotSection.CONNECTION_LIMITS);
   public final Pauses pauses = new Pauses();
   public ReadyQueue ready;
+  public final ReadyTimes readyTimes = new ReadyTimes(() -> ready);
   public Sessions sessions = new Sessions();
   public final UnendedAttempts unended = new UnendedAttempts(() -> ready);
   public final DedupWindow dedup = new DedupWindow();
@@ -157,6 +159,7 @@ public final class EngineState {
           case DEDUP -> dedup;
           case LASTING_IDS -> lastingIds;
           case CLIENTS -> ready.clients;
+          case READY_TIMES -> readyTimes;
           case COOLDOWNS -> cooldowns;
           case SCHEDULES -> planned;
           case TASK_LIMITS -> taskLimits;

@@ -55,6 +55,10 @@ public final class StateHeader implements StatePart<StateHeader.Change> {
   private void raise(LevelRaised raised) {
     // Connections are the last feature that changes the ready queue.
     boolean keepsQueue = state.has(EngineFeature.CONNECTIONS);
+    if (!state.has(EngineFeature.READY_TIMES) && EngineFeature.READY_TIMES.isIn(raised.level)) {
+      // So far, the times depend on the snapshot from which a replica has started.
+      state.readyTimes.clear();
+    }
     state.level = raised.level;
     state.definitions.level(raised.level, raised.definitions);
     raised.instances.forEach(state::put);

@@ -3,6 +3,7 @@ package io.distric.verticle.workers;
 import io.distric.telemetry.Metrics;
 import io.distric.workflow.state.EngineGauges;
 import io.distric.workflow.state.steps.UnendedAttempt;
+import io.distric.workflow.state.views.OldestTask;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import java.time.InstantSource;
@@ -13,8 +14,8 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * The metrics of the tasks that a further worker could start, and of the attempts that hang. They
- * have rows only for such tasks. One thread updates them.
+ * The metrics of the tasks that a further worker could start, of the longest waits, and of the
+ * attempts that hang. They have rows only for such tasks. One thread updates them.
  */
 final class TaskGauges {
 
@@ -25,12 +26,14 @@ final class TaskGauges {
   private static final int NAMED_MAX = 10;
 
   private final GaugeRows startable;
+  private final GaugeRows waiting;
   private final GaugeRows hanging;
   private final InstantSource clock;
 
   TaskGauges(MeterRegistry registry, InstantSource clock) {
     this.clock = clock;
     startable = new GaugeRows(Metrics.TASKS_STARTABLE, registry);
+    waiting = new GaugeRows(Metrics.TASKS_WAITING, registry);
     hanging = new GaugeRows(Metrics.ATTEMPTS_HANGING, registry);
   }
 
@@ -67,6 +70,18 @@ final class TaskGauges {
             .collect(
                 Collectors.toMap(
                     TaskGauges::tags, attempt -> (int) ((millis - attempt.since()) / 1000))));
+  }
+
+  void updateWaits(List<OldestTask> oldest) {
+    long millis = clock.millis();
+    Map<Tags, Integer> seconds = new HashMap<>();
+    for (OldestTask task : oldest) {
+      seconds.merge(
+          Tags.of(Metrics.TYPE, task.type(), "limited", Boolean.toString(task.isLimited())),
+          Math.clamp((millis - task.since()) / 1000, 0, Integer.MAX_VALUE),
+          Math::max);
+    }
+    waiting.set(seconds);
   }
 
   private static Tags tags(UnendedAttempt attempt) {

@@ -5,9 +5,11 @@ import io.distric.job.NextRound;
 import io.distric.partition.PartitionMachine;
 import io.distric.protocol.Addresses;
 import io.distric.protocol.BrokenStream;
+import io.distric.verticle.data.Partitions;
 import io.distric.verticle.route.Routes;
 import io.distric.verticle.running.RunningNamespace;
 import io.distric.verticle.running.Subject;
+import io.distric.workflow.state.views.OldestTask;
 import io.vertx.core.eventbus.EventBus;
 import io.vertx.core.eventbus.MessageConsumer;
 import java.time.Duration;
@@ -61,8 +63,19 @@ public final class WorkerSubject implements Subject {
     missing.update(specialDemands(), began);
     tasks.update(machines().stream().map(PartitionMachine::gauges).toList());
     long pause = PAUSE_FACTOR * (System.nanoTime() - began);
+    // Not a part of the measured work, because it mostly waits for the current log entry.
+    tasks.updateWaits(oldestTasks());
     return NextRound.after(
         Duration.ofNanos(Math.clamp(pause, CHECK_INTERVAL.toNanos(), PAUSE_MAX.toNanos())));
+  }
+
+  /** Leaves out replicas that are behind, because their tasks may have started long ago. */
+  private List<OldestTask> oldestTasks() {
+    return IntStream.range(0, namespace.partitions.size())
+        .filter(partition -> namespace.health.check("log-" + Partitions.group(partition)).up())
+        .mapToObj(namespace.partitions::machine)
+        .flatMap(machine -> machine.oldestTasks().stream())
+        .toList();
   }
 
   private List<PartitionMachine> machines() {

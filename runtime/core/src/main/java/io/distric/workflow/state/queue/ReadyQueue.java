@@ -41,6 +41,8 @@ public final class ReadyQueue {
 
   public final TypeCounts types = new TypeCounts();
 
+  public final ReadyPositions positions = new ReadyPositions();
+
   private final InstanceTable instances;
   private final TaskLimits limits;
   private final TaskLimits connectionLimits;
@@ -107,6 +109,7 @@ public final class ReadyQueue {
 
   public void add(Place place, WaitingTask task) {
     clients.ready(place.type(), place.client);
+    positions.add(place, task.place);
     size++;
     if (place.needs.isEmpty()) {
       enter(place, task);
@@ -128,6 +131,7 @@ public final class ReadyQueue {
       types.countGated(place.type(), -1);
     }
     clients.withdrawn(place.type(), place.client);
+    positions.remove(place, task.place);
     size--;
   }
 

@@ -18,6 +18,7 @@ public enum SnapshotSection {
   INSTANCES,
   DEDUP,
   CLIENTS(2 * 1 + 1, EngineFeature.CLIENT_SHARES),
+  READY_TIMES(2 * 75 + 1, EngineFeature.READY_TIMES),
   SCHEDULES(2 * 2 + 1, EngineFeature.TAGGED_FIELDS),
   TASK_LIMITS(2 * 10 + 1, EngineFeature.TAGGED_FIELDS),
   PAUSES(2 * 170 + 1, EngineFeature.PAUSES),
