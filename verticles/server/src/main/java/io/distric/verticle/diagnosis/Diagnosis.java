@@ -116,6 +116,7 @@ public final class Diagnosis {
     diagnosis.findings.addAll(TaskDelivery.missingLabels(reports));
     diagnosis.checkStuckWorkers(reports);
     reports.forEach(report -> diagnosis.findings.addAll(TaskDelivery.findings(report)));
+    diagnosis.findings.addAll(OverloadFindings.of(reports));
     diagnosis.checkInstances(reports);
     diagnosis.checkForgottenIds(reports);
     diagnosis.findings.addAll(NamespaceFindings.of(reports));

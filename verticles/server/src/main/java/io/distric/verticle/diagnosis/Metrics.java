@@ -14,8 +14,14 @@ public record Metrics(List<Sample> samples) {
 
   private static final String NAMESPACE = "namespace";
   private static final Pattern LINE =
-      Pattern.compile("([a-zA-Z_:][\\w:]*)(?:\\{(.*)})? ([^ ]+)(?: \\d+)?");
-  private static final Pattern LABEL = Pattern.compile("(\\w+)=\"((?:[^\"\\\\]|\\\\.)*)\"");
+      Pattern.compile("([a-zA-Z_:][\\w:]*)(?:\\{(.*)})? ([^ ]+)(?: \\d+)?", Pattern.DOTALL);
+
+  /** Possessive, because backtracking would overflow the stack with a long label. */
+  private static final Pattern LABEL = Pattern.compile("(\\w+)=\"((?:[^\"\\\\]++|\\\\.)*+)\"");
+
+  /** A label can contain a carriage return, which the format does not escape. */
+  private static final Pattern LINE_END = Pattern.compile("\r?\n");
+
   private static final Pattern ESCAPE = Pattern.compile("\\\\(.)");
 
   /** A metric with its labels and value. */
@@ -23,7 +29,7 @@ public record Metrics(List<Sample> samples) {
 
   public static Metrics parse(String text) {
     List<Sample> samples = new ArrayList<>();
-    for (Matcher line : text.lines().map(LINE::matcher).filter(Matcher::matches).toList()) {
+    for (Matcher line : lines(text).map(LINE::matcher).filter(Matcher::matches).toList()) {
       Map<String, String> labels = new TreeMap<>();
       if (line.group(2) != null) {
         LABEL
@@ -34,6 +40,11 @@ public record Metrics(List<Sample> samples) {
       samples.add(new Sample(line.group(1), labels, value(line.group(3))));
     }
     return new Metrics(samples);
+  }
+
+  /** Splits a text in the format of Prometheus or OpenMetrics. */
+  public static Stream<String> lines(String text) {
+    return LINE_END.splitAsStream(text);
   }
 
   private static String unescape(String label) {
@@ -49,7 +60,7 @@ public record Metrics(List<Sample> samples) {
   }
 
   /** Returns the samples of a metric, without those of other namespaces. */
-  private Stream<Sample> own(String name) {
+  Stream<Sample> own(String name) {
     return samples.stream()
         .filter(sample -> sample.name().equals(name) && !sample.labels().containsKey(NAMESPACE));
   }

@@ -12,8 +12,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Finds namespaces that lack a majority, are full, or whose move does not end. Only the reports for
- * administrators of the cluster list the namespaces.
+ * Finds namespaces that lack a majority, are full or overloaded, or whose move does not end. Only
+ * the reports for administrators of the cluster list the namespaces.
  */
 final class NamespaceFindings {
 
@@ -135,6 +135,7 @@ final class NamespaceFindings {
   private static void checkFull(String name, List<Report> reports, List<Finding> findings) {
     List<Report> inside = reports.stream().map(report -> report.metricsOf(name)).toList();
     findings.addAll(DeadLetterFindings.forCluster(inside));
+    findings.addAll(OverloadFindings.of(inside));
     inside.forEach(report -> findings.addAll(RetentionFindings.of(report)));
     if (highest(reports, "distric_namespace_full", name) > 0
         && !DeadLetterFindings.refusesStarts(inside)) {

@@ -1,5 +1,7 @@
 package io.distric.verticle.monitoring;
 
+import static io.distric.verticle.diagnosis.Metrics.lines;
+
 import io.distric.telemetry.Metrics;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -24,7 +26,7 @@ final class MetricFamilies {
     String name = "";
     StringBuilder family = new StringBuilder();
     boolean isNew = false;
-    for (String line : text.lines().toList()) {
+    for (String line : lines(text).toList()) {
       if (line.equals(END)) {
         hasEnd = true;
       } else if (line.startsWith("# ")) {

@@ -1,5 +1,7 @@
 package io.distric.verticle.monitoring;
 
+import static io.distric.verticle.diagnosis.Metrics.lines;
+
 import io.distric.access.NamespaceInfo;
 import io.distric.telemetry.Health;
 import io.distric.telemetry.MeterDescriptions;
@@ -24,6 +26,14 @@ import java.util.stream.Collectors;
  * Adds the metrics and faults of the namespaces of a node to those of {@code default}. Thread-safe.
  */
 public final class NamespaceMetrics {
+
+  /** The beginnings of the metrics of other namespaces that {@code doctor} reads. */
+  private static final List<String> FOR_DOCTOR =
+      List.of(
+          "distric_dead_letters",
+          "distric_stored_",
+          "distric_ingest_overload_",
+          "distric_tasks_waiting_");
 
   private final String node;
   private final Supplier<Map<String, NamespaceInfo>> list;
@@ -124,7 +134,8 @@ public final class NamespaceMetrics {
    * Returns the metrics of {@code default} with those of the other namespaces. Blocks.
    *
    * @param type content type of both texts
-   * @param all false: adds only the state of each namespace, and the use of its limits
+   * @param all false: adds only the state of each namespace, the use of its limits, and its
+   *     overload
    */
   String addTo(String ofDefault, String type, boolean all) {
     Map<String, NamespaceInfo> namespaces = list.get();
@@ -139,7 +150,7 @@ public final class NamespaceMetrics {
       Open running = open.get(namespace.id());
       if (running != null) {
         String series = running.registry.scrape(type);
-        joined.add(all ? series : aboutLimits(series), namespace.name());
+        joined.add(all ? series : forDoctor(series), namespace.name());
       }
       states(namespace)
           .forEach(
@@ -152,10 +163,9 @@ public final class NamespaceMetrics {
     return joined.text();
   }
 
-  private static String aboutLimits(String series) {
-    return series
-        .lines()
-        .filter(line -> line.contains("distric_dead_letters") || line.contains("distric_stored_"))
+  private static String forDoctor(String series) {
+    return lines(series)
+        .filter(line -> FOR_DOCTOR.stream().anyMatch(line::contains))
         .map(line -> line + "\n")
         .collect(Collectors.joining());
   }

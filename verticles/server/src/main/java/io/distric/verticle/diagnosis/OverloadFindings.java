@@ -1,0 +1,142 @@
+package io.distric.verticle.diagnosis;
+
+import io.distric.verticle.diagnosis.Diagnosis.Report;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * Finds coordinators that refuse clients because of an overload, and tasks that have waited for
+ * long. Older releases have neither metric, and so cause no finding.
+ *
+ * <p>No finding begins with the name of a namespace. The command would take it from a coordinator
+ * too, with other figures, and print both; see {@link Findings#addOfCoordinator}.
+ */
+final class OverloadFindings {
+
+  private static final String OVERLOAD = "distric_ingest_overload_seconds";
+  private static final String WAITING = "distric_tasks_waiting_seconds";
+
+  /** From this wait on, a task gets a finding. */
+  private static final Duration LONG_WAIT = Duration.ofMinutes(1);
+
+  private static final int TYPES_MAX = 5;
+  private static final int NAME_LENGTH_MAX = 100;
+
+  /** Characters that a terminal would execute, or that change the layout of the line. */
+  private static final Pattern INVISIBLE = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]");
+
+  private static final Comparator<Metrics.Sample> LONGEST_FIRST =
+      Comparator.comparingDouble(Metrics.Sample::value).reversed();
+
+  private OverloadFindings() {}
+
+  /**
+   * Returns the findings for the namespace that the reports describe.
+   *
+   * @param reports at least one
+   */
+  static List<Finding> of(List<Report> reports) {
+    List<Metrics.Sample> waits =
+        reports.stream()
+            .flatMap(report -> report.metrics().positive(WAITING))
+            .sorted(LONGEST_FIRST)
+            .toList();
+    List<Finding> findings = new ArrayList<>();
+    reports.forEach(report -> overload(report, waits).ifPresent(findings::add));
+    longWaits(reports.getFirst(), waits, false).ifPresent(findings::add);
+    longWaits(reports.getFirst(), waits, true).ifPresent(findings::add);
+    return findings;
+  }
+
+  private static Optional<Finding> overload(Report report, List<Metrics.Sample> waits) {
+    List<Metrics.Sample> clients = report.metrics().own(OVERLOAD).sorted(LONGEST_FIRST).toList();
+    if (clients.isEmpty()) {
+      return Optional.empty();
+    }
+    String what =
+        "%s has been overloaded for %s%s, and refuses messages of the %s %s"
+            .formatted(
+                report.name(),
+                age(clients.getFirst()),
+                inNamespace(report),
+                clients.size() == 1 ? "client" : "clients",
+                list(clients, "client"));
+    String oldest =
+        waits.isEmpty()
+            ? ""
+            : "; the oldest waiting task, of type %s, has waited for %s"
+                .formatted(name(waits.getFirst(), "type"), age(waits.getFirst()));
+    return Optional.of(
+        new Finding(
+            true,
+            what + oldest,
+            "let these clients send less, and wait for the time in Retry-After. If their load is"
+                + " normal, check the CPU and the disk of the coordinators; see"
+                + " docs/operate/overload.md"));
+  }
+
+  /** Only a hint, because a large batch can wait for long without any fault. */
+  private static Optional<Finding> longWaits(
+      Report report, List<Metrics.Sample> waits, boolean limited) {
+    Set<String> seen = new HashSet<>();
+    List<Metrics.Sample> types =
+        waits.stream()
+            .filter(it -> it.value() >= LONG_WAIT.toSeconds())
+            .filter(it -> Boolean.parseBoolean(it.labels().get("limited")) == limited)
+            .filter(it -> seen.add(it.labels().getOrDefault("type", "")))
+            .toList();
+    if (types.isEmpty()) {
+      return Optional.empty();
+    }
+    String what =
+        "tasks%s have waited for %s for up to %s: %s %s%s"
+            .formatted(
+                inNamespace(report),
+                limited ? "a limit, a key or a worker" : "a worker",
+                age(types.getFirst()),
+                types.size() == 1 ? "type" : "types",
+                list(types.stream().limit(TYPES_MAX).toList(), "type"),
+                types.size() > TYPES_MAX ? " and " + (types.size() - TYPES_MAX) + " more" : "");
+    String remedy =
+        limited
+            ? "raise their limit or add workers; %s gives the reason"
+                .formatted(report.command("instance why ID"))
+            : "add workers or slots for them; %s shows which are busy"
+                .formatted(report.command("worker list"));
+    return Optional.of(
+        new Finding(
+            false,
+            what,
+            "if the wait keeps growing, send less, or %s. New work is accepted until the open instances reach their limit"
+                .formatted(remedy)));
+  }
+
+  private static String inNamespace(Report report) {
+    return report.isOfDefault() ? "" : " in namespace '%s'".formatted(report.namespace());
+  }
+
+  private static String list(List<Metrics.Sample> all, String label) {
+    return all.stream()
+        .map(it -> name(it, label) + (all.size() == 1 ? "" : " (" + age(it) + ")"))
+        .collect(Collectors.joining(", "));
+  }
+
+  /** Quotes a label, which users have chosen. */
+  private static String name(Metrics.Sample sample, String label) {
+    String name = INVISIBLE.matcher(sample.labels().getOrDefault(label, "")).replaceAll("?");
+    return name.codePointCount(0, name.length()) <= NAME_LENGTH_MAX
+        ? "'" + name + "'"
+        : "'" + name.substring(0, name.offsetByCodePoints(0, NAME_LENGTH_MAX)) + "...'";
+  }
+
+  private static String age(Metrics.Sample seconds) {
+    return BackupFindings.spell(Duration.ofSeconds((long) seconds.value()));
+  }
+}
