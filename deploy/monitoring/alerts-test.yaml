@@ -56,6 +56,31 @@ tests:
             exp_annotations: {summary: "a refuses messages because of the limit ingest.inflightMax"}
   - interval: 1m
     input_series:
+      - {series: 'distric_ingest_overload_seconds{instance="a",client="importer"}', values: '0 60 120 stale'}
+      - {series: 'distric_ingest_overload_seconds{instance="a",client="shop"}', values: '_ _ 5 stale'}
+    alert_rule_test:
+      - eval_time: 2m
+        alertname: DistricOverloaded
+        exp_alerts:
+          - exp_labels: {instance: a, client: importer, severity: warning}
+            exp_annotations: {summary: "client importer has overloaded a for 2m 0s"}
+      - eval_time: 3m
+        alertname: DistricOverloaded
+        exp_alerts: []
+  - interval: 1m
+    input_series:
+      - {series: 'distric_tasks_waiting_seconds{instance="a",type="mail",limited="false"}', values: '0+60x15'}
+      - {series: 'distric_tasks_waiting_seconds{instance="b",type="mail",limited="false"}', values: '0+60x15'}
+      - {series: 'distric_tasks_waiting_seconds{instance="a",type="pay",limited="true"}', values: '0+60x15'}
+      - {series: 'distric_tasks_waiting_seconds{instance="a",type="ship",limited="false"}', values: '30x15'}
+    alert_rule_test:
+      - eval_time: 15m
+        alertname: DistricTasksWaitLong
+        exp_alerts:
+          - exp_labels: {type: mail, severity: warning}
+            exp_annotations: {summary: "a task of type mail has waited for a worker for 15m 0s"}
+  - interval: 1m
+    input_series:
       - {series: 'distric_tasks_ready{instance="a",partition="0"}', values: '5x20'}
       - {series: 'distric_tasks_ready{instance="b",partition="0"}', values: '5x20'}
       - {series: 'distric_workers_running{instance="a"}', values: '8x20'}

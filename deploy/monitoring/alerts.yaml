@@ -45,6 +45,19 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} refuses messages because of the limit {{ $labels.limit }}"
+      - alert: DistricOverloaded
+        # The gauge is the duration, so the rule needs no "for".
+        expr: max by (namespace, instance, client) (distric_ingest_overload_seconds) > 60
+        for: 0m
+        labels: {severity: warning}
+        annotations:
+          summary: "client {{ $labels.client }} has overloaded {{ $labels.instance }} for {{ $value | humanizeDuration }}"
+      - alert: DistricTasksWaitLong
+        expr: max by (namespace, type) (distric_tasks_waiting_seconds{limited="false"}) > 600
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "a task of type {{ $labels.type }} has waited for a worker for {{ $value | humanizeDuration }}"
       - alert: DistricTasksWaitForWorkers
         expr: sum by (namespace) (max by (namespace, partition) (distric_tasks_ready)) > 0 and max by (namespace) (distric_workers_running) >= max by (namespace) (distric_workers_slots)
         for: 10m
