@@ -36,6 +36,7 @@ public final class IngestEntrance implements Entrance {
 
   private final Vertx vertx;
   private final IngestParts parts;
+private final ClientQueues queues;
   private final MessageResource messages;
   private final MessageSockets sockets;
   private final EndpointResource endpoints;
@@ -54,7 +55,7 @@ public final class IngestEntrance implements Entrance {
         new PendingTable(
             config.ingest().inflightMax(), gate.memory().addServer(setup.evaluators()));
     IngestMeters meters = new IngestMeters(setup.registry());
-    ClientQueues queues = new ClientQueues(config, pending, meters, setup.overloads());
+    queues = new ClientQueues(config, pending, meters, setup.overloads());
     meters.watch(pending, queues, instance);
     String address = Addresses.replies("http-" + instance);
     MessageBatcher batcher =
@@ -133,12 +134,14 @@ public final class IngestEntrance implements Entrance {
 
   /** Closes the fast path. Returns whether its requests have their replies. */
   boolean closeFastPath() {
-    return messages.closeFastPath();
+    queues.stop();
+return messages.closeFastPath();
   }
 
   @Override
   public Future<?> drain() {
-    Duration timeout = parts.config().http().drainTimeout();
+    queues.stop();
+Duration timeout = parts.config().http().drainTimeout();
     return Drain.await(vertx, timeout, () -> parts.pending().size() == 0);
   }
 }

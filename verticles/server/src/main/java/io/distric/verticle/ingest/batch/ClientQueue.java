@@ -21,12 +21,15 @@ final class ClientQueue {
   /** A short queue runs away if so many arrive, and it has grown by so many requests. */
   private static final double GROWS = 1.25;
 
-  private static final int GROWN_REQUESTS = 8;
+  private static final int GROWN_REQUESTS = 16;
 
   /** An overload ends this long after its last refusal. This is twice its {@code Retry-After}. */
   static final long CALM_NANOS = TimeUnit.SECONDS.toNanos(2);
 
-  private final String client;
+  /** A client whose queue has been empty for so long sends bursts, and no longer overloads. */
+private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(400);
+
+private final String client;
   private final int weight;
   private final long ageNanosMax;
   private final Deque<Request> requests = new ArrayDeque<>(1);
@@ -47,6 +50,7 @@ final class ClientQueue {
   private Traffic before = traffic;
   private boolean wasRefused;
   private long refusedAt;
+private long lastWaitedAt;
 
   private static final class Traffic {
     private long arrived;
@@ -68,6 +72,7 @@ final class ClientQueue {
   void add(Request request, double currentTurn, long now) {
     if (requests.isEmpty()) {
       turn = Math.max(turn, currentTurn);
+wasRefused &= now - lastWaitedAt < PAUSE_NANOS;
       intervals = 0;
       beganAt = now;
       beginInterval(now);
@@ -79,14 +84,14 @@ final class ClientQueue {
   }
 
   /** Removes the oldest request, because it is its turn. */
-  Request next() {
-    Request request = drop();
+  Request next(long now) { Request request = drop(now);
     turn += (double) request.size() / weight;
     return request;
   }
 
   /** Removes the oldest request, because it is refused. */
-  Request drop() {
+  Request drop(long now) {
+lastWaitedAt = now;
     Request request = requests.remove();
     waiting -= request.size();
     return request;
@@ -174,10 +179,10 @@ final class ClientQueue {
   }
 
   int waiting() {
-    return waiting;
-  }
+return waiting;
+}
 
-  int inWork() {
+int inWork() {
     return inWork;
   }
 

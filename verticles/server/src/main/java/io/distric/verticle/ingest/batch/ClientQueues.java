@@ -32,14 +32,15 @@ public final class ClientQueues {
   /** The queues are judged at most this often, because there can be many. */
   static final long JUDGE_MILLIS = 50;
 
-  private static final Problem UNANSWERED =
+  private static final long COMPANY_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+private static final Problem UNANSWERED =
       ProblemCode.NOT_READY.retry(
-          "the message was not accepted, because earlier ones got no reply within"
-              + " coordinate.proposalTimeout; a log may have no leader. Send it again",
-          RETRY_SECONDS);
+          "the message was not accepted, because earlier ones got no reply in time: a log has had no leader, or the node is stopping. Send it again",
+RETRY_SECONDS);
 
   private final Duration queueAgeMax;
-  private final long waitNanosMax;
+  private final Duration drainTimeout;
   private final ClientPriorities priorities;
   private final PendingTable pending;
   private final IngestMeters meters;
@@ -56,7 +57,12 @@ public final class ClientQueues {
   private final Queue<ClientQueue> turns =
       new PriorityQueue<>(Comparator.comparingDouble(ClientQueue::turn));
 
-  private int weights;
+  private long waitNanosMax;
+private boolean isStopping;
+private @Nullable String lastClient;
+private boolean hadSeveralClients;
+private long otherClientAt;
+private int weights;
   private int waiting;
   private double currentTurn;
   private long judgedAt;
@@ -81,7 +87,8 @@ public final class ClientQueues {
       LongSupplier clock) {
     this.queueAgeMax = config.ingest().queueAgeMax();
     this.waitNanosMax = config.coordinate().proposalTimeout().toNanos();
-    this.priorities = new ClientPriorities(config.ingest());
+    this.drainTimeout = config.http().drainTimeout();
+this.priorities = new ClientPriorities(config.ingest());
     this.pending = pending;
     this.meters = meters;
     this.report = report;
@@ -101,6 +108,11 @@ public final class ClientQueues {
   boolean passes(Request request) {
     long now = clock.getAsLong();
     ClientQueue queue = queueOf(request.client());
+if (!queue.client().equals(lastClient)) {
+hadSeveralClients = lastClient != null;
+lastClient = queue.client();
+otherClientAt = now;
+}
     if (queue.isEmpty() && ((turns.isEmpty() && limit.hasRoom()) || isInShare(queue, request))) {
       beginWork(queue, request, now);
       return true;
@@ -169,7 +181,7 @@ public final class ClientQueues {
     while (!turns.isEmpty() && limit.hasRoom()) {
       ClientQueue queue = turns.remove();
       currentTurn = queue.turn();
-      Request request = queue.next();
+      Request request = queue.next(now);
       waiting -= request.size();
       if (!queue.isEmpty()) {
         turns.add(queue);
@@ -193,17 +205,18 @@ public final class ClientQueues {
 
   private void judge(long now) {
     List<Runnable> refusals = new ArrayList<>();
-    boolean answers = now - answeredAt < waitNanosMax / 2;
+    long excuse = limit.excuseNanos(now);
+boolean works = !isStopping && now - answeredAt < waitNanosMax / 2 && excuse < waitNanosMax / 10;
     for (ClientQueue queue : turns) {
       boolean isStale = queue.oldestNanos(now) > waitNanosMax;
-      if (queue.hasStayed(limit.excuseNanos(now), now) || (isStale && answers)) {
+      if (queue.hasStayed(excuse, now) || (isStale && works)) {
         Problem problem = overload(queue, queue.waiting(), MessageLimit.QUEUE_AGE, now);
         while (!queue.isEmpty()) {
-          refusals.add(drop(queue, problem));
+          refusals.add(drop(queue, problem, now));
         }
       }
       while (queue.oldestNanos(now) > waitNanosMax) {
-        refusals.add(drop(queue, UNANSWERED));
+        refusals.add(drop(queue, UNANSWERED, now));
       }
     }
     turns.removeIf(ClientQueue::isEmpty);
@@ -215,8 +228,7 @@ public final class ClientQueues {
   }
 
   /** Removes the oldest request of a queue, and returns the action that refuses it. */
-  private Runnable drop(ClientQueue queue, Problem problem) {
-    Request request = queue.drop();
+  private Runnable drop(ClientQueue queue, Problem problem, long now) { Request request = queue.drop(now);
     waiting -= request.size();
     return () -> {
       for (InboundMessage message : request.takeMessages()) {
@@ -242,12 +254,23 @@ public final class ClientQueues {
     return overload(queueOf(client), messages, reached, clock.getAsLong());
   }
 
-  private Problem overload(ClientQueue queue, int messages, MessageLimit reached, long now) {
-    queue.overload(now);
-    isOverloaded = true;
-    refusedAt = now;
-    meters.shed(reached, messages);
-    report.refused(queue.client(), messages, now);
+  /** Notes that a client overloads the node if it has filled a limit itself, which has refused it. */
+void blameIfHeavy(String client, int messages) {
+if (isHeavy(client)) {
+blame(queueOf(client), messages, clock.getAsLong());
+}
+}
+
+private void blame(ClientQueue queue, int messages, long now) {
+queue.overload(now);
+isOverloaded = true;
+refusedAt = now;
+report.refused(queue.client(), messages, now);
+}
+
+private Problem overload(ClientQueue queue, int messages, MessageLimit reached, long now) {
+blame(queue, messages, now);
+meters.shed(reached, messages);
     return ProblemCode.OVERLOADED.retry(
         "the node is overloaded: client '"
             + queue.client()
@@ -271,13 +294,25 @@ public final class ClientQueues {
     return queue != null && !queue.isEmpty();
   }
 
-  /** Returns whether the queue of a client is at least half as long as the average one. */
-  boolean hasLongQueue(String client) {
-    ClientQueue queue = turns.isEmpty() ? null : clients.get(client);
-    return queue != null && 2L * queue.waiting() * turns.size() >= waiting;
-  }
+  /** Returns whether a client has at least half as many messages without a reply as the average one. */
+boolean isHeavy(String client) {
+ClientQueue queue = clients.get(client);
+long open = queue == null ? 0 : queue.waiting() + queue.inWork();
+return open > 0 && 2 * open * clients.size() >= pending.size();
+}
 
-  /** Returns the number of messages in all queues. */
+/** Returns whether room has to be kept: several clients have sent lately, or one overloads the node. */
+boolean keepsRoom() {
+return isOverloaded || (hadSeveralClients && clock.getAsLong() - otherClientAt < COMPANY_NANOS);
+}
+
+/** Shortens the waits, so that a request is answered or refused before its connection closes. */
+public void stop() {
+isStopping = true;
+waitNanosMax = Math.min(waitNanosMax, drainTimeout.toNanos() / 2);
+}
+
+/** Returns the number of messages in all queues. */
   int waiting() {
     return waiting;
   }

@@ -155,7 +155,11 @@ public final class MessageBatcher {
       int length) {
     Client client = origin.client();
     Span span = tracing.receive(headers.trace());
-    if (request == null) {
+    if (request != null && !request.isFor(answer)) {
+// An error has kept the request before from ending.
+pass();
+}
+if (request == null) {
       request = queues.begin(client.name(), stamp, answer);
     }
     request.add(

@@ -87,7 +87,12 @@ final class Request implements PendingTable.Answer {
     return size;
   }
 
-  boolean isAnswered() {
+  @SuppressWarnings("ReferenceEquality")
+boolean isFor(PendingTable.Answer other) {
+return answer == other;
+}
+
+boolean isAnswered() {
     return replies == size;
   }
 

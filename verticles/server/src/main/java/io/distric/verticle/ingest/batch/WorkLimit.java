@@ -18,20 +18,16 @@ final class WorkLimit {
   static final int MESSAGES_MIN = 128;
 
   /**
-   * Replies are timely if they take longer than the fastest ones by at most this time, divided by
-   * the root of the limit: 160 ms at 400 messages, and 40 ms at 6400. So servers that feed the same
-   * log end up with the same limit, and a fast server keeps few messages in memory. Replies that
-   * are slow even without load may take twice as long, and in an overload half as long again.
-   */
+   * The allowed time of a reply includes this one, divided by the root of the limit: 160 ms at 400 messages, and 40 ms at 6400. So servers that feed the same log end up with the same limit, and a fast server keeps few messages in memory.
+*/
   private static final double SLACK_NANOS = 3.2e9;
 
   private static final double GROWTH_MAX = 3;
 
-  /** The limit is enough for this multiple of the rate that has lately passed without a wait. */
-  private static final double USUAL_RATE_SHARE = 1.5;
+  /** In an overload, the limit is enough for this share of the rate that passed without a wait before. */
+private static final double USUAL_RATE_SHARE = 0.6;
 
-  private static final double USUAL_RATE_SHARE_IN_OVERLOAD = 0.8;
-  private static final long RATE_NANOS = TimeUnit.SECONDS.toNanos(1);
+private static final long RATE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   /** A round has stalled if it has had no reply for so long, and for twice the usual time. */
   private static final long STALL_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(500);
@@ -176,36 +172,39 @@ final class WorkLimit {
   }
 
   private void endRound(boolean isOverloaded, long now) {
-    usualNanos = Math.max(1, roundNanos / roundSize);
-    if (hasStored) {
-      fastestStoring = Math.min(fastestStoring, usualNanos);
-    } else {
-      fastestOther = Math.min(fastestOther, usualNanos);
-    }
-    resize(hasStored ? fastestStoring : fastestOther, isOverloaded, now);
-    // If a disk has become slow, the same load needs more messages in work.
-    double share = isOverloaded ? USUAL_RATE_SHARE_IN_OVERLOAD : USUAL_RATE_SHARE;
-    limit = Math.max(limit, share * usualRate * Math.min(usualNanos, fastestNanosMax));
-    roundSize = 0;
-    wasFull = false;
-  }
+long before = usualNanos;
+usualNanos = Math.max(1, roundNanos / roundSize);
+if (hasStored) {
+fastestStoring = Math.min(fastestStoring, usualNanos);
+} else {
+fastestOther = Math.min(fastestOther, usualNanos);
+}
+double fit = allowedNanos(isOverloaded) / usualNanos;
+if (fit < 1) {
+// If a disk has become slow, the same load needs more messages in work.
+double forUsualRate = USUAL_RATE_SHARE * usualRate * Math.min(usualNanos, fastestNanosMax);
+limit = Math.max(MESSAGES_MIN, Math.clamp(Math.max(roundSize * fit, forUsualRate), limit / 2, limit));
+} else if (wasFull) {
+limit = Math.max(limit, roundSize * Math.min(GROWTH_MAX, fit));
+// More work has not made the replies slower, so only this limit has caused the wait.
+if (fit > 1.25 && usualNanos < 1.25 * before) {
+excuse(usualNanos, now);
+}
+}
+roundSize = 0;
+wasFull = false;
+}
 
-  private void resize(long fastest, boolean isOverloaded, long now) {
-    double slack = Math.max(SLACK_NANOS / Math.sqrt(limit), isOverloaded ? fastest / 2.0 : fastest);
-    long queued = usualNanos - fastest;
-    if (queued > slack) {
-      double fitting = roundSize * (fastest + slack) / usualNanos;
-      limit = Math.max(MESSAGES_MIN, Math.clamp(fitting, limit / 2, limit));
-    } else if (wasFull) {
-      double growth = Math.min(GROWTH_MAX, Math.sqrt(slack / Math.max(1, queued)));
-      limit = Math.max(limit, roundSize * growth);
-      if (queued < slack / 2) {
-        excuse(usualNanos, now);
-      }
-    }
-  }
+/**
+ * Returns up to which time replies are timely. This is generous until a client is refused, because replies can have become slow for another reason than load.
+ */
+private double allowedNanos(boolean isOverloaded) {
+long fastest = hasStored ? fastestStoring : fastestOther;
+double base = isOverloaded ? 1.5 * fastest : Math.max(fastestNanosMax, 2 * fastest);
+return base + SLACK_NANOS / Math.sqrt(limit);
+}
 
-  private void onStall(long now) {
+private void onStall(long now) {
     excuse(now - lastReplyAt, now);
     lastReplyAt = now;
     if (stalled + measured <= STALLED_MAX) {

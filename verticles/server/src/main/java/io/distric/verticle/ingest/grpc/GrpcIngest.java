@@ -71,6 +71,7 @@ public final class GrpcIngest {
   private final IngestMeters meters;
   private final PendingTable pending;
   private final IngestLimits limits;
+private final ClientQueues queues;
   private final MessageBatcher batcher;
   private final GrpcUploads uploads;
   private boolean closing;
@@ -93,7 +94,7 @@ public final class GrpcIngest {
     int servers = config.ingest().instances();
 
     pending = new PendingTable(config.ingest().inflightMax(), gate.memory().addServer(evaluators));
-    ClientQueues queues = new ClientQueues(config, pending, meters, overloads);
+    queues = new ClientQueues(config, pending, meters, overloads);
     // The HTTP servers have the numbers from 0.
     meters.watch(pending, queues, servers);
     uploads = new GrpcUploads(pending.memory(), meters);
@@ -158,6 +159,7 @@ public final class GrpcIngest {
     context.runOnContext(
         event -> {
           closing = true;
+queues.stop();
           Drain.await(vertx, drainTimeout, () -> pending.size() == 0).onComplete(drained);
         });
     return drained.future();
