@@ -551,6 +551,9 @@ public enum EngineFeature {
    */
   SIGNAL_ADVICE(9),
 
+  /** Each leader keeps signals behind the starts that an evaluator has refused for lack of room. */
+  ORDERED_REFUSALS(9),
+
   /** A move cannot complete the replacement of an approved task that an earlier move has begun. */
   REPLACED_TASKS(9),
   /** A record of effects keeps the keys of the effects that it only counts, and their elements. */

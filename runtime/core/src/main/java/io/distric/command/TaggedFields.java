@@ -82,6 +82,10 @@ public final class TaggedFields {
     MESSAGE(42),
     /** The reply of the rules to a message, as JSON. */
     REPLY(70, true),
+    /**
+     * Present if windows have not counted a message, so that its leader must refuse it. Not stored.
+     */
+    UNCOUNTED(71, true),
     /** The signals that rules send for a message, see {@link MessageSignals}. */
     SIGNALS(50, true),
     /** The business key that a child workflow declares. Its outer instance can have another one. */

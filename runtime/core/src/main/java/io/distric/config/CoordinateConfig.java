@@ -16,10 +16,11 @@ import java.util.List;
  * @param queueMax maximum number of commands that wait for a log entry in each partition; further
  *     messages get status 429
  * @param openInstancesMax maximum number of open workflow instances in a partition; further
- *     messages get status 429
+ *     messages get status 429, except those that signal or cancel and start nothing
  * @param openBytesMax maximum memory for the open workflow instances of a partition, including
- *     their messages, results and running tasks; further messages get status 429. A waiting
- *     instance moves to disk, and then counts about 180 bytes. Partitions share a percentage
+ *     their messages, results and running tasks; further messages get status 429, except those that
+ *     signal or cancel and start nothing. A waiting instance moves to disk, and then counts about
+ *     180 bytes. Partitions share a percentage
  * @param proposalTimeout maximum time to wait until a log entry is applied; if it passes, clients
  *     get a response with {@code "outcome": "unknown"}. Requests wait as long for a new leader
  * @param dedupWindow maximum time for which the ids of accepted messages are remembered, to

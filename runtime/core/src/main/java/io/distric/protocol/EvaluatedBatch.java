@@ -35,14 +35,23 @@ public record EvaluatedBatch(
    *
    * @param definitions workflow definitions that the partition may not know
    * @param byteHashes for each message, the hash of its original bytes
+   * @param connections for each message, its {@link InboundMessage#connection}
    */
-  public record Relayed(List<Entry.Definition> definitions, long[] byteHashes) {}
+  public record Relayed(List<Entry.Definition> definitions, long[] byteHashes, int[] connections) {
+
+    /** Creates the data of messages that have no order with others. */
+    public Relayed(List<Entry.Definition> definitions, long[] byteHashes) {
+      this(definitions, byteHashes, new int[byteHashes.length]);
+    }
+  }
 
   /** Returns a copy with the additional data for a leader on another node. */
   public EvaluatedBatch relay(List<Entry.Definition> definitions) {
     long[] hashes = new long[messages.size()];
+    int[] connections = new int[hashes.length];
     for (int i = 0; i < hashes.length; i++) {
       hashes[i] = byteHash(i);
+      connections[i] = connection(i);
     }
     return new EvaluatedBatch(
         replyTo,
@@ -52,7 +61,7 @@ public record EvaluatedBatch(
         messages,
         receivedAt,
         inbound,
-        new Relayed(definitions, hashes));
+        new Relayed(definitions, hashes, connections));
   }
 
   /** Returns a copy whose replies go to another address. */
@@ -79,7 +88,8 @@ public record EvaluatedBatch(
             ? null
             : new Relayed(
                 relayed.definitions,
-                Arrays.stream(positions).mapToLong(p -> relayed.byteHashes[p]).toArray());
+                Arrays.stream(positions).mapToLong(p -> relayed.byteHashes[p]).toArray(),
+                Arrays.stream(positions).map(p -> relayed.connections[p]).toArray());
     return new EvaluatedBatch(
         replyTo,
         partition,
@@ -98,5 +108,10 @@ public record EvaluatedBatch(
    */
   public long byteHash(int position) {
     return relayed == null ? inbound.get(position).hash() : relayed.byteHashes()[position];
+  }
+
+  /** Returns the {@link InboundMessage#connection} of a message. */
+  public int connection(int position) {
+    return relayed == null ? inbound.get(position).connection() : relayed.connections()[position];
   }
 }

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
@@ -41,11 +42,23 @@ public final class Delivery {
    * @param refused refused records, with the reasons
    * @param reassigned parts of the source that another node has begun to read, so that some of
    *     their records were not processed
+   * @param waiting records that have to be sent again, in their order and before all later ones
    */
-  public record Result(List<RefusedRecord> refused, Set<String> reassigned) {}
+  public record Result(
+      List<RefusedRecord> refused, Set<String> reassigned, List<SourceRecord> waiting) {}
 
   /** Returns when the node has processed all records, except those of reassigned parts. */
   public Result send(List<SourceRecord> records) throws InterruptedException {
+    return send(records, () -> false);
+  }
+
+  /** Does the same, but leaves the records that a full partition refuses to the caller. */
+  public Result offer(List<SourceRecord> records) throws InterruptedException {
+    return send(records, () -> node.backlogMax() > 0);
+  }
+
+  private Result send(List<SourceRecord> records, BooleanSupplier readsOn)
+      throws InterruptedException {
     List<RefusedRecord> refused = new ArrayList<>();
     Set<String> reassigned = new HashSet<>();
     List<SourceRecord> open = records;
@@ -66,6 +79,9 @@ public final class Delivery {
         }
       }
       if (!again.isEmpty()) {
+        if (readsOn.getAsBoolean()) {
+          return new Result(refused, reassigned, again);
+        }
         TimeUnit.MILLISECONDS.sleep(wait);
         again.stream()
             .map(record -> record.place().part())
@@ -75,7 +91,7 @@ public final class Delivery {
       }
       open = again;
     }
-    return new Result(refused, reassigned);
+    return new Result(refused, reassigned, List.of());
   }
 
   private List<Reply> replies(List<SourceRecord> records) throws InterruptedException {

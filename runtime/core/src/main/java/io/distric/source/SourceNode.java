@@ -54,6 +54,14 @@ public interface SourceNode {
   CompletableFuture<List<Reply>> take(List<SourceRecord> records);
 
   /**
+   * Returns how many refused records a reader may keep while it reads on, because later records can
+   * make room for them. Returns 0 unless a partition is full.
+   */
+  default int backlogMax() {
+    return 0;
+  }
+
+  /**
    * Stores that all records of a part before an offset were processed.
    *
    * @param refused refused records before the offset, with the reasons

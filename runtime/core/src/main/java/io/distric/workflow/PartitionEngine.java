@@ -7,6 +7,7 @@ import io.distric.command.EngineFeature;
 import io.distric.command.Entry;
 import io.distric.command.RefusedRecord;
 import io.distric.command.Room;
+import io.distric.command.SourceOffset;
 import io.distric.command.TaskLimit;
 import io.distric.command.WorkflowRetention;
 import io.distric.dsl.value.EarlierMeaning;
@@ -463,6 +464,11 @@ public final class PartitionEngine {
    */
   public long sourceEnd(String part) {
     return state.sources.end(part);
+  }
+
+  /** Returns whether this partition has processed a record of a source. Any thread. */
+  public boolean hasTaken(SourceOffset record) {
+    return state.sources.contains(record);
   }
 
   /** Returns the last refused records of sources, the oldest first. Any thread. */

@@ -3,7 +3,6 @@ package io.distric.workflow.plan;
 import io.distric.command.EngineFeature;
 import io.distric.command.KeyText;
 import io.distric.command.Spellings;
-import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.value.Scope;
 import io.distric.dsl.value.Value;
 import java.time.Instant;
@@ -48,30 +47,6 @@ public final class DeclaredKey implements Scope {
   /** Returns whether a workflow declares its key as a number. */
   public static boolean isNumber(WorkflowPlan plan) {
     return plan.source.key().filter(key -> Spellings.isNumber(plan.source, key)).isPresent();
-  }
-
-  /**
-   * Returns the key that an instance would get, or null. Compiles the workflow.
-   *
-   * @param workflow a workflow with its constants
-   */
-  public static @Nullable String of(Workflow workflow, Start start) {
-    if (workflow.key().isEmpty()) {
-      return null;
-    }
-    WorkflowLanguage language = _ -> workflow;
-    WorkflowPlan plan;
-    try {
-      plan = PlanBuilder.build(workflow, 1, language, EngineFeature.LEVEL_MAX);
-    } catch (BadDefinitionException _) {
-      // Instances of a workflow that cannot run have no key.
-      return null;
-    }
-    Start complete =
-        new Start(
-            plan.inputDefaults.complete(start.input, language), start.message, start.receivedAt);
-    String key = of(plan, EngineFeature.LEVEL_MAX, language, complete);
-    return key == null ? null : standard(plan, key);
   }
 
   @Override

@@ -4,7 +4,6 @@ import io.distric.api.ProblemCode;
 import io.distric.command.RefusedRecord;
 import io.distric.config.KafkaConfig;
 import io.distric.job.Jobs;
-import io.distric.source.Delivery;
 import io.distric.source.SourceNode;
 import io.distric.source.SourceRecord;
 import java.time.Duration;
@@ -16,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -50,7 +50,7 @@ final class KafkaReader implements AutoCloseable {
   private final KafkaSettings settings;
   private final SourceNode node;
   private final Listener listener;
-  private final Delivery delivery;
+  private final KafkaBacklog backlog;
   private final KafkaTopics topics;
   private final Jobs jobs = new Jobs();
   private final Map<TopicPartition, KafkaPart> reading = new ConcurrentHashMap<>();
@@ -84,7 +84,7 @@ final class KafkaReader implements AutoCloseable {
     this.settings = settings;
     this.node = node;
     this.listener = listener;
-    this.delivery = new Delivery(node, listener::onWaiting);
+    this.backlog = new KafkaBacklog(node, listener::onWaiting);
     this.topics = new KafkaTopics(admin, config, node);
     this.consumer = settings.consumer();
     new KafkaLag(admin, settings.isolation(), node, topics.names(), reading, listener::onLag)
@@ -100,7 +100,9 @@ final class KafkaReader implements AutoCloseable {
       if (reading.isEmpty()) {
         TimeUnit.MILLISECONDS.sleep(POLL.toMillis());
       } else {
+        pause();
         poll();
+        deliver();
       }
     } catch (TopicAuthorizationException denied) {
       topics.deny(denied.unauthorizedTopics());
@@ -116,10 +118,16 @@ final class KafkaReader implements AutoCloseable {
     if (!waitsFor.isEmpty()) {
       parts.add(waitsFor);
     }
+
     parts.add("reads %d of %d partitions".formatted(reading.size(), topics.names().size()));
     parts.addAll(topics.faults());
     parts.addAll(losses);
     return String.join("; ", parts);
+  }
+
+  /** Returns whether records wait for the node. The listener has got the reason. */
+  boolean waits() {
+    return backlog.waits();
   }
 
   /** Returns whether some partitions cannot be read. */
@@ -150,6 +158,7 @@ final class KafkaReader implements AutoCloseable {
   private void assign() {
     Map<TopicPartition, String> assigned = assigned();
     reading.keySet().retainAll(assigned.keySet());
+    backlog.retain(reading.values());
     if (reading.size() == assigned.size() && consumer.assignment().equals(reading.keySet())) {
       return;
     }
@@ -202,6 +211,21 @@ final class KafkaReader implements AutoCloseable {
     return offsets.values().iterator().next();
   }
 
+  /** Lets the next poll leave out the partitions for which the backlog has no room. */
+  private void pause() {
+    Set<KafkaPart> paused = backlog.paused(reading.values());
+    consumer.resume(consumer.paused());
+    if (!paused.isEmpty()) {
+      consumer.pause(
+          reading.keySet().stream().filter(it -> paused.contains(reading.get(it))).toList());
+    }
+  }
+
+  private void deliver() throws InterruptedException {
+    backlog.retain(reading.values());
+    reading.values().removeAll(backlog.offer());
+  }
+
   private void poll() throws InterruptedException {
     try {
       ConsumerRecords<byte[], byte[]> records = consumer.poll(POLL);
@@ -215,10 +239,12 @@ final class KafkaReader implements AutoCloseable {
       }
       if (!next.isEmpty() && checkTopics(topicsOf(next.keySet()), SAME_TOPIC_NANOS)) {
         checkEpochs(records, next);
-        process(records, next);
+        add(records, next);
       }
     } catch (OffsetOutOfRangeException gap) {
       if (checkTopics(topicsOf(gap.partitions()), 0)) {
+        // A position after the gap would mark the waiting records as processed.
+        reading.values().removeAll(backlog.drain());
         for (TopicPartition partition : gap.partitions()) {
           skipGap(partition, gap);
         }
@@ -252,39 +278,24 @@ final class KafkaReader implements AutoCloseable {
     awaitStored(storing);
   }
 
-  private void process(
-      ConsumerRecords<byte[], byte[]> records, Map<TopicPartition, OffsetAndMetadata> next)
-      throws InterruptedException {
-    List<SourceRecord> batch = new ArrayList<>(records.count());
-    List<RefusedRecord> refused = new ArrayList<>();
+  private void add(
+      ConsumerRecords<byte[], byte[]> records, Map<TopicPartition, OffsetAndMetadata> next) {
+    next.forEach(
+        (partition, end) -> {
+          KafkaPart part = reading.get(partition);
+          if (part != null) {
+            backlog.extend(part, end.offset(), records.records(partition).size());
+          }
+        });
     for (ConsumerRecord<byte[], byte[]> record : records) {
       KafkaPart part = reading.get(new TopicPartition(record.topic(), record.partition()));
       if (part == null) {
         continue;
       }
       switch (KafkaRecords.convert(record, part.name(), part.done(), config.contentType())) {
-        case KafkaRecords.Message(SourceRecord message) -> batch.add(message);
-        case KafkaRecords.Invalid(RefusedRecord refusal) -> refused.add(refusal);
+        case KafkaRecords.Message(SourceRecord message) -> backlog.add(message);
+        case KafkaRecords.Invalid(RefusedRecord refusal) -> backlog.add(refusal);
         case KafkaRecords.Tombstone() -> listener.onTombstone();
-      }
-    }
-    Delivery.Result result = delivery.send(batch);
-    refused.addAll(result.refused());
-    for (Map.Entry<TopicPartition, OffsetAndMetadata> end : next.entrySet()) {
-      KafkaPart part = reading.get(end.getKey());
-      if (part == null) {
-        continue;
-      }
-      List<RefusedRecord> here =
-          refused.stream().filter(record -> record.part().equals(part.name())).toList();
-      if (result.reassigned().contains(part.name())) {
-        // Another node reads the records that this one has not delivered.
-        reading.remove(end.getKey());
-      } else if (here.isEmpty()) {
-        part.moveTo(end.getValue().offset());
-      } else if (!part.store(end.getValue().offset(), here)) {
-        // Must be stored first: with the next batch, all earlier records count as processed.
-        reading.remove(end.getKey());
       }
     }
   }

@@ -106,7 +106,9 @@ final class KafkaSource implements Source, KafkaReader.Listener {
       try (KafkaReader reader = new KafkaReader(config, settings, admin, node, this)) {
         while (closed.getCount() > 0) {
           reader.step();
-          setState(reader.state(), reader.hasFaults());
+          if (!reader.waits() || reader.hasFaults()) {
+            setState(reader.state(), reader.hasFaults());
+          }
         }
       } finally {
         close(admin);

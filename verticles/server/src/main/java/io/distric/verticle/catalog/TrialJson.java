@@ -17,6 +17,7 @@ import io.distric.dsl.match.Matches;
 import io.distric.dsl.source.Diagnostic;
 import io.distric.dsl.value.Json;
 import io.distric.dsl.value.Value;
+import io.distric.workflow.StartPreview;
 import io.distric.workflow.plan.DeclaredKey;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -151,10 +152,8 @@ final class TrialJson {
     return trial.catalog().model().workflows().stream()
         .filter(workflow -> workflow.id().equals(run.workflow()) && workflow.key().isPresent())
         .findFirst()
-        .map(
-            workflow ->
-                DeclaredKey.of(
-                    new WorkflowConstants(trial.catalog().model()).bind(workflow), start))
+        .flatMap(it -> StartPreview.of(new WorkflowConstants(trial.catalog().model()).bind(it)))
+        .map(preview -> preview.fields(start).text(TaggedFields.Field.BUSINESS_KEY))
         .orElse(null);
   }
 

@@ -2,20 +2,35 @@ package io.distric.verticle.coordinate;
 
 import io.distric.api.Problem;
 import io.distric.api.ProblemCode;
-import io.distric.command.Command;
+import io.distric.catalog.ActiveCatalog;
+import io.distric.catalog.CatalogReference;
+import io.distric.command.Command.AcceptMessage;
+import io.distric.command.EngineFeature;
+import io.distric.command.MessageSignals;
+import io.distric.command.SourceOffset;
 import io.distric.command.TaggedFields.Field;
 import io.distric.config.ClientPriorities;
 import io.distric.config.CoordinateConfig;
 import io.distric.config.NodeConfig;
+import io.distric.partition.PartitionMachine;
 import io.distric.protocol.EvaluatedBatch;
+import io.distric.protocol.InboundMessage;
 import io.distric.telemetry.MessageLimit;
+import io.distric.verticle.refusal.MessageSubjects;
+import io.distric.verticle.refusal.RefusedMessages;
 import io.distric.verticle.refusal.StorageLimits;
-import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Refuses messages when a limit of the node is reached. Confined to the partition's context. */
+/**
+ * Refuses messages when a limit of the node is reached. Messages that can end instances pass the
+ * limits of open instances, unless they would overtake a refused message. Confined to the
+ * partition's context.
+ */
 final class Admission {
 
   private static final int RETRY_SECONDS = 1;
@@ -23,20 +38,34 @@ final class Admission {
   private final CoordinateConfig config;
   private final ClientPriorities priorities;
   private final BooleanSupplier diskIsFull;
+  private final CatalogReference catalogs;
+  private final PartitionMachine machine;
   private final CoordinateMeters meters;
+  private final RefusedMessages refused;
+  private @Nullable MessageSubjects subjects;
+  private long subjectsVersion;
 
-  Admission(NodeConfig config, BooleanSupplier diskIsFull, CoordinateMeters meters) {
+  Admission(
+      NodeConfig config,
+      BooleanSupplier diskIsFull,
+      CatalogReference catalogs,
+      PartitionMachine machine,
+      CoordinateMeters meters) {
     this.config = config.coordinate();
     this.priorities = new ClientPriorities(config.ingest());
     this.diskIsFull = diskIsFull;
+    this.catalogs = catalogs;
+    this.machine = machine;
     this.meters = meters;
+    this.refused =
+        new RefusedMessages(RefusedMessages.placesMax(StorageLimits.openBytesMax(this.config)));
   }
 
   /**
-   * Checks all limits.
+   * Checks the limits that hold for all messages.
    *
    * @param messages number of new messages
-   * @return the reply to the messages; null if they are accepted
+   * @return the reply to the messages; null if {@link #refusals} decides
    */
   @Nullable Problem check(int messages, PartitionLeader leader) {
     if (diskIsFull.getAsBoolean()) {
@@ -45,94 +74,198 @@ final class Admission {
     }
     int queued = leader.queued();
     if (queued + messages > config.queueMax()) {
+      meters.refused(MessageLimit.QUEUE, messages);
       return overloaded(
-          messages,
           MessageLimit.QUEUE,
           config.queueMax(),
           queued + " messages and task results are waiting for the replicated log");
-    }
-    int open = leader.state().openInstances();
-    MessageLimit reached = StorageLimits.ofPartition(config, open, leader.openBytes());
-    if (reached == MessageLimit.OPEN_INSTANCES) {
-      return overloaded(
-          messages,
-          MessageLimit.OPEN_INSTANCES,
-          config.openInstancesMax(),
-          open + " workflow instances are open");
-    }
-    if (reached == MessageLimit.OPEN_BYTES) {
-      return overloaded(
-          messages,
-          MessageLimit.OPEN_BYTES,
-          StorageLimits.openBytesMax(config),
-          open + " open workflow instances take " + leader.openBytes() + " bytes of memory");
     }
     return null;
   }
 
   /**
-   * Selects the messages of clients whose priority is too low while so much of the limits is used.
+   * Checks the limits that depend on the client or the actions of a message.
    *
-   * @return the messages by their position in the batch
+   * @return the replies to the refused messages, by their positions in the batch
    */
-  SortedMap<Integer, Command.AcceptMessage> lowPriority(
-      EvaluatedBatch batch, PartitionLeader leader) {
-    SortedMap<Integer, Command.AcceptMessage> low = new TreeMap<>();
-    if (!priorities.areEqual()) {
-      long use = use(leader);
-      for (int i = 0; i < batch.messages().size(); i++) {
-        Command.AcceptMessage message = batch.messages().get(i);
-        if (use >= priorities.percent(message.client())) {
-          low.put(i, message);
-        }
+  Map<Integer, Problem> refusals(EvaluatedBatch batch, PartitionLeader leader) {
+    Round round = new Round(batch, leader);
+    Map<Integer, Problem> replies = new HashMap<>();
+    for (int i = 0; i < batch.messages().size(); i++) {
+      Problem reply = round.refusal(i);
+      if (reply != null) {
+        replies.put(i, reply);
       }
     }
-    return low;
+    return replies;
   }
 
-  /** Selects the messages that start workflows while dead letters fill their limit, by position. */
-  SortedMap<Integer, Command.AcceptMessage> newWork(EvaluatedBatch batch, PartitionLeader leader) {
-    SortedMap<Integer, Command.AcceptMessage> starts = new TreeMap<>();
-    if (StorageLimits.refusesStarts(config, leader.state().deadLetterBytes())) {
-      for (int i = 0; i < batch.messages().size(); i++) {
-        Command.AcceptMessage message = batch.messages().get(i);
-        // An operator's restart takes the place of an ended instance, such as a dead letter.
-        if (message.runs().stream()
-            .anyMatch(it -> it.fields().bytes(Field.EARLIER_INPUT) == null)) {
-          starts.put(i, message);
-        }
-      }
+  /** The decisions about one batch. They all see the same use of the limits. */
+  private final class Round {
+    private final EvaluatedBatch batch;
+    private final PartitionLeader leader;
+    private final long nanos = System.nanoTime();
+    private final int open;
+    private final long openBytes;
+    private final @Nullable MessageLimit full;
+    private final boolean refusesStarts;
+    private final Map<MessageLimit, Problem> replies = new EnumMap<>(MessageLimit.class);
+
+    /** Below this level, evaluators with windows refuse starts without telling the leader. */
+    private final boolean seesAllRefusals;
+
+    Round(EvaluatedBatch batch, PartitionLeader leader) {
+      this.batch = batch;
+      this.leader = leader;
+      this.open = leader.state().openInstances();
+      this.openBytes = leader.openBytes();
+      this.full = StorageLimits.ofPartition(config, open, openBytes);
+      this.refusesStarts = StorageLimits.refusesStarts(config, leader.state().deadLetterBytes());
+      this.seesAllRefusals =
+          EngineFeature.ORDERED_REFUSALS.isIn(leader.state().level())
+              || catalogs.get().matcher().windows().isEmpty();
     }
-    return starts;
+
+    @Nullable Problem refusal(int position) {
+      AcceptMessage message = batch.messages().get(position);
+      if (!priorities.areEqual() && queueUse() >= priorities.percent(message.client())) {
+        return refuse(MessageLimit.PRIORITIES);
+      }
+      boolean uncounted = message.fields().bytes(Field.UNCOUNTED) != null;
+      MessageLimit limit = limit(message);
+      if (limit == null && !uncounted) {
+        return behindEarlier(position);
+      }
+      // The repetition of an accepted start takes no room, and must not hold up its signals.
+      boolean repeated = wasAccepted(message);
+      if (repeated && !uncounted) {
+        return behindEarlier(position);
+      }
+      // The evaluator has seen a full partition, which can have room by now.
+      MessageLimit reason = Objects.requireNonNullElse(limit, MessageLimit.OPEN_INSTANCES);
+      if (!repeated && hasOrder(position)) {
+        refused.refuse(describe(position), reason, nanos);
+      }
+      meters.refused(reason, 1);
+      return limit == null ? StorageLimits.PARTITION_FULL : reply(limit);
+    }
+
+    /** Returns the limit that has no room for a message, or null. */
+    private @Nullable MessageLimit limit(AcceptMessage message) {
+      if (full != null && !mayFreeRoom(message)) {
+        return full;
+      }
+      // An operator's restart takes the place of an ended instance, such as a dead letter.
+      if (refusesStarts
+          && message.runs().stream()
+              .anyMatch(it -> it.fields().bytes(Field.EARLIER_INPUT) == null)) {
+        return MessageLimit.DEAD_LETTERS;
+      }
+      return !priorities.areEqual()
+              && openUse() >= priorities.percent(message.client())
+              && !mayFreeRoom(message)
+          ? MessageLimit.PRIORITIES
+          : null;
+    }
+
+    private boolean mayFreeRoom(AcceptMessage message) {
+      if (!seesAllRefusals || !message.runs().isEmpty()) {
+        return false;
+      }
+      MessageSignals sent = MessageSignals.of(message.fields());
+      return !sent.isEmpty()
+          && (sent.signals().stream().allMatch(it -> it.reach().cancels())
+              || leader.resultMemory().takesSignals(openBytes));
+    }
+
+    private boolean wasAccepted(AcceptMessage message) {
+      SourceOffset record = SourceOffset.of(message.fields());
+      return (record != null && machine.engine().hasTaken(record))
+          || machine.engine().hasAccepted(message.client(), message.messageId());
+    }
+
+    private @Nullable Problem behindEarlier(int position) {
+      if (!refused.hasAnyOf(batch.messages().get(position).client(), nanos)
+          || !hasOrder(position)) {
+        return null;
+      }
+      MessageLimit limit = refused.pass(describe(position), nanos);
+      if (limit == null) {
+        return null;
+      }
+      meters.refused(limit, 1);
+      return StorageLimits.behindRefused(limit);
+    }
+
+    private boolean hasOrder(int position) {
+      return seesAllRefusals && batch.connection(position) != InboundMessage.ALONE;
+    }
+
+    private RefusedMessages.Message describe(int position) {
+      AcceptMessage message = batch.messages().get(position);
+      return new RefusedMessages.Message(
+          message.client(),
+          batch.connection(position),
+          batch.byteHash(position),
+          subjects().of(message));
+    }
+
+    private Problem refuse(MessageLimit limit) {
+      meters.refused(limit, 1);
+      return reply(limit);
+    }
+
+    private Problem reply(MessageLimit limit) {
+      return replies.computeIfAbsent(limit, this::explain);
+    }
+
+    private Problem explain(MessageLimit limit) {
+      if (limit == MessageLimit.OPEN_INSTANCES) {
+        return overloaded(limit, config.openInstancesMax(), open + " workflow instances are open");
+      }
+      if (limit == MessageLimit.OPEN_BYTES) {
+        return overloaded(
+            limit,
+            StorageLimits.openBytesMax(config),
+            open + " open workflow instances take " + openBytes + " bytes of memory");
+      }
+      return limit == MessageLimit.DEAD_LETTERS
+          ? StorageLimits.DEAD_LETTERS_FULL
+          : lowPriority(Math.max(queueUse(), openUse()));
+    }
+
+    /** Returns how much of the queue is in use, in percent. */
+    private long queueUse() {
+      return 100L * leader.queued() / config.queueMax();
+    }
+
+    /** Returns the same for the limit of open instances that has the higher use. */
+    private long openUse() {
+      return Math.max(
+          100L * open / config.openInstancesMax(),
+          100 * openBytes / StorageLimits.openBytesMax(config));
+    }
   }
 
-  /** Returns the reply to the messages that {@link #newWork} has selected. */
-  Problem refuseNewWork(int messages) {
-    meters.refused(MessageLimit.DEAD_LETTERS, messages);
-    return StorageLimits.DEAD_LETTERS_FULL;
+  private MessageSubjects subjects() {
+    ActiveCatalog catalog = catalogs.get();
+    if (subjects == null || subjectsVersion != catalog.version()) {
+      subjects = new MessageSubjects(catalog.model());
+      subjectsVersion = catalog.version();
+    }
+    return subjects;
   }
 
-  /** Returns the reply to messages of low priority. */
-  Problem refuseLowPriority(int messages, PartitionLeader leader) {
-    meters.refused(MessageLimit.PRIORITIES, messages);
+  private static Problem lowPriority(long percent) {
     return ProblemCode.OVERLOADED.retry(
         ("the node is overloaded: its queue or its open workflow instances use %d %% of their"
                 + " limit, and messages of this client have a low priority (see ingest.priorities);"
                 + " try again")
-            .formatted(use(leader)),
+            .formatted(percent),
         RETRY_SECONDS);
   }
 
-  /** Returns how much of the limit with the highest use is in use, in percent. */
-  private long use(PartitionLeader leader) {
-    long queued = 100L * leader.queued() / config.queueMax();
-    long open = 100L * leader.state().openInstances() / config.openInstancesMax();
-    long bytes = 100 * leader.openBytes() / StorageLimits.openBytesMax(config);
-    return Math.max(queued, Math.max(open, bytes));
-  }
-
-  private Problem overloaded(int messages, MessageLimit limit, long max, String reason) {
-    meters.refused(limit, messages);
+  private Problem overloaded(MessageLimit limit, long max, String reason) {
     String hint =
         limit == MessageLimit.OPEN_BYTES ? config.openBytesMax().scope().memoryHint() : "";
     return ProblemCode.OVERLOADED.retry(

@@ -39,6 +39,7 @@ import io.vertx.core.eventbus.Message;
 import io.vertx.core.eventbus.ReplyException;
 import java.security.SecureRandom;
 import java.time.InstantSource;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
@@ -46,7 +47,6 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
-import java.util.function.IntFunction;
 import java.util.function.IntSupplier;
 
 /** Runs the leader of a partition on an event loop, and receives its messages and task results. */
@@ -125,7 +125,7 @@ public final class CoordinateVerticle extends VerticleBase {
     this.schedules = new ScheduledRuns(partition);
     this.workers = new Workers(config.coordinate().leaseDuration().toNanos(), strategy);
     this.meters = new CoordinateMeters(registry, partition, tracing);
-    this.admission = new Admission(config, diskIsFull, meters);
+    this.admission = new Admission(config, diskIsFull, catalogs, machine, meters);
   }
 
   /** False while this replica is elected, but does not accept messages yet. Any thread. */
@@ -294,7 +294,7 @@ public final class CoordinateVerticle extends VerticleBase {
       case OperatorCommands batch -> leader.add(new Work.Operations(batch, message));
       case ReportBatch batch ->
           ScopedReports.limit(withinLevel(batch), machine::sessionOf, context)
-              .map(leader::withinMemory)
+              .map(limited -> leader.resultMemory().limit(limited, leader.openBytes()))
               .onSuccess(limited -> leader.add(new Work.Reports(limited, message)))
               .onFailure(failure -> message.fail(RELAY_FAILED, failure.getMessage()));
       default -> throw new IllegalArgumentException(message.body().getClass().getName());
@@ -339,42 +339,34 @@ public final class CoordinateVerticle extends VerticleBase {
     } else if (leader.leads()) {
       refusal = admission.check(work.size(), leader);
     }
-    if (refusal == null) {
-      Work.Messages accepted =
-          without(work, admission.newWork(work.batch(), leader), admission::refuseNewWork);
-      accepted =
-          without(
-              accepted,
-              admission.lowPriority(accepted.batch(), leader),
-              count -> admission.refuseLowPriority(count, leader));
-      if (accepted.size() > 0) {
-        leader.add(accepted);
-      }
-    } else {
+    if (refusal != null) {
       leader.refuse(work, refusal);
+      return;
+    }
+    Work.Messages accepted =
+        leader.leads() ? without(work, admission.refusals(work.batch(), leader)) : work;
+    if (accepted.size() > 0) {
+      leader.add(accepted);
     }
   }
 
   /**
    * Refuses some messages, and returns the others.
    *
-   * @param reply returns the reply for a number of refused messages
+   * @param replies the replies by the positions of their messages
    */
-  private Work.Messages without(
-      Work.Messages work,
-      SortedMap<Integer, Command.AcceptMessage> refused,
-      IntFunction<Problem> reply) {
-    EvaluatedBatch batch = work.batch();
-    if (refused.isEmpty()) {
+  private Work.Messages without(Work.Messages work, Map<Integer, Problem> replies) {
+    if (replies.isEmpty()) {
       return work;
     }
-    leader.refuse(work.part(refused), reply.apply(refused.size()));
     SortedMap<Integer, Command.AcceptMessage> others = new TreeMap<>();
-    for (int i = 0; i < batch.messages().size(); i++) {
-      if (!refused.containsKey(i)) {
-        others.put(i, batch.messages().get(i));
-      }
+    Map<Problem, SortedMap<Integer, Command.AcceptMessage>> refused = new LinkedHashMap<>();
+    for (int i = 0; i < work.size(); i++) {
+      Problem reply = replies.get(i);
+      (reply == null ? others : refused.computeIfAbsent(reply, _ -> new TreeMap<>()))
+          .put(i, work.commands().get(i));
     }
+    refused.forEach((reply, messages) -> leader.refuse(work.part(messages), reply));
     return work.part(others);
   }
 

@@ -147,9 +147,8 @@ final class PartitionLeader {
     return machine.engine().memory().heapBytes() + queue.resultBytes();
   }
 
-  /** Returns the reports without the log lines and results for which the memory has no room. */
-  ReportBatch withinMemory(ReportBatch batch) {
-    return settings.resultMemory(openBytes()).limit(batch, openBytes());
+  ResultMemory resultMemory() {
+    return settings.resultMemory(openBytes());
   }
 
   /** Queues commands for the next log entry. */
@@ -439,7 +438,7 @@ final class PartitionLeader {
 
   private void keepLiveLogs() {
     for (Command keep : liveLogs.takeUnreported(state.level())) {
-      addOwn(settings.resultMemory(openBytes()).limit(keep, openBytes()));
+      addOwn(resultMemory().limit(keep, openBytes()));
     }
   }
 

@@ -15,6 +15,9 @@ final class ResultMemory {
   /** Results up to this length are always accepted: a failure would take as much memory. */
   private static final int SHORT_BYTES = 1024;
 
+  /** With a small limit, a few instances can exceed the memory for results. */
+  private static final long SIGNAL_BYTES_MIN = 8 << 20;
+
   private final long bytesMax;
   private final long logBytesMax;
 
@@ -50,6 +53,11 @@ final class ResultMemory {
   /** Drops the lines of a command of the leader if memory is short. */
   Command limit(Command keepLog, long openBytes) {
     return openBytes < logBytesMax ? keepLog : withoutLines(keepLog);
+  }
+
+  /** Returns whether instances have memory for further signals, which they may have to buffer. */
+  boolean takesSignals(long openBytes) {
+    return openBytes < bytesMax + SIGNAL_BYTES_MIN;
   }
 
   private static Command withoutLines(Command report) {

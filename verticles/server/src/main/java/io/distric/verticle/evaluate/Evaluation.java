@@ -283,6 +283,10 @@ final class Evaluation {
       output.reply(sent, outside);
       return;
     }
+    if (known != null && known.uncounted) {
+      keep(message, known.id, false, now);
+      return;
+    }
     byte[] reply = matches.reply();
     Problem tooLarge = Refusals.ofReply(reply);
     if (tooLarge != null) {
@@ -308,7 +312,7 @@ final class Evaluation {
     if (sender.keeps()) {
       keepForReplay(message, id, now, windows, rows, reply);
     }
-    if (hasEffect(matches)
+    if (MatchResults.hasEffect(matches)
         || settings.keepAll()
         || isCountedWebhook(message)
         || (sentId != null && isRepeated(message, sentId))) {
@@ -355,14 +359,6 @@ final class Evaluation {
       return known.id;
     }
     return sentId == null ? settings.newId() : sentId;
-  }
-
-  /** Whether a message goes into the log of its partition because of the rules that matched. */
-  static boolean hasEffect(Matches matches) {
-    return matches.runs() > 0
-        || matches.emits() > 0
-        || !matches.signals().isEmpty()
-        || !matches.cancels().isEmpty();
   }
 
   /** Keeps a message that got a reply, or for which rules used a window or found a live row. */
@@ -457,6 +453,7 @@ final class Evaluation {
         Command.AcceptMessage.fields(message.sender(), results.storable(view.violations()))
             .with(TaggedFields.Field.REPLY, MatchResults.text(matches.reply()))
             .with(TaggedFields.Field.SUBJECT, subject)
+            .with(TaggedFields.Field.UNCOUNTED, known != null && known.uncounted ? "" : null)
             .with(message.start())
             .with(TaggedFields.Field.ID_DAYS, endpointIds.days(message))
             .with(TaggedFields.Field.ROLES, SenderRoles.toText(reader.sender(message).roles()));

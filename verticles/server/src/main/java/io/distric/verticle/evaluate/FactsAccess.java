@@ -16,6 +16,8 @@ import org.jspecify.annotations.Nullable;
  * @param isHeld whether the cluster was restored, and is not released yet
  * @param partitionIsFull whether a partition refuses messages because of its open instances
  * @param refusesStarts whether a partition refuses messages that start workflows
+ * @param ordersRefusals whether a partition has {@link
+ *     io.distric.command.EngineFeature#ORDERED_REFUSALS}
  */
 public record FactsAccess(
     FactsLog log,
@@ -24,6 +26,7 @@ public record FactsAccess(
     BooleanSupplier isHeld,
     IntPredicate partitionIsFull,
     IntPredicate refusesStarts,
+    IntPredicate ordersRefusals,
     String namespace) {
 
   /** Returns why this node must not count any message at the moment, or null. */

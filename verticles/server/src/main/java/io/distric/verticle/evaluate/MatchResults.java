@@ -77,6 +77,15 @@ final class MatchResults {
         : violation;
   }
 
+  /** Whether a message goes into the log of its partition because of the rules that matched. */
+  static boolean hasEffect(Matches matches) {
+    return matches.runs() > 0 || matches.emits() > 0 || signalsOrCancels(matches);
+  }
+
+  static boolean signalsOrCancels(Matches matches) {
+    return !matches.signals().isEmpty() || !matches.cancels().isEmpty();
+  }
+
   /** Returns the result of {@link Matches#reply} as text. */
   static @Nullable String text(byte @Nullable [] reply) {
     return reply == null ? null : new String(reply, StandardCharsets.UTF_8);

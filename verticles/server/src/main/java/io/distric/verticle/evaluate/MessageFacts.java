@@ -42,6 +42,12 @@ final class MessageFacts {
   /** Whether an entry with the message has an unknown outcome. */
   boolean maybeCounted;
 
+  /**
+   * Whether the message has only a preview of its values, because its partition has no room for its
+   * start. The leader refuses it, and so learns which later messages must not pass.
+   */
+  boolean uncounted;
+
   private @Nullable WindowValues values;
   private @Nullable Problem refusal;
 

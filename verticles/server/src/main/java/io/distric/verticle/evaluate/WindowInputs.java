@@ -24,7 +24,6 @@ import io.distric.verticle.refusal.StorageLimits;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -219,27 +218,45 @@ final class WindowInputs {
               0,
               message.accesses().stream().map(it -> empty.apply(it, message.time())).toList(),
               false));
-    } else if (parts.access().partitionIsFull().test(partition)
-        && wouldMatch(facts, it -> settings.keepAll() || Evaluation.hasEffect(it))) {
-      facts.refuse(StorageLimits.PARTITION_FULL);
-    } else if (parts.access().refusesStarts().test(partition)
-        && wouldMatch(facts, it -> it.runs() > 0)) {
-      facts.refuse(StorageLimits.DEAD_LETTERS_FULL);
+    } else {
+      checkRoom(facts, partition);
     }
   }
 
-  /** Tries the rules with the values of this replica. Decisions alone need no partition. */
-  private boolean wouldMatch(MessageFacts facts, Predicate<Matches> refused) {
+  /**
+   * Tries the rules with the values of this replica, so that windows do not count a message that
+   * its partition would refuse. Decisions alone need no partition.
+   */
+  private void checkRoom(MessageFacts facts, int partition) {
+    boolean full = parts.access().partitionIsFull().test(partition);
+    if (!full && !parts.access().refusesStarts().test(partition)) {
+      return;
+    }
     WindowValues values = parts.access().log().machine().preview(facts.windowed);
     if (values.conflict()) {
-      return false;
+      return;
     }
+    Matches expected = match(facts, values);
+    boolean ordered = parts.access().ordersRefusals().test(partition);
+    if (expected.runs() > 0 && ordered) {
+      facts.uncounted = true;
+      facts.complete(values);
+    } else if (expected.runs() > 0) {
+      facts.refuse(full ? StorageLimits.PARTITION_FULL : StorageLimits.DEAD_LETTERS_FULL);
+    } else if (full
+        && (settings.keepAll() || MatchResults.hasEffect(expected))
+        && !(ordered && MatchResults.signalsOrCancels(expected))) {
+      facts.refuse(StorageLimits.PARTITION_FULL);
+    }
+  }
+
+  private Matches match(MessageFacts facts, WindowValues values) {
     matches = matches == null ? catalog.matcher().newMatches() : matches;
     view.setFacts(
         new Facts(
             facts.request.values(values.results()),
             parts.access().log().machine().tables().at(facts.windowed.receivedAt())));
     catalog.matcher().match(view, matches);
-    return refused.test(matches);
+    return matches;
   }
 }

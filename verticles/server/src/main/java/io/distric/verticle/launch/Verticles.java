@@ -3,6 +3,7 @@ package io.distric.verticle.launch;
 import io.distric.access.Client;
 import io.distric.catalog.runs.RuleCounts;
 import io.distric.catalog.runs.UnmatchedMessages;
+import io.distric.command.EngineFeature;
 import io.distric.command.Erasure;
 import io.distric.config.NodeConfig;
 import io.distric.facts.FactsLog;
@@ -61,6 +62,7 @@ final class Verticles {
             p ->
                 StorageLimits.refusesStarts(
                     config.coordinate(), partitions.machine(p).gauges().deadLetterBytes()),
+            p -> EngineFeature.ORDERED_REFUSALS.isIn(partitions.machine(p).gauges().level()),
             config.scope().name());
     RuleCounts ruleCounts =
         new RuleCounts(registry, config.journal().messages(), this::examplesHiddenUntil);

@@ -5,6 +5,7 @@ import io.distric.api.ProblemCode;
 import io.distric.command.Hold;
 import io.distric.config.CoordinateConfig;
 import io.distric.telemetry.MessageLimit;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,6 +45,18 @@ public final class StorageLimits {
   /** Returns the reply of a partition while its namespace is restored and not released yet. */
   public static Problem held(String namespace) {
     return ProblemCode.NOT_READY.retry(Hold.reason(namespace), 5);
+  }
+
+  /** Returns the reply to a message that would overtake one that a limit has refused. */
+  public static Problem behindRefused(MessageLimit limit) {
+    return ProblemCode.OVERLOADED.retry(
+        "an earlier message of this connection or source was refused because of "
+            + limit.key()
+            + ", and this one could be for the same business key or labels; send both again in"
+            + " their order, or this one alone after "
+            + TimeUnit.NANOSECONDS.toSeconds(RefusedMessages.KEEP_NANOS)
+            + " seconds",
+        1);
   }
 
   /** Returns why a node in this state must not count messages in windows, or null if it may. */

@@ -5,12 +5,15 @@ import io.distric.api.Reply;
 import io.distric.command.Command;
 import io.distric.command.EngineFeature;
 import io.distric.command.RefusedRecord;
+import io.distric.config.CoordinateConfig;
 import io.distric.protocol.CommandResult;
 import io.distric.source.SourceNode;
 import io.distric.source.SourceRecord;
 import io.distric.verticle.data.Partitions;
 import io.distric.verticle.ingest.source.SourceIngest;
 import io.distric.verticle.refusal.RefusedException;
+import io.distric.verticle.refusal.RefusedMessages;
+import io.distric.verticle.refusal.StorageLimits;
 import io.distric.verticle.running.RunningNamespace;
 import io.micrometer.core.instrument.Counter;
 import java.util.List;
@@ -83,6 +86,16 @@ record SourceHome(RunningNamespace namespace, SourceIngest ingest, Counter refus
   @Override
   public CompletableFuture<List<Reply>> take(List<SourceRecord> records) {
     return ingest.take(records);
+  }
+
+  @Override
+  public int backlogMax() {
+    CoordinateConfig limits = namespace.config.coordinate();
+    boolean full =
+        IntStream.range(0, namespace.partitions.size())
+            .anyMatch(p -> namespace.partitions.isFull(p, limits));
+    // The leader has to remember all of them, each with its key and some labels.
+    return full ? RefusedMessages.placesMax(StorageLimits.openBytesMax(limits)) / 8 : 0;
   }
 
   @Override

@@ -78,6 +78,7 @@ final class Stages implements AfterEachCallback, CountStage.Log {
   boolean clockIsWrong;
   boolean partitionIsFull;
   boolean refusesStarts;
+  boolean ordersRefusals;
   final FactsAccess access =
       new FactsAccess(
           FactsLog.absent(),
@@ -86,6 +87,7 @@ final class Stages implements AfterEachCallback, CountStage.Log {
           () -> held,
           _ -> partitionIsFull,
           _ -> refusesStarts,
+          _ -> ordersRefusals,
           "default");
 
   private final WindowState windows = new WindowState();

@@ -8,8 +8,8 @@ import io.distric.workflow.state.snapshot.StatePart;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.Map;
-import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.ConcurrentSkipListSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A part of a source, such as a partition of a Kafka topic, is read in batches. Each message
  * says up to which record everything was processed when its batch began. So the state only needs
- * the accepted records of one batch.
+ * the accepted records of one batch. A batch grows while its reader reads ahead of refused records.
  */
 public final class SourcePositions implements StatePart<SourcePositions.Progress> {
 
@@ -38,7 +38,7 @@ public final class SourcePositions implements StatePart<SourcePositions.Progress
 
   /** Accepted records of a part. */
   private static final class Part {
-    private final TreeSet<Long> accepted = new TreeSet<>();
+    private final ConcurrentSkipListSet<Long> accepted = new ConcurrentSkipListSet<>();
 
     /** All records before this offset were processed. */
     private volatile long done;
@@ -61,7 +61,7 @@ public final class SourcePositions implements StatePart<SourcePositions.Progress
     }
   }
 
-  /** Returns whether a record was processed before. */
+  /** Returns whether a record was processed before. Any thread. */
   public boolean contains(SourceOffset record) {
     Part part = parts.get(record.part());
     return part != null && (record.offset() < part.done || part.accepted.contains(record.offset()));

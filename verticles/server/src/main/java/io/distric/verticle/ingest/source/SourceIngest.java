@@ -26,10 +26,13 @@ import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongFunction;
 import java.util.stream.IntStream;
@@ -46,6 +49,8 @@ public final class SourceIngest extends VerticleBase {
 
   private static final Logger LOG = LoggerFactory.getLogger(SourceIngest.class);
   private static final String EVENT_PREFIX = "ce_";
+  private static final Problem TOO_MANY =
+      ProblemCode.OVERLOADED.retry("earlier records fill half of coordinate.queueMax", 1);
 
   private final NodeConfig config;
   private final Client client;
@@ -53,6 +58,9 @@ public final class SourceIngest extends VerticleBase {
   private final IngestMeters meters;
   private final PendingTable pending;
   private final String address;
+
+  /** The records that have counted for the rate, while their reader may still repeat them. */
+  private final Set<SourceRecord> counted = Collections.newSetFromMap(new WeakHashMap<>());
 
   /**
    * Creates the service.
@@ -89,11 +97,7 @@ public final class SourceIngest extends VerticleBase {
       done.complete(List.of());
       return done;
     }
-    CollectedReplies replies =
-        new CollectedReplies(
-            records.size(),
-            all -> done.complete(Stream.of(all).map(Objects::requireNonNull).toList()));
-    context.runOnContext(event -> send(records, replies));
+    context.runOnContext(event -> send(records, done));
     return done;
   }
 
@@ -113,22 +117,34 @@ public final class SourceIngest extends VerticleBase {
     return done;
   }
 
-  private void send(List<SourceRecord> records, PendingTable.Answer replies) {
+  private void send(List<SourceRecord> records, CompletableFuture<List<Reply>> done) {
     long nanos = System.nanoTime();
     List<InboundMessage> messages = new ArrayList<>(records.size());
-    int allowed = config.scope().rate().takeUpTo(records.size(), nanos);
+    // A partition would refuse more than coordinate.queueMax messages at each attempt.
+    int fitting = Math.min(records.size(), Math.max(1, config.coordinate().queueMax() / 2));
+    int allowed = withinRate(records.subList(0, fitting), nanos);
+    CollectedReplies replies =
+        new CollectedReplies(
+            records.size(),
+            all -> {
+              List<Reply> complete = Stream.of(all).map(Objects::requireNonNull).toList();
+              noteCounted(records.subList(0, allowed), complete);
+              done.complete(complete);
+            });
     if (allowed < records.size()) {
       // The source waits, and passes these records again.
-      Problem tooFast = NamespaceRate.exceeded(config.scope(), 1);
-      IntStream.range(allowed, records.size()).forEach(i -> replies.reply(i, tooFast));
+      Problem later = allowed < fitting ? NamespaceRate.exceeded(config.scope(), 1) : TOO_MANY;
+      IntStream.range(allowed, records.size()).forEach(i -> replies.reply(i, later));
     }
+    // A reader repeats all refused records in their order, so each attempt has its own order.
+    int connection = InboundMessage.numberOf(replies);
     for (int i = 0; i < allowed; i++) {
       SourceRecord record = records.get(i);
       meters.received(1, record.content().length);
       try {
         MessageBody body = read(record);
         long correlation = pending.add(replies, i, body.length(), nanos);
-        messages.add(message(correlation, record, body));
+        messages.add(message(correlation, record, body, connection));
       } catch (Refused e) {
         replies.reply(i, e.problem());
       } catch (RuntimeException bug) {
@@ -142,6 +158,29 @@ public final class SourceIngest extends VerticleBase {
     }
     if (!messages.isEmpty()) {
       evaluate(messages);
+    }
+  }
+
+  /**
+   * Returns how many of the first records the rate of the namespace allows. Repetitions are free:
+   * otherwise refused starts could use up the rate, and the signals behind them would never pass.
+   */
+  private int withinRate(List<SourceRecord> records, long nanos) {
+    int fresh = (int) records.stream().filter(it -> !counted.contains(it)).count();
+    int left = fresh == 0 ? 0 : config.scope().rate().takeUpTo(fresh, nanos);
+    int allowed = 0;
+    while (allowed < records.size() && (counted.contains(records.get(allowed)) || left-- > 0)) {
+      allowed++;
+    }
+    return allowed;
+  }
+
+  /** Notes the records that their reader will pass again. The others need no memory. */
+  private void noteCounted(List<SourceRecord> records, List<Reply> replies) {
+    for (int i = 0; i < records.size(); i++) {
+      if (replies.get(i) instanceof Problem) {
+        counted.add(records.get(i));
+      }
     }
   }
 
@@ -200,7 +239,8 @@ public final class SourceIngest extends VerticleBase {
     return CloudEvent.describe(attributes);
   }
 
-  private InboundMessage message(long correlation, SourceRecord record, MessageBody body) {
+  private InboundMessage message(
+      long correlation, SourceRecord record, MessageBody body, int connection) {
     MessageHeaders headers = body.headers();
     String id = record.id();
     TaggedFields fields = TaggedFields.NONE;
@@ -227,6 +267,6 @@ public final class SourceIngest extends VerticleBase {
         record.id() == null && record.context() != null ? record.context().time() : null,
         client,
         false,
-        InboundMessage.numberOf(this));
+        connection);
   }
 }

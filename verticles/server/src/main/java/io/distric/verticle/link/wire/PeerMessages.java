@@ -56,6 +56,7 @@ public final class PeerMessages {
         .setReceivedAt(batch.receivedAt())
         .setEntry(UnsafeByteOperations.unsafeWrap(EntryCodec.encode(entry, format)))
         .addAllByteHashes(Arrays.stream(relayed.byteHashes()).boxed().toList())
+        .addAllConnections(Arrays.stream(relayed.connections()).boxed().toList())
         .build();
   }
 
@@ -77,7 +78,15 @@ public final class PeerMessages {
         messages,
         batch.getReceivedAt(),
         List.of(),
-        new EvaluatedBatch.Relayed(entry.definitions(), hashes));
+        new EvaluatedBatch.Relayed(entry.definitions(), hashes, connections(batch, replyTo)));
+  }
+
+  /** All messages from a coordinator of an older release count as those of one connection. */
+  private static int[] connections(MessageBatch batch, String replyTo) {
+    int[] connections = new int[batch.getByteHashesCount()];
+    boolean known = batch.getConnectionsCount() == connections.length;
+    Arrays.setAll(connections, i -> known ? batch.getConnections(i) : replyTo.hashCode() | 1);
+    return connections;
   }
 
   public static io.distric.grpc.v1.Reply encode(Reply reply) {
