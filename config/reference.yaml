@@ -158,11 +158,13 @@ coordinate:
   # Maximum number of commands that wait for a log entry in each partition; further messages get
   # status 429.
   queueMax: 131072
-  # Maximum number of open workflow instances in a partition; further messages get status 429.
+  # Maximum number of open workflow instances in a partition; further messages get status 429,
+  # except those that signal or cancel and start nothing.
   openInstancesMax: 20000000
   # Maximum memory for the open workflow instances of a partition, including their messages,
-  # results and running tasks; further messages get status 429. A waiting instance moves to disk,
-  # and then counts about 180 bytes. Partitions share a percentage.
+  # results and running tasks; further messages get status 429, except those that signal or cancel
+  # and start nothing. A waiting instance moves to disk, and then counts about 180 bytes.
+  # Partitions share a percentage.
   openBytesMax: 20%
   # Maximum time to wait until a log entry is applied; if it passes, clients get a response with
   # `"outcome": "unknown"`. Requests wait as long for a new leader.

@@ -230,13 +230,10 @@ final class FullPartitionTest {
 
   @Test
   void shouldLimitTheSignalsThatInstancesBuffer() throws Exception {
-    // Instances that wait for a worker stay in the heap.
-    String rules = SHOP.replace("{ timeout: 3d }", "{ timeout: 3d }\ntask pack: core.noop");
-    rules =
-        rules.replace(
-            "wait shipping: signal(\"shipped\")", "wait shipping: signal(\"shipped\") after pack");
-    try (LocalNode node =
-        full(rules, "coordinate.openBytesMax", "100Ki", "execute.capacity", "0")) {
+    // Instances with a running task stay in the heap.
+    String rules =
+        SHOP.replace("with { timeout: 3d }", "after pack\ntask pack: core.sleep { duration: 5m }");
+    try (LocalNode node = full(rules, "coordinate.openBytesMax", "100Ki")) {
       // when
       HttpResponse<String> response = node.send(json("shipped 1"));
       for (int i = 0; i < 90 && response.statusCode() == 202; i++) {
