@@ -58,6 +58,7 @@ final class CatalogNotLoadedTest {
                 () -> false,
                 partition -> false,
                 partition -> false,
+                partition -> false,
                 "default"),
             new RuleCounts(new SimpleMeterRegistry(), true, () -> 0),
             new SimpleMeterRegistry(),
