@@ -137,7 +137,7 @@ testClause
   : AT expr                                                                 # testAt
   | ROWS id expr                                                            # testRows
   | (REPEAT NUMBER)? (AFTER expr)? GIVEN (direct | id? sender? map) with?   # testGiven
-  | MOCK qualified mocked? ANSWER (FAULT plainText | expr)                  # testMock
+  | MOCK qualified mocked? ANSWER (FAULT plainText | expr) with?            # testMock
   | EXPECT MATCH plainId (COMMA plainId)*                                   # expectMatch
   | EXPECT NO MATCH (plainId (COMMA plainId)*)?                             # expectNoMatch
   | EXPECT NO? RUN plainName map?                                           # expectRun

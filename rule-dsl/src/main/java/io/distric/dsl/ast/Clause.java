@@ -175,7 +175,11 @@ public enum Clause {
       "given",
       "given",
       "Message to evaluate. `given workflow`, `given schedule` and `given signal` pass no rule."),
-  MOCK(Parent.TEST, "mock", "mocks", "Result of a task: `mock ml.score => { … }`."),
+  MOCK(
+      Parent.TEST,
+      "mock",
+      "mocks",
+      "Result of a task: `mock ml.score => { … }`. `with { takes: 5m }` delays it."),
   EXPECT(
       Parent.TEST,
       "expect",

@@ -1,6 +1,7 @@
 package io.distric.dsl.ast;
 
 import io.distric.dsl.source.Span;
+import io.distric.dsl.value.Value;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
@@ -175,15 +176,29 @@ public record Test(
     public Mock(String task, Answer answer, Span span) {
       this(task, false, Optional.empty(), answer, span);
     }
+
+    /** Returns the option {@code takes}: the simulated time until the answer. */
+    public Optional<Expr> takes() {
+      return answer instanceof Answer.Delayed it ? Optional.of(it.takes()) : Optional.empty();
+    }
   }
 
   /** The result or error of a mocked task. */
   public sealed interface Answer {
+
+    /** Returns the {@link Value} or the {@link Fault}, without a delay. */
+    default Answer outcome() {
+      return this instanceof Delayed delayed ? delayed.answer().outcome() : this;
+    }
+
     /** The task succeeds. */
     record Value(Expr value) implements Answer {}
 
     /** The task fails. */
     record Fault(String code) implements Answer {}
+
+    /** The answer comes after a duration. */
+    record Delayed(Answer answer, Expr takes) implements Answer {}
   }
 
   /** How a workflow ends, or that it has not ended. */
@@ -402,7 +417,7 @@ public record Test(
      *
      * @param params expected parameters of a task; it may have others too
      * @param times the exact number of such runs; empty: at least one
-     * @param timing the options {@code at}, {@code after} and {@code before}
+     * @param timing the {@link #OPTIONS} that select runs, in this order
      */
     record Task(
         String workflow,
@@ -413,12 +428,33 @@ public record Test(
         Span span)
         implements Expectation {
 
-      /** The keys of {@code timing}, in their order. */
+      /** The options whose values are times. */
       public static final List<String> TIMING = List.of("at", "after", "before");
+
+      /** All keys of {@code timing}. */
+      public static final List<String> OPTIONS =
+          List.of("labels", "during", "at", "after", "before");
 
       public Task {
         params = List.copyOf(params);
         timing = List.copyOf(timing);
+      }
+
+      /** Returns one of the {@link #OPTIONS}. */
+      public Optional<Expr> option(String key) {
+        return timing.stream().filter(it -> it.key().equals(key)).map(Expr.Entry::value).findAny();
+      }
+
+      /** Returns the labels that the task must ask of its worker; it may ask for others too. */
+      public List<Expr.Entry> labels() {
+        return option("labels").orElse(null) instanceof Expr.MapOf map ? map.entries() : List.of();
+      }
+
+      /** Returns the {@code WORKFLOW.TASK} that must run at the same time. */
+      public Optional<String> during() {
+        return option("during").orElse(null) instanceof Expr.Literal(Value.Text(var name), _)
+            ? Optional.of(name)
+            : Optional.empty();
       }
     }
 

@@ -1,9 +1,12 @@
 package io.distric.dsl.check;
 
+import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Workflow;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -66,6 +69,18 @@ final class StepNames {
           .ifPresent(undo -> names.addAll(List.of(workflow.id() + "." + undo.id(), undo.type())));
     }
     return names;
+  }
+
+  /** The options of the tasks and undo tasks, by their ids. */
+  static Map<String, Options> tasks(Workflow workflow) {
+    Map<String, Options> tasks = new LinkedHashMap<>();
+    for (Step step : workflow.allSteps()) {
+      if (step instanceof Step.Task task) {
+        tasks.put(task.id(), task.options());
+        task.undo().ifPresent(undo -> tasks.put(undo.id(), undo.options()));
+      }
+    }
+    return tasks;
   }
 
   static Optional<Step.Undo> undo(Step step) {

@@ -2,7 +2,9 @@ package io.distric.dsl.check;
 
 import io.distric.dsl.ast.Effect;
 import io.distric.dsl.ast.Expr;
+import io.distric.dsl.ast.Locality;
 import io.distric.dsl.ast.Model;
+import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.Schedule;
 import io.distric.dsl.ast.Schema;
 import io.distric.dsl.ast.Step;
@@ -134,7 +136,10 @@ record StoryChecker(
 
   void check(Expectation.Task task) {
     expressions.entries(task.params());
-    task.timing().forEach(it -> checkTime(it.key(), it.value(), it.key().equals("at")));
+    for (String key : Expectation.Task.TIMING) {
+      task.option(key).ifPresent(time -> checkTime(key, time, key.equals("at")));
+    }
+    task.option("labels").ifPresent(expressions::kind);
     Workflow workflow = workflow(task.workflow(), task.span()).orElse(null);
     if (workflow != null
         && isKnown(
@@ -146,6 +151,59 @@ record StoryChecker(
           task.params(),
           params(workflow, task.step()),
           "step '" + task.step() + "' has no parameter");
+      task.option("labels").ifPresent(labels -> checkLocality(task, labels));
+      task.option("during").ifPresent(other -> checkOverlap(task, other));
+    }
+  }
+
+  void check(Test.Mock mock) {
+    Expr takes = mock.takes().orElse(null);
+    if (takes == null) {
+      return;
+    }
+    Kind kind = expressions.kind(takes);
+    if (mock.secret()) {
+      wrong(takes.span(), "the mock of a secret cannot take time", "remove 'takes'");
+    } else if (kind != Kind.ANY && kind != Kind.DURATION && kind != Kind.TEXT) {
+      wrong(takes.span(), "takes cannot be " + kind.words(), "write a duration, such as 5m");
+    }
+  }
+
+  private void checkLocality(Expectation.Task task, Expr labels) {
+    if (task.labels().isEmpty()) {
+      wrong(labels.span(), "labels needs a map with a label", "write labels: { host: \"web1\" }");
+    }
+    Options own =
+        StepNames.tasks(declared.workflow(task.workflow()).orElseThrow()).get(task.step());
+    if (own == null) {
+      wrong(labels.span(), "step '" + task.step() + "' is no task", "remove 'labels'");
+      return;
+    }
+    List<String> known =
+        Stream.of(
+                Stream.of(own),
+                declared.workflow(task.workflow()).stream().map(Workflow::taskDefaults),
+                effects(Effect.Run.class).map(Effect.Run::options),
+                model.schedules().stream().map(Schedule::options))
+            .flatMap(Function.identity())
+            .flatMap(options -> options.find(Locality.OPTION).stream())
+            .flatMap(locality -> keys(Locality.labelsOf(locality)).stream())
+            .toList();
+    checkKeys(task.labels(), known, "the locality of task '" + task.step() + "' has no label");
+  }
+
+  private void checkOverlap(Expectation.Task task, Expr other) {
+    List<String> tasks =
+        declared.workflowIds().stream()
+            .flatMap(id -> declared.workflow(id).stream())
+            .flatMap(it -> StepNames.tasks(it).keySet().stream().map(id -> it.id() + "." + id))
+            .toList();
+    if (!tasks.contains(task.workflow() + "." + task.step())) {
+      wrong(other.span(), "step '" + task.step() + "' is no task", "remove 'during'");
+    } else if (task.during().isEmpty()) {
+      wrong(other.span(), "during needs a text", "write during: \"WORKFLOW.TASK\"");
+    } else {
+      isKnown(task.during().get(), tasks, other.span(), "there is no task");
     }
   }
 

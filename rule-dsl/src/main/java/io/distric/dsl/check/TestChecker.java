@@ -36,21 +36,7 @@ record TestChecker(
       expressions.kind(given.message());
       stories(expressions).check(given);
     }
-    for (Test.Mock mock : test.mocks()) {
-      if (mock.answer() instanceof Test.Answer.Value(Expr value)) {
-        expressions.kind(value);
-      }
-      mock.request().ifPresent(request -> checkRequest(mock.task(), request, mock.span()));
-      if (mock.secret()
-          && mock.answer() instanceof Test.Answer.Fault(String code)
-          && !code.equals("secret_missing")) {
-        diagnostics.error(
-            DiagnosticCode.BAD_STORY,
-            mock.span(),
-            "the mock of a secret cannot have the error '" + code + "'",
-            "write error \"secret_missing\"");
-      }
-    }
+    test.mocks().forEach(mock -> checkAnswer(mock, expressions));
     checkMocks(test);
     for (Test.Expectation expectation : test.expectations()) {
       if (expectation instanceof Test.Expectation.Holds holds) {
@@ -58,6 +44,24 @@ record TestChecker(
       }
     }
     checkExpectations(test.expectations(), scope, expressions);
+  }
+
+  private void checkAnswer(Test.Mock mock, ExpressionChecker expressions) {
+    Test.Answer outcome = mock.answer().outcome();
+    if (outcome instanceof Test.Answer.Value(Expr value)) {
+      expressions.kind(value);
+    }
+    mock.request().ifPresent(request -> checkRequest(mock.task(), request, mock.span()));
+    if (mock.secret()
+        && outcome instanceof Test.Answer.Fault(String code)
+        && !code.equals("secret_missing")) {
+      diagnostics.error(
+          DiagnosticCode.BAD_STORY,
+          mock.span(),
+          "the mock of a secret cannot have the error '" + code + "'",
+          "write error \"secret_missing\"");
+    }
+    stories(expressions).check(mock);
   }
 
   private StoryChecker stories(ExpressionChecker expressions) {

@@ -8,7 +8,7 @@ record TestWords(DocumentScanner scan, OpenBlock block) {
 
   /** The clauses that options can follow. */
   private static final Set<String> WITH_OPTIONS =
-      Set.of("given", "requested", "run", "signal", "cancel", "task", "ending");
+      Set.of("given", "requested", "run", "signal", "cancel", "task", "ending", "answer");
 
   /** Interprets a name. Returns false if it is a part of an expression. */
   boolean read(Lexeme lexeme) {

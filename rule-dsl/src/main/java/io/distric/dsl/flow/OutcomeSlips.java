@@ -81,7 +81,9 @@ final class OutcomeSlips {
                 .formatted(wait.id(), test));
       }
     } else if (outcome.isRejection() || !reactions.isRead()) {
-      reportUnread(wait, outcome, reactions, test);
+      reportUnread(DiagnosticCode.OUTCOME_UNREAD, wait, outcome, reactions, test);
+    } else if (!outcome.isConsent() && outcome.subject().outcomes.getFirst().isConsent()) {
+      reportUnread(DiagnosticCode.OTHER_ANSWER_UNREAD, wait, outcome, reactions, test);
     }
   }
 
@@ -102,7 +104,7 @@ final class OutcomeSlips {
                   .flatMap(it -> it.outcomes.stream())
                   .anyMatch(it -> it.isRejection() || (it.isConsent() && reactions.hasNotice()));
       if (outcome.kind() == Kind.TIMED_OUT && (asks || !reactions.isRead())) {
-        reportUnread(step, outcome, reactions, test);
+        reportUnread(DiagnosticCode.OUTCOME_UNREAD, step, outcome, reactions, test);
       }
     } else {
       surroundings
@@ -250,8 +252,8 @@ final class OutcomeSlips {
    * suspect that follow a stopped task, because a skipped step does not skip its followers. A task
    * that also follows a notice joins both ways.
    */
-  private void reportUnread(FlowStep wait, Outcome outcome, Reactions reactions, String test) {
-    DiagnosticCode code = DiagnosticCode.OUTCOME_UNREAD;
+  private void reportUnread(
+      DiagnosticCode code, FlowStep wait, Outcome outcome, Reactions reactions, String test) {
     // Outside a loop or block, the tests inside it are enough.
     Predicate<FlowStep> suspect =
         it ->

@@ -10,6 +10,8 @@ import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Rule;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Table;
+import io.distric.dsl.ast.Test;
+import io.distric.dsl.ast.Test.Expectation;
 import io.distric.dsl.check.Sources.Part;
 import io.distric.dsl.expand.Calls;
 import io.distric.dsl.expand.DecisionCall;
@@ -73,6 +75,7 @@ final class UseLint {
     model.workflows().forEach(workflow -> used.addAll(WorkflowConstants.names(workflow)));
     model.workflows().forEach(workflow -> workflow.allSteps().forEach(this::collectTables));
     model.connections().forEach(it -> it.settings().forEach(setting -> collect(setting.value())));
+    model.tests().stream().flatMap(UseLint::expressions).forEach(this::collect);
     for (DeclarationKind kind : DeclarationKind.in(DeclarationKind.Namespace.VALUES)) {
       model.declarations(kind).forEach(this::checkUsed);
     }
@@ -82,6 +85,46 @@ final class UseLint {
   private void collect(Expr expr) {
     ReadPaths.of(expr).forEach(path -> used.add(path.head()));
     Calls.in(expr).forEach(call -> used.add(call.function()));
+  }
+
+  private static Stream<Expr> expressions(Test test) {
+    Stream.Builder<Expr> all = Stream.builder();
+    test.rows().forEach(rows -> rows.rows().forEach(all));
+    for (Test.Given given : test.givens()) {
+      all.add(given.message());
+      if (given.direct().orElse(null) instanceof Test.Direct.Signal signal) {
+        signal.key().ifPresent(all);
+      }
+    }
+    for (Test.Mock mock : test.mocks()) {
+      mock.takes().ifPresent(all);
+      if (mock.answer().outcome() instanceof Test.Answer.Value(Expr value)) {
+        all.add(value);
+      }
+    }
+    return Stream.concat(all.build(), test.expectations().stream().flatMap(UseLint::expressions));
+  }
+
+  private static Stream<Expr> expressions(Expectation expectation) {
+    return switch (expectation) {
+      case Expectation.Match _, Expectation.NoMatch _ -> Stream.empty();
+      case Expectation.Run it -> values(it.params(), List.of(), Optional.empty());
+      case Expectation.Emit it -> values(it.data(), List.of(), Optional.empty());
+      case Expectation.Reply it -> values(it.fields(), List.of(), Optional.empty());
+      case Expectation.Request it -> values(it.values(), List.of(), Optional.empty());
+      case Expectation.Signal it -> values(it.payload(), it.labels(), it.key());
+      case Expectation.Cancel it -> values(it.labels(), List.of(), it.key());
+      case Expectation.Ended it -> values(it.expectedOutput(), it.expectedState(), it.at());
+      case Expectation.Task it -> values(it.params(), it.timing(), Optional.empty());
+      case Expectation.Never it -> expressions(it.action());
+      case Expectation.Holds it -> Stream.of(it.condition());
+    };
+  }
+
+  private static Stream<Expr> values(
+      List<Expr.Entry> some, List<Expr.Entry> more, Optional<Expr> option) {
+    return Stream.concat(
+        Stream.concat(some.stream(), more.stream()).map(Expr.Entry::value), option.stream());
   }
 
   private void collectTables(Step step) {

@@ -62,10 +62,15 @@ final class TestPrinter {
         new MapBuilder()
             .put(mock.secret() ? "secret" : target, mock.task())
             .putIfPresent("request", mock.request().map(Value.Text::new));
-    return switch (mock.answer()) {
-      case Test.Answer.Value answer ->
-          builder.put("result", Parameters.value(answer.value())).done();
-      case Test.Answer.Fault fault -> builder.put("error", fault.code()).done();
+    return answer(mock.answer(), builder).done();
+  }
+
+  private static MapBuilder answer(Test.Answer answer, MapBuilder mock) {
+    return switch (answer) {
+      case Test.Answer.Value result -> mock.put("result", Parameters.value(result.value()));
+      case Test.Answer.Fault fault -> mock.put("error", fault.code());
+      case Test.Answer.Delayed delayed ->
+          answer(delayed.answer(), mock).put("takes", Parameters.value(delayed.takes()));
     };
   }
 

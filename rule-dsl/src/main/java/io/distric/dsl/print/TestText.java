@@ -79,6 +79,11 @@ final class TestText {
     return switch (answer) {
       case Test.Answer.Value value -> ExpressionPrinter.print(value.value());
       case Test.Answer.Fault fault -> "error " + TextLiterals.literal(fault.code());
+      case Test.Answer.Delayed delayed ->
+          answer(delayed.answer())
+              + " with { takes: "
+              + ExpressionPrinter.print(delayed.takes())
+              + " }";
     };
   }
 

@@ -5,6 +5,7 @@ import io.distric.dsl.match.MalformedMessage;
 import io.distric.dsl.task.RequestPattern;
 import io.distric.dsl.testing.WorkflowTrials.Answer;
 import io.distric.dsl.value.Json;
+import io.distric.dsl.value.Times;
 import io.distric.dsl.value.Value;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -25,9 +26,23 @@ final class MockAnswers implements WorkflowTrials.Answers {
     }
   }
 
+  /** A mock whose option {@code takes} has no valid value. */
+  static final class InvalidDurationException extends Exception {
+    private static final long serialVersionUID = 1;
+
+    final transient Test.Mock mock;
+
+    InvalidDurationException(Test.Mock mock, Value found) {
+      super(
+          "takes is %s; write a duration from 0s to %dd, such as 5m"
+              .formatted(ExpectationChecker.shown(found), Test.PAUSE_MAX.toDays()));
+      this.mock = mock;
+    }
+  }
+
   /** Evaluates the mocks for the message that starts the instance. */
   MockAnswers(List<Test.Mock> mocks, TestExpressions expressions, Observation one)
-      throws MalformedMessage {
+      throws MalformedMessage, InvalidDurationException {
     for (Test.Mock mock : mocks) {
       Target target =
           new Target(mock.task(), mock.secret(), mock.request().flatMap(RequestPattern::parse));
@@ -36,15 +51,27 @@ final class MockAnswers implements WorkflowTrials.Answers {
   }
 
   private static Answer answer(Test.Mock mock, TestExpressions expressions, Observation one)
-      throws MalformedMessage {
-    return switch (mock.answer()) {
-      case Test.Answer.Fault(String code) -> new Answer(new byte[0], Optional.of(code));
-      case Test.Answer.Value _ -> {
-        Value value = expressions.answer(mock, one);
-        Value given = value == Value.Missing.MISSING ? Value.Null.NULL : value;
-        yield new Answer(Json.write(given), Optional.empty());
-      }
-    };
+      throws MalformedMessage, InvalidDurationException {
+    long millis = millis(mock, expressions, one);
+    if (mock.answer().outcome() instanceof Test.Answer.Fault(String code)) {
+      return new Answer(new byte[0], Optional.of(code), millis);
+    }
+    Value value = expressions.answer(mock, one);
+    Value given = value == Value.Missing.MISSING ? Value.Null.NULL : value;
+    return new Answer(Json.write(given), Optional.empty(), millis);
+  }
+
+  /** The value has passed JSON, where a duration is a text. */
+  private static long millis(Test.Mock mock, TestExpressions expressions, Observation one)
+      throws MalformedMessage, InvalidDurationException {
+    if (mock.takes().isEmpty()) {
+      return 0;
+    }
+    Value takes = expressions.value(mock.takes().get(), one);
+    return Times.duration(takes instanceof Value.Text(String text) ? text : "")
+        .filter(length -> !length.isNegative() && length.compareTo(Test.PAUSE_MAX) <= 0)
+        .orElseThrow(() -> new InvalidDurationException(mock, takes))
+        .toMillis();
   }
 
   @Override

@@ -45,6 +45,15 @@ record PlayedStory(TestScript script, TestExpressions expressions, WorkflowTrial
     return expressions.expected(expectation, script.seen().get(run.message()));
   }
 
+  /** Evaluates the expected labels of a task for the message that has started an instance. */
+  Map<String, Value> labels(Test.Expectation.Task task, Run run) throws MalformedMessage {
+    Map<String, Value> labels = new LinkedHashMap<>();
+    for (Expr.Entry label : task.labels()) {
+      labels.put(label.key(), expressions.value(label.value(), script.seen().get(run.message())));
+    }
+    return labels;
+  }
+
   Value expectedState(Test.Expectation.Ended ended, Run run) throws MalformedMessage {
     return expressions.expectedState(ended, script.seen().get(run.message()));
   }

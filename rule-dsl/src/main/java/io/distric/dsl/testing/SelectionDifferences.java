@@ -26,7 +26,7 @@ record SelectionDifferences(
       throws MalformedMessage {
     List<String> differences = new ArrayList<>();
     if (expectedKey.isPresent() || (labels.isEmpty() && expectedLabels.isEmpty())) {
-      Value expected = expectedKey.isEmpty() ? key : expressions.key(expectedKey.get(), message);
+      Value expected = expectedKey.isEmpty() ? key : expressions.value(expectedKey.get(), message);
       if (text(key) == null) {
         differences.add(
             "business key: expected a text or a number, found " + ExpectationChecker.shown(key));
@@ -36,7 +36,8 @@ record SelectionDifferences(
     }
     for (Expr.Entry label : expectedLabels) {
       Value found = labels.getOrDefault(label.key(), Value.Missing.MISSING);
-      compare("label " + label.key(), expressions.key(label.value(), message), found, differences);
+      compare(
+          "label " + label.key(), expressions.value(label.value(), message), found, differences);
     }
     labels.forEach(
         (name, value) -> {
@@ -48,7 +49,8 @@ record SelectionDifferences(
     return differences;
   }
 
-  private static void compare(String what, Value expected, Value found, List<String> differences) {
+  /** Adds a line if a key or a label differs. */
+  static void compare(String what, Value expected, Value found, List<String> differences) {
     if (text(found) == null || !Objects.equals(text(expected), text(found))) {
       differences.add(
           "%s: expected %s, found %s"

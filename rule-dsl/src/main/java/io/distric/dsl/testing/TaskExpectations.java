@@ -9,6 +9,7 @@ import io.distric.dsl.testing.WorkflowTrials.StepRun;
 import io.distric.dsl.value.Value;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -35,14 +36,19 @@ record TaskExpectations(PlayedStory story) {
     Period period = period(expected);
     List<String> details = new ArrayList<>();
     List<Long> found = new ArrayList<>();
+    TaskOverlaps overlaps = new TaskOverlaps(story, expected);
     for (Run run : story.runs().stream().filter(it -> !it.child()).toList()) {
       for (StepRun step : run.steps()) {
         if (step.workflow().equals(expected.workflow()) && step.step().equals(expected.step())) {
-          List<String> differences = differences(expected, run, step);
-          if (differences.isEmpty() && period.contains(step.at())) {
+          Map<String, Value> labels = story.labels(expected, run);
+          List<String> notes = new ArrayList<>(differences(expected, run, step));
+          notes.addAll(TaskOverlaps.differences(labels, step));
+          if (notes.isEmpty()
+              && period.contains(step.at())
+              && overlaps.selects(step, labels, notes)) {
             found.add(step.at());
           }
-          details.add(describe(step, differences));
+          details.add(describe(step, notes));
         }
       }
     }
@@ -57,7 +63,8 @@ record TaskExpectations(PlayedStory story) {
               () ->
                   found.isEmpty()
                       ? story.unstarted(expected.span(), expected.workflow())
-                      : Optional.empty());
+                      : Optional.empty())
+          .or(() -> found.isEmpty() ? overlaps.unproven(details) : Optional.empty());
     }
     List<String> lines =
         Stream.of(
@@ -78,10 +85,11 @@ record TaskExpectations(PlayedStory story) {
       switch (option.key()) {
         case "after" -> after = story.time(option.value());
         case "before" -> before = story.time(option.value());
-        default -> {
+        case "at" -> {
           at = story.times(option.value()).stream().sorted().toList();
           isList = at.size() != 1 || option.value() instanceof Expr.ListOf;
         }
+        default -> {}
       }
     }
     return new Period(at, isList && expected.times().isEmpty(), after, before);

@@ -142,9 +142,9 @@ final class TestExpressions {
     return data(mock, result(one)).fields().getOrDefault(ANSWER, Value.Missing.MISSING);
   }
 
-  /** Evaluates the expected business key of a signal. */
-  Value key(Expr key, Observation one) throws MalformedMessage {
-    return data(key, result(one)).fields().getOrDefault(ANSWER, Value.Missing.MISSING);
+  /** Evaluates an option that can use a message, such as an expected key or label. */
+  Value value(Expr option, Observation one) throws MalformedMessage {
+    return data(option, result(one)).fields().getOrDefault(ANSWER, Value.Missing.MISSING);
   }
 
   /** Whether a condition is true. */
@@ -178,7 +178,8 @@ final class TestExpressions {
   }
 
   private void add(Test.Mock mock) {
-    if (mock.answer() instanceof Test.Answer.Value(Expr value)) {
+    mock.takes().ifPresent(this::addValue);
+    if (mock.answer().outcome() instanceof Test.Answer.Value(Expr value)) {
       add(mock, List.of(new Expr.Entry(ANSWER, value)));
     }
   }
@@ -202,7 +203,8 @@ final class TestExpressions {
       }
       case Test.Expectation.Task task -> {
         add(task, task.params());
-        task.timing().forEach(entry -> addValue(entry.value()));
+        Test.Expectation.Task.TIMING.forEach(key -> task.option(key).ifPresent(this::addValue));
+        addSelection(Optional.empty(), task.labels());
       }
       case Test.Expectation.Never never -> add(never.action(), type);
       case Test.Expectation.Holds holds ->

@@ -55,22 +55,21 @@ public final class TestRunner {
    */
   public TestOutcome run(Test test, Instant today) {
     TestExpressions expressions = new TestExpressions(model, test, compiler);
-    TestMessages messages = new TestMessages(model, matcher, test, expressions);
     long begin = test.at().orElse(today).toEpochMilli();
-    TestScript script = new TestScript(model, test, expressions, messages, begin);
-    PlayedStory story = new PlayedStory(script, expressions, script.play(trials));
     try {
+      TestScript script = script(test, expressions, begin, /* awaitsCancellations= */ false);
+      TestOutcome outcome = play(test, script, expressions);
+      if (!outcome.failures().isEmpty() && script.lackedSignal()) {
+        // Only now, because an instance that goes on could change a test that passes without it.
+        script = script(test, expressions, begin, /* awaitsCancellations= */ true);
+        outcome = play(test, script, expressions);
+      }
       for (Observation one : script.evaluated()) {
         if (coverage.isPresent()) {
           coverage.get().record(one);
         }
       }
-      if (script.fault().isPresent()) {
-        return new TestOutcome(test, List.of(script.fault().get()));
-      }
-      List<Failure> failures = new ArrayList<>(story.refusals());
-      failures.addAll(new ExpectationChecker(story, reasons).failures(test.expectations()));
-      return new TestOutcome(test, failures, story.story().warnings());
+      return outcome;
     } catch (ValueTooLargeException e) {
       return new TestOutcome(
           test, List.of(new Failure(test.span(), String.valueOf(e.getMessage()), List.of())));
@@ -78,6 +77,23 @@ public final class TestRunner {
       throw new IllegalStateException(
           "internal error: a message that was already read is malformed", e);
     }
+  }
+
+  private TestScript script(
+      Test test, TestExpressions expressions, long begin, boolean awaitsCancellations) {
+    TestMessages messages = new TestMessages(model, matcher, test, expressions);
+    return new TestScript(model, test, expressions, messages, begin, awaitsCancellations);
+  }
+
+  private TestOutcome play(Test test, TestScript script, TestExpressions expressions)
+      throws MalformedMessage {
+    PlayedStory story = new PlayedStory(script, expressions, script.play(trials));
+    if (script.fault().isPresent()) {
+      return new TestOutcome(test, List.of(script.fault().get()));
+    }
+    List<Failure> failures = new ArrayList<>(story.refusals());
+    failures.addAll(new ExpectationChecker(story, reasons).failures(test.expectations()));
+    return new TestOutcome(test, failures, story.story().warnings());
   }
 
   /** The coverage of all tests that have run; empty if it is not measured. */

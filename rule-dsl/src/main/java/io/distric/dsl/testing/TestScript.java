@@ -42,6 +42,7 @@ final class TestScript implements WorkflowTrials.Script {
   private final TestMessages messages;
   private final TestedWorkflows tested;
   private final long begin;
+  private final boolean awaitsCancellations;
   private final List<Due> plan = new ArrayList<>();
 
   /** All messages and requests, by their positions. */
@@ -55,6 +56,7 @@ final class TestScript implements WorkflowTrials.Script {
 
   private @Nullable Observation last;
   private @Nullable Failure fault;
+  private boolean lackedSignal;
 
   private record Due(Test.Given given, long at) {}
 
@@ -62,15 +64,22 @@ final class TestScript implements WorkflowTrials.Script {
    * Plans the times of the messages.
    *
    * @param begin the first time of the clock, in milliseconds since the epoch
+   * @param awaitsCancellations see {@link #mayWaitForCancellation}
    */
   TestScript(
-      Model model, Test test, TestExpressions expressions, TestMessages messages, long begin) {
+      Model model,
+      Test test,
+      TestExpressions expressions,
+      TestMessages messages,
+      long begin,
+      boolean awaitsCancellations) {
     this.model = model;
     this.test = test;
     this.expressions = expressions;
     this.messages = messages;
     this.tested = new TestedWorkflows(model, test);
     this.begin = begin;
+    this.awaitsCancellations = awaitsCancellations;
     plan();
   }
 
@@ -175,8 +184,13 @@ final class TestScript implements WorkflowTrials.Script {
     List<Start> starts = new ArrayList<>();
     for (Sent run : runs) {
       if (tested.contains(run.name())) {
-        MockAnswers mocks = new MockAnswers(test.mocks(), expressions, one);
-        starts.add(new Start(run.name(), run.rule(), Json.write(run.data()), run.options(), mocks));
+        try {
+          MockAnswers mocks = new MockAnswers(test.mocks(), expressions, one);
+          starts.add(
+              new Start(run.name(), run.rule(), Json.write(run.data()), run.options(), mocks));
+        } catch (MockAnswers.InvalidDurationException e) {
+          fault = new Failure(e.mock.span(), String.valueOf(e.getMessage()), List.of());
+        }
       }
     }
     seen.add(one);
@@ -217,7 +231,9 @@ final class TestScript implements WorkflowTrials.Script {
 
   /** Returns whether an instance could have changed what the test finds. */
   boolean canAffectTest(WorkflowTrials.Run run) {
-    return tested.isNamed(run.workflow()) || canAffectRules(run);
+    return tested.isNamed(run.workflow())
+        || tested.holdsKeys(run.workflow())
+        || canAffectRules(run);
   }
 
   @Override
@@ -228,6 +244,17 @@ final class TestScript implements WorkflowTrials.Script {
                 it ->
                     it.direct().orElse(null) instanceof Test.Direct.Signal sent
                         && sent.name().equals(signal));
+  }
+
+  @Override
+  public boolean mayWaitForCancellation() {
+    lackedSignal = true;
+    return awaitsCancellations;
+  }
+
+  /** Returns whether a step has waited for a signal that nothing in the test can send. */
+  boolean lackedSignal() {
+    return lackedSignal;
   }
 
   boolean expectsOpen() {

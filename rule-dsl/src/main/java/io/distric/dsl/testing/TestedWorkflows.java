@@ -1,11 +1,14 @@
 package io.distric.dsl.testing;
 
+import io.distric.dsl.ast.Effect;
 import io.distric.dsl.ast.Model;
+import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Test;
 import io.distric.dsl.ast.Test.Expectation;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.check.WorkflowCalls;
+import io.distric.dsl.task.SchedulingOptions;
 import io.distric.dsl.task.TaskDescriptions;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -24,9 +27,16 @@ final class TestedWorkflows {
   private final Set<String> mocked = new HashSet<>();
   private final Map<String, List<Workflow>> families = new HashMap<>();
   private final Map<String, Set<String>> types = new HashMap<>();
+  private final boolean takesTime;
+
+  /** The workflows to which a rule gives the option {@code concurrency}. */
+  private final Set<String> limitedByRules;
+
   private boolean all;
 
   TestedWorkflows(Model model, Test test) {
+    takesTime = test.mocks().stream().anyMatch(mock -> mock.takes().isPresent());
+    limitedByRules = takesTime ? limitedByRules(model) : Set.of();
     test.mocks().forEach(mock -> mocked.add(mock.task()));
     model.workflows().forEach(workflow -> workflows.put(workflow.id(), workflow));
     for (Test.Given given : test.givens()) {
@@ -48,8 +58,24 @@ final class TestedWorkflows {
         named.add(ended.workflow());
       } else if (expectation instanceof Expectation.Task task) {
         named.add(task.workflow());
+        task.during().ifPresent(this::nameWorkflowOf);
       }
     }
+  }
+
+  private static Set<String> limitedByRules(Model model) {
+    return model.rules().stream()
+        .flatMap(rule -> rule.effects().stream())
+        .filter(Effect.Run.class::isInstance)
+        .map(Effect.Run.class::cast)
+        .filter(run -> run.options().find(Options.CONCURRENCY).isPresent())
+        .map(Effect.Run::workflow)
+        .collect(Collectors.toSet());
+  }
+
+  /** The ids of both the workflow and the task can contain dots. */
+  private void nameWorkflowOf(String task) {
+    workflows.keySet().stream().filter(id -> task.startsWith(id + ".")).forEach(named::add);
   }
 
   /** Returns whether the test needs no workflow. */
@@ -57,14 +83,23 @@ final class TestedWorkflows {
     return !all && named.isEmpty() && workflows.keySet().stream().noneMatch(this::contains);
   }
 
-  /** A workflow runs if the test names it, or if it can change what the rules do. */
+  /** A workflow runs if the test names it, or if it can delay tasks or change what the rules do. */
   boolean contains(String id) {
-    return isNamed(id) || sendsMessages(id) || changesRows(id);
+    return isNamed(id) || holdsKeys(id) || sendsMessages(id) || changesRows(id);
   }
 
   /** Returns whether the test names a workflow, or one that it can start. */
   boolean isNamed(String id) {
     return all || named.contains(id) || family(id).stream().anyMatch(it -> named.contains(it.id()));
+  }
+
+  /** Returns whether the tasks of a workflow can keep others waiting for a concurrency key. */
+  boolean holdsKeys(String id) {
+    return limitedByRules.contains(id)
+        || (takesTime
+            && family(id).stream()
+                .flatMap(it -> SchedulingOptions.computed(it).stream())
+                .anyMatch(option -> option.key().equals(Options.CONCURRENCY)));
   }
 
   boolean sendsMessages(String id) {

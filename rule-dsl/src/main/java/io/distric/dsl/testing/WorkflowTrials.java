@@ -9,6 +9,7 @@ import io.distric.dsl.value.Value;
 import io.distric.dsl.window.LiveRows;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.function.LongFunction;
@@ -52,6 +53,12 @@ public interface WorkflowTrials {
 
     /** Returns whether a step may wait for a signal that neither a mock nor a rule sends. */
     boolean mayWaitFor(String signal);
+
+    /**
+     * Returns whether a step may wait for any other signal, until something cancels it. If it times
+     * out or stays open, it has needed a mock after all.
+     */
+    boolean mayWaitForCancellation();
   }
 
   /**
@@ -144,8 +151,29 @@ public interface WorkflowTrials {
    *
    * @param at time of its start
    * @param params the parameters of a task; missing for other steps
+   * @param labels the labels of the task's {@code locality}
+   * @param attempts the times in which a worker has run the task
    */
-  record StepRun(String workflow, String step, long at, Value params) {}
+  record StepRun(
+      String workflow,
+      String step,
+      long at,
+      Value params,
+      Map<String, String> labels,
+      List<Attempt> attempts) {}
+
+  /**
+   * The time of an attempt.
+   *
+   * @param until time of its answer or interruption; {@link Long#MAX_VALUE}: it still runs
+   */
+  record Attempt(long from, long until) {
+
+    /** An attempt that starts at the end of another one does not overlap it. */
+    boolean overlaps(Attempt other) {
+      return from < other.until && other.from < until;
+    }
+  }
 
   /**
    * A request of a connection.
@@ -179,8 +207,9 @@ public interface WorkflowTrials {
    *
    * @param result the result as JSON; ignored if there is an error
    * @param fault error code; empty if the task succeeds
+   * @param millis the simulated time until the answer
    */
-  record Answer(byte[] result, Optional<String> fault) {}
+  record Answer(byte[] result, Optional<String> fault, long millis) {}
 
   /** The result of running a workflow. */
   sealed interface Trial {

@@ -72,6 +72,8 @@ final class CompleterTest {
         "test \"t\" { given Payment { user: { |; id country",
         "test \"t\" { expect match |; other",
         "test \"t\" { mock |; ml.score",
+        "test \"t\" { mock ml.score => {} with { |; takes",
+        "test \"t\" { expect task w.t with { |; labels during",
         "schema X { a: |; int string",
       })
   void shouldProposeWords(String text, String offered) {

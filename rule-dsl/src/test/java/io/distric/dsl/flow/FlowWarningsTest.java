@@ -40,6 +40,9 @@ final class FlowWarningsTest {
           EITHER workflow pay: other after a                                                  | R528 pay
           foreach each: n in [1] { EITHER } PAY after each                                    | R528 pay
           wait a: signal("yes", "later") with { roles: ["r"] } PAY after a                    | R528 pay
+          wait a: signal("yes", "later") with { roles: ["r"] } PAY after a output { s: a.signal } | R811 pay
+          wait a: signal("yes", "later") with { roles: ["r"] } PAY after a if a.signal == "yes" | ''
+          wait a: signal("yes", "ok") with { roles: ["r"] } PAY after a output { s: a.signal } | ''
           wait a: signal("abort") with { ends_with_steps: true } while { GET } PAY after a    | R528 pay
           wait a: signal("s") with { payload: { approved: "boolean" } } PAY after a           | R528 pay
           wait a: signal("s") with { timeout: 1d, optional: true } PAY after a                | R528 pay

@@ -138,6 +138,10 @@ final class RandomModels {
   }
 
   private Test.Answer answer() {
+    return random.nextInt(3) == 0 ? new Test.Answer.Delayed(outcome(), exprs.expr(1)) : outcome();
+  }
+
+  private Test.Answer outcome() {
     return random.nextBoolean()
         ? new Test.Answer.Value(exprs.expr(2))
         : new Test.Answer.Fault(exprs.text());

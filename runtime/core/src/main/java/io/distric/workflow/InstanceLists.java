@@ -4,12 +4,15 @@ import io.distric.api.InstanceFilter;
 import io.distric.api.InstanceRecord;
 import io.distric.api.InstanceSearch;
 import io.distric.api.TaskDemand;
+import io.distric.dsl.ast.Locality;
 import io.distric.workflow.state.EngineState;
 import io.distric.workflow.state.OpenSteps;
 import io.distric.workflow.state.SignalFate;
 import io.distric.workflow.state.instance.InstanceHeader;
 import io.distric.workflow.state.instance.InstanceIds;
+import io.distric.workflow.state.instance.InstanceState;
 import io.distric.workflow.state.instance.Lineage;
+import io.distric.workflow.state.steps.TaskState;
 import io.distric.workflow.state.views.AwaitedSignals;
 import io.distric.workflow.state.views.DeadLetter;
 import io.distric.workflow.state.views.DeadLetterFilter;
@@ -129,6 +132,29 @@ public final class InstanceLists {
   /** Returns the fate of a signal, see {@link SignalFate#of(UUID, UUID, long, EngineState)}. */
   public Optional<SignalFate> fate(UUID instance, UUID outermost, long signal) {
     return SignalFate.of(instance, outermost, signal, state);
+  }
+
+  /** Returns the labels that a task of an open instance asks of its worker. */
+  public Optional<Locality> locality(UUID task) {
+    InstanceState instance = state.instances.get(InstanceIds.instanceOf(task));
+    int ordinal = InstanceIds.ordinalOf(task);
+    return Optional.ofNullable(instance)
+        .flatMap(
+            it ->
+                taskOf(it, ordinal)
+                    .map(known -> it.header.demand(ordinal, known, false).locality()));
+  }
+
+  /** Returns whether a step of an open instance has begun, and has not ended. */
+  public boolean isOpen(UUID task) {
+    return Optional.ofNullable(state.instances.get(InstanceIds.instanceOf(task)))
+        .flatMap(instance -> taskOf(instance, InstanceIds.ordinalOf(task)))
+        .filter(known -> !known.stage().ended())
+        .isPresent();
+  }
+
+  private static Optional<TaskState> taskOf(InstanceState instance, int ordinal) {
+    return Optional.ofNullable(instance.tasks[ordinal]);
   }
 
   EngineState state() {

@@ -167,10 +167,12 @@ record TestBuilder(ClauseParts parts, ClauseComments comments) {
   }
 
   private Test.Mock mock(DistricParser.TestMockContext tree) {
-    Test.Answer answer =
+    Test.Answer outcome =
         tree.plainText() == null
             ? new Test.Answer.Value(parts.expr(tree.expr()))
             : new Test.Answer.Fault(parts.name(tree.plainText()));
+    Test.Answer answer =
+        endings().delayed(outcome, parts.with(tree.with(), "mock", Set.of("takes")));
     String name = parts.name(tree.qualified());
     if (tree.mocked() == null) {
       return new Test.Mock(name, answer, parts.span(tree));

@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Reads what a test expects of instances and their steps. The keys are the same in all file
- * formats.
+ * Reads what a test expects of instances and their steps, and the options of its mocks. The keys
+ * are the same in all file formats.
  */
 public record EndingReader(ReadContext context, ParameterReader parameters) {
 
@@ -21,7 +21,7 @@ public record EndingReader(ReadContext context, ParameterReader parameters) {
 
   /** Options of an expected run of a step. */
   public static final Set<String> TASK_KEYS =
-      Keys.joined(Keys.of("times"), Test.Expectation.Task.TIMING);
+      Keys.joined(Keys.of("times"), Test.Expectation.Task.OPTIONS);
 
   /**
    * Reads the expected instances.
@@ -49,11 +49,17 @@ public record EndingReader(ReadContext context, ParameterReader parameters) {
         : ended.withExpectedState(state, keys.get("state").orElseThrow().span());
   }
 
-  /** Reads the options {@code at}, {@code after} and {@code before}. */
+  /** Reads the options that select the runs of a step. */
   public List<Expr.Entry> timing(CheckedMap keys) {
-    return Test.Expectation.Task.TIMING.stream()
+    return Test.Expectation.Task.OPTIONS.stream()
         .flatMap(key -> parameters.find(keys, key).map(it -> new Expr.Entry(key, it)).stream())
         .toList();
+  }
+
+  /** Adds the option {@code takes} of a mock to its answer. */
+  public Test.Answer delayed(Test.Answer answer, CheckedMap keys) {
+    Optional<Expr> takes = parameters.find(keys, "takes");
+    return takes.isEmpty() ? answer : new Test.Answer.Delayed(answer, takes.get());
   }
 
   /** Reads the option {@code times}, which is 0 after {@code expect no}. */

@@ -23,7 +23,9 @@ record TestReader(ReadContext context, ParameterReader parameters, ConditionRead
   private static final List<String> GIVEN = List.of("message", "workflow", "schedule", "signal");
   private static final Set<String> ROWS = Keys.of("table", "rows");
   private static final Set<String> MOCK =
-      Keys.of("task", "connection", "request", "secret", "result", "error");
+      Keys.of("task", "connection", "request", "secret", "result", "error", "takes");
+  private static final Set<String> TASK =
+      Keys.joined(Keys.of("task", "of", "params"), EndingReader.TASK_KEYS);
   private static final List<String> KINDS =
       List.of(
           "match",
@@ -174,10 +176,11 @@ record TestReader(ReadContext context, ParameterReader parameters, ConditionRead
       return Optional.empty();
     }
     Node value = section.get(kind.get()).orElseThrow();
-    Test.Answer answer =
+    Test.Answer outcome =
         kind.get().equals("result")
             ? new Test.Answer.Value(parameters.value(value))
             : new Test.Answer.Fault(context.name(value, "error"));
+    Test.Answer answer = new EndingReader(context, parameters).delayed(outcome, section);
     return Optional.of(
         new Test.Mock(task, target.equals("secret"), request, answer, section.node().span()));
   }
@@ -218,8 +221,7 @@ record TestReader(ReadContext context, ParameterReader parameters, ConditionRead
                   "times",
                   "at")
               .map(this::ended);
-      case "task" ->
-          only(node, "task", "of", "params", "times", "at", "after", "before").map(this::task);
+      case "task" -> CheckedMap.of(node, "an expectation", TASK, context).map(this::task);
       case "never" -> only(node, "never").flatMap(s -> s.get("never")).flatMap(this::never);
       default -> Optional.of(new Expectation.Holds(conditions.condition(node), span));
     };

@@ -86,7 +86,8 @@ public final class ChangePlanner {
     if (change instanceof CatalogChange.Bundle && !files.isEmpty()) {
       // The stored items have no positions in the files.
       Model placed = edits.isEmpty() ? check().patched(declared.declarations()) : model;
-      diagnostics.addAll(language.lint(placed, declared.rules(), files));
+      diagnostics.addAll(
+          language.lint(placed.withTests(declared.tests()), declared.rules(), files));
     }
     if (change instanceof CatalogChange.Adopt) {
       // The other warnings are as old as the items.

@@ -5,6 +5,7 @@ import io.distric.dsl.ast.DmnSource;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Rule;
+import io.distric.dsl.ast.Test;
 import io.distric.dsl.meaning.Meaning;
 import io.distric.dsl.read.ReadResult;
 import io.distric.dsl.source.Diagnostic;
@@ -26,6 +27,7 @@ public final class DeclaredItems {
   private final SequencedMap<ItemKey, Declaration> declarations = new TreeMap<>();
   private final Map<ItemKey, String> files = new HashMap<>();
   private final List<Diagnostic> diagnostics = new ArrayList<>();
+  private final List<Test> tests = new ArrayList<>();
   private Map<ItemKey, String> kept = Map.of();
 
   public static DeclaredItems read(List<SourceText> sources, CatalogLanguage language) {
@@ -44,6 +46,7 @@ public final class DeclaredItems {
     for (SourceText source : sources) {
       ReadResult reading = language.read(source);
       declared.diagnostics.addAll(reading.diagnostics());
+      declared.tests.addAll(reading.model().tests());
       Declaration.each(
           reading.model(), (key, declaration) -> declared.add(key, declaration, source.name()));
     }
@@ -122,6 +125,11 @@ public final class DeclaredItems {
 
   public List<Diagnostic> diagnostics() {
     return diagnostics;
+  }
+
+  /** Returns the tests of the texts. They are no items, but can use them. */
+  public List<Test> tests() {
+    return tests;
   }
 
   public List<Rule> rules() {

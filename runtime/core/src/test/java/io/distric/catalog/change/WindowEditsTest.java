@@ -60,6 +60,15 @@ final class WindowEditsTest {
   }
 
   @Test
+  void shouldNotCallAWindowUnusedThatATestReads() {
+    // when
+    Done done = harness.done(bundle(WINDOW + "\ntest \"it\" { given {} expect w.count == 0 }"));
+
+    // then
+    assertEquals(List.of(), warnings(done));
+  }
+
+  @Test
   void shouldWarnThatARollbackDeclaresAnEmptyWindow() {
     // given
     assertEquals(List.of("R708 nothing uses window 'w'"), warnings(harness.done(bundle(WINDOW))));

@@ -17,6 +17,7 @@ import io.distric.command.PlannedTime;
 import io.distric.command.Room;
 import io.distric.command.SenderRoles;
 import io.distric.command.TaggedFields;
+import io.distric.dsl.ast.Locality;
 import io.distric.dsl.ast.Sender;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.check.WorkflowCalls;
@@ -75,6 +76,7 @@ final class EngineTrial {
   private final TrialCatalog catalog;
   private final Script script;
   private final boolean hasStates;
+
   private final TrialRun.Context context;
   private final PartitionEngine engine =
       new PartitionEngine(0, definition -> read(definition.workflow()));
@@ -90,6 +92,10 @@ final class EngineTrial {
 
   private final Set<UUID> instances = new HashSet<>();
   private final Map<UUID, TrialRun> runsByTask = new HashMap<>();
+
+  /** The report of the last attempt of each task. */
+  private final Map<UUID, Due> answers = new HashMap<>();
+
   private final List<String> notes = new ArrayList<>();
   private final Set<String> faults = new LinkedHashSet<>();
   private final List<Refusal> refusals = new ArrayList<>();
@@ -142,6 +148,7 @@ final class EngineTrial {
                       "it seems to run without end; check its loops and the retries of its tasks",
                       now));
     }
+    runs.values().forEach(run -> run.refuseOpenWaits(engine.lists()::isOpen));
     notes.addAll(faults);
     return new WorkflowTrials.Story(
         runs.values().stream().flatMap(run -> run.results().stream()).toList(),
@@ -374,12 +381,32 @@ final class EngineTrial {
     if (hasStates) {
       noteStates(applied);
     }
-    for (Assignment assignment : applied.assignments()) {
-      TrialRun run = Objects.requireNonNull(runsByTask.get(assignment.task()));
-      if (run.isOpen()) {
-        run.answer(assignment, now).ifPresent(report -> plan(run, report));
+    followAttempts(applied);
+  }
+
+  /** Acts as a worker, whose mocks end at once when they are interrupted. */
+  private void followAttempts(Applied applied) {
+    for (UUID task : applied.cancellations()) {
+      runOf(task).interrupted(task, now);
+      Due answer = answers.remove(task);
+      if (answer != null && answer.report().at() > now) {
+        reports.remove(answer);
       }
     }
+    for (Assignment assignment : applied.assignments()) {
+      UUID task = assignment.task();
+      TrialRun run = runOf(task);
+      if (run.isOpen()) {
+        Map<String, String> labels =
+            engine.lists().locality(task).map(Locality::labels).orElse(Map.of());
+        run.answer(assignment, labels, now)
+            .ifPresent(report -> answers.put(task, plan(run, report)));
+      }
+    }
+  }
+
+  private TrialRun runOf(UUID task) {
+    return Objects.requireNonNull(runsByTask.get(task));
   }
 
   private void noteStates(Applied applied) {
@@ -400,8 +427,10 @@ final class EngineTrial {
         .forEach(run -> run.noteStates(states, now));
   }
 
-  private void plan(TrialRun run, TrialRun.Report report) {
-    reports.add(new Due(run, report, ++numbers));
+  private Due plan(TrialRun run, TrialRun.Report report) {
+    Due due = new Due(run, report, ++numbers);
+    reports.add(due);
+    return due;
   }
 
   private void note(Event.SignalChanged signal) {

@@ -19,7 +19,8 @@ import java.util.stream.Collectors;
 
 /**
  * Runs workflows of tests on the workflow engine, without a replicated log and in simulated time.
- * Tasks with a mock complete at once, and {@code core.} tasks really run. Confined to one thread.
+ * Mocks answer at once or after their time, and {@code core.} tasks really run. Confined to one
+ * thread.
  */
 public final class EngineTrials implements WorkflowTrials {
 

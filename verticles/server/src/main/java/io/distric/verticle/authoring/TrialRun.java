@@ -25,6 +25,7 @@ import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +33,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -57,7 +59,14 @@ final class TrialRun {
   private final List<WorkflowTrials.Request> requests = new ArrayList<>();
 
   private final Set<String> warnings = new LinkedHashSet<>();
+
+  /** The waits without a mock that only a cancellation may end, by the ids of their tasks. */
+  private final Map<UUID, Unanswered> unanswered = new LinkedHashMap<>();
+
   private int separateAnswers;
+
+  /** The beginning of a wait, and the sentence that asks for its mock. */
+  private record Unanswered(long since, String why) {}
 
   /** The result of a task, or a signal, and the time when the engine gets it. */
   record Report(long at, Supplier<Command> command) {
@@ -123,15 +132,37 @@ final class TrialRun {
 
   /** Records the change of a step, and returns the signals of mocks. */
   List<Report> follow(Event.TaskChanged event, long now) {
+    if (event.status().terminal()) {
+      Unanswered wait = unanswered.remove(event.task());
+      if (wait != null && event.error() != null && event.error().code().equals(TIMEOUT)) {
+        refuse(wait.why, now);
+      }
+    }
     List<Report> reports = new ArrayList<>();
+    Optional<TrialSteps.Waiting> waiting = steps.follow(event);
     try {
-      for (TrialSteps.Waiting waiting : steps.follow(List.of(event))) {
-        signal(waiting, now, reports);
+      if (waiting.isPresent()) {
+        signal(waiting.get(), now, reports);
       }
     } catch (UntestableException e) {
       refuse(String.valueOf(e.getMessage()), now);
     }
     return reports;
+  }
+
+  /** Records that the engine has interrupted the running attempt of a task. */
+  void interrupted(UUID task, long now) {
+    steps.stopped(task, now);
+  }
+
+  /** Gives up the instance if a wait without a mock is still open at the end of the test. */
+  void refuseOpenWaits(Predicate<UUID> isOpen) {
+    unanswered.forEach(
+        (task, wait) -> {
+          if (isOpen.test(task)) {
+            refuse(wait.why, wait.since);
+          }
+        });
   }
 
   /**
@@ -141,7 +172,7 @@ final class TrialRun {
   private void signal(TrialSteps.Waiting waiting, long now, List<Report> reports)
       throws UntestableException {
     String step = waiting.step().id();
-    Map.Entry<String, Answer> mocked = mockedSignal(waiting);
+    Map.Entry<String, Answer> mocked = mockedSignal(waiting, now);
     if (mocked == null) {
       return;
     }
@@ -150,7 +181,7 @@ final class TrialRun {
       String sender = waiting.step().answer().separate() ? "test-" + ++separateAnswers : "test";
       reports.add(
           new Report(
-              now,
+              now + answer.millis(),
               new Command.SendSignal(
                   waiting.instance(),
                   mocked.getKey(),
@@ -166,14 +197,17 @@ final class TrialRun {
                   .formatted(step)
               : "the mock of the signal '%s' can only have the error \"timeout\""
                   .formatted(mocked.getKey()));
+    } else if (answer.millis() > 0) {
+      throw new UntestableException(
+          "'%s' times out after its own timeout; remove 'takes' from its mock".formatted(step));
     }
   }
 
   /**
    * Returns the name and the mock of the signal for a step. Prefers a mock with a result. Returns
-   * null if there is no mock, but a rule or the test can send the signal.
+   * null if there is no mock, but the step can end without one.
    */
-  private Map.@Nullable Entry<String, Answer> mockedSignal(TrialSteps.Waiting waiting)
+  private Map.@Nullable Entry<String, Answer> mockedSignal(TrialSteps.Waiting waiting, long now)
       throws UntestableException {
     String step = waiting.step().id();
     Optional<Answer> own = mocks.next(waiting.workflow() + "." + step);
@@ -198,16 +232,20 @@ final class TrialRun {
           waiting.step().timesOut()
               ? ", or mock %s => error \"timeout\" to test its time-out".formatted(waiting.signal())
               : "";
-      throw new UntestableException(
+      String why =
           "'%s' waits for the signal '%s', which has no mock; add mock %s => …%s"
-              .formatted(step, waiting.signal(), waiting.signal(), timeout));
+              .formatted(step, waiting.signal(), waiting.signal(), timeout);
+      if (!context.script.mayWaitForCancellation()) {
+        throw new UntestableException(why);
+      }
+      unanswered.put(waiting.task(), new Unanswered(now, why));
     }
     return found;
   }
 
   /** Returns the report of an attempt; empty if the test cannot answer it. */
-  Optional<Report> answer(Assignment assignment, long now) {
-    steps.assigned(assignment);
+  Optional<Report> answer(Assignment assignment, Map<String, String> labels, long now) {
+    steps.assigned(assignment, labels, now);
     try {
       return Optional.of(report(assignment, now));
     } catch (UntestableException e) {
@@ -229,12 +267,12 @@ final class TrialRun {
     }
     Optional<Answer> own = mocks.next(steps.workflow(assignment.task()) + "." + assignment.step());
     if (connection != null && attempt instanceof MockedAttempt.Request request) {
-      return new Report(now, results.noted(response(assignment, connection.name(), request, own)));
+      return response(assignment, connection.name(), request, own, now);
     }
     Optional<Answer> answer = own.or(() -> mocks.next(assignment.type()));
     if (answer.isPresent()) {
       checkStatus(assignment, answer.get());
-      return new Report(now, results.noted(command(assignment, answer.get())));
+      return delayed(command(assignment, answer.get()), answer.get(), now);
     }
     if (TaskDescriptions.types(TaskDescription.Origin.RESERVED).contains(assignment.type())
         && core.thread(assignment.type()) == TaskThread.EVENT_LOOP) {
@@ -257,6 +295,13 @@ final class TrialRun {
     throw new UntestableException(
         "task '%s' is of type %s, which has no mock and is no core task; add mock %s => …"
             .formatted(assignment.step(), assignment.type(), assignment.type()));
+  }
+
+  /** An attempt that is interrupted before its answer must not leave its error code. */
+  private Report delayed(Command report, Answer mock, long now) {
+    return mock.millis() == 0
+        ? new Report(now, results.noted(report))
+        : new Report(now + mock.millis(), () -> results.noted(report));
   }
 
   /** Without a connection, each result of a mock completes an HTTP task. */
@@ -292,8 +337,12 @@ final class TrialRun {
     return Optional.of(value instanceof Value.Text(String text) ? text : Json.text(value));
   }
 
-  private Command response(
-      Assignment assignment, String connection, MockedAttempt.Request request, Optional<Answer> own)
+  private Report response(
+      Assignment assignment,
+      String connection,
+      MockedAttempt.Request request,
+      Optional<Answer> own,
+      long now)
       throws UntestableException {
     WorkflowTrials.Request sent =
         new WorkflowTrials.Request(
@@ -312,10 +361,10 @@ final class TrialRun {
                         "the request of task '%s' has no mock; add mock %s => { status: 200 }"
                             .formatted(assignment.step(), name)));
     if (answer.fault().isPresent()) {
-      return command(assignment, answer);
+      return delayed(command(assignment, answer), answer, now);
     }
     try {
-      return request.answered(assignment, answer.result(), core);
+      return delayed(request.answered(assignment, answer.result(), core), answer, now);
     } catch (IOException e) {
       throw new UntestableException(
           "the mock for " + name + " is no response; write it as in { status: 200, body: {} }");

@@ -5,6 +5,7 @@ import io.distric.api.Status;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.check.WorkflowCalls;
+import io.distric.dsl.testing.WorkflowTrials.Attempt;
 import io.distric.dsl.testing.WorkflowTrials.StepRun;
 import io.distric.dsl.value.Json;
 import io.distric.dsl.value.Value;
@@ -31,7 +32,26 @@ final class TrialSteps {
   private final Map<UUID, Started> started = new LinkedHashMap<>();
 
   /** A step, and the instance whose workflow contains it. */
-  private record Started(UUID instance, StepRun run) {}
+  private static final class Started {
+    final UUID instance;
+    final String workflow;
+    final String step;
+    final long at;
+    final List<Attempt> attempts = new ArrayList<>();
+    Value params = Value.Missing.MISSING;
+    Map<String, String> labels = Map.of();
+
+    Started(Event.TaskChanged event, String step) {
+      this.instance = event.instance();
+      this.workflow = event.workflow();
+      this.step = step;
+      this.at = event.time();
+    }
+
+    StepRun run() {
+      return new StepRun(workflow, step, at, params, labels, List.copyOf(attempts));
+    }
+  }
 
   TrialSteps(Map<String, Workflow> workflows, String tested) {
     this.workflows = workflows;
@@ -42,30 +62,30 @@ final class TrialSteps {
    * A step that began to wait for a signal.
    *
    * @param instance instance to which the signal must be sent
+   * @param task id of this run of the step
    * @param workflow id of the workflow that contains the step
    * @param step the step
    */
-  record Waiting(UUID instance, String workflow, Step.Wait step) {
+  record Waiting(UUID instance, UUID task, String workflow, Step.Wait step) {
     String signal() {
       return step.signal().orElseThrow();
     }
   }
 
-  /** Records started steps, and returns those that wait for a signal. */
-  List<Waiting> follow(List<Event> events) {
-    List<Waiting> waiting = new ArrayList<>();
-    for (Event event : events) {
-      if (event instanceof Event.TaskChanged changed
-          && (changed.status() == Status.RUNNING || changed.status() == Status.PENDING)) {
-        String id = id(changed.step());
-        StepRun run = new StepRun(changed.workflow(), id, changed.time(), Value.Missing.MISSING);
-        started.putIfAbsent(changed.task(), new Started(changed.instance(), run));
-        waits(changed.workflow(), id)
-            .map(step -> new Waiting(changed.instance(), changed.workflow(), step))
-            .ifPresent(waiting::add);
-      }
+  /** Records the change of a step. Returns the step if it begins to wait for a signal. */
+  Optional<Waiting> follow(Event.TaskChanged event) {
+    if (event.status() != Status.RUNNING) {
+      stopped(event.task(), event.time());
     }
-    return waiting;
+    // A pending step with an error waits for a retry, and may never have got a worker.
+    if (event.status() != Status.RUNNING
+        && (event.status() != Status.PENDING || event.error() != null)) {
+      return Optional.empty();
+    }
+    String id = id(event.step());
+    started.putIfAbsent(event.task(), new Started(event, id));
+    return waits(event.workflow(), id)
+        .map(step -> new Waiting(event.instance(), event.task(), event.workflow(), step));
   }
 
   private static String id(String path) {
@@ -85,22 +105,28 @@ final class TrialSteps {
             .findFirst();
   }
 
-  /** Records the parameters of a task. */
-  void assigned(Assignment attempt) {
-    started.computeIfPresent(
-        attempt.task(),
-        (_, step) -> {
-          StepRun run = step.run;
-          Value params = Json.trusted(attempt.input());
-          return new Started(
-              step.instance, new StepRun(run.workflow(), run.step(), run.at(), params));
-        });
+  /** Records the start of an attempt, with its parameters and the labels of its locality. */
+  void assigned(Assignment attempt, Map<String, String> labels, long now) {
+    Started step = started.get(attempt.task());
+    if (step != null) {
+      step.params = Json.trusted(attempt.input());
+      step.labels = labels;
+      step.attempts.add(new Attempt(now, Long.MAX_VALUE));
+    }
+  }
+
+  /** Records the end of the running attempt of a task, if there is one. */
+  void stopped(UUID task, long now) {
+    Started step = started.get(task);
+    if (step != null && !step.attempts.isEmpty() && step.attempts.getLast().until() > now) {
+      step.attempts.add(new Attempt(step.attempts.removeLast().from(), now));
+    }
   }
 
   /** The workflow that contains a task that has started. */
   String workflow(UUID task) {
     Started step = started.get(task);
-    return step == null ? tested : step.run.workflow();
+    return step == null ? tested : step.workflow;
   }
 
   /** Returns all steps that have started, in this order. */
@@ -115,7 +141,7 @@ final class TrialSteps {
             Objects.requireNonNull(workflows.get(workflow)),
             id -> Optional.ofNullable(workflows.get(id)));
     return started.values().stream()
-        .filter(step -> step.instance.equals(instance) || inner.contains(step.run.workflow()))
+        .filter(step -> step.instance.equals(instance) || inner.contains(step.workflow))
         .map(Started::run)
         .toList();
   }
