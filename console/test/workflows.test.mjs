@@ -37,6 +37,16 @@ workflow refund {
 workflow leave {
   wait check: signal("approved", "rejected") with { roles: ["finance"] }
   output { answer: check.signal }
+}
+workflow dispatch {
+  wait review: signal("approved", "rejected") with { roles: ["finance"] }
+  fail refused: "refused" after review if review.signal == "rejected"
+  task charge: core.noop after refused
+  switch which: input.host after charge {
+    case "web1" { task first: core.noop }
+    case "web2", "web3" { task second: core.noop }
+    else { task other: core.noop }
+  }
 }`;
 const PHONE = { viewport: { width: 390, height: 844 } };
 
@@ -64,6 +74,23 @@ async function confirm(page, action) {
   await button(dialog(page), action).click();
   await dialog(page).waitFor({ state: 'detached' });
 }
+
+test('shows the deciding words of each condition above its step', async (t) => {
+  const id = await run('dispatch', { host: 'web1' });
+  await node.call('POST', `instances/${id}/signals`, { name: 'rejected' });
+  await reaches(id, 'failed');
+
+  const page = await open(t, `instances/${id}?step=charge`);
+
+  const caption = (step) => page.locator(`.graph-node[title^="${step} "] .graph-condition`);
+  await see(page.getByRole('complementary'), 'only if refused does not end the workflow');
+  await picture(page, 'conditions');
+  assert.equal(await caption('charge').innerText(), 'unless refused ends the workflow');
+  for (const [step, text] of Object.entries({ first: 'case "web1"', second: 'case "web2", "web3"', other: 'else' })) {
+    assert.equal(await caption(step).innerText(), text);
+    assert.ok(await caption(step).evaluate((it) => it.scrollWidth <= it.clientWidth), `${text} is cut off`);
+  }
+});
 
 test('draws a workflow before any run, starts it with a form, and draws the block of its instance', async (t) => {
   const page = await open(t, 'workflows');

@@ -87,6 +87,18 @@ export function Conditions({ of: { conditions } }: { of: Step }) {
   );
 }
 
+/**
+ * Shortens a condition for the line above a step, whose end is often cut off. So the deciding words come first:
+ * the beginning of "only if refused does not end the workflow" would say the opposite.
+ */
+function captionOf(condition: string): string {
+  return condition
+    .replace(/^only if (.+) does not end the workflow$/, 'unless $1 ends the workflow')
+    .replace(/^only if [^"]+? chooses (?=case |else)/, '')
+    .replaceAll(/(?<=^case .*) or chooses (?=case |else)/g, ' or ')
+    .replace(/^only if [^"]+? gets (?=")/, 'on ');
+}
+
 function boxOf({ x, y, width }: Slot, height: number) {
   return { left: `${x - width / 2}px`, top: `${y}px`, width: `${width}px`, height: `${height}px` };
 }
@@ -166,7 +178,7 @@ function Node({ step, slot, chosen, onSelect }: NodeProps) {
       </span>
       {step.conditions.length > 0 && (
         <span class="graph-condition clip small" title={step.conditions.join('\n')} aria-hidden="true">
-          {step.conditions[0]}
+          {captionOf(step.conditions[0] ?? '')}
         </span>
       )}
       <span class="unseen">{step.status}</span>
