@@ -6,9 +6,9 @@ import java.util.Set;
 /** Determines the meaning of the names inside a clause of a test. */
 record TestWords(DocumentScanner scan, OpenBlock block) {
 
-  /** The clauses that options can follow. */
+  /** The clauses that options can follow. The clause is empty after its map. */
   private static final Set<String> WITH_OPTIONS =
-      Set.of("given", "requested", "run", "signal", "cancel", "task", "ending", "answer");
+      Set.of("given", "requested", "run", "signal", "cancel", "task", "ending", "answer", "");
 
   /** Interprets a name. Returns false if it is a part of an expression. */
   boolean read(Lexeme lexeme) {
