@@ -62,7 +62,8 @@ final class WindowEditsTest {
   @Test
   void shouldNotCallAWindowUnusedThatATestReads() {
     // when
-    Done done = harness.done(bundle(WINDOW + "\ntest \"it\" { given {} expect w.count == 0 }"));
+    String tests = "tests: [{name: it, given: {message: {}}, expect: [{expr: w.count == 0}]}]";
+    Done done = harness.done(bundle(WINDOW + tests));
 
     // then
     assertEquals(List.of(), warnings(done));
