@@ -72,8 +72,6 @@ final class CompleterTest {
         "test \"t\" { given Payment { user: { |; id country",
         "test \"t\" { expect match |; other",
         "test \"t\" { mock |; ml.score",
-        "test \"t\" { mock ml.score => {} with { |; takes",
-        "test \"t\" { expect task w.t with { |; labels during",
         "schema X { a: |; int string",
       })
   void shouldProposeWords(String text, String offered) {
@@ -85,6 +83,12 @@ final class CompleterTest {
       String label = word.replace("\"", "");
       assertTrue(labels.contains(label), () -> label + " is not among " + labels);
     }
+  }
+
+  @Test
+  void shouldProposeTheOptionsOfATestAfterAMap() {
+    assertTrue(labels("test \"t\" { mock ml.score => {} with { |").contains("takes"));
+    assertTrue(labels("test \"t\" { expect task w.t { a: 1 } with { |").contains("during"));
   }
 
   @ParameterizedTest
