@@ -85,6 +85,12 @@ final class CompleterTest {
     }
   }
 
+  @Test
+  void shouldProposeTheOptionsOfATestAfterAMap() {
+    assertTrue(labels("test \"t\" { mock ml.score => {} with { |").contains("takes"));
+    assertTrue(labels("test \"t\" { expect task w.t { a: 1 } with { |").contains("during"));
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = ';',

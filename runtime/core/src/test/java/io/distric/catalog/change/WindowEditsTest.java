@@ -60,6 +60,16 @@ final class WindowEditsTest {
   }
 
   @Test
+  void shouldNotCallAWindowUnusedThatATestReads() {
+    // when
+    String tests = "tests: [{name: it, given: {message: {}}, expect: [{expr: w.count == 0}]}]";
+    Done done = harness.done(bundle(WINDOW + tests));
+
+    // then
+    assertEquals(List.of(), warnings(done));
+  }
+
+  @Test
   void shouldWarnThatARollbackDeclaresAnEmptyWindow() {
     // given
     assertEquals(List.of("R708 nothing uses window 'w'"), warnings(harness.done(bundle(WINDOW))));
