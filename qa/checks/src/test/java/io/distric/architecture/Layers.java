@@ -117,7 +117,11 @@ record Layers(String parent, List<Set<String>> layers) {
   static Layers ofTasks(String root) {
     return new Layers(
         root + ".task",
-        List.of(Set.of("run"), Set.of("http", "isolation"), Set.of(""), Set.of("api", "host")));
+        List.of(
+            Set.of("run"),
+            Set.of("command", "http", "isolation"),
+            Set.of(""),
+            Set.of("api", "host")));
   }
 
   /** The empty name is the package {@code ingest} itself, with the verticle. */

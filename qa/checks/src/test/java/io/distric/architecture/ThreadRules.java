@@ -43,7 +43,8 @@ record ThreadRules(String root) {
               "TaskHost",
               "TaskProcess",
               "TaskProcesses",
-              "ProcessLog"),
+              "ProcessLog",
+              "CommandStreams"),
           "starting, stopping or deleting must not hold up or be interrupted by its caller",
           Set.of(
               "Node",

@@ -38,6 +38,11 @@ final class ConfigEnvironment {
           "DISTRIC_WORKER",
           "DISTRIC_COORDINATORS");
 
+  /** Variables that a task gives its command, which can itself run {@code distric}. */
+  private static final Pattern OF_COMMANDS =
+      Pattern.compile(
+          "DISTRIC_(INPUT_.*|TASK_ID|INSTANCE_ID|ATTEMPT|IDEMPOTENCY_KEY|PROCESS_MARK)");
+
   /**
    * Variables with parts of an address, which Kubernetes and Docker set for each service whose name
    * begins with {@code distric}.
@@ -71,6 +76,7 @@ final class ConfigEnvironment {
         (name, value) -> {
           if (name.startsWith(PREFIX)
               && !FOREIGN.contains(name)
+              && !OF_COMMANDS.matcher(name).matches()
               && !name.startsWith(SecretsConfig.VARIABLE_PREFIX)
               && !isServiceLink(name, value)) {
             variable(name, value);

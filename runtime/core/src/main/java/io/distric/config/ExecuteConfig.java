@@ -13,6 +13,8 @@ import java.util.Map;
  *     times as many tasks. {@code distric worker scale} changes it
  * @param pluginsDir folder with the JAR files and shared libraries of task plugins; empty: only
  *     built-in tasks
+ * @param commandsDir folder in which each executable file is a task type, named as the file without
+ *     an ending such as {@code .sh}. Commands run as the user of this process; empty: no commands
  * @param isolatedJars whether plugins in JAR files run in processes of their own, as those in
  *     shared libraries do
  * @param isolatedTasks maximum number of isolated tasks of each type that run at the same time.
@@ -37,6 +39,7 @@ public record ExecuteConfig(
     @Default("4096") int capacity,
     @Default("1") int instances,
     @Default("") String pluginsDir,
+    @Default("") String commandsDir,
     @Default("false") boolean isolatedJars,
     @Default("4") int isolatedTasks,
     @Default("256Mi") long isolatedBytesMax,

@@ -75,14 +75,14 @@ enum Inheritance {
 
   /**
    * The default value, unless the file of the namespace has another. Brokers and plugins come with
-   * credentials, and MVEL can do all that the process can. The other keys name clients, task types
-   * or plugins of one namespace.
+   * credentials, and MVEL and commands can do all that the process can. The other keys name
+   * clients, task types or plugins of one namespace.
    */
   OWN(
       """
       ingest: priorities
       coordinate: placement builtInTasks
-      execute: pluginsDir
+      execute: pluginsDir commandsDir
       kafka: servers topics sendTopics propertiesFile startTime contentType ignoreMessageId name
       kafka: roles
       mqtt: url topics sendTopics user password authoritiesFile contentType ignoreMessageId name

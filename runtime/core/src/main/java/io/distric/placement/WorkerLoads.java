@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -73,7 +74,7 @@ public final class WorkerLoads {
     known.failed = false;
     for (Slots slots : offered) {
       WorkerSession.Type type = known.type(slots.type());
-      if (!type.offered) {
+      if (!type.offered || type.hideable != slots.hideable()) {
         type.offered = true;
         type.hideable = slots.hideable();
         hidden.update(slots.type(), sessions.values());
@@ -89,7 +90,23 @@ public final class WorkerLoads {
       type.strays = Math.max(0, slots.running() - type.running);
       more |= full && known.room(type) > 0;
     }
+    if (known.types.size() > offered.size()) {
+      withdrawOthers(known, offered);
+    }
     return more;
+  }
+
+  /** A worker ceases to offer the type of a command when its file is removed. */
+  private void withdrawOthers(WorkerSession session, List<Slots> offered) {
+    Set<String> names = offered.stream().map(Slots::type).collect(Collectors.toSet());
+    session.types.forEach(
+        (name, type) -> {
+          if (type.offered && !names.contains(name)) {
+            type.offered = false;
+            type.capacity = 0;
+            index.setSignature(name, type, null);
+          }
+        });
   }
 
   private WorkerSession open(String worker, String name) {

@@ -90,7 +90,12 @@ public final class TaskIsolation {
     return task.with(wanted);
   }
 
-  private TaskPlugin fallBack(TaskPlugin weaker, String missing, String advice) {
+  /**
+   * Returns the plugin for an attempt that this worker cannot isolate as it asks.
+   *
+   * @param missing what the worker cannot do
+   */
+  public TaskPlugin fallBack(TaskPlugin weaker, String missing, String advice) {
     String type = weaker.name();
     String problem =
         "%s asks for isolation, but this worker cannot %s; %s".formatted(type, missing, advice);

@@ -5,6 +5,7 @@ import io.distric.config.ExecuteConfig;
 import io.distric.config.NodeConfig;
 import io.distric.config.SecretsConfig;
 import io.distric.dsl.ast.Isolation;
+import io.distric.job.Jobs;
 import io.distric.protocol.Assignment;
 import io.distric.secret.Secrets;
 import io.distric.task.HideableTask;
@@ -13,12 +14,15 @@ import io.distric.task.SendingTask;
 import io.distric.task.api.SecretStore;
 import io.distric.task.api.TaskPlugin;
 import io.distric.task.api.TaskSignature;
+import io.distric.task.command.CommandFolder;
+import io.distric.task.command.CommandTask;
 import io.distric.task.http.HttpConnections;
 import io.distric.task.http.HttpShortForm;
 import io.distric.task.http.HttpTask;
 import io.distric.task.http.PrivateAddresses;
 import io.distric.task.isolation.IsolatedTask;
 import io.distric.task.isolation.TaskIsolation;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -31,10 +35,14 @@ import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The task types that a worker runs: built-in ones and those of plugins. */
+/** The task types that a worker runs: built-in ones, those of plugins, and commands. */
 public final class TaskRegistry {
+
+  private static final Duration COMMANDS_PAUSE = Duration.ofSeconds(1);
 
   private final SequencedMap<String, TaskPlugin> plugins = new TreeMap<>();
 
@@ -52,6 +60,7 @@ public final class TaskRegistry {
 
   private final List<SecretStore> stores = new ArrayList<>();
   private Secrets secrets = Secrets.NONE;
+  private @Nullable CommandFolder commandFolder;
 
   private final TaskIsolation isolation;
 
@@ -111,6 +120,11 @@ public final class TaskRegistry {
     if (!config.pluginsDir().isEmpty()) {
       new PluginFolder(config).load(registry);
     }
+    if (!config.commandsDir().isEmpty()) {
+      Map<String, String> taken = new HashMap<>(registry.origins);
+      taken.keySet().removeAll(registry.hideable);
+      registry.commandFolder = new CommandFolder(config, taken);
+    }
     return registry;
   }
 
@@ -129,6 +143,24 @@ public final class TaskRegistry {
     }
   }
 
+  /**
+   * Offers the commands in {@code commandsDir}, and follows the changes of this folder.
+   *
+   * @param resources gets what has to be closed after the attempts were interrupted
+   */
+  public void followCommands(BiConsumer<String, AutoCloseable> resources) {
+    CommandFolder folder = commandFolder;
+    if (folder != null) {
+      resources.accept("commands", folder);
+      folder.read();
+      new Jobs(resources).every("commands", COMMANDS_PAUSE, folder::read);
+    }
+  }
+
+  private Map<String, CommandTask> commands() {
+    return commandFolder == null ? Map.of() : commandFolder.tasks();
+  }
+
   /** Closes the connections to brokers. */
   public void closeSenders() {
     senders.forEach(SendingTask::close);
@@ -141,26 +173,33 @@ public final class TaskRegistry {
 
   /** Returns the plugin of a task type, or null. */
   public @Nullable TaskPlugin find(String type) {
-    return plugins.get(type);
+    CommandTask command = commands().get(type);
+    return command == null ? plugins.get(type) : command;
   }
 
   /** Returns the plugin that runs an attempt with the isolation that it asks for, or null. */
   @Nullable TaskPlugin find(Assignment assignment) {
-    TaskPlugin plugin = plugins.get(assignment.type());
+    TaskPlugin plugin = find(assignment.type());
     Isolation wanted = assignment.isolation();
-    return plugin == null || wanted == null || builtIn.contains(plugin)
-        ? plugin
+    if (plugin == null || wanted == null || builtIn.contains(plugin)) {
+      return plugin;
+    }
+    return plugin instanceof CommandTask
+        ? isolation.fallBack(
+            plugin,
+            "isolate a command",
+            "remove the options isolation and limits, and use ulimit in the script")
         : isolation.apply(plugin, wanted);
   }
 
   /** Returns how many isolated tasks of a type can run at once; 0 if it cannot be isolated. */
   public int isolatedMax(String type) {
-    return isolation.runningMax(type);
+    return commands().containsKey(type) ? 0 : isolation.runningMax(type);
   }
 
   /** Returns the kind of thread on which a task type runs. */
   public TaskThread thread(String type) {
-    return switch (plugins.get(type)) {
+    return switch (find(type)) {
       case InlineTask _ -> TaskThread.EVENT_LOOP;
       case BuiltInTasks.Sleep _ -> TaskThread.WAITING;
       case HttpTask _, HttpShortForm _ -> TaskThread.VIRTUAL;
@@ -171,19 +210,21 @@ public final class TaskRegistry {
 
   /** Returns how many tasks of a type can run at once, apart from the capacity of the worker. */
   public int runningMax(String type) {
-    return plugins.get(type) instanceof IsolatedTask isolated
-        ? isolated.runningMax()
-        : Integer.MAX_VALUE;
+    return switch (find(type)) {
+      case null -> commandFolder == null ? Integer.MAX_VALUE : 0; // its file can have been removed
+      case IsolatedTask isolated -> isolated.runningMax();
+      case TaskPlugin _ -> Integer.MAX_VALUE;
+    };
   }
 
   /** Returns whether a type is built in, and a user's type with the same name replaces it. */
   public boolean isHideable(String type) {
-    return hideable.contains(type);
+    return hideable.contains(type) && !commands().containsKey(type);
   }
 
   /** Returns whether a type is one of the built-in HTTP tasks. */
   boolean isHttp(String type) {
-    TaskPlugin plugin = plugins.get(type);
+    TaskPlugin plugin = find(type);
     return plugin instanceof HttpTask || plugin instanceof HttpShortForm;
   }
 
@@ -196,12 +237,15 @@ public final class TaskRegistry {
 
   /** Returns the parameters that the plugin of a type declares, or null. */
   public @Nullable TaskSignature signature(String type) {
-    return signatures.get(type);
+    return commands().containsKey(type) ? CommandTask.SIGNATURE : signatures.get(type);
   }
 
   /** Returns all task types, sorted. */
   public List<String> types() {
-    return List.copyOf(plugins.sequencedKeySet());
+    return Stream.concat(plugins.keySet().stream(), commands().keySet().stream())
+        .distinct()
+        .sorted()
+        .toList();
   }
 
   /** Returns the errors while loading plugins, one sentence each. */

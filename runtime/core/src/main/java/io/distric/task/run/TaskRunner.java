@@ -12,6 +12,7 @@ import io.distric.task.api.TaskContext;
 import io.distric.task.api.TaskLog;
 import io.distric.task.api.TaskOutcome;
 import io.distric.task.api.TaskPlugin;
+import io.distric.task.command.CommandTask;
 import io.distric.task.http.HttpAccess;
 import io.distric.task.http.HttpAttempt;
 import io.distric.task.http.HttpBody;
@@ -141,7 +142,9 @@ public final class TaskRunner {
         report = failed.withDetails(context.details);
       }
       cleanUp(plugin, outcome, access.mask());
-      return context.effectPossible && report instanceof Command.FailTask failed
+      return report instanceof Command.FailTask failed
+              && (context.effectPossible
+                  || (plugin instanceof CommandTask && CommandTask.hasRun(failed.code())))
           ? afterEffect(failed)
           : report;
     } catch (InterruptedException e) {

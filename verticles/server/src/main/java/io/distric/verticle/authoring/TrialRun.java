@@ -3,6 +3,8 @@ package io.distric.verticle.authoring;
 import io.distric.api.Event;
 import io.distric.api.ShownState;
 import io.distric.command.Command;
+import io.distric.dsl.ast.Step;
+import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.compile.DecisionEvaluator;
 import io.distric.dsl.expand.SecretCalls;
 import io.distric.dsl.task.TaskDescription;
@@ -15,6 +17,7 @@ import io.distric.dsl.value.Json;
 import io.distric.dsl.value.Value;
 import io.distric.protocol.Assignment;
 import io.distric.protocol.TaskReferences;
+import io.distric.task.command.CommandTask;
 import io.distric.task.run.MockedAttempt;
 import io.distric.task.run.TaskDuration;
 import io.distric.task.run.TaskRunner;
@@ -234,6 +237,7 @@ final class TrialRun {
     Optional<Answer> answer = own.or(() -> mocks.next(assignment.type()));
     if (answer.isPresent()) {
       checkStatus(assignment, answer.get());
+      answer.get().fault().ifPresent(code -> checkExit(assignment, code));
       return new Report(now, results.noted(command(assignment, answer.get())));
     }
     if (TaskDescriptions.types(TaskDescription.Origin.RESERVED).contains(assignment.type())
@@ -268,6 +272,23 @@ final class TrialRun {
                   warnings.add(
                       "the mock completes task '%s', but on a node its status would fail the task; write error \"%s\" in the mock, or list the status in 'ok'"
                           .formatted(task.step(), code)));
+    }
+  }
+
+  /** A test cannot know whether a type is a command, or a task of a library with the same code. */
+  private void checkExit(Assignment task, String code) {
+    Workflow workflow = catalog.workflows().get(steps.workflow(task.task()));
+    if (CommandTask.hasRun(code)
+        && workflow != null
+        && Step.all(workflow.steps()).stream()
+            .anyMatch(
+                step ->
+                    step instanceof Step.Task it
+                        && it.id().equals(task.step())
+                        && it.undo().isPresent())) {
+      warnings.add(
+          "the mock fails task '%s' without an effect, but a command that fails with %s is undone; write error \"effect_unknown\" in the mock to test this"
+              .formatted(task.step(), code));
     }
   }
 

@@ -123,6 +123,10 @@ public final class Checklist {
         !config.execute().pluginsDir().isEmpty() && !config.execute().isolatedJars(),
         node + " loads plugins in JAR files into its own process, where they can read its secrets",
         "set execute.isolatedJars");
+    hintIf(
+        !config.execute().commandsDir().isEmpty(),
+        node + " runs commands as its own user, so that they can read its keys and its data",
+        "set execute.commandsDir only on workers");
   }
 
   private void checkLogins(String node, OidcConfig oidc) {

@@ -307,8 +307,9 @@ public final class Diagnosis {
         (type, count) ->
             addProblem(
                 "%d tasks of type %s wait, but no worker offers this type".formatted(count, type),
-                "start a worker that has the plugin for this type; 'distric worker list' shows the"
-                    + " connected workers"));
+                "start a worker that has the plugin or command for this type; 'distric worker list'"
+                    + " shows the connected workers, and the log of each says which files it does"
+                    + " not offer"));
   }
 
   /** Finds workers whose tasks ignore their cancellation. Each coordinator hears each worker. */

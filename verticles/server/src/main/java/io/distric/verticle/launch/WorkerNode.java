@@ -146,6 +146,7 @@ public final class WorkerNode implements RunningMember {
     tasks.problems().forEach(LOG::warn);
     tasks.addSenders(SourcePackage.senders(config));
     resources.add("connections of tasks", tasks::closeSenders);
+    tasks.followCommands(resources::add);
     EventLoops loops = EventLoops.start(config.node().eventLoops(), config.http().connectionsMax());
     resources.add("event loops", loops::close);
     Tracing tracing = Tracing.open(config.tracing(), id, ProductVersion.text(), registry);

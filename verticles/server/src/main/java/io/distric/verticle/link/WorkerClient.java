@@ -8,6 +8,7 @@ import io.distric.protocol.Addresses;
 import io.distric.protocol.LiveLogBatch;
 import io.distric.protocol.ReportBatch;
 import io.distric.protocol.WorkerHello;
+import io.distric.task.api.TaskSignature;
 import io.distric.verticle.link.wire.LogMessages;
 import io.distric.verticle.link.wire.StreamSignatures;
 import io.distric.verticle.link.wire.WorkerMessages;
@@ -16,6 +17,7 @@ import io.vertx.core.eventbus.EventBus;
 import io.vertx.core.eventbus.Message;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -130,14 +132,27 @@ final class WorkerClient implements ClientStream.Listener<WorkerMessage, Coordin
   }
 
   void heartbeat(WorkerHello latest) {
+    boolean changed = !signatures(latest).equals(signatures(hello));
     hello = latest;
     WorkerMessage.Builder message =
-        WorkerMessage.newBuilder().setHello(WorkerMessages.encode(hello));
+        WorkerMessage.newBuilder()
+            .setHello(changed ? StreamSignatures.firstHello(hello) : WorkerMessages.encode(hello));
     message
         .getHelloBuilder()
         .getResourcesBuilder()
         .setCertificateEndMillis(stream.certificateEnd());
     stream.send(message.build());
+  }
+
+  /** They change when the worker gets a new command. */
+  private static Map<String, TaskSignature> signatures(WorkerHello hello) {
+    Map<String, TaskSignature> all = new HashMap<>();
+    for (WorkerHello.Slots slots : hello.tasks()) {
+      if (slots.signature() != null) {
+        all.put(slots.type(), slots.signature());
+      }
+    }
+    return all;
   }
 
   /** Sends reports to the coordinator. It replies when they are stored. */

@@ -41,6 +41,7 @@ public record Place(
     tasks.problems().forEach(LOG::warn);
     tasks.addSenders(SourcePackage.senders(config));
     resources.add("connections of tasks", tasks::closeSenders);
+    tasks.followCommands(resources::add);
     OpenResources journals = new OpenResources();
     resources.add("journals", journals::close);
     return new Place(config, folder, health, registry, tasks, resources, journals);

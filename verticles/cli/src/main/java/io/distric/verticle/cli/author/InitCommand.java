@@ -90,6 +90,9 @@ public final class InitCommand implements CliCommand {
       Path path = folder.resolve(file.getKey());
       Files.createDirectories(Objects.requireNonNull(path.toAbsolutePath().getParent()));
       Files.writeString(path, file.getValue(), StandardOpenOption.CREATE_NEW);
+      if (file.getValue().startsWith("#!") && !path.toFile().setExecutable(true, false)) {
+        terminal.print("cannot make this file executable; run chmod +x for it:");
+      }
       terminal.print(path.toString());
     }
   }

@@ -11,7 +11,8 @@ enum ProjectLanguage {
   PYTHON,
   TYPESCRIPT,
   JAVA,
-  C;
+  C,
+  SHELL;
 
   /** Reads the value of {@code --lang}. */
   static final class Converter implements ITypeConverter<ProjectLanguage> {
@@ -27,6 +28,14 @@ enum ProjectLanguage {
     }
   }
 
+  String catalogFile() {
+    return this == SHELL ? "hosts.distric" : "orders.distric";
+  }
+
+  boolean needsLibrary() {
+    return this != C && this != SHELL;
+  }
+
   /** Returns the value of {@code --lang}, which is also the name of the template's folder. */
   String word() {
     return name().toLowerCase(Locale.ROOT);
@@ -37,7 +46,7 @@ enum ProjectLanguage {
    */
   String escape(Path library) {
     return switch (this) {
-      case PYTHON, C -> library.toString().replace("'", "'\\''");
+      case PYTHON, C, SHELL -> library.toString().replace("'", "'\\''");
       case TYPESCRIPT -> library.toString().replace("\\", "\\\\").replace("\"", "\\\"");
       case JAVA -> library.toUri().getRawPath().replace("&", "&amp;");
     };

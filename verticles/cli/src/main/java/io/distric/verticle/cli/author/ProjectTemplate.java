@@ -31,9 +31,6 @@ record ProjectTemplate(ProjectLanguage language, Installation installation, Path
 
   private static final String TEMPLATES = "/io/distric/verticle/cli/init/";
 
-  /** A file that each template has. Jars need not list their folders. */
-  private static final String CATALOG = "/catalog/orders.distric";
-
   /** The ending of files that tools of the build must not take for their own. */
   private static final Pattern ENDING = Pattern.compile("\\.template$");
 
@@ -42,8 +39,7 @@ record ProjectTemplate(ProjectLanguage language, Installation installation, Path
   /** Returns the contents of the files by their relative paths. */
   Map<String, String> files() throws IOException, CliException {
     Map<String, String> files = read();
-    String library =
-        language == ProjectLanguage.C ? "" : language.escape(installation.library(language));
+    String library = language.needsLibrary() ? language.escape(installation.library(language)) : "";
     files.replaceAll(
         (_, text) ->
             text.replace("{{name}}", name())
@@ -109,7 +105,9 @@ record ProjectTemplate(ProjectLanguage language, Installation installation, Path
     String root = TEMPLATES + language.word();
     URI catalog;
     try {
-      catalog = Objects.requireNonNull(getClass().getResource(root + CATALOG), root).toURI();
+      // Jars need not list their folders.
+      String file = root + "/catalog/" + language.catalogFile();
+      catalog = Objects.requireNonNull(getClass().getResource(file), file).toURI();
     } catch (URISyntaxException e) {
       throw new IOException("cannot find the template " + root, e);
     }

@@ -82,7 +82,7 @@ final class InitCommandTest {
 
     // then
     assertEquals(2, exit);
-    assertTrue(console.err().contains("'go' is not one of [python, typescript, java, c]"));
+    assertTrue(console.err().contains("'go' is not one of [python, typescript, java, c, shell]"));
   }
 
   @Test

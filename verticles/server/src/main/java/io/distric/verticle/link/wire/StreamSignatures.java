@@ -111,7 +111,7 @@ public final class StreamSignatures {
     };
   }
 
-  /** Encodes the first heartbeat of a stream, which contains the signatures. */
+  /** Encodes a heartbeat with the signatures, as the first one of a stream needs them. */
   public static Hello firstHello(WorkerHello hello) {
     Hello.Builder encoded = WorkerMessages.encode(hello).toBuilder();
     for (int i = 0; i < hello.tasks().size(); i++) {

@@ -1,0 +1,90 @@
+package io.distric.task.command;
+
+import io.distric.config.ExecuteConfig;
+import io.distric.config.SecretsConfig;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The task types in {@code execute.commandsDir}. Thread-safe. */
+public final class CommandFolder implements AutoCloseable {
+
+  private static final Logger LOG = LoggerFactory.getLogger(CommandFolder.class);
+
+  private final Path folder;
+  private final Map<String, String> taken;
+  private final boolean hasSlots;
+
+  /** Null if this system cannot run commands. */
+  private final @Nullable Supervisor supervisor;
+
+  private volatile Map<String, CommandTask> tasks = Map.of();
+  private FolderListing listing = new FolderListing(Map.of(), List.of(), List.of());
+  private boolean logged;
+
+  /**
+   * Creates an instance that has not read the folder yet.
+   *
+   * @param taken the origins of the task types that no command can have, by type
+   */
+  public CommandFolder(ExecuteConfig config, Map<String, String> taken) {
+    this.folder = Path.of(config.commandsDir()).toAbsolutePath();
+    this.taken = Map.copyOf(taken);
+    this.hasSlots = config.capacity() > 0;
+    this.supervisor = Supervisor.find(SecretsConfig.variables()).orElse(null);
+  }
+
+  /** Returns the commands by their task types, as the last {@link #read} has found them. */
+  public Map<String, CommandTask> tasks() {
+    return tasks;
+  }
+
+  /** Reads the folder, and logs what has changed. Blocks. */
+  public synchronized void read() {
+    FolderListing latest = list();
+    if (logged && latest.equals(listing)) {
+      return;
+    }
+    latest.problems().stream().filter(it -> !listing.problems().contains(it)).forEach(LOG::warn);
+    LOG.info(
+        "The commands in {} are the task types {}{}",
+        folder,
+        latest.commands().keySet(),
+        latest.skipped().isEmpty()
+            ? ""
+            : ". Hidden files and subfolders are no commands: " + latest.skipped());
+    Map<String, CommandTask> found = new TreeMap<>();
+    if (supervisor != null) {
+      latest
+          .commands()
+          .forEach((type, file) -> found.put(type, new CommandTask(type, file, supervisor)));
+    }
+    tasks = Collections.unmodifiableMap(found);
+    listing = latest;
+    logged = true;
+  }
+
+  private FolderListing list() {
+    if (supervisor == null) {
+      return FolderListing.unusable(
+          folder, "commands need /bin/sh, and setsid or perl; install the package util-linux");
+    }
+    return hasSlots
+        ? FolderListing.of(folder, taken)
+        : FolderListing.unusable(
+            folder, "execute.capacity is 0; raise it, or set the folder only for workers");
+  }
+
+  /** Ends the commands that still run. */
+  @Override
+  public void close() {
+    if (supervisor != null) {
+      supervisor.close();
+    }
+  }
+}

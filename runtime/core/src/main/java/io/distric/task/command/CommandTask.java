@@ -1,0 +1,170 @@
+package io.distric.task.command;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.distric.dsl.ast.TaskError;
+import io.distric.dsl.value.Json;
+import io.distric.dsl.value.MalformedJson;
+import io.distric.task.PlainJson;
+import io.distric.task.api.TaskContext;
+import io.distric.task.api.TaskLog;
+import io.distric.task.api.TaskOutcome;
+import io.distric.task.api.TaskPlugin;
+import io.distric.task.api.TaskSignature;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/** A task type that runs an executable file. No process of an attempt outlasts it. */
+public final class CommandTask implements TaskPlugin {
+
+  /** What all commands accept and return. */
+  public static final TaskSignature SIGNATURE =
+      TaskSignature.of("Runs a command of the worker.")
+          .acceptingOthers()
+          .result("stdout", TaskSignature.Shape.TEXT)
+          .result("json", TaskSignature.Shape.ANY);
+
+  private static final String EXIT = "exit_";
+  private static final String NOT_RUN = "command_unavailable";
+
+  /** Time in which a child such as {@code tee} can write the rest of the output. */
+  private static final Duration LATE_OUTPUT = Duration.ofSeconds(1);
+
+  /** A longer line is left out of an error, because a cut could keep a secret from being masked. */
+  private static final int QUOTED_CHARS_MAX = 500;
+
+  private static final int LOGGED_OUTPUT_CHARS = 2000;
+  private static final int JSON_DEPTH_MAX = 64;
+
+  private final String type;
+  private final Path file;
+  private final Supervisor supervisor;
+
+  CommandTask(String type, Path file, Supervisor supervisor) {
+    this.type = type;
+    this.file = file;
+    this.supervisor = supervisor;
+  }
+
+  /**
+   * Returns whether a command that has failed with this code has run, and so can have an effect.
+   */
+  public static boolean hasRun(String code) {
+    return code.startsWith(EXIT);
+  }
+
+  @Override
+  public String name() {
+    return type;
+  }
+
+  @Override
+  public Optional<TaskSignature> signature() {
+    return Optional.of(SIGNATURE);
+  }
+
+  @Override
+  public TaskOutcome execute(TaskContext context) throws InterruptedException {
+    Optional<String> fault = CommandFile.fault(file);
+    if (fault.isPresent()) {
+      return TaskOutcome.failed(NOT_RUN, file + " was not started, because " + fault.get());
+    }
+    byte[] input = PlainJson.write(context.input());
+    Supervisor.Started command;
+    try {
+      command = supervisor.start(file, CommandVariables.of(context, CommandVariables.ENCODING));
+    } catch (CommandVariables.UnfitException e) {
+      return TaskOutcome.rejected(
+          TaskError.BAD_INPUT.code(), type + " was not started, because " + e.getMessage());
+    } catch (IOException e) {
+      return TaskOutcome.failed(NOT_RUN, file + " was not started: " + e.getMessage());
+    }
+    CommandStreams streams = new CommandStreams(context.log(), context.resultBytesMax());
+    try {
+      return outcome(run(command, input, streams, context.log()), streams, context);
+    } catch (InterruptedException e) {
+      logOutput(streams, context.log());
+      throw e;
+    } catch (IOException e) {
+      return TaskOutcome.rejected(
+          TaskError.EFFECT_UNKNOWN.code(),
+          "the processes of %s can still run, because the worker %s"
+              .formatted(type, e.getMessage()));
+    }
+  }
+
+  /** Returns the exit code, when all processes have ended. */
+  private int run(Supervisor.Started command, byte[] input, CommandStreams streams, TaskLog log)
+      throws InterruptedException, IOException {
+    String reason = "the attempt was interrupted";
+    try {
+      streams.open(command.process(), input);
+      command.process().waitFor();
+      var _ = streams.awaitEnd(LATE_OUTPUT);
+      reason = "the command has ended before its children";
+    } finally {
+      supervisor.end(command, reason, log::warn);
+    }
+    if (!streams.awaitEnd(LATE_OUTPUT)) {
+      log.warn(
+          "a process that the worker cannot find keeps the output of the command open; the attempt"
+              + " ends without it");
+    }
+    return command.process().exitValue();
+  }
+
+  private TaskOutcome outcome(int exit, CommandStreams streams, TaskContext context) {
+    if (exit != 0) {
+      logOutput(streams, context.log());
+      String line = streams.lastLine();
+      String quoted = line.isEmpty() || line.length() > QUOTED_CHARS_MAX ? "" : ": " + line;
+      return TaskOutcome.failed(EXIT + exit, type + " has exited with " + exit + quoted);
+    }
+    if (streams.outputBytes() > context.resultBytesMax()) {
+      return TaskOutcome.rejected(
+          TaskError.RESULT_TOO_LARGE.code(),
+          "%s has written %d bytes to its standard output, but execute.resultBytesMax allows %d; write them to standard error or to a file"
+              .formatted(type, streams.outputBytes(), context.resultBytesMax()));
+    }
+    return TaskOutcome.completed(result(streams.output(), context.log()));
+  }
+
+  /** An attempt that fails has no result, and many programs explain their errors here. */
+  private static void logOutput(CommandStreams streams, TaskLog log) {
+    byte[] output = streams.output();
+    String text = new String(output, UTF_8).stripTrailing();
+    if (text.isEmpty() || streams.outputBytes() > output.length) {
+      return;
+    }
+    int from = text.lastIndexOf('\n', text.length() - LOGGED_OUTPUT_CHARS) + 1;
+    log.info(
+        (from == 0 ? "standard output:\n" : "end of standard output:\n") + text.substring(from));
+  }
+
+  @SuppressWarnings("NullAway") // the output can be the JSON value null
+  private static Map<String, Object> result(byte[] output, TaskLog log) {
+    String text = new String(output, UTF_8);
+    Map<String, Object> result = new LinkedHashMap<>();
+    result.put("stdout", text);
+    if (!Arrays.equals(text.getBytes(UTF_8), output)) {
+      log.warn("the standard output is not UTF-8, so stdout has U+FFFD in place of some bytes");
+      return result;
+    }
+    try {
+      // Workflows cannot read any part of a result that the parser of the engine refuses.
+      var _ = Json.parse(output, 0, output.length, JSON_DEPTH_MAX);
+      result.put("json", PlainJson.readValue(output));
+    } catch (MalformedJson | IOException e) {
+      if (text.stripLeading().startsWith("{")) {
+        log.warn(
+            "the result has no json, because the standard output is invalid: " + e.getMessage());
+      }
+    }
+    return result;
+  }
+}

@@ -1,0 +1,123 @@
+package io.distric.task.command;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.distric.task.api.TaskLog;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class SupervisorTest {
+
+  private final CommandStreams streams = new CommandStreams(TaskLog.NONE, 10_000);
+  @TempDir private Path dir;
+
+  @Test
+  void shouldKeepOtherVariablesOfTheWorkerFromACommand() throws Exception {
+    // given
+    Map<String, String> worker =
+        Map.of(
+            "TZ",
+            "UTC",
+            "DISTRIC_HTTP_KEY",
+            "hidden",
+            "DISTRIC_SECRET_A",
+            "hidden",
+            "https_proxy",
+            "hidden");
+
+    try (Supervisor supervisor = Supervisor.find(worker).orElseThrow()) {
+      // when
+      Supervisor.Started command = run(supervisor, "env");
+      assertTrue(streams.awaitEnd(Duration.ofSeconds(30)));
+      supervisor.end(command, "", _ -> {});
+
+      // then
+      String variables = new String(streams.output(), UTF_8);
+      assertTrue(variables.contains("TZ=UTC"), variables);
+      assertFalse(variables.contains("hidden"), variables);
+    }
+  }
+
+  @Test
+  void shouldNotRunACommandWhoseWorkerEndsBeforeItIsWatched() throws Exception {
+    try (Supervisor supervisor = Supervisor.find(Map.of()).orElseThrow()) {
+      // given
+      Supervisor.Started command =
+          supervisor.start(Scripts.write(dir, "a", "#!/bin/sh\ntouch run"), Map.of());
+
+      // when
+      command.process().getOutputStream().close();
+      command.process().waitFor();
+      supervisor.end(command, "", _ -> {});
+
+      // then
+      assertFalse(Files.exists(dir.resolve("run")));
+    }
+  }
+
+  @Test
+  void shouldEndCommandsThroughAWatchdogThatWasReplaced() throws Exception {
+    try (Supervisor supervisor = Supervisor.find(Map.of()).orElseThrow()) {
+      // given
+      List<ProcessHandle> others = ProcessHandle.current().children().toList();
+      Supervisor.Started command = run(supervisor, Scripts.FAMILY);
+      Scripts.awaitFamily(dir);
+      ProcessHandle first = watchdog(others, command).orElseThrow();
+
+      // when
+      first.destroyForcibly();
+      Scripts.await(
+          "there is a new watchdog",
+          () -> watchdog(others, command).filter(it -> !it.equals(first)).isPresent());
+    }
+
+    // then
+    Scripts.await("no process is left", () -> Scripts.living(dir.resolve("pids")).isEmpty());
+  }
+
+  @Test
+  @Tag("all") // needs perl and ps
+  void shouldEndAProcessGroupWithTheProgramsOfMacOs() throws Exception {
+    try (Supervisor supervisor =
+        new Supervisor(Supervisor.withPerl("/usr/bin/perl"), ProcessTable.PS, Map.of())) {
+      // given
+      Supervisor.Started command = run(supervisor, "trap '' TERM; sleep 600 & echo $! >pids");
+      assertEquals(0, command.process().waitFor());
+      assertEquals(1, Scripts.living(dir.resolve("pids")).size());
+
+      // when
+      supervisor.end(command, "", _ -> {});
+
+      // then
+      assertEquals(List.of(), Scripts.living(dir.resolve("pids")));
+    }
+  }
+
+  private Supervisor.Started run(Supervisor supervisor, String script)
+      throws IOException, InterruptedException {
+    Supervisor.Started command =
+        supervisor.start(Scripts.write(dir, "a", "#!/bin/sh\n" + script), Map.of());
+    streams.open(command.process(), new byte[0]);
+    return command;
+  }
+
+  private static Optional<ProcessHandle> watchdog(
+      List<ProcessHandle> others, Supervisor.Started command) {
+    return ProcessHandle.current()
+        .children()
+        .filter(child -> !others.contains(child) && child.pid() != command.process().pid())
+        .filter(child -> child.info().commandLine().orElse("").endsWith(" watchdog"))
+        .findFirst();
+  }
+}
