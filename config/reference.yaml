@@ -216,6 +216,9 @@ execute:
   instances: 1
   # Folder with the JAR files and shared libraries of task plugins; empty: only built-in tasks.
   pluginsDir: ""
+  # Folder in which each executable file is a task type, named as the file without an ending such
+  # as `.sh`. Commands run as the user of this process; empty: no commands.
+  commandsDir: ""
   # Whether plugins in JAR files run in processes of their own, as those in shared libraries do.
   isolatedJars: false
   # Maximum number of isolated tasks of each type that run at the same time. Each runs in a process

@@ -31,6 +31,8 @@ execute:
   capacity: 256
   # folder with task plugins; empty: only the built-in tasks
   pluginsDir: ""
+  # folder in which each executable file is a task type; empty: none
+  commandsDir: ""
   # tasks fail if they ask for isolation that this node cannot provide
   isolationRequired: true
   # labels by which tasks choose workers

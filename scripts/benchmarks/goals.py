@@ -98,6 +98,13 @@ GOALS = (
         lambda it: min(it["one_host"].median, it["keys"].median) >= 90,
     ),
     Goal(
+        "command-tasks",
+        "time from a message to the start of a shell script, on a warm node",
+        "{node_start}",
+        "at most 20 ms",
+        lambda it: it["node_start"].median <= 20,
+    ),
+    Goal(
         "lost-worker",
         "cost of a lost worker with 1 million waiting instances, compared with 10 000",
         "{ratio} times",

@@ -9,5 +9,7 @@ execute:
   capacity: 256
   # folder with task plugins; empty: only the built-in tasks
   pluginsDir: ""
+  # folder in which each executable file is a task type; empty: none
+  commandsDir: ""
   # tasks fail if they ask for isolation that this node cannot provide
   isolationRequired: true

@@ -261,6 +261,10 @@ class ConfigLoaderTest {
             "dk_1",
             "DISTRIC_AUTHORITIES",
             "ca.crt",
+            "DISTRIC_INPUT_DAYS",
+            "7",
+            "DISTRIC_TASK_ID",
+            "b7c1",
             "DISTRIC_AOT",
             "off");
 

@@ -62,6 +62,11 @@ final class NamespaceSettingsTest {
   }
 
   @Test
+  void shouldNotInheritCommands() {
+    assertEquals(Inheritance.OWN, Inheritance.all().get("execute.commandsDir"));
+  }
+
+  @Test
   void shouldNotInheritBrokersPluginsOrFolders() throws IOException {
     // given
     NodeConfig node =

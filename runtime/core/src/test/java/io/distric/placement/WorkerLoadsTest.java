@@ -27,6 +27,22 @@ final class WorkerLoadsTest {
   private final WorkerLoads loads = new WorkerLoads(StandardStrategies.ROUND_ROBIN);
 
   @Test
+  void shouldGiveNoSlotsToATypeWhileTheHeartbeatsOmitIt() {
+    // given
+    offer("1", 2, "a", "b");
+
+    // when
+    offer("1", 2, "a");
+    List<Entry.SlotReservation> without = reserve(5);
+    loads.release(without);
+    offer("1", 2, "a", "b");
+
+    // then
+    assertEquals(List.of("a"), without.getFirst().types());
+    assertEquals(List.of("a", "b"), reserve(5).getFirst().types());
+  }
+
+  @Test
   void shouldReserveAndReleaseSlots() {
     // given
     offer("1", 2, "a");

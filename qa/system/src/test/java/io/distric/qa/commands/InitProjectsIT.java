@@ -56,6 +56,16 @@ final class InitProjectsIT {
   }
 
   @Test
+  void shouldCreateAProjectWithAShellScriptWhoseTestsPass() throws Exception {
+    // when
+    String output = run(nextCommands("shell"));
+
+    // then
+    assertTrue(output.contains("2 tests, 0 failed"), output);
+    assertTrue(output.contains("the workflow on a node: passed"), output);
+  }
+
+  @Test
   void shouldCreateAProjectInPythonWhoseTestsPass() throws Exception {
     // given: pip finds the dependencies among the packages of the build, and needs no index
     String tools =

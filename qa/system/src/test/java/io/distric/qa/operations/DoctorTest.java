@@ -52,7 +52,14 @@ final class DoctorTest {
         """;
     String plugins = Files.createDirectory(dir.resolve("plugins")).toString();
     String[] settings = {
-      "catalog.mvel", "true", "secrets.hosts", "closed=", "execute.pluginsDir", plugins
+      "catalog.mvel",
+      "true",
+      "secrets.hosts",
+      "closed=",
+      "execute.pluginsDir",
+      plugins,
+      "execute.commandsDir",
+      plugins
     };
     try (LocalNode node = LocalNode.start(dir, CATALOG + endpoints, settings)) {
       // given
@@ -71,6 +78,7 @@ final class DoctorTest {
       assertTrue(out.matches("(?s)problem .* accepts requests without a key.*"), out);
       assertTrue(out.contains("runs MVEL code of authors"), out);
       assertTrue(out.contains("set execute.isolatedJars"), out);
+      assertTrue(out.contains("runs commands as its own user"), out);
       assertTrue(out.matches("(?s).*admin never expire: \\w+ \\(root\\)\\R.*"), out);
       assertTrue(out.matches("(?s).*read these keys: \\w+ \\(both\\)\\R.*"), out);
       assertTrue(out.matches("(?s).*keys have no scope: \\w+ \\(both\\)\\R.*"), out);

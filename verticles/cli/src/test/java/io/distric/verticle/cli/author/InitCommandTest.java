@@ -49,6 +49,17 @@ final class InitCommandTest {
   }
 
   @Test
+  void shouldCreateAnExecutableScriptWithStoriesThatPass() {
+    // when
+    assertEquals(0, console.run("init --lang shell " + dir), console::err);
+
+    // then
+    assertTrue(Files.isExecutable(dir.resolve("commands/host.disk.sh")));
+    assertEquals(0, console.run("test -f " + dir.resolve("catalog")), console::out);
+    assertEquals(0, console.run("fmt --check " + dir.resolve("catalog")), console::out);
+  }
+
+  @Test
   void shouldFormatTheMemoryOfATaskWithItsUnit() {
     // given
     assertEquals(0, console.run("init --lang c " + dir), console::err);
