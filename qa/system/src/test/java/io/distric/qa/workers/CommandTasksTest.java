@@ -7,7 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.distric.client.Client;
 import io.distric.client.InstanceHandle;
 import io.distric.qa.fixtures.LocalCluster;
+import io.distric.qa.fixtures.LocalNode;
 import io.distric.qa.fixtures.LocalWorker;
+import io.distric.qa.fixtures.ScriptedWorker;
 import io.distric.verticle.cli.Console;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,7 +22,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests the commands of a worker that is connected to a cluster. Each test adds its files. */
+/** Tests the commands of a worker that is connected to a node. Each test adds its files. */
 final class CommandTasksTest {
 
   private static final Duration WAIT = Duration.ofSeconds(30);
@@ -53,7 +55,7 @@ final class CommandTasksTest {
 
   @TempDir static Path dir;
   private static Path commands;
-  private static LocalCluster cluster;
+  private static LocalNode node;
   private static LocalWorker worker;
   private static Client client;
 
@@ -62,24 +64,23 @@ final class CommandTasksTest {
     Path secrets = Files.createDirectory(dir.resolve("secrets"));
     Files.writeString(secrets.resolve("token"), "Xy-7731-abc");
     commands = dir.resolve("commands");
-    cluster = LocalCluster.start(dir, CATALOG, "coordinate.partitions", "1");
-    cluster.awaitNewestLevel();
+    node = LocalNode.start(dir, CATALOG, "ports.grpc", "0");
     worker =
         LocalWorker.start(
             "web",
-            cluster.coordinators(3),
+            "127.0.0.1:" + ScriptedWorker.port(node),
             "execute.commandsDir",
             commands.toString(),
             "secrets.dir",
             secrets.toString());
-    client = Client.builder().url(cluster.urls().getFirst()).build();
+    client = Client.builder().url(node.node().url()).build();
     Files.createDirectory(commands);
   }
 
   @AfterAll
   static void stop() {
     worker.close();
-    cluster.close();
+    node.close();
   }
 
   @Test
@@ -87,13 +88,12 @@ final class CommandTasksTest {
     // given
     Path file = write("host.greet.sh", "echo '\"one\"'");
     Object first = client.run("greet", Map.of()).result(WAIT);
-    String types = cluster.node(0).get("/api/v1/task-types").body();
+    String types = node.get("/api/v1/task-types").body();
 
     // when
     Files.delete(file);
     LocalCluster.await(
-        "the type is gone",
-        () -> !cluster.node(0).get("/api/v1/workers").body().contains("host.greet"));
+        "the type is gone", () -> !node.get("/api/v1/workers").body().contains("host.greet"));
     InstanceHandle waiting = client.run("greet", Map.of());
     LocalCluster.await("doctor names it", () -> output("doctor").contains("type host.greet wait"));
     write("host.greet", "echo '\"two\"'");
@@ -141,7 +141,7 @@ final class CommandTasksTest {
     var _ = login.await(WAIT);
 
     // then
-    String instance = cluster.node(0).instance(login.id()).encode();
+    String instance = node.instance(login.id()).encode();
     assertTrue(instance.contains("has exited with 1: using ***"), instance);
     assertTrue(instance.contains("standard output"), instance);
     assertFalse(instance.contains("7731-abc"), instance);
@@ -177,7 +177,7 @@ final class CommandTasksTest {
 
   private static String output(String command) {
     Console console = new Console();
-    var _ = console.run(command + " --url " + cluster.urls().getFirst());
+    var _ = console.run(command + " --url " + node.node().url());
     return console.out();
   }
 }
