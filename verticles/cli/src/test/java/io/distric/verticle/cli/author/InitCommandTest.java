@@ -49,6 +49,17 @@ final class InitCommandTest {
   }
 
   @Test
+  void shouldCreateAnExecutableScriptWithStoriesThatPass() {
+    // when
+    assertEquals(0, console.run("init --lang shell " + dir), console::err);
+
+    // then
+    assertTrue(Files.isExecutable(dir.resolve("commands/host.disk.sh")));
+    assertEquals(0, console.run("test -f " + dir.resolve("catalog")), console::out);
+    assertEquals(0, console.run("fmt --check " + dir.resolve("catalog")), console::out);
+  }
+
+  @Test
   void shouldFormatTheMemoryOfATaskWithItsUnit() {
     // given
     assertEquals(0, console.run("init --lang c " + dir), console::err);
@@ -82,7 +93,7 @@ final class InitCommandTest {
 
     // then
     assertEquals(2, exit);
-    assertTrue(console.err().contains("'go' is not one of [python, typescript, java, c]"));
+    assertTrue(console.err().contains("'go' is not one of [python, typescript, java, c, shell]"));
   }
 
   @Test
