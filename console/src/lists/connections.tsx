@@ -28,7 +28,7 @@ const REFUSED_COLUMNS: Column<Schema<'RefusedRecord'>>[] = [
 const ENDPOINT_COLUMNS: Column<Schema<'Endpoint'>>[] = [
   { title: 'Endpoint', width: 200, cell: (it) => it.name },
   { title: 'Path', width: 240, cell: (it) => <code>{it.path}</code> },
-  { title: 'Signature', width: 160, cell: (it) => it.scheme },
+  { title: 'Scheme', width: 160, cell: (it) => it.scheme },
   { title: 'Roles', width: 160, cell: (it) => it.roles?.join(', ') ?? '' },
   {
     title: 'State',
@@ -48,7 +48,7 @@ export function SourcesPage() {
     <Empty title="No brokers">The configuration of a node names the brokers from which it reads.</Empty>
   );
   const noEndpoints = (
-    <Empty title="No endpoints">Declare an endpoint in a rule file to receive signed webhooks.</Empty>
+    <Empty title="No endpoints">Declare an endpoint in a rule file to receive webhooks.</Empty>
   );
   return (
     <Page title="Sources" description="Brokers and endpoints from which this coordinator gets messages.">

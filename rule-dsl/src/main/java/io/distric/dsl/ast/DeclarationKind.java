@@ -24,10 +24,7 @@ public enum DeclarationKind {
       "Finds rows of a CSV file by a key: `fx[currency].rate`."),
   MACRO("macro", Keyword.RESERVED, Namespace.OWN, "Names an expression with parameters."),
   ENDPOINT(
-      "endpoint",
-      Keyword.ALSO_NAME,
-      Namespace.OWN,
-      "Receives signed webhooks at `POST /hooks/NAME`."),
+      "endpoint", Keyword.ALSO_NAME, Namespace.OWN, "Receives webhooks at `POST /hooks/NAME`."),
   CONNECTION(
       "connection",
       Keyword.ALSO_NAME,

@@ -7,10 +7,10 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * The settings of an endpoint, which receives signed messages, with their defaults.
+ * The settings of an endpoint, which receives the webhooks of another system, with their defaults.
  *
  * @param name last part of its path, {@code /hooks/NAME}
- * @param secrets names of the secrets; a signature with any of them is valid
+ * @param secrets names of the secrets; a request with any of them is valid
  * @param tolerance maximum difference between a signed time and the clock of the node
  * @param id places of the message id; the first one that has a value counts
  * @param requiresId whether a request without an id is refused
@@ -56,7 +56,7 @@ public record Endpoint(
     this(name, signature, secrets, tolerance, id, requiresId, key, headers, List.of(), 0);
   }
 
-  /** A way to sign requests with HMAC-SHA256. */
+  /** A way to sign requests with HMAC-SHA256, or to send the secret itself. */
   public enum Scheme {
     STRIPE,
     GITHUB,
@@ -66,7 +66,11 @@ public record Endpoint(
     /** {@link #STANDARD_WEBHOOKS} with other names of headers. */
     SVIX,
     SLACK,
-    SHOPIFY;
+    SHOPIFY,
+    /** The secret is the token in the header {@code Authorization}. */
+    BEARER,
+    /** The secret is the password in the header {@code Authorization}. */
+    BASIC;
 
     /** Returns its name after {@code verify}. */
     public String word() {
@@ -85,7 +89,12 @@ public record Endpoint(
 
     /** Returns whether only endpoints have this scheme, and not the option {@code sign}. */
     public boolean onlyVerifies() {
-      return this == SVIX || this == SLACK || this == SHOPIFY;
+      return this == SVIX || this == SLACK || this == SHOPIFY || sendsSecret();
+    }
+
+    /** Returns whether requests contain the secret itself, and no signature. */
+    public boolean sendsSecret() {
+      return this == BEARER || this == BASIC;
     }
   }
 
@@ -93,7 +102,7 @@ public record Endpoint(
    * The form of the signatures of an endpoint.
    *
    * @param header name of the header that contains them
-   * @param prefix text before each signature
+   * @param prefix text before each signature; for {@link Scheme#BASIC} the user and a colon
    * @param base64 whether they are written in Base64; otherwise they are hexadecimal
    */
   public record Signature(Scheme scheme, String header, String prefix, boolean base64) {}
@@ -106,5 +115,17 @@ public record Endpoint(
 
     /** A field of the payload. */
     record Field(Expr.Path path) implements Place {}
+
+    /**
+     * Several values that together make an id.
+     *
+     * @param parts the places of each value; the first one that has a value counts
+     */
+    record Joined(List<List<Place>> parts) implements Place {
+
+      public Joined {
+        parts = parts.stream().map(List::copyOf).toList();
+      }
+    }
   }
 }

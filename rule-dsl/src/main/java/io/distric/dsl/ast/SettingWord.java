@@ -16,13 +16,20 @@ public enum SettingWord {
       Form.EXPRESSION,
       "Checks the signature of each request: `stripe(secret(\"name\"))`, `github(…)`,"
           + " `standard_webhooks(…)`, `svix(…)`, `slack(…)`, `shopify(…)` or"
-          + " `hmac_sha256(…, header: \"X-Signature\")`."),
+          + " `hmac_sha256(…, header: \"X-Signature\")`. Or checks its token or password:"
+          + " `bearer(…)` or `basic(\"user\", …)`."),
   TOLERANCE(
       Kind.ENDPOINT, Form.EXPRESSION, "Maximum age of a signature with a time. Default: `5m`."),
+  EACH(
+      Kind.ENDPOINT,
+      Form.EXPRESSION,
+      "Makes a message of each element of a list: a field, or `body()` if the body is the list."
+          + " `id` and `key` are then read from the element."),
   ID(
       Kind.ENDPOINT,
       Form.EXPRESSION,
-      "The message id, by which a repeated request is recognized: a field, or `header(\"Name\")`."),
+      "The message id, by which a repeated request is recognized: a field, `header(\"Name\")`, or"
+          + " a list of them."),
   REMEMBER(
       Kind.ENDPOINT,
       Form.EXPRESSION,

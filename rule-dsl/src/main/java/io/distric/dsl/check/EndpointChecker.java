@@ -8,6 +8,7 @@ import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.RoleNames;
 import io.distric.dsl.ast.SecretName;
 import io.distric.dsl.ast.SettingWord;
+import io.distric.dsl.ast.Test;
 import io.distric.dsl.expand.EndpointSettings;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.Span;
@@ -31,7 +32,9 @@ record EndpointChecker(Configured endpoint, ItemDiagnostics diagnostics) {
   private static final Duration TOLERANCE_MAX = Duration.ofDays(7);
   private static final Duration REMEMBER_MAX = Duration.ofDays(Endpoint.ID_DAYS_MAX);
   private static final int SECRETS_MAX = 2;
-  private static final String EXAMPLE = "write verify stripe(secret(\"name\"))";
+  private static final String EXAMPLE =
+      "write verify stripe(secret(\"name\")), or verify bearer(secret(\"name\"))";
+  private static final Pattern USER = Pattern.compile("[^:\\p{Cntrl}]+");
 
   void check() {
     if (!NAME.matcher(endpoint.name()).matches()) {
@@ -42,7 +45,8 @@ record EndpointChecker(Configured endpoint, ItemDiagnostics diagnostics) {
     }
     Optional<Scheme> scheme = checkVerify();
     endpoint.find(SettingWord.TOLERANCE).ifPresent(value -> checkTolerance(value, scheme));
-    endpoint.find(SettingWord.ID).ifPresent(value -> checkPlaces("id", value));
+    endpoint.find(SettingWord.EACH).ifPresent(this::checkEach);
+    endpoint.find(SettingWord.ID).ifPresent(this::checkId);
     endpoint.find(SettingWord.REMEMBER).ifPresent(value -> checkRemember(value, scheme));
     endpoint.find(SettingWord.ENDPOINT_KEY).ifPresent(value -> checkPlaces("key", value));
     endpoint
@@ -87,12 +91,41 @@ record EndpointChecker(Configured endpoint, ItemDiagnostics diagnostics) {
     }
   }
 
+  /** Warns if a test gives a whole request to an endpoint whose messages are its elements. */
+  static void checkGiven(
+      Test.Given given, List<Configured> endpoints, ItemDiagnostics diagnostics) {
+    for (Configured endpoint : endpoints) {
+      Optional<List<Expr.Segment>> list =
+          endpoint.find(SettingWord.EACH).flatMap(EndpointSettings::list);
+      if (given.endpoint().equals(Optional.of(endpoint.name()))
+          && list.filter(path -> hasList(given.message(), path)).isPresent()) {
+        diagnostics.warning(
+            DiagnosticCode.BAD_STORY,
+            given.span(),
+            "this looks like a whole request, but a message of endpoint '%s' is one element of its list"
+                .formatted(endpoint.name()),
+            "write one 'given' for each element, with only the fields of the element");
+      }
+    }
+  }
+
+  private static boolean hasList(Expr value, List<Expr.Segment> path) {
+    if (path.isEmpty()) {
+      return value instanceof Expr.ListOf;
+    }
+    return value instanceof Expr.MapOf map
+        && path.getFirst() instanceof Expr.Segment.Name(var name)
+        && map.entries().stream()
+            .anyMatch(
+                it -> it.key().equals(name) && hasList(it.value(), path.subList(1, path.size())));
+  }
+
   private Optional<Scheme> checkVerify() {
     Optional<Expr> verify = endpoint.find(SettingWord.VERIFY);
     if (!(verify.orElse(null) instanceof Expr.Call call)) {
       error(
           verify.map(Expr::span).orElse(endpoint.span()),
-          "needs 'verify' with a scheme, because it accepts only signed requests",
+          "needs 'verify' with a scheme, because it accepts only verified requests",
           EXAMPLE);
       return Optional.empty();
     }
@@ -105,19 +138,42 @@ record EndpointChecker(Configured endpoint, ItemDiagnostics diagnostics) {
               call.function(), Arrays.stream(Scheme.values()).map(Scheme::word).toList()));
       return scheme;
     }
-    checkSecrets(call);
+    if (scheme.get() == Scheme.BASIC) {
+      checkBasic(call);
+    } else {
+      checkSecrets(call, call.arguments(), "");
+    }
     checkOptions(call, scheme.get());
     return scheme;
   }
 
-  private void checkSecrets(Expr.Call call) {
-    List<Expr> secrets =
-        call.arguments().stream().filter(it -> !(it instanceof Expr.MapOf)).toList();
+  private void checkBasic(Expr.Call call) {
+    Optional<String> user = EndpointSettings.user(call);
+    if (user.isEmpty()) {
+      error(
+          call.span(),
+          "must give basic the name of the user in quotes, and then the secret with the password",
+          "write basic(\"user\", secret(\"name\"))");
+      return;
+    }
+    List<Expr> arguments = call.arguments();
+    if (!USER.matcher(user.get()).matches()) {
+      error(
+          arguments.getFirst().span(),
+          "has a user that is empty, or contains a colon or a control character",
+          "write only the name of the user, and put the password into the secret");
+    }
+    checkSecrets(call, arguments.subList(1, arguments.size()), "\"user\", ");
+  }
+
+  /** The hint for a wrong number of secrets has {@code before} in front of them. */
+  private void checkSecrets(Expr.Call call, List<Expr> arguments, String before) {
+    List<Expr> secrets = arguments.stream().filter(it -> !(it instanceof Expr.MapOf)).toList();
     if (secrets.isEmpty() || secrets.size() > SECRETS_MAX) {
       error(
           call.span(),
           "needs one secret, or two during a change, but has " + secrets.size(),
-          "write %s(secret(\"new\"), secret(\"old\"))".formatted(call.function()));
+          "write %s(%ssecret(\"new\"), secret(\"old\"))".formatted(call.function(), before));
     }
     for (Expr secret : secrets) {
       Optional<String> name = EndpointSettings.argument("secret", secret);
@@ -139,7 +195,9 @@ record EndpointChecker(Configured endpoint, ItemDiagnostics diagnostics) {
         error(
             call.span(),
             "gives options to " + scheme.word() + ", which has none",
-            "use hmac_sha256");
+            scheme.sendsSecret()
+                ? "remove them; it reads the header Authorization"
+                : "use hmac_sha256");
       }
       return;
     }
@@ -187,13 +245,30 @@ record EndpointChecker(Configured endpoint, ItemDiagnostics diagnostics) {
         .filter(length -> length.toDays() >= 1 && length.compareTo(REMEMBER_MAX) <= 0)
         .isEmpty()) {
       error(value.span(), "can remember ids from 1d to 30d", "write remember 3d");
-    } else if (scheme.equals(Optional.of(Scheme.HMAC_SHA256))
+    } else if (scheme.filter(it -> EndpointSettings.standardId(it).isEmpty()).isPresent()
         && endpoint.find(SettingWord.ID).isEmpty()) {
       error(
           value.span(),
           "has no id that it could remember",
           "add id with a field or a header, such as id event_id");
     }
+  }
+
+  private void checkEach(Expr value) {
+    if (EndpointSettings.list(value).isEmpty()) {
+      error(
+          value.span(),
+          "must name one list after 'each'",
+          "write a field, as in each data.events, or each body() if the body is the list");
+    }
+  }
+
+  private void checkId(Expr value) {
+    List<Expr> parts = EndpointSettings.elements(value);
+    if (parts.isEmpty()) {
+      error(value.span(), "has an id without parts", "write id [fingerprint, status]");
+    }
+    parts.forEach(part -> checkPlaces("id", part));
   }
 
   private void checkPlaces(String setting, Expr value) {
@@ -203,7 +278,8 @@ record EndpointChecker(Configured endpoint, ItemDiagnostics diagnostics) {
         error(
             operand.span(),
             "must take its " + setting + " from one field or header",
-            "write data.id or header(\"X-Id\"); join alternatives with ??");
+            "write data.id or header(\"X-Id\"); join alternatives with ??"
+                + (setting.equals("id") ? ", and list the parts of an id as [a, b]" : ""));
       } else if (place.get() instanceof Place.Header(var name)) {
         checkStoredHeader(name, operand.span());
       }

@@ -40,6 +40,13 @@ record SignChecker(ExpressionChecker expressions, ItemDiagnostics diagnostics) {
           Suggestion.hint(call.function(), known));
       return;
     }
+    if (scheme.get().sendsSecret()) {
+      error(
+          call.span(),
+          "cannot use " + call.function() + ", which signs nothing",
+          "give the task a connection with auth " + call.function() + "(…)");
+      return;
+    }
     if (scheme.get().onlyVerifies()) {
       error(call.span(), "cannot use " + call.function() + ", which only endpoints have", EXAMPLE);
       return;

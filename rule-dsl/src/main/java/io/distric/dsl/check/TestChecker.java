@@ -33,6 +33,7 @@ record TestChecker(
               name ->
                   EndpointChecker.checkName(
                       name, given.span(), declared.endpointNames(), diagnostics));
+      EndpointChecker.checkGiven(given, model.endpoints(), diagnostics);
       expressions.kind(given.message());
       stories(expressions).check(given);
     }

@@ -24,9 +24,15 @@ final class EndpointProposals {
           new Call(
               "hmac_sha256",
               "(secret(\"$1\"), header: \"$2\")",
-              "Checks a signature of the body. Options: `header`, `prefix` and `encoding`."));
+              "Checks a signature of the body. Options: `header`, `prefix` and `encoding`."),
+          new Call("bearer", "(secret(\"$1\"))", "Checks the token in the header `Authorization`."),
+          new Call(
+              "basic",
+              "(\"$1\", secret(\"$2\"))",
+              "Checks the user and password in the header `Authorization`."));
 
   private static final Call HEADER = new Call("header", "(\"$1\")", "A header of the request.");
+  private static final Call BODY = new Call("body", "()", "The whole body, if it is a list.");
 
   private EndpointProposals() {}
 
@@ -67,6 +73,7 @@ final class EndpointProposals {
     }
     return switch (context.clause()) {
       case "verify" -> SCHEMES;
+      case "each" -> List.of(BODY);
       case "id", "key" -> List.of(HEADER);
       default -> List.of();
     };

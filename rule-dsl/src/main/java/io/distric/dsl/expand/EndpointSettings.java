@@ -20,6 +20,7 @@ import java.util.Optional;
 public final class EndpointSettings {
 
   private static final Duration TOLERANCE = Duration.ofMinutes(5);
+  private static final String AUTHORIZATION = "Authorization";
 
   private EndpointSettings() {}
 
@@ -27,7 +28,7 @@ public final class EndpointSettings {
   public static Endpoint of(Configured declared) {
     Expr.Call verify = (Expr.Call) declared.find(SettingWord.VERIFY).orElseThrow();
     Scheme scheme = Scheme.find(verify.function()).orElseThrow();
-    Optional<List<Place>> id = declared.find(SettingWord.ID).map(EndpointSettings::places);
+    Optional<List<Place>> id = declared.find(SettingWord.ID).map(EndpointSettings::id);
     return new Endpoint(
         declared.name(),
         signature(scheme, verify),
@@ -55,7 +56,7 @@ public final class EndpointSettings {
     return switch (scheme) {
       case STRIPE, GITHUB, STANDARD_WEBHOOKS -> 4;
       case SVIX, SLACK, SHOPIFY -> 2;
-      case HMAC_SHA256 -> 0;
+      case HMAC_SHA256, BEARER, BASIC -> 0;
     };
   }
 
@@ -63,7 +64,7 @@ public final class EndpointSettings {
     return switch (scheme) {
       case GITHUB -> List.of("x-github-event");
       case SHOPIFY -> List.of("x-shopify-topic", "x-shopify-shop-domain");
-      case STRIPE, STANDARD_WEBHOOKS, SVIX, SLACK, HMAC_SHA256 -> List.of();
+      case STRIPE, STANDARD_WEBHOOKS, SVIX, SLACK, HMAC_SHA256, BEARER, BASIC -> List.of();
     };
   }
 
@@ -104,7 +105,14 @@ public final class EndpointSettings {
               option(verify, "header").orElseThrow(),
               option(verify, "prefix").orElse(""),
               option(verify, "encoding").equals(Optional.of("base64")));
+      case BEARER -> new Signature(scheme, AUTHORIZATION, "", false);
+      case BASIC -> new Signature(scheme, AUTHORIZATION, user(verify).orElseThrow() + ":", true);
     };
+  }
+
+  /** Returns the first argument of {@code basic}, if it is a text in quotes. */
+  public static Optional<String> user(Expr.Call verify) {
+    return verify.arguments().stream().findFirst().flatMap(EndpointSettings::text);
   }
 
   private static Optional<String> option(Expr.Call verify, String name) {
@@ -122,7 +130,8 @@ public final class EndpointSettings {
         .toList();
   }
 
-  private static List<Place> standardId(Scheme scheme) {
+  /** Returns the places of the id of an endpoint that has no setting {@code id}. */
+  public static List<Place> standardId(Scheme scheme) {
     return switch (scheme) {
       case STRIPE -> List.of(field("id"));
       case GITHUB -> List.of(new Place.Header("X-GitHub-Delivery"));
@@ -130,7 +139,7 @@ public final class EndpointSettings {
           headerPrefixes(scheme).stream().<Place>map(it -> new Place.Header(it + "id")).toList();
       case SLACK -> List.of(field("event_id"), field("trigger_id"));
       case SHOPIFY -> List.of(new Place.Header("X-Shopify-Webhook-Id"));
-      case HMAC_SHA256 -> List.of();
+      case HMAC_SHA256, BEARER, BASIC -> List.of();
     };
   }
 
@@ -146,6 +155,11 @@ public final class EndpointSettings {
     return new Place.Field(new Expr.Path(List.of(new Expr.Segment.Name(name)), Span.NONE));
   }
 
+  private static List<Place> id(Expr expr) {
+    List<List<Place>> parts = elements(expr).stream().map(EndpointSettings::places).toList();
+    return parts.size() == 1 ? parts.getFirst() : List.of(new Place.Joined(parts));
+  }
+
   private static List<Place> places(Expr expr) {
     return expr.operands(Expr.BinaryOperator.COALESCE).stream()
         .map(operand -> place(operand).orElseThrow())
@@ -159,6 +173,21 @@ public final class EndpointSettings {
       return single ? Optional.of(new Place.Field(path)) : Optional.empty();
     }
     return argument("header", expr).map(Place.Header::new);
+  }
+
+  /**
+   * Reads the value of {@code each}: a path without {@code [*]}, or {@code body()}.
+   *
+   * @return the way from the body to the list, which has no segments for {@code body()}
+   */
+  public static Optional<List<Expr.Segment>> list(Expr each) {
+    if (each instanceof Expr.Call call) {
+      boolean body = call.function().equals("body") && call.arguments().isEmpty();
+      return body ? Optional.of(List.of()) : Optional.empty();
+    }
+    return place(each).orElse(null) instanceof Place.Field(var path)
+        ? Optional.of(path.field())
+        : Optional.empty();
   }
 
   private static List<String> headers(Expr expr) {

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Finds endpoints whose signatures protect nothing, because no rule asks for them. */
+/** Finds endpoints whose secrets protect nothing, because no rule asks for them. */
 final class EndpointLint {
 
   private EndpointLint() {}

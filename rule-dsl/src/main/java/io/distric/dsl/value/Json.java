@@ -12,6 +12,7 @@ import io.distric.dsl.value.Value.Num;
 import io.distric.dsl.value.Value.Text;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 
@@ -78,6 +79,32 @@ public final class Json {
     }
   }
 
+  /**
+   * Returns the elements of a list as they are written in JSON that was already validated.
+   *
+   * @param steps the names and positions that lead to the list, which must exist
+   */
+  public static List<byte[]> elements(byte[] bytes, Object[] steps) {
+    Json json = new Json(TRUSTED_DEPTH_MAX);
+    json.scanner.reset(bytes, 0, bytes.length, Integer.MAX_VALUE);
+    try {
+      for (Object step : steps) {
+        json.moveTo(step);
+      }
+      List<byte[]> elements = new ArrayList<>();
+      boolean more = !json.isEmpty(json.scanner.blank(json.position), ']');
+      while (more) {
+        int start = json.scanner.blank(json.position);
+        var _ = json.value(start, 0);
+        elements.add(Arrays.copyOfRange(bytes, start, json.position));
+        more = json.more(']');
+      }
+      return elements;
+    } catch (MalformedJson e) {
+      throw new IllegalStateException("internal error: validated JSON lacks the list", e);
+    }
+  }
+
   /** Writes a value. Missing fields are omitted; other missing values become null. */
   public static byte[] write(Value value) {
     JsonWriter writer = new JsonWriter();
@@ -93,6 +120,21 @@ public final class Json {
   /** Returns the part of a JSON pointer that leads to a field or element. */
   public static String pointerTo(String name) {
     return "/" + name.replace("~", "~0").replace("/", "~1");
+  }
+
+  /** Moves {@link #position} from an object or list to one of its fields or elements. */
+  private void moveTo(Object step) throws MalformedJson {
+    position = scanner.blank(position) + 1;
+    for (int index = 0; ; index++) {
+      if (step instanceof String) {
+        position = scanner.blank(scanner.text(scanner.blank(position))) + 1;
+      }
+      if (step.equals(step instanceof String ? scanner.string() : index)) {
+        return;
+      }
+      var _ = value(position, 0);
+      position = scanner.blank(position) + 1;
+    }
   }
 
   /** Reads a value after optional white space, and sets {@link #position}. */

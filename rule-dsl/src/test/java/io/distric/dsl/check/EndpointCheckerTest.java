@@ -14,6 +14,7 @@ import io.distric.dsl.print.LanguagePrinter;
 import io.distric.dsl.read.ReadResult;
 import io.distric.dsl.read.SourceReader;
 import io.distric.dsl.source.Diagnostic;
+import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.SourceText;
 import io.distric.dsl.testing.TestRunner;
 import io.distric.dsl.testing.WorkflowTrials;
@@ -36,6 +37,9 @@ final class EndpointCheckerTest {
       macro signed() = from_endpoint("shop")
       endpoint shop { verify stripe(secret("s")) roles ["billing", "sales"] }
       endpoint "a-b" { verify hmac_sha256(secret("s"), header: "X") id header("Y") ?? a headers ["Z"] }
+      endpoint alerts { verify bearer(secret("s"), secret("t")) each data.alerts id a ?? b, c }
+      endpoint lines { verify basic("u", secret("s")) each body() key each }
+      test "element" { given from alerts { a: 1 } expect from_endpoint("alerts") and a == 1 }
       rule typed { on Event set seen = signed() emit "typed" }
       rule foreign { when not signed() emit "foreign" }
       rule billing { when any([1], it => it == 1 and from_role("billing")) emit "billing" }
@@ -76,6 +80,26 @@ final class EndpointCheckerTest {
           verify stripe(secret("s")) remember 31d                     | from 1d to 30d
           verify hmac_sha256(secret("s"), header: "X") remember 2d    | no id that it could remember
           verify shopify(secret("s")) tolerance 5m                    | shopify signs no time
+          verify bearer("token")                                      | must refer to its secret by name
+          verify bearer(secret("a"), secret("b"), secret("c"))        | but has 3
+          verify bearer(secret("s"), header: "X")                     | bearer, which has none
+          verify bearer(secret("s")) tolerance 5m                     | bearer signs no time
+          verify bearer(secret("s")) remember 2d                      | no id that it could remember
+          verify bearer(secret("s")) id [a, header("authorization")]  | contains credentials
+          verify bearer(secret("s")) key header("Authorization")      | contains credentials
+          verify basic(secret("user"), secret("s"))                   | name of the user in quotes
+          verify basic()                                              | name of the user in quotes
+          verify basic("u")                                           | but has 0
+          verify basic("u", "password")                               | must refer to its secret by name
+          verify basic("u:p", secret("s"))                            | contains a colon
+          verify bearer(secret("s")) each "alerts"                    | one list after 'each'
+          verify bearer(secret("s")) each groups[*].alerts            | one list after 'each'
+          verify bearer(secret("s")) each a, b                        | one list after 'each'
+          verify bearer(secret("s")) each body(a)                     | one list after 'each'
+          verify bearer(secret("s")) each header("X")                 | one list after 'each'
+          verify bearer(secret("s")) id []                            | an id without parts
+          verify bearer(secret("s")) id [a, [b, c]]                   | its id from one field or header
+          verify bearer(secret("s")) key [a, b]                       | its key from one field or header
           verify stripe(secret("s")) roles [billing]                  | needs roles in quotes
           verify stripe(secret("s")) roles ["Billing"]                | invalid role 'Billing'
           verify stripe(secret("s")) roles ["billing", "admin"]       | built-in role 'admin'
@@ -125,6 +149,20 @@ final class EndpointCheckerTest {
   }
 
   @Test
+  void shouldWarnIfATestGivesAWholeRequestInPlaceOfAnElement() {
+    String text =
+        """
+        endpoint e { verify bearer(secret("s")) each data.alerts }
+        test "t" { given from e { data: { alerts: VALUE } } expect no match }
+        """;
+
+    List<Diagnostic> found = check(text.replace("VALUE", "[{ a: 1 }]"));
+
+    assertOnly(DiagnosticCode.BAD_STORY.code(), "is one element of its list", found);
+    assertEquals(List.of(), check(text.replace("VALUE", "3")));
+  }
+
+  @Test
   void shouldWarnUntilARuleNamesTheEndpoint() {
     String rule = "rule r { when from_endpoint(\"shop\") emit \"a\" }";
 
@@ -145,7 +183,7 @@ final class EndpointCheckerTest {
     // when, then
     assertEquals(List.of(), Checker.check(model, Sources.of(file)));
     assertEquals(LanguagePrinter.print(original), LanguagePrinter.print(model));
-    assertEquals(7, model.tests().size());
+    assertEquals(8, model.tests().size());
     model.tests().forEach(it -> assertEquals(List.of(), runner.run(it, Instant.EPOCH).failures()));
     assertEquals(List.of(), runner.coverage().orElseThrow().gaps());
   }

@@ -27,7 +27,8 @@ final class EndpointProposalsTest {
       quoteCharacter = '`',
       textBlock =
           """
-          `endpoint e { verify `          | github hmac_sha256 shopify slack standard_webhooks stripe svix
+          `endpoint e { verify `          | basic bearer github hmac_sha256 shopify slack standard_webhooks stripe svix
+          `endpoint e { each `            | body
           `endpoint e { id `              | header
           `rule a { when from_endpoint(`  | shop
           `rule a { when from_endpoint("` | shop

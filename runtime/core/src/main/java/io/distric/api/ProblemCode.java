@@ -40,6 +40,8 @@ public enum ProblemCode implements ProblemKind {
   ENDPOINT_NOT_FOUND(1051, 404, "Endpoint not found"),
   ENDPOINT_SECRET_MISSING(1052, 503, "Secret of endpoint missing"),
   BAD_ENDPOINT_PAYLOAD(1053, 400, "Bad payload for endpoint"),
+  BAD_ENDPOINT_CREDENTIALS(1054, 401, "Token or password missing or wrong"),
+  REPEAT_ENDPOINT_REQUEST(1055, 503, "Request to endpoint must be repeated"),
   ENDPOINT_ROLE_NOT_ALLOWED(1130, 503, "Role of endpoint not allowed"),
   RULES_REFUSED(2001, 422, "Invalid rules"),
   ITEM_EXISTS(2002, 409, "Already exists"),

@@ -459,6 +459,9 @@ public enum EngineFeature {
   /** Endpoints can have the schemes {@code svix}, {@code slack} and {@code shopify}. */
   MORE_SCHEMES(7),
 
+  /** Endpoints can have {@code bearer}, {@code basic}, {@code each}, and an id of several parts. */
+  UNSIGNED_WEBHOOKS(9),
+
   /** The catalog can have trained models. */
   MODELS(7),
 

@@ -43,7 +43,13 @@ public record EndpointKeys(List<byte[]> keys, List<String> faults) {
     }
     return SignedRequest.key(endpoint.signature().scheme(), value.get())
         .map(key -> new EndpointKeys(List.of(key), List.of()))
-        .orElseGet(() -> fault("the secret '" + name + "' must be whsec_ and a key in Base64"));
+        .orElseGet(() -> fault("the secret '" + name + "' " + unusable(endpoint)));
+  }
+
+  private static String unusable(Endpoint endpoint) {
+    return endpoint.signature().scheme().sendsSecret()
+        ? "has only white space"
+        : "must be whsec_ and a key in Base64";
   }
 
   private static String describe(String name, @Nullable Throwable cause) {
@@ -67,11 +73,11 @@ public record EndpointKeys(List<byte[]> keys, List<String> faults) {
   }
 
   /**
-   * Throws unless a body was signed with one of the keys.
+   * Throws unless the sender of a body has used one of the keys.
    *
    * @param length number of valid bytes in the array
    */
-  public void verify(SignedRequest request, byte[] body, int length) throws EndpointRefusal {
+  public void verify(Proof request, byte[] body, int length) throws EndpointRefusal {
     if (keys.isEmpty()) {
       // The sender is unknown, so the answer names neither the secret nor its file.
       throw new EndpointRefusal(
@@ -81,11 +87,7 @@ public record EndpointKeys(List<byte[]> keys, List<String> faults) {
               RETRY_SECONDS));
     }
     if (keys.stream().noneMatch(key -> request.matches(key, body, length))) {
-      throw EndpointRefusal.ofSignature(
-          Reason.WRONG_SIGNATURE,
-          ("the signature does not match the body of %d bytes; check that the sender has the same"
-                  + " secret, and that no proxy changes the body")
-              .formatted(length));
+      throw request.mismatch(length);
     }
   }
 }

@@ -14,9 +14,15 @@ public final class EndpointRefusal extends Exception {
     NO_SIGNATURE,
     WRONG_SIGNATURE,
     WRONG_TIME,
+    NO_CREDENTIALS,
+    WRONG_CREDENTIALS,
     NO_SECRET,
     ROLE_NOT_ALLOWED,
     BAD_PAYLOAD,
+    /** Some elements of a list are refused for good. */
+    BAD_ELEMENT,
+    /** Some elements of a list must be sent again. */
+    INCOMPLETE,
     LIMIT;
 
     /** Returns the reason as metrics show it. */
@@ -36,6 +42,11 @@ public final class EndpointRefusal extends Exception {
 
   static EndpointRefusal ofSignature(Reason reason, String detail) {
     return new EndpointRefusal(reason, ProblemCode.BAD_SIGNATURE.problem(detail));
+  }
+
+  static EndpointRefusal ofPayload(String detail) {
+    return new EndpointRefusal(
+        Reason.BAD_PAYLOAD, ProblemCode.BAD_ENDPOINT_PAYLOAD.problem(detail));
   }
 
   public Reason reason() {

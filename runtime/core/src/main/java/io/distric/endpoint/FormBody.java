@@ -2,7 +2,6 @@ package io.distric.endpoint;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.distric.api.ProblemCode;
 import io.distric.dsl.value.Value;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
@@ -63,10 +62,7 @@ final class FormBody {
     try {
       return UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes.toByteArray())).toString();
     } catch (CharacterCodingException e) {
-      throw new EndpointRefusal(
-          EndpointRefusal.Reason.BAD_PAYLOAD,
-          ProblemCode.BAD_ENDPOINT_PAYLOAD.problem(
-              "the text at byte " + from + " of the form is not UTF-8"));
+      throw EndpointRefusal.ofPayload("the text at byte " + from + " of the form is not UTF-8");
     }
   }
 

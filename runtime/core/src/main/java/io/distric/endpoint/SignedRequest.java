@@ -19,7 +19,7 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /** The signatures in the headers of a request, to compare them with its body. Immutable. */
-public final class SignedRequest {
+public final class SignedRequest implements Proof {
 
   private static final String ALGORITHM = "HmacSHA256";
   private static final int SIGNATURE_BYTES = 32;
@@ -62,6 +62,7 @@ public final class SignedRequest {
       }
       case GITHUB, SHOPIFY, HMAC_SHA256 ->
           new SignedRequest("", signatures(form, List.of(required(headers, form.header()))));
+      case BEARER, BASIC -> throw new IllegalArgumentException(form.scheme() + " has no signature");
     };
   }
 
@@ -87,15 +88,17 @@ public final class SignedRequest {
 
   /** Returns the key in a secret; empty if the secret does not have the form of the scheme. */
   public static Optional<byte[]> key(Endpoint.Scheme scheme, String secret) {
+    // A header cannot carry white space around a token.
+    String text = scheme == Endpoint.Scheme.BEARER ? secret.strip() : secret;
     Optional<byte[]> key =
         scheme == Endpoint.Scheme.STANDARD_WEBHOOKS || scheme == Endpoint.Scheme.SVIX
             ? decode(
                 secret.substring(secret.startsWith(KEY_PREFIX) ? KEY_PREFIX.length() : 0), true)
-            : Optional.of(secret.getBytes(UTF_8));
+            : Optional.of(text.getBytes(UTF_8));
     return key.filter(bytes -> bytes.length > 0);
   }
 
-  /** Returns whether one of the signatures was made with a key for the first bytes of an array. */
+  @Override
   public boolean matches(byte[] key, byte[] body, int length) {
     Mac mac = mac(key);
     // HTTP servers read each byte of a header as one character.
@@ -103,6 +106,15 @@ public final class SignedRequest {
     mac.update(body, 0, length);
     byte[] expected = mac.doFinal();
     return signatures.stream().anyMatch(given -> MessageDigest.isEqual(expected, given));
+  }
+
+  @Override
+  public EndpointRefusal mismatch(int bodyBytes) {
+    return EndpointRefusal.ofSignature(
+        Reason.WRONG_SIGNATURE,
+        ("the signature does not match the body of %d bytes; check that the sender has the same"
+                + " secret, and that no proxy changes the body")
+            .formatted(bodyBytes));
   }
 
   private static Mac mac(byte[] key) {

@@ -196,7 +196,7 @@ final class EndpointRequestsTest {
 
     // then
     assertEquals("398738663015.47445629121.803a0bc887a14d10d2c447fce8b6703c", message.id());
-    assertEquals(new EndpointMessage.Answer.Empty(), message.answer());
+    assertEquals(new EndpointBody.Answer.Empty(), body(settings, FORM, body).answer());
     assertThrows(EndpointRefusal.class, () -> SignedRequest.read(endpoint(settings), headers, NOW));
   }
 
@@ -217,7 +217,9 @@ final class EndpointRequestsTest {
 
     // then
     assertEquals("w1", message.id());
-    assertEquals(Map.of("x-shopify-topic", "orders/paid"), message.headers());
+    assertEquals(
+        Map.of("x-shopify-topic", "orders/paid"),
+        EndpointMessage.passedHeaders(endpoint(settings), headers));
   }
 
   @ParameterizedTest
@@ -245,8 +247,13 @@ final class EndpointRequestsTest {
 
   private static EndpointMessage read(String settings, RequestHeaders headers, String body)
       throws EndpointRefusal {
+    return EndpointMessage.of(endpoint(settings), headers, body(settings, headers, body));
+  }
+
+  private static EndpointBody body(String settings, RequestHeaders headers, String body)
+      throws EndpointRefusal {
     byte[] bytes = body.getBytes(UTF_8);
-    return EndpointMessage.read(endpoint(settings), headers, bytes, bytes.length);
+    return EndpointBody.read(endpoint(settings), headers, bytes, bytes.length);
   }
 
   private static Endpoint endpoint(String settings) {

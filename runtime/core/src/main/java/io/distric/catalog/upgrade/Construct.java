@@ -121,15 +121,17 @@ public record Construct(
           kind(EngineFeature.ENDPOINTS, ItemKind.ENDPOINT),
           setting(EngineFeature.SENDER_ROLES, SettingWord.ROLES),
           setting(EngineFeature.ENDPOINT_IDS, SettingWord.REMEMBER),
-          item(
+          scheme(
               EngineFeature.MORE_SCHEMES,
               "svix, slack or shopify",
+              it -> it.onlyVerifies() && !it.sendsSecret()),
+          scheme(EngineFeature.UNSIGNED_WEBHOOKS, "bearer or basic", Endpoint.Scheme::sendsSecret),
+          setting(EngineFeature.UNSIGNED_WEBHOOKS, SettingWord.EACH),
+          item(
+              EngineFeature.UNSIGNED_WEBHOOKS,
+              "a list after 'id'",
               Configured.class,
-              it ->
-                  it.find(SettingWord.VERIFY).orElse(null) instanceof Expr.Call call
-                      && Endpoint.Scheme.find(call.function())
-                          .filter(Endpoint.Scheme::onlyVerifies)
-                          .isPresent()),
+              it -> it.find(SettingWord.ID).orElse(null) instanceof Expr.ListOf),
           item(
               EngineFeature.ALL_STEPS,
               "configuration",
@@ -300,6 +302,18 @@ public record Construct(
   private static Construct setting(EngineFeature feature, SettingWord word) {
     return item(
         feature, "'" + word.word() + "'", Configured.class, it -> it.find(word).isPresent());
+  }
+
+  /** Some schemes of endpoints. */
+  private static Construct scheme(
+      EngineFeature feature, String name, Predicate<Endpoint.Scheme> schemes) {
+    return item(
+        feature,
+        name,
+        Configured.class,
+        it ->
+            it.find(SettingWord.VERIFY).orElse(null) instanceof Expr.Call call
+                && Endpoint.Scheme.find(call.function()).filter(schemes).isPresent());
   }
 
   /** A kind or part of steps, at any depth of a workflow. */

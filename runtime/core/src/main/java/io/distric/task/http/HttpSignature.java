@@ -40,7 +40,7 @@ final class HttpSignature {
           case STRIPE -> time + ".";
           case STANDARD_WEBHOOKS -> id + "." + time + ".";
           case GITHUB, HMAC_SHA256 -> "";
-          case SVIX, SLACK, SHOPIFY -> throw onlyVerifies(scheme);
+          case SVIX, SLACK, SHOPIFY, BEARER, BASIC -> throw onlyVerifies(scheme);
         };
     byte[] hash = Sha256.sign(key, preamble + new String(body, StandardCharsets.UTF_8));
     String signature =
@@ -61,7 +61,7 @@ final class HttpSignature {
               List.of(time));
       case GITHUB -> Map.of(header, List.of(signature), "X-GitHub-Delivery", List.of(id));
       case HMAC_SHA256 -> Map.of(header, List.of(signature));
-      case SVIX, SLACK, SHOPIFY -> throw onlyVerifies(scheme);
+      case SVIX, SLACK, SHOPIFY, BEARER, BASIC -> throw onlyVerifies(scheme);
     };
   }
 

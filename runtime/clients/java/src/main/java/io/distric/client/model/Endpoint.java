@@ -4,7 +4,7 @@ import io.distric.client.json.JsonMap;
 import java.util.List;
 
 /**
- * An endpoint, which receives signed messages from another system.
+ * An endpoint, which receives webhooks from another system.
  *
  * @param json the object as the node sent it
  */

@@ -122,14 +122,14 @@ public final class MessageBatcher {
    * Adds one of the messages of a request. They all stay in one batch, so that an overloaded node
    * refuses all or none. {@link #endRequest} must follow.
    */
-  void takePart(PendingTable.Answer answer, int item, Origin origin, EnvelopedMessage part) {
+  public void takePart(PendingTable.Answer answer, int item, Origin origin, EnvelopedMessage part) {
     begin();
     MessageHeaders headers = part.headers();
     String id = headers.idempotencyKey();
     add(answer, item, origin, id, headers, part.bytes(), part.offset(), part.length());
   }
 
-  void endRequest() {
+  public void endRequest() {
     if (localEvaluator != null
         && (arrived.size() >= TURN_MESSAGES_MAX || this.bytes > TURN_BYTES_MAX)) {
       send();

@@ -55,7 +55,15 @@ final class EndpointReports {
               : refusal.problem().detail() + (faults.isEmpty() ? "" : "; " + secrets);
       // The reason can quote a key of the payload.
       String line = why.replaceAll("\\p{Cntrl}", " ");
-      LOG.warn("Endpoint '{}' refused a request from {}: {}", endpoint, sender, line);
+      boolean part =
+          refusal.reason() == EndpointRefusal.Reason.BAD_ELEMENT
+              || refusal.reason() == EndpointRefusal.Reason.INCOMPLETE;
+      LOG.warn(
+          "Endpoint '{}' refused {}a request from {}: {}",
+          endpoint,
+          part ? "elements of " : "",
+          sender,
+          line);
     }
   }
 

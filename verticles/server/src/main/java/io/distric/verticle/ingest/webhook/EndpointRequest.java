@@ -8,18 +8,31 @@ import io.distric.api.Receipt;
 import io.distric.api.Reply;
 import io.distric.codec.JsonText;
 import io.distric.command.MessageContext;
+import io.distric.dsl.ast.Configured;
 import io.distric.dsl.ast.Endpoint;
+import io.distric.dsl.expand.EndpointSettings;
+import io.distric.endpoint.Credentials;
+import io.distric.endpoint.ElementReplies;
+import io.distric.endpoint.EndpointBody;
+import io.distric.endpoint.EndpointBody.Answer;
 import io.distric.endpoint.EndpointKeys;
+import io.distric.endpoint.EndpointList;
+import io.distric.endpoint.EndpointList.Element;
 import io.distric.endpoint.EndpointMessage;
 import io.distric.endpoint.EndpointRefusal;
 import io.distric.endpoint.EndpointRefusal.Reason;
+import io.distric.endpoint.Proof;
 import io.distric.endpoint.SignedRequest;
 import io.distric.secret.Secrets;
 import io.distric.verticle.http.ClientAddress;
 import io.distric.verticle.http.HttpResponses;
 import io.distric.verticle.http.MemoryBudget;
+import io.distric.verticle.ingest.batch.CollectedReplies;
 import io.distric.verticle.ingest.batch.IngestParts;
+import io.distric.verticle.ingest.batch.MessageBatcher;
 import io.distric.verticle.ingest.batch.Origin;
+import io.distric.verticle.ingest.batch.ResultWait;
+import io.distric.verticle.ingest.body.EnvelopedMessage;
 import io.distric.verticle.ingest.body.MessageHeaders;
 import io.distric.verticle.ingest.body.MessageSplitter;
 import io.distric.verticle.ingest.http.ReceiptResponses;
@@ -30,13 +43,14 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import java.time.InstantSource;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request to an endpoint. Verifies the bytes of its body, and only then reads the message and
- * counts it for the rate limit. Confined to the context of its HTTP server.
+ * A request to an endpoint. Verifies the bytes of its body, and only then reads the messages and
+ * counts them for the rate limit. Confined to the context of its HTTP server.
  */
 final class EndpointRequest implements Upload.Receiver {
 
@@ -49,7 +63,20 @@ final class EndpointRequest implements Upload.Receiver {
   private final Server server;
   private final Endpoint endpoint;
   private final HttpServerRequest request;
-  private @Nullable SignedRequest signed;
+  private final @Nullable EndpointList list;
+  private @Nullable Proof proof;
+
+  /**
+   * The settings of an endpoint.
+   *
+   * @param list null if the whole body is one message
+   */
+  record Target(Endpoint endpoint, @Nullable EndpointList list) {
+
+    static Target of(Configured declared) {
+      return new Target(EndpointSettings.of(declared), EndpointList.of(declared).orElse(null));
+    }
+  }
 
   /**
    * The parts of a server that all its endpoints share.
@@ -68,18 +95,27 @@ final class EndpointRequest implements Upload.Receiver {
       return Math.min(
           parts.config().http().bodyBytesMax(), parts.config().ingest().messageBytesMax());
     }
+
+    int elementsMax() {
+      return Math.min(
+          parts.config().ingest().batchItemsMax(), parts.config().ingest().inflightMax());
+    }
   }
 
-  EndpointRequest(Server server, Endpoint endpoint, HttpServerRequest request) {
+  EndpointRequest(Server server, Target target, HttpServerRequest request) {
     this.server = server;
-    this.endpoint = endpoint;
+    this.endpoint = target.endpoint();
+    this.list = target.list();
     this.request = request;
   }
 
   /** Checks the headers, and then reads the body. */
   void begin() {
     try {
-      signed = SignedRequest.read(endpoint, request::getHeader, InstantSource.system().instant());
+      proof =
+          endpoint.signature().scheme().sendsSecret()
+              ? Credentials.read(endpoint, request::getHeader)
+              : SignedRequest.read(endpoint, request::getHeader, InstantSource.system().instant());
       checkEncoding();
       Upload.read(request, this, server.bodyBytesMax(), server.unverified());
     } catch (EndpointRefusal e) {
@@ -105,7 +141,7 @@ final class EndpointRequest implements Upload.Receiver {
     @Override
     public void received(HttpServerRequest same, byte[] bytes, int length) {
       if (length <= UNSIGNED_BYTES_MAX
-          && EndpointMessage.isCertificateCheck(request::getHeader, bytes, length)) {
+          && EndpointBody.isCertificateCheck(request::getHeader, bytes, length)) {
         var _ = answerEmpty();
       } else {
         refuse(refusal, List.of());
@@ -162,18 +198,22 @@ final class EndpointRequest implements Upload.Receiver {
 
   private void verify(EndpointKeys keys, byte[] bytes, int length) {
     try {
-      keys.verify(Objects.requireNonNull(signed), bytes, length);
+      keys.verify(Objects.requireNonNull(proof), bytes, length);
       MessageSplitter.blankByteOrderMark(bytes, length);
       checkRoles();
-      EndpointMessage message = EndpointMessage.read(endpoint, request::getHeader, bytes, length);
-      if (message.answer() instanceof EndpointMessage.Answer.Challenge(var text)) {
+      EndpointBody body = EndpointBody.read(endpoint, request::getHeader, bytes, length);
+      if (body.answer() instanceof Answer.Challenge(var text)) {
         var _ =
             HttpResponses.json(
                 request, OK, new JsonText(128).object().name("challenge").text(text).endObject());
-      } else if (message.answer() instanceof EndpointMessage.Answer.CertificateCheck) {
+      } else if (body.answer() instanceof Answer.CertificateCheck) {
         var _ = answerEmpty();
+      } else if (list == null) {
+        send(EndpointMessage.of(endpoint, request::getHeader, body), body.answer());
       } else {
-        send(message);
+        // The request is reported when its elements have their replies.
+        send(list.split(request::getHeader, body, server.elementsMax()), body.answer());
+        return;
       }
       server.reports().verified(endpoint.name());
     } catch (EndpointRefusal e) {
@@ -194,53 +234,138 @@ final class EndpointRequest implements Upload.Receiver {
     }
   }
 
-  private void send(EndpointMessage message) throws EndpointRefusal {
+  private void send(EndpointMessage message, Answer expected) throws EndpointRefusal {
+    byte[] json = message.json();
+    admit(1, json.length);
+    server
+        .parts()
+        .batcher()
+        .take(
+            (_, reply) -> answer(reply, expected),
+            origin(),
+            headers(message, context()),
+            json,
+            0,
+            json.length);
+  }
+
+  /** The limits admit all elements or none, so that a part is accepted only after a failure. */
+  private void send(List<Element> elements, Answer expected) throws EndpointRefusal {
+    int messages = 0;
+    int bytes = 0;
+    for (Element element : elements) {
+      if (element instanceof Element.Valid(var message)) {
+        messages++;
+        bytes += message.json().length;
+      }
+    }
+    if (messages > 0) {
+      admit(messages, bytes);
+    }
+    CollectedReplies replies = new CollectedReplies(elements.size(), all -> answer(all, expected));
+    if (elements.isEmpty()) {
+      replies.replyToNone();
+      return;
+    }
+    MessageBatcher batcher = server.parts().batcher();
+    Origin origin = origin();
+    MessageContext context = context();
+    for (int i = 0; i < elements.size(); i++) {
+      switch (elements.get(i)) {
+        case Element.Invalid(var problem) -> replies.reply(i, problem);
+        case Element.Valid(var message) -> {
+          byte[] json = message.json();
+          var part = new EnvelopedMessage(headers(message, context), json, 0, json.length);
+          batcher.takePart(replies, i, origin, part);
+        }
+      }
+    }
+    batcher.endRequest();
+  }
+
+  private void admit(int messages, int bytes) throws EndpointRefusal {
     IngestParts parts = server.parts();
     String client = EndpointClients.name(endpoint.name());
-    byte[] json = message.json();
     MemoryBudget memory = parts.pending().memory();
     Problem refusal =
-        memory.hasRoomFor(json.length) ? parts.limits().refusal(client, 1) : memory.refusal();
+        memory.hasRoomFor(bytes) ? parts.limits().refusal(client, messages) : memory.refusal();
     if (!request.response().closed()) {
       parts.limits().headers(client).forEach(request.response()::putHeader);
     }
     if (refusal != null) {
       throw new EndpointRefusal(Reason.LIMIT, refusal);
     }
-    // Headers such as Message-Type and Idempotency-Key are not signed, so they have no effect.
-    MessageHeaders headers =
-        MessageHeaders.of(message.id(), null, message.key(), null)
-            .identifiedBy(MessageHeaders.IdSource.HEADERS)
-            .with(MessageContext.of(null, null, message.headers()))
-            .traced(MessageHeaders.traceOf(request.headers()));
-    parts.meters().received(1, json.length);
-
-    parts
-        .batcher()
-        .take(
-            (_, reply) -> answer(reply, message.answer()),
-            Origin.of(Client.named(client, endpoint.roles()), request),
-            headers,
-            json,
-            0,
-            json.length);
+    parts.meters().received(messages, bytes);
   }
 
-  private void answer(Reply reply, EndpointMessage.Answer expected) {
+  private Origin origin() {
+    return Origin.of(
+        Client.named(EndpointClients.name(endpoint.name()), endpoint.roles()), request);
+  }
+
+  private @Nullable MessageContext context() {
+    return MessageContext.of(
+        null, null, EndpointMessage.passedHeaders(endpoint, request::getHeader));
+  }
+
+  /** Headers such as Message-Type and Idempotency-Key are not signed, so they have no effect. */
+  private MessageHeaders headers(EndpointMessage message, @Nullable MessageContext context) {
+    return MessageHeaders.of(message.id(), null, message.key(), null)
+        .identifiedBy(MessageHeaders.IdSource.HEADERS)
+        .with(context)
+        .traced(MessageHeaders.traceOf(request.headers()));
+  }
+
+  private void answer(Reply reply, Answer expected) {
     var _ =
         switch (reply) {
-          case Problem problem -> HttpResponses.problem(request, problem);
-          case Receipt _ when expected instanceof EndpointMessage.Answer.Empty -> answerEmpty();
+          case Problem problem -> answerProblem(problem);
+          case Receipt _ when expected instanceof Answer.Empty -> answerEmpty();
           case Receipt receipt -> server.responses().receipt(request, receipt);
         };
+  }
+
+  private void answer(@Nullable Reply[] all, Answer expected) {
+    ElementReplies replies =
+        new ElementReplies(Arrays.stream(all).map(Objects::requireNonNull).toList());
+    replies
+        .report()
+        .ifPresentOrElse(
+            refusal -> report(refusal, List.of()),
+            () -> server.reports().verified(endpoint.name()));
+    Problem problem = replies.problem().orElse(null);
+    if (problem != null) {
+      var _ = answerProblem(problem);
+    } else if (expected instanceof Answer.Empty) {
+      var _ = answerEmpty();
+    } else {
+      JsonText text = new JsonText(1024);
+      ReceiptResponses.write(
+          text, all, new ResultWait[all.length], false, HttpResponses.path(request));
+      var _ = HttpResponses.json(request, ReceiptResponses.ACCEPTED, text);
+    }
   }
 
   private Future<?> answerEmpty() {
     return HttpResponses.send(request, OK, "text/plain", Buffer.buffer());
   }
 
+  /** Only providers that sign single events are known to repeat a request after status 429. */
+  private Future<?> answerProblem(Problem problem) {
+    boolean provider = list == null && !endpoint.signature().scheme().sendsSecret();
+    return HttpResponses.problem(request, provider ? problem : ElementReplies.repeatable(problem));
+  }
+
   private void refuse(EndpointRefusal refusal, List<String> faults) {
+    report(refusal, faults);
+    if (!request.response().closed()) {
+      Credentials.challenge(endpoint, refusal.reason())
+          .ifPresent(it -> request.response().putHeader("www-authenticate", it));
+    }
+    var _ = answerProblem(refusal.problem());
+  }
+
+  private void report(EndpointRefusal refusal, List<String> faults) {
     server.reports().refused(endpoint.name(), ClientAddress.of(request), refusal, faults);
-    HttpResponses.problem(request, refusal.problem());
   }
 }

@@ -4,9 +4,7 @@ import io.distric.access.EndpointClients;
 import io.distric.api.Problem;
 import io.distric.api.ProblemCode;
 import io.distric.catalog.CatalogReference;
-import io.distric.dsl.ast.Endpoint;
 import io.distric.dsl.ast.Sender;
-import io.distric.dsl.expand.EndpointSettings;
 import io.distric.secret.Secrets;
 import io.distric.verticle.http.HttpResponses;
 import io.distric.verticle.http.MemoryBudget;
@@ -37,7 +35,7 @@ public final class EndpointResource {
   private final CatalogReference catalogs;
   private final String prefix;
   private final EndpointRequest.Server server;
-  private final Map<String, Endpoint> endpoints = new HashMap<>();
+  private final Map<String, EndpointRequest.Target> endpoints = new HashMap<>();
   private long catalogVersion = -1;
 
   public EndpointResource(
@@ -72,26 +70,29 @@ public final class EndpointResource {
     }
   }
 
-  private Endpoint endpoint(HttpServerRequest request) throws Refused {
+  private EndpointRequest.Target endpoint(HttpServerRequest request) throws Refused {
     if (!HttpMethod.POST.equals(request.method())) {
       request.response().putHeader(HttpHeaders.ALLOW, "POST");
       throw new Refused(
           ProblemCode.METHOD_NOT_ALLOWED.problem("endpoints allow POST, not " + request.method()));
     }
     String name = HttpResponses.path(request).substring(prefix.length());
-    Endpoint endpoint = current().get(name);
+    EndpointRequest.Target endpoint = current().get(name);
     if (endpoint == null) {
       throw new Refused(unknown(name));
     }
     return endpoint;
   }
 
-  private Map<String, Endpoint> current() {
+  private Map<String, EndpointRequest.Target> current() {
     var catalog = catalogs.get();
     if (catalog.version() != catalogVersion) {
       catalogVersion = catalog.version();
       endpoints.clear();
-      catalog.model().endpoints().forEach(it -> endpoints.put(it.name(), EndpointSettings.of(it)));
+      catalog
+          .model()
+          .endpoints()
+          .forEach(it -> endpoints.put(it.name(), EndpointRequest.Target.of(it)));
     }
     return endpoints;
   }
