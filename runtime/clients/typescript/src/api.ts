@@ -1852,7 +1852,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Takes a message that has the signature of an endpoint instead of a key */
+        /** Takes messages that have the signature, token or password of an endpoint instead of a key */
         post: operations["sendToEndpoint"];
         delete?: never;
         options?: never;
@@ -1869,7 +1869,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Takes a message for an endpoint of a namespace other than default */
+        /** Takes messages for an endpoint of a namespace other than default */
         post: operations["sendToNamespaceEndpoint"];
         delete?: never;
         options?: never;
@@ -3926,7 +3926,7 @@ export interface components {
             name: string;
             /** @description path of its requests, and its client name */
             path: string;
-            /** @description stripe, github, standard_webhooks, svix, slack, shopify or hmac_sha256 */
+            /** @description stripe, github, standard_webhooks, svix, slack, shopify, hmac_sha256, bearer or basic */
             scheme: string;
             /** @description the roles that it has as the sender of its messages */
             roles?: string[];
@@ -8386,19 +8386,17 @@ export interface operations {
         };
         requestBody?: {
             content: {
-                "application/json": {
-                    [key: string]: unknown;
-                };
+                "application/json": unknown;
             };
         };
         responses: {
-            /** @description The receipt */
+            /** @description The receipt. With the setting each: a result for each element */
             202: {
                 headers: {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["Receipt"];
+                    "application/json": components["schemas"]["MessageAnswer"];
                 };
             };
             default: components["responses"]["Problem"];
@@ -8418,19 +8416,17 @@ export interface operations {
         };
         requestBody?: {
             content: {
-                "application/json": {
-                    [key: string]: unknown;
-                };
+                "application/json": unknown;
             };
         };
         responses: {
-            /** @description The receipt */
+            /** @description The receipt. With the setting each: a result for each element */
             202: {
                 headers: {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["Receipt"];
+                    "application/json": components["schemas"]["MessageAnswer"];
                 };
             };
             default: components["responses"]["Problem"];

@@ -39,11 +39,11 @@ final class EndpointCheckerTest {
       endpoint "a-b" { verify hmac_sha256(secret("s"), header: "X") id header("Y") ?? a headers ["Z"] }
       endpoint alerts { verify bearer(secret("s"), secret("t")) each data.alerts id a ?? b, c }
       endpoint lines { verify basic("u", secret("s")) each body() key each }
-      test "element" { given from alerts { a: 1 } expect from_endpoint("alerts") and a == 1 }
       rule typed { on Event set seen = signed() emit "typed" }
       rule foreign { when not signed() emit "foreign" }
       rule billing { when any([1], it => it == 1 and from_role("billing")) emit "billing" }
       rule inner { when from_workflow() emit "inner" }
+      test "element" { given from alerts { a: 1 } expect from_endpoint("alerts") and a == 1 }
       test "role" { given from shop {} expect match billing expect from_role("sales") }
       test "key" { given {} with { roles: ["billing"] } expect match billing expect no match inner }
       test "admin" { given {} with { roles: ["admin"] } expect no match billing }

@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
+import java.util.concurrent.Callable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -158,6 +159,36 @@ final class UnsignedWebhooksTest {
   void shouldAnswerALimitWithStatus503AlsoWithoutAList() throws Exception {
     assertEquals("unmatched", LocalNode.object(post("single", NEW, "{}")).getString("status"));
     LocalCluster.await("the limit", () -> post("single", NEW, "{}").statusCode() == 503);
+  }
+
+  @Test
+  void shouldRepeatNoWorkOfARequestThatWasAcceptedInPart(@TempDir Path own) throws Exception {
+    // given: room for two open instances
+    String catalog = CATALOG.replace("{id: a, task: core.echo}", "{id: a, task: nobody.offers}");
+    byte[] body = alerts(alert("a"), alert("b"), alert("c")).getBytes(UTF_8);
+    String secrets = dir.resolve("secrets").toString();
+    try (LocalNode small =
+        LocalNode.start(own, catalog, "secrets.dir", secrets, "coordinate.openInstancesMax", "2")) {
+      Callable<HttpResponse<String>> send =
+          () -> small.post("/hooks/alerts", "application/json", body, "Authorization", NEW);
+      HttpResponse<String> partial = send.call();
+      assertRefused(503, "DC-1055", partial);
+      assertTrue(partial.body().contains("1 of 3 elements"), partial.body());
+      assertRefused(503, "DC-1055", send.call());
+
+      // when
+      JsonObject listed = small.json("/api/v1/instances");
+      String id =
+          listed.getJsonArray("instances").getJsonObject(0).getString("workflow_instance_id");
+      small.post("/api/v1/instances/" + id + "/cancel", "application/json", "{}".getBytes(UTF_8));
+      LocalCluster.await("the request is accepted", () -> send.call().statusCode() == 202);
+
+      // then
+      assertEquals(List.of(true, true, true), column(results(send.call()), "duplicate"));
+      LocalCluster.await(
+          "each alert has one instance",
+          () -> small.json("/api/v1/instances").getJsonArray("instances").size() == 3);
+    }
   }
 
   private static String alert(String host) {

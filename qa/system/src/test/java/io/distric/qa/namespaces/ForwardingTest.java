@@ -52,7 +52,8 @@ final class ForwardingTest {
   private static final String CATALOG =
       """
       {"endpoints": [{"name": "shop", "id": "id",
-         "verify": "hmac_sha256(secret(\\"s\\"), header: \\"X-Sig\\", encoding: \\"base64\\")"}],
+         "verify": "hmac_sha256(secret(\\"s\\"), header: \\"X-Sig\\", encoding: \\"base64\\")"},
+         {"name": "alerts", "verify": "bearer(secret(\\"s\\"))", "each": "alerts"}],
        "rules": [{"id": "large", "when": {"expr": "amount > 100"}, "actions": [{"workflow": "pay"}]}],
        "workflows": [{"id": "pay", "tasks": [{"id": "book", "task": "core.echo"}]}]}
       """;
@@ -192,6 +193,23 @@ final class ForwardingTest {
     assertEquals(404, post("/hooks/pay2/shop", body, "", "X-Sig", signature).statusCode());
     String listed = other.get("/api/v1/endpoints", "X-API-Key", key).body();
     assertTrue(listed.contains("\"/hooks/pay/shop\""), listed);
+  }
+
+  @Test
+  void shouldPassOnTheTokenOfAnEndpointAndItsChallenge() throws Exception {
+    // given
+    String path = "/hooks/pay/alerts";
+    String body = "{\"alerts\": [{\"amount\": 1}, {\"amount\": 2}]}";
+
+    // when
+    HttpResponse<String> right = post(path, body, "", "Authorization", "Bearer shared");
+    HttpResponse<String> wrong = post(path, body, "", "Authorization", "Bearer " + key);
+
+    // then
+    assertEquals(2, LocalNode.array(right).size(), right::body);
+    assertEquals(
+        List.of("Bearer realm=\"alerts\", error=\"invalid_token\""),
+        wrong.headers().allValues("WWW-Authenticate"));
   }
 
   @Test
