@@ -13,7 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
-import java.util.concurrent.Callable;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -163,32 +163,47 @@ final class UnsignedWebhooksTest {
 
   @Test
   void shouldRepeatNoWorkOfARequestThatWasAcceptedInPart(@TempDir Path own) throws Exception {
-    // given: room for two open instances
+    // given: one of two partitions is full
     String catalog = CATALOG.replace("{id: a, task: core.echo}", "{id: a, task: nobody.offers}");
-    byte[] body = alerts(alert("a"), alert("b"), alert("c")).getBytes(UTF_8);
     String secrets = dir.resolve("secrets").toString();
+    String body =
+        alerts(IntStream.range(0, 8).mapToObj(i -> alert("h" + i)).toArray(String[]::new));
     try (LocalNode small =
-        LocalNode.start(own, catalog, "secrets.dir", secrets, "coordinate.openInstancesMax", "2")) {
-      Callable<HttpResponse<String>> send =
-          () -> small.post("/hooks/alerts", "application/json", body, "Authorization", NEW);
-      HttpResponse<String> partial = send.call();
+        LocalNode.start(
+            own,
+            catalog,
+            "secrets.dir",
+            secrets,
+            "coordinate.partitions",
+            "2",
+            "coordinate.openInstancesMax",
+            "1")) {
+      results(post(small, "alerts", NEW, alerts(alert("first"))));
+      HttpResponse<String> partial = post(small, "alerts", NEW, body);
       assertRefused(503, "DC-1055", partial);
-      assertTrue(partial.body().contains("1 of 3 elements"), partial.body());
-      assertRefused(503, "DC-1055", send.call());
+      assertTrue(partial.body().matches(".*[1-7] of 8 elements.*"), partial.body());
 
-      // when
-      JsonObject listed = small.json("/api/v1/instances");
-      String id =
-          listed.getJsonArray("instances").getJsonObject(0).getString("workflow_instance_id");
-      small.post("/api/v1/instances/" + id + "/cancel", "application/json", "{}".getBytes(UTF_8));
-      LocalCluster.await("the request is accepted", () -> send.call().statusCode() == 202);
+      // when: the sender repeats the request while the partitions get room
+      LocalCluster.await(
+          "the request is accepted",
+          () -> {
+            for (String id : instances(small)) {
+              small.post(
+                  "/api/v1/instances/" + id + "/cancel", "application/json", "{}".getBytes(UTF_8));
+            }
+            return post(small, "alerts", NEW, body).statusCode() == 202;
+          });
 
       // then
-      assertEquals(List.of(true, true, true), column(results(send.call()), "duplicate"));
-      LocalCluster.await(
-          "each alert has one instance",
-          () -> small.json("/api/v1/instances").getJsonArray("instances").size() == 3);
+      LocalCluster.await("all alerts have instances", () -> instances(small).size() >= 9);
+      assertEquals(9, instances(small).size());
     }
+  }
+
+  private static List<String> instances(LocalNode of) {
+    return of.json("/api/v1/instances").getJsonArray("instances").stream()
+        .map(it -> ((JsonObject) it).getString("workflow_instance_id"))
+        .toList();
   }
 
   private static String alert(String host) {
@@ -207,7 +222,12 @@ final class UnsignedWebhooksTest {
 
   private static HttpResponse<String> post(String endpoint, String authorization, String body)
       throws Exception {
-    return node.post(
+    return post(node, endpoint, authorization, body);
+  }
+
+  private static HttpResponse<String> post(
+      LocalNode to, String endpoint, String authorization, String body) throws Exception {
+    return to.post(
         "/hooks/" + endpoint,
         "application/json",
         body.getBytes(UTF_8),
