@@ -139,8 +139,7 @@ public final class MessageCommand implements CliCommand {
       throw CliException.usage("--count must be 1 or more");
     }
     if (endpoint != null && verb != Verb.trial) {
-      throw CliException.usage(
-          "--endpoint is only for trial; a real message needs the secret of the endpoint");
+      throw CliException.usage("--endpoint is only for trial; a real message needs its secret");
     }
     if ((!roles.isEmpty() || fromWorkflow) && verb != Verb.trial) {
       throw CliException.usage(
