@@ -66,11 +66,11 @@ test('draws each picture', async (t) => {
   }
 });
 
-test('shows the examples of the README, the guides and the recipes without a scroll bar', async (t) => {
+test('shows the examples of the README and the manual without a scroll bar', async (t) => {
   const page = await open(t, 'index.html', { viewport: SMALL_LAPTOP });
-  const guides = addresses.filter((it) => /^index\.html|^docs\/(?!reference\/|internals\/)/.test(it));
+  const manual = addresses.filter((it) => /^index\.html|^docs\//.test(it));
   const scrolled = [];
-  for (const address of guides.filter((it) => source(it).includes('<figure'))) {
+  for (const address of manual.filter((it) => source(it).includes('<figure'))) {
     await page.goto(new URL(address, SITE).href);
     const areCut = await page.locator('figure pre').evaluateAll((all) => all.map((it) => it.scrollWidth > it.clientWidth));
     if (areCut.includes(true)) scrolled.push(address);

@@ -18,8 +18,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Keeps the examples readable: those of the README, the guides, the recipes, {@code examples/}, the
- * demo and the projects of {@code init}.
+ * Keeps the examples readable: those of the README, the manual, {@code examples/}, the demo and the
+ * projects of {@code init}.
  */
 final class ExampleLayoutTest {
 
@@ -29,12 +29,7 @@ final class ExampleLayoutTest {
   private static final List<String> PLACES =
       List.of(
           "README.md",
-          "docs/start",
-          "docs/recipes",
-          "docs/rules",
-          "docs/workflows",
-          "docs/connect",
-          "docs/operate",
+          "docs",
           "examples",
           RESOURCES + "/author/init",
           RESOURCES + "/demo",
@@ -45,13 +40,21 @@ final class ExampleLayoutTest {
   /** The width of the formatter, which the column of the site shows without scrolling. */
   private static final int COLUMNS_MAX = 100;
 
-  /** The site draws pictures, and wraps the output of commands. */
-  private static final Set<String> KINDS_WITHOUT_LIMIT = Set.of("mermaid", "console", "text");
+  /** The site draws pictures, and wraps the output of commands and the dumps of frames. */
+  private static final Set<String> KINDS_WITHOUT_LIMIT =
+      Set.of("mermaid", "console", "text", "frames");
 
   /** The language has no way to continue a text on the next line. */
   private static final Pattern STATEMENT = Pattern.compile(" *sql: \"[^\"]*\",");
 
-  private static final int EXAMPLES_MIN = 100;
+  private static final Pattern WORKFLOW = Pattern.compile("(?ms)^workflow (\\S+) .*?^}$");
+  private static final Pattern STEP_WITH_PARAMETERS =
+      Pattern.compile("(?m)^ +(task|workflow) \\S+: \\S+ \\{");
+
+  /** Its examples show one construct each, also what happens without {@code strict_values}. */
+  private static final Path REFERENCE = ROOT.resolve("docs/reference");
+
+  private static final int EXAMPLES_MIN = 170;
 
   @Test
   void shouldLayOutEachExampleAsTheFormatterDoes() throws IOException {
@@ -79,14 +82,28 @@ final class ExampleLayoutTest {
   }
 
   @Test
-  void shouldFindAPackedRuleAndAWideLine() {
+  void shouldFailOnMissingParametersInEachWorkflowThatReadersCopy() throws IOException {
+    // given
+    Stream<Example> examples = examples().stream().filter(it -> !it.file().startsWith(REFERENCE));
+
+    // when
+    List<String> problems = examples.flatMap(ExampleLayoutTest::lenientWorkflows).toList();
+
+    // then
+    assertEquals(List.of(), problems);
+  }
+
+  @Test
+  void shouldFindAPackedRuleAWideLineAndALenientWorkflow() {
     // given
     Example packed = new Example(ROOT, "distric", "rule a { when amount > 1  stop }\n");
     Example wide = new Example(ROOT, "sh", "x".repeat(COLUMNS_MAX + 1));
+    Example lenient = new Example(ROOT, "distric", "workflow a {\n  task b: c.d { e: 1 }\n}\n");
 
     // then
     assertEquals(1, unformatted(packed).count());
     assertEquals(1, wideLines(wide).count());
+    assertEquals(1, lenientWorkflows(lenient).count());
   }
 
   private static Stream<String> unformatted(Example example) {
@@ -110,6 +127,15 @@ final class ExampleLayoutTest {
         .lines()
         .filter(line -> line.length() > COLUMNS_MAX && !STATEMENT.matcher(line).matches())
         .map(line -> example.file() + ": break this line after at most 100 columns: " + line);
+  }
+
+  private static Stream<String> lenientWorkflows(Example example) {
+    return WORKFLOW
+        .matcher(example.text())
+        .results()
+        .filter(it -> STEP_WITH_PARAMETERS.matcher(it.group()).find())
+        .filter(it -> !it.group().contains("strict_values: \"all\""))
+        .map(it -> example.file() + ": add defaults { strict_values: \"all\" } to " + it.group(1));
   }
 
   private static List<Example> examples() throws IOException {
