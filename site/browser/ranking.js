@@ -6,6 +6,9 @@ const RESULTS_PER_PAGE_MAX = 2;
 const FURTHER_SECTION_WEIGHT = 0.7;
 const SAME_QUESTION_WEIGHT = 1.1;
 const PHRASE_WEIGHT = 1.5;
+const TERM_WEIGHT = 2;
+/** The pages whose tables explain terms, also those of other products. */
+const GLOSSARY = /^docs\/(start\/from-|reference\/terms\.)/;
 const TEXT_FIELDS = ['file', 'title', 'heading', 'text'];
 const FIELD_WEIGHTS = { names: 10, title: 2, heading: 1.5, file: 0.5 };
 const QUESTION_WORDS = new Set(['how', 'what', 'when', 'where', 'which', 'who', 'why']);
@@ -58,7 +61,8 @@ export function find(index, query) {
   const exact = search(index, wanted, names);
   const found = exact.length > 0 ? exact : search(index, wanted, names, { fuzzy: 0.2, processTerm: possibleStems });
   const questionWords = words.filter((word) => QUESTION_WORDS.has(word));
-  return spreadOverPages(preferSameQuestion(preferPhrase(found, query), questionWords)).slice(0, RESULTS_MAX);
+  const weighted = preferTerm(preferPhrase(found, query), meaningful);
+  return spreadOverPages(preferSameQuestion(weighted, questionWords)).slice(0, RESULTS_MAX);
 }
 
 /** A misspelt or incomplete ending is not recognized as one, so the beginning of the word is tried too. */
@@ -98,6 +102,14 @@ function preferPhrase(results, query) {
   const phrase = new RegExp(`\\b${words.join('[\\s-]')}`, 'iu');
   const hasPhrase = ({ title, heading, text }) => [title, heading, text].some((it) => phrase.test(it));
   return results.map((result) => (hasPhrase(result) ? { ...result, score: result.score * PHRASE_WEIGHT } : result));
+}
+
+/** A long glossary scores low, although one of its rows begins with all words of the query and links to the answer. */
+function preferTerm(results, words) {
+  if (words.length < 2) return results;
+  const isTerm = (cell) => words.every((word) => tokenize(cell).map(stem).includes(stem(word)));
+  const explains = ({ address, text }) => GLOSSARY.test(address) && (text.match(/^.*?(?= · )/gm) ?? []).some(isTerm);
+  return results.map((result) => (explains(result) ? { ...result, score: result.score * TERM_WEIGHT } : result));
 }
 
 /** Sorts by the score. The second section of a page counts less, so that the first results offer several pages. */

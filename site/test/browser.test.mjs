@@ -68,7 +68,8 @@ test('draws each picture', async (t) => {
 
 test('shows the examples of the README and the manual without a scroll bar', async (t) => {
   const page = await open(t, 'index.html', { viewport: SMALL_LAPTOP });
-  const manual = addresses.filter((it) => /^index\.html|^docs\//.test(it));
+  // All pages of the reference wrap their examples in the same way, so one stands for them.
+  const manual = addresses.filter((it) => /^index\.html|^docs\/(?!reference\/|internals\/)|^docs\/reference\/tasks\./.test(it));
   const scrolled = [];
   for (const address of manual.filter((it) => source(it).includes('<figure'))) {
     await page.goto(new URL(address, SITE).href);

@@ -32,6 +32,18 @@ const GUIDES = {
   RBAC: 'operate/access',
   'disaster recovery': 'operate/backups',
   'four eyes': 'rules/reviews',
+  'task queue routing': 'workflows/fleet',
+  'non-retryable error': 'workflows/running-tasks',
+  'signal with start': 'workflows/signals',
+  'time skipping test': 'rules/stories',
+  'with-items concurrency': 'workflows/loops',
+  'key value store': 'rules/live-tables',
+  'interval timer trigger': 'workflows/schedules',
+  'rerun execution': 'operate/failures',
+  'runbook automation': 'workflows/fleet',
+  'external task': 'start/from-camunda',
+  'process variables': 'start/from-camunda',
+  'local activity': 'start/from-temporal',
 };
 
 const documents = readdirSync(new URL('docs/', ROOT), { recursive: true }).filter((path) => path.endsWith('.md'));
