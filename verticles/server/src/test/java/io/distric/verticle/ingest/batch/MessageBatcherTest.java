@@ -1,4 +1,5 @@
 package io.distric.verticle.ingest.batch;
+import io.distric.verticle.vertx.LocalCodec;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -139,7 +140,8 @@ final class MessageBatcherTest {
   void shouldSendAllMessagesOfAConnectionToOneOfSeveralEvaluators(
       Vertx vertx, VertxTestContext test) {
     // given
-    Evaluators several =
+    LocalCodec.register(vertx.eventBus());
+Evaluators several =
         new Evaluators(vertx.eventBus(), List.of(evaluator, new Slow(), new Slow()), 1, _ -> {});
     MessageBatcher toSeveral = batcher(several);
     AtomicInteger received = new AtomicInteger();
