@@ -55,6 +55,11 @@ final class CatalogShapes {
   private WorkflowConstants positions = new WorkflowConstants(Model.EMPTY);
   private int childDepth;
 
+  /**
+   * Whether the results of {@linkplain TaskDescriptions#isRecent recent} tasks have their shapes.
+   */
+  private boolean knowsRecentTasks;
+
   /** A workflow, with the shapes of some of its inputs. */
   private record Start(String workflow, Map<String, ValueShape> inputs) {}
 
@@ -111,6 +116,7 @@ final class CatalogShapes {
     batches = new BatchInputs(model.rules(), model.workflows(), model.schedules());
     model.workflows().forEach(workflow -> output(workflow.id()));
     checkSchedules(model);
+    checkRecentTasks(model.workflows());
   }
 
   private void addSetFields(Rule rule) {
@@ -143,16 +149,48 @@ final class CatalogShapes {
     if (workflow != null && !outputs.containsKey(id) && childDepth < CHILD_DEPTH_MAX) {
       childDepth++;
       ShapeWarnings warnings = warnings(Sources.Part.WORKFLOW, id);
-      ValueShape input =
-          Optional.of(id)
-              .filter(_ -> workflow.inputs().isEmpty() && warnings.file().isPresent())
-              .flatMap(batches::of)
-              .orElseGet(() -> StepShapes.declared(workflow.inputs()));
-      outputs.put(
-          id, new WorkflowShapes(positions.withPositions(workflow), this, warnings).check(input));
+      outputs.put(id, checkWorkflow(workflow, warnings));
       childDepth--;
     }
     return outputs.getOrDefault(id, ValueShape.Unknown.DATA);
+  }
+
+  private ValueShape checkWorkflow(Workflow workflow, ShapeWarnings warnings) {
+    ValueShape input =
+        Optional.of(workflow.id())
+            .filter(_ -> workflow.inputs().isEmpty() && warnings.file().isPresent())
+            .flatMap(batches::of)
+            .orElseGet(() -> StepShapes.declared(workflow.inputs()));
+    return new WorkflowShapes(positions.withPositions(workflow), this, warnings).check(input);
+  }
+
+  /**
+   * Checks workflows again, with the results of recent tasks. The further warnings get a code of
+   * their own, see {@link TaskDescriptions#warningCode}.
+   */
+  private void checkRecentTasks(List<Workflow> workflows) {
+    knowsRecentTasks = true;
+    String code = DiagnosticCode.BAD_READING_TASK.code();
+    for (Workflow workflow : workflows) {
+      ShapeWarnings usual = warnings(Sources.Part.WORKFLOW, workflow.id());
+      if (usual.comments().intends(code)
+          || workflow.allSteps().stream().noneMatch(CatalogShapes::isRecentTask)) {
+        continue;
+      }
+      List<Diagnostic> found = new ArrayList<>();
+      var _ =
+          checkWorkflow(
+              workflow, new ShapeWarnings(usual.file(), found, reported, usual.comments()));
+      for (Diagnostic it : found) {
+        diagnostics.add(
+            new Diagnostic(
+                code, it.severity(), it.message(), it.file(), it.span(), it.pointer(), it.hint()));
+      }
+    }
+  }
+
+  private static boolean isRecentTask(Step step) {
+    return step instanceof Step.Task task && TaskDescriptions.isRecent(task.type());
   }
 
   /** Returns the warnings that a workflow would get if some inputs had these shapes. */
@@ -182,6 +220,9 @@ final class CatalogShapes {
     TaskDescription task = ofWorkers.get(step.type());
     if (task != null) {
       return StepShapes.reported(task);
+    }
+    if (isRecentTask(step) && !knowsRecentTasks) {
+      return ValueShape.Unknown.DATA;
     }
     return DecisionSteps.name(step.type(), step.params())
         .flatMap(this::decided)

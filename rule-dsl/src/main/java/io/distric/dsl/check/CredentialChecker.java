@@ -26,7 +26,7 @@ record CredentialChecker(DeclaredNames declared, ItemDiagnostics diagnostics) {
             .filter(it -> it.origin() == TaskDescription.Origin.COORDINATOR)
             .isPresent()) {
       diagnostics.warning(
-          DiagnosticCode.MISPLACED_SECRET,
+          TaskDescriptions.warningCode(type, DiagnosticCode.MISPLACED_SECRET),
           at,
           type
               + " stores its parameters in the cluster and gets no secrets, so the task never"

@@ -34,6 +34,7 @@ final class DeclaredNames {
   private final Set<String> lists = new TreeSet<>();
   private final Map<String, List<String>> tables = new HashMap<>();
   private final Map<String, TableKey> tableKeys = new HashMap<>();
+  private final Set<String> liveTables = new HashSet<>();
   private final Map<String, WindowDefinition> windows = new HashMap<>();
   private final Macros macros;
   private final Set<String> endpoints = new TreeSet<>();
@@ -64,6 +65,7 @@ final class DeclaredNames {
       }
     }
     model.tables().forEach(table -> tableKeys.put(table.name(), TableKey.of(table)));
+    model.tables().stream().filter(Table::live).forEach(table -> liveTables.add(table.name()));
     model.decisions().forEach(decision -> decisions.add(decision.name()));
     // The result of a DMN decision need not be a map.
     model.decisions().stream()
@@ -106,6 +108,10 @@ final class DeclaredNames {
       table.rows().forEach(row -> row.entries().forEach(cell -> columns.add(cell.key())));
     }
     return List.copyOf(columns);
+  }
+
+  boolean isLiveTable(String name) {
+    return liveTables.contains(name);
   }
 
   /** The columns of a table; empty if there is no table with this name. */

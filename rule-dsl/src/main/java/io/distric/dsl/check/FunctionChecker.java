@@ -4,6 +4,7 @@ import io.distric.dsl.ast.Expr;
 import io.distric.dsl.print.ExpressionPrinter;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.value.Builtin;
+import io.distric.dsl.value.Functions;
 import io.distric.dsl.value.Network;
 import io.distric.dsl.value.TextFunctions;
 import io.distric.dsl.value.TimeFunctions;
@@ -97,6 +98,15 @@ record FunctionChecker(ItemDiagnostics diagnostics) {
           at,
           "add_months() takes a whole number of months, but this is " + months.toPlainString(),
           "add the rest as a duration, such as + 15d");
+    }
+    if (function == Builtin.CHUNK
+        && argument instanceof Expr.Literal(Value.Num size, var at)
+        && !Functions.isChunkSize(size)) {
+      diagnostics.error(
+          DiagnosticCode.BAD_ARGUMENT,
+          at,
+          "chunk() cannot make parts of " + size.value().toPlainString() + " elements",
+          "write a whole number of at least 1");
     }
     if (!(argument instanceof Expr.Literal(Value.Text(String text), var span))) {
       return;

@@ -21,8 +21,9 @@ record IsolationChecker(ItemDiagnostics diagnostics) {
    */
   void check(Expr.Entry option, Options options, String type) {
     if (TaskDescriptions.isBuiltIn(type)) {
-      warn(
-          option.value(),
+      diagnostics.warning(
+          TaskDescriptions.warningCode(type, DiagnosticCode.WITHOUT_EFFECT),
+          option.value().span(),
           "the option '%s' has no effect on the built-in task %s".formatted(option.key(), type),
           "remove this option; only plugins run in processes of their own");
     } else if (option.key().equals(Isolation.LIMITS)) {

@@ -16,25 +16,33 @@ import java.util.Set;
  * message.
  *
  * @param lets types of the lets that were checked so far
- * @param evaluatedByMatcher false for options, which the workflow engine evaluates
+ * @param place where the expression stands
  */
 record RuleScope(
-    DeclaredNames declared,
-    Optional<Schema> schema,
-    Map<String, Kind> lets,
-    boolean evaluatedByMatcher)
+    DeclaredNames declared, Optional<Schema> schema, Map<String, Kind> lets, Place place)
     implements Scope {
 
   /** The whole message. {@code msg.now} reads a field whose name has another meaning. */
   static final String MESSAGE = "msg";
 
+  /** Decides whether an expression can call {@code mvel}, and ask about the sender. */
+  enum Place {
+    RULE,
+    WINDOW,
+    OPTIONS
+  }
+
   RuleScope(DeclaredNames declared, Optional<Schema> schema) {
-    this(declared, schema, new HashMap<>(), true);
+    this(declared, schema, new HashMap<>(), Place.RULE);
   }
 
   /** The same names for the options of {@code run}, which the workflow engine evaluates. */
   RuleScope ofOptions() {
-    return new RuleScope(declared, schema, lets, false);
+    return new RuleScope(declared, schema, lets, Place.OPTIONS);
+  }
+
+  RuleScope ofWindow() {
+    return new RuleScope(declared, schema, lets, Place.WINDOW);
   }
 
   void let(String name, Kind kind) {
@@ -57,7 +65,7 @@ record RuleScope(
 
   @Override
   public MvelChecker.Permission mvel() {
-    if (!evaluatedByMatcher) {
+    if (place != Place.RULE) {
       return MvelChecker.Permission.NOT_HERE;
     }
     return declared.dialects().mvel() ? MvelChecker.Permission.ALLOWED : MvelChecker.Permission.OFF;
@@ -101,7 +109,7 @@ record RuleScope(
 
   @Override
   public Optional<Set<String>> endpoints() {
-    return evaluatedByMatcher ? Optional.of(declared.endpointNames()) : Optional.empty();
+    return place != Place.OPTIONS ? Optional.of(declared.endpointNames()) : Optional.empty();
   }
 
   @Override

@@ -4,6 +4,7 @@ import io.distric.dsl.ast.Expr;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.value.Arithmetic;
 import io.distric.dsl.value.Builtin;
+import io.distric.dsl.value.Functions;
 import io.distric.dsl.value.IsoDurations;
 import io.distric.dsl.value.TimeOperands;
 import io.distric.dsl.value.Value;
@@ -154,7 +155,26 @@ record ShapeOperations(ShapeWarnings warnings) {
         return warnings.missing(call, reason, argumentHint(function, expected, argument));
       }
     }
-    return result;
+    if (function == Builtin.CHUNK) {
+      return chunks(call, arguments.getFirst(), arguments.getLast());
+    }
+    return function == Builtin.FLATTEN ? flattened(arguments.getFirst().shape()) : result;
+  }
+
+  private ValueShape chunks(Expr.Call call, Shaped list, Shaped size) {
+    if (size.shape() instanceof ValueShape.Constant(var value) && !Functions.isChunkSize(value)) {
+      return warnings.missing(
+          call,
+          "no part can have " + size.shown() + " elements",
+          "pass a whole number of at least 1");
+    }
+    return new ValueShape.Items(new ValueShape.Items(list.shape().elements(), false), false);
+  }
+
+  private static ValueShape flattened(ValueShape list) {
+    ValueShape element = list.elements();
+    boolean mayBeList = element.kind().isOneOf(Kind.LIST, Kind.ANY);
+    return new ValueShape.Items(mayBeList ? element.elements() : element, false);
   }
 
   private static boolean fits(Kind found, Kind expected) {

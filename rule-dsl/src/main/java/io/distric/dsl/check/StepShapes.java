@@ -50,9 +50,23 @@ final class StepShapes {
     }
     Map<String, ValueShape> known = new HashMap<>();
     task.results().forEach(field -> known.put(field.name(), shape(field.shape())));
+    if (type.equals(TaskDescriptions.WORKERS_LIST)) {
+      ValueShape labels = shape(TaskDescription.Shape.MAP);
+      known.put("workers", listOf(Map.of("name", TEXT, "labels", labels)));
+      ValueShape time = new ValueShape.Untyped(Kind.TIME);
+      known.put("absent", listOf(Map.of("name", TEXT, "labels", labels, "lost_at", time)));
+    }
+    if (TaskDescriptions.isRecent(type)) {
+      // These warnings only fail check --pedantic, so they can name each other field.
+      return fields(known, ValueShape.Others.NONE);
+    }
     // A user's task type with the same name can have other results.
     return fields(
         known, task.origin().isHideable() ? ValueShape.Others.RARE : ValueShape.Others.NONE);
+  }
+
+  private static ValueShape listOf(Map<String, ValueShape> fields) {
+    return new ValueShape.Items(fields(fields, ValueShape.Others.NONE), true);
   }
 
   /** The result of a task that evaluates a decision with a known shape. */

@@ -39,6 +39,10 @@ final class ValueDepths {
     for (Expr part : SubExpressions.of(expr)) {
       inner = Math.max(inner, depth(part));
     }
-    return expr instanceof Expr.ListOf || expr instanceof Expr.MapOf ? inner + 1 : inner;
+    boolean nests =
+        expr instanceof Expr.ListOf
+            || expr instanceof Expr.MapOf
+            || (expr instanceof Expr.Call call && call.function().equals("chunk"));
+    return nests ? inner + 1 : inner;
   }
 }

@@ -36,7 +36,7 @@ final class WindowChecker {
     this.window = WindowDefinition.of(source, model);
     this.declared = declared;
     this.diagnostics = diagnostics;
-    Scope scope = new RuleScope(declared, window.on().flatMap(declared::schema)).ofOptions();
+    Scope scope = new RuleScope(declared, window.on().flatMap(declared::schema)).ofWindow();
     this.expressions = new ExpressionChecker(scope, diagnostics);
   }
 

@@ -145,9 +145,7 @@ final class WorkflowScope implements Scope {
           path.span(),
           "workflow '%s' cannot use %s '%s'"
               .formatted(workflow.id(), declared.isDecision(head) ? "decision" : kind, head),
-          declared.isDecision(head)
-              ? "evaluate it in a task of the type decision.evaluate"
-              : "look the value up in the rule, and pass it as a parameter");
+          hintForReading(head));
     } else if (declared.isModel(head)) {
       diagnostics.error(
           DiagnosticCode.NOT_IN_WORKFLOW,
@@ -308,5 +306,13 @@ final class WorkflowScope implements Scope {
   @Override
   public Scope declarations() {
     return this;
+  }
+
+  private String hintForReading(String name) {
+    if (declared.isDecision(name)) {
+      return "evaluate it in a task of the type decision.evaluate";
+    }
+    return "look the value up in the rule, and pass it as a parameter"
+        + (declared.isLiveTable(name) ? ", or read it in a task of the type table.get" : "");
   }
 }

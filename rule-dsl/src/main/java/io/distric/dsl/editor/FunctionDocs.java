@@ -25,17 +25,18 @@ public final class FunctionDocs {
           doc(
               Builtin.FROM_ENDPOINT,
               "from_endpoint(name: string): boolean",
-              "Whether this endpoint has received and verified the message. Only rules can call"
-                  + " it."),
+              "Whether this endpoint has received and verified the message. Only rules and windows"
+                  + " can call it."),
           doc(
               Builtin.FROM_ROLE,
               "from_role(role: string): boolean",
               "Whether the sender of the message has this role; `admin` includes no other role."
-                  + " Only rules can call it."),
+                  + " Only rules and windows can call it."),
           doc(
               Builtin.FROM_WORKFLOW,
               "from_workflow(): boolean",
-              "Whether the task `message.send` has sent the message. Only rules can call it."),
+              "Whether the task `message.send` has sent the message. Only rules and windows can"
+                  + " call it."),
           doc(
               Builtin.CLOCK,
               "clock(): timestamp",
@@ -119,6 +120,14 @@ public final class FunctionDocs {
               Builtin.MAP,
               "map(list, item => value): list",
               "The value for each element. A missing value becomes null."),
+          doc(
+              Builtin.CHUNK,
+              "chunk(list, size: int): list",
+              "The list in parts of `size` elements. The last part can be shorter."),
+          doc(
+              Builtin.FLATTEN,
+              "flatten(list): list",
+              "Joins the lists in a list, by one level. Other elements stay as they are."),
           doc(
               Builtin.AVG,
               "avg(list, item => value?)",

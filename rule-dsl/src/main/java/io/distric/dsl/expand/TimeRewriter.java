@@ -243,6 +243,9 @@ public final class TimeRewriter {
     if (ListExpression.isOne(call)) {
       return listExpression(call, (Expr.Lambda) call.arguments().getLast());
     }
+    if (call.function().equals("chunk") || call.function().equals("flatten")) {
+      return regrouped(call);
+    }
     if (!AGGREGATES.contains(call.function())) {
       boolean isTime = TIME_FUNCTIONS.contains(call.function());
       return new Typed(passedOn(call).expr(), isTime ? TIME : NONE, isTime);
@@ -257,6 +260,18 @@ public final class TimeRewriter {
     }
     // The result of min and max can be another argument, which is still a text.
     return new Typed(with(call, arguments), type);
+  }
+
+  /** The elements keep their types in the lists of {@code chunk} and {@code flatten}. */
+  private Typed regrouped(Expr.Call call) {
+    List<Typed> arguments = call.arguments().stream().map(this::typed).toList();
+    TimeType type = arguments.isEmpty() ? NONE : arguments.getFirst().type();
+    if (call.function().equals("chunk")) {
+      type = TimeType.listOf(type);
+    } else if (type.anyPart() instanceof TimeType.Items inner) {
+      type = inner;
+    }
+    return new Typed(with(call, arguments.stream().map(Typed::expr).toList()), type);
   }
 
   private Typed listExpression(Expr.Call call, Expr.Lambda lambda) {

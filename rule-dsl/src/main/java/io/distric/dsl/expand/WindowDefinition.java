@@ -8,6 +8,7 @@ import io.distric.dsl.ast.Rule;
 import io.distric.dsl.ast.SettingWord;
 import io.distric.dsl.print.ExpressionPrinter;
 import io.distric.dsl.source.Span;
+import io.distric.dsl.value.Builtin;
 import io.distric.dsl.value.Value;
 import io.distric.dsl.window.Aggregate;
 import io.distric.dsl.window.WindowCodec;
@@ -166,6 +167,12 @@ public record WindowDefinition(
     return label.endsWith(WindowCodec.BEFORE)
         ? label.substring(0, label.length() - WindowCodec.BEFORE.length())
         : label;
+  }
+
+  /** Returns whether the window asks about the sender. Its macros must be expanded. */
+  public boolean readsSender() {
+    return Calls.names(asRule()).stream()
+        .anyMatch(function -> Builtin.named(function).filter(Builtin::readsSender).isPresent());
   }
 
   /** Returns a rule with the same schema, condition and expressions, for code that takes rules. */

@@ -24,7 +24,9 @@ final class FlowStep {
           "http.get",
           "http.head",
           "http.options",
-          TaskDescriptions.DECISION_EVALUATE);
+          TaskDescriptions.DECISION_EVALUATE,
+          TaskDescriptions.TABLE_GET,
+          TaskDescriptions.WORKERS_LIST);
 
   final Step source;
 

@@ -7,7 +7,7 @@ import static io.distric.dsl.task.TaskDescription.Shape.TEXT;
 
 import java.util.List;
 
-/** Describes the tasks that change live tables. */
+/** Describes the tasks that read and change live tables. */
 final class TableDescriptions {
 
   private static final String KEY = "a text or a number; a list of them for several key columns";
@@ -16,6 +16,12 @@ final class TableDescriptions {
 
   static List<TaskDescription> all() {
     return List.of(
+        TaskDescription.of(TaskDescriptions.TABLE_GET, COORDINATOR, "Reads a row of a live table.")
+            .required("table", TEXT, "name of the table")
+            .required("key", ANY, KEY + ". For a table with `by`, the value to search for")
+            .result("found", TaskDescription.Shape.BOOLEAN, "whether the table has such a row")
+            .result(
+                "row", MAP, "its cells, including those of the key; missing if there is no row"),
         TaskDescription.of(
                 TaskDescriptions.TABLE_PUT, COORDINATOR, "Adds or replaces a row of a live table.")
             .required("table", TEXT, "name of the table")

@@ -6,6 +6,7 @@ import static io.distric.dsl.task.TaskDescription.Shape.BOOLEAN;
 import static io.distric.dsl.task.TaskDescription.Shape.NUMBER;
 import static io.distric.dsl.task.TaskDescription.Shape.TEXT;
 
+import io.distric.dsl.source.DiagnosticCode;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +35,12 @@ public final class TaskDescriptions {
   /** The task that deletes a row of a live table. */
   public static final String TABLE_DELETE = "table.delete";
 
+  /** The task that reads a row of a live table. */
+  public static final String TABLE_GET = "table.get";
+
+  /** The task that lists the workers. */
+  public static final String WORKERS_LIST = "workers.list";
+
   /** Type of the task that evaluates a decision. */
   public static final String DECISION_EVALUATE = "decision.evaluate";
 
@@ -41,7 +48,7 @@ public final class TaskDescriptions {
   public static final List<TaskDescription> ALL =
       Stream.of(
               core(),
-              List.of(decision()),
+              List.of(decision(), workers()),
               HttpDescriptions.all(),
               MessageDescriptions.all(),
               SqlDescriptions.all(),
@@ -82,6 +89,40 @@ public final class TaskDescriptions {
         .map(TaskDescription::origin)
         .filter(it -> it != TaskDescription.Origin.PACKAGE && it != TaskDescription.Origin.PLUGIN)
         .isPresent();
+  }
+
+  /** Returns whether a type is built in, although release c7aca5c92 has left its name to users. */
+  public static boolean isRecent(String type) {
+    return type.equals(TABLE_GET) || type.equals(WORKERS_LIST);
+  }
+
+  /**
+   * Returns the code for a warning that assumes the built-in task of a type. A file that means a
+   * user's type with a {@linkplain #isRecent recent} name must still pass {@code check --strict}.
+   */
+  public static DiagnosticCode warningCode(String type, DiagnosticCode usual) {
+    return isRecent(type) ? DiagnosticCode.BAD_READING_TASK : usual;
+  }
+
+  private static TaskDescription workers() {
+    return TaskDescription.of(
+            WORKERS_LIST,
+            TaskDescription.Origin.COORDINATOR,
+            "Lists the workers, with their labels.")
+        .optional(
+            "labels",
+            TaskDescription.Shape.MAP,
+            "all workers",
+            "only workers that have all these labels")
+        .result(
+            "workers",
+            TaskDescription.Shape.LIST,
+            "the connected workers, sorted by name, each with `name` and `labels`")
+        .result(
+            "absent",
+            TaskDescription.Shape.LIST,
+            "the workers that were lost or stopped in the last 24 hours, sorted by name, each with"
+                + " `name`, `labels` and `lost_at`");
   }
 
   private static TaskDescription decision() {

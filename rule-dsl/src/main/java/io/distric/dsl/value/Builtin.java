@@ -82,7 +82,9 @@ public enum Builtin {
   FROM_WORKFLOW(0, 0, (_, _) -> MISSING),
   /** The plan of a workflow replaces this call, because it needs its step. */
   CLOCK(0, 0, (_, _) -> MISSING),
-  ADD_MONTHS(2, 3, (_, arguments) -> TimeFunctions.addMonths(arguments));
+  ADD_MONTHS(2, 3, (_, arguments) -> TimeFunctions.addMonths(arguments)),
+  CHUNK(2, 2, (_, arguments) -> Functions.chunk(arguments[0], arguments[1])),
+  FLATTEN(1, 1, (_, arguments) -> Functions.flatten(arguments[0]));
 
   private static final Map<String, Builtin> BY_NAME = new TreeMap<>();
 

@@ -10,6 +10,7 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.nio.charset.StandardCharsets;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -161,6 +162,39 @@ public final class Functions {
       sum = Arithmetic.add(sum, element);
     }
     return sum instanceof Num || sum instanceof Value.Length ? sum : MISSING;
+  }
+
+  static Value chunk(Value list, Value size) {
+    if (!(list instanceof Items(var elements)) || !isChunkSize(size)) {
+      return MISSING;
+    }
+    int step = ((Num) size).value().min(BigDecimal.valueOf(elements.size())).intValue();
+    List<Value> parts = new ArrayList<>();
+    for (int from = 0; from < elements.size(); from += step) {
+      parts.add(new Items(elements.subList(from, Math.min(elements.size(), from + step))));
+    }
+    return new Items(parts);
+  }
+
+  /** Returns whether {@code chunk} accepts a size: a whole number of at least 1. */
+  public static boolean isChunkSize(Value size) {
+    return size instanceof Num(var number)
+        && number.signum() > 0
+        && number.stripTrailingZeros().scale() <= 0;
+  }
+
+  static Value flatten(Value list) {
+    if (!(list instanceof Items(var elements))) {
+      return MISSING;
+    }
+    List<Value> joined = new ArrayList<>();
+    for (Value element : elements) {
+      List<Value> part = element instanceof Items(var inner) ? inner : List.of(element);
+      // The elements can be the same large list many times.
+      ValueBudget.require(((long) joined.size() + part.size()) * ValueSize.PART_BYTES);
+      joined.addAll(part);
+    }
+    return new Items(joined);
   }
 
   static Value size(Value value) {

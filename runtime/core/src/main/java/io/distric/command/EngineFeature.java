@@ -381,6 +381,8 @@ public enum EngineFeature {
    * as {@code count_before}.
    */
   MORE_WINDOW_VALUES(7),
+  /** Windows can ask about the sender of a message. */
+  WINDOW_SENDERS(9),
 
   /** The log {@code facts} checks the condition of a change of a row. */
   CONDITIONAL_ROWS(7),
@@ -446,12 +448,18 @@ public enum EngineFeature {
 
   /** Expressions can have {@code **} and {@code sqrt}. */
   POWERS(7),
+  /** Expressions can have {@code chunk} and {@code flatten}. */
+  CHUNKS(9),
 
   /** The cells of decision tables can have expressions. */
   COMPUTED_CELLS(7),
 
   /** The task {@code decision.evaluate} is built in, see {@link TaskOwners}. */
   DECISION_TASKS(7),
+  /** The tasks {@code table.get} and {@code workers.list} are built in, see {@link TaskOwners}. */
+  READING_TASKS(9),
+  /** The values of the first partition have the connected and the lost workers. */
+  WORKER_ROSTER(9),
 
   /** The log {@code facts} records when each window began, and takes fills and resets of keys. */
   WINDOW_FILLS(7),

@@ -2,7 +2,6 @@ package io.distric.command;
 
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /**
  * Marks the task types that belong to users although a built-in task has their name. The marks are
@@ -28,28 +27,53 @@ public final class TaskOwners {
           "table.delete",
           "table.put");
 
-  /** The built-in task types that begin with {@link EngineFeature#DECISION_TASKS}. */
-  public static final List<String> LATER_TYPES = List.of("decision.evaluate");
+  /** The built-in task types that begin with {@link EngineFeature#READING_TASKS}. */
+  public static final List<String> READING_TYPES = List.of("table.get", "workers.list");
+
+  /** The groups in the order of their levels. Their keys and types must not change. */
+  public static final List<Group> GROUPS =
+      List.of(
+          new Group(EngineFeature.TASK_OWNERS, TYPES, "own-task-types-undecided"),
+          new Group(
+              EngineFeature.DECISION_TASKS,
+              List.of("decision.evaluate"),
+              "own-task-types-undecided-7"),
+          new Group(EngineFeature.READING_TASKS, READING_TYPES, "own-task-types-undecided-9"));
 
   /** All built-in task types whose names users can have. */
   public static final List<String> ALL =
-      Stream.concat(TYPES.stream(), LATER_TYPES.stream()).toList();
+      GROUPS.stream().flatMap(group -> group.types.stream()).toList();
 
   private static final String PREFIX = "own-task-type/";
 
-  /** Exists after an upgrade, until a leader has marked the types that the catalog uses. */
-  private static final String UNDECIDED = "own-task-types-undecided";
-
-  /** The same for {@link #LATER_TYPES}. */
-  private static final String LATER_UNDECIDED = UNDECIDED + "-7";
-
   private TaskOwners() {}
+
+  /**
+   * The built-in task types that begin with the same engine level.
+   *
+   * @param undecidedKey exists after an upgrade, until a leader has marked the types that the
+   *     catalog uses
+   */
+  public record Group(EngineFeature feature, List<String> types, String undecidedKey) {
+
+    /** Returns the command that begins the time in which marks can be missing. */
+    public Command.SetValue undecided() {
+      return new Command.SetValue(undecidedKey, new byte[] {1}, null);
+    }
+  }
 
   /** Whether the built-in task of a type can run, according to a partition's level and values. */
   public static boolean allowsBuiltIn(String type, int level, Map<String, byte[]> values) {
-    EngineFeature feature =
-        LATER_TYPES.contains(type) ? EngineFeature.DECISION_TASKS : EngineFeature.TASK_OWNERS;
-    return feature.isIn(level) && !isUndecided(type, values) && !isMarked(type, values);
+    return group(type).feature.isIn(level) && !isUndecided(type, values) && !isMarked(type, values);
+  }
+
+  private static Group group(String type) {
+    for (Group group : GROUPS) {
+      if (group.types.contains(type)) {
+        return group;
+      }
+    }
+    throw new IllegalArgumentException("users cannot have the built-in task type " + type);
   }
 
   /** Whether a type belongs to users. */
@@ -59,34 +83,25 @@ public final class TaskOwners {
 
   /** Whether the catalog can use types of users that have no mark yet. */
   public static boolean isUndecided(Map<String, byte[]> values) {
-    return values.containsKey(UNDECIDED) || values.containsKey(LATER_UNDECIDED);
+    return GROUPS.stream().anyMatch(group -> values.containsKey(group.undecidedKey));
   }
 
   /** Whether the catalog can use this type as that of a user, although it has no mark yet. */
   public static boolean isUndecided(String type, Map<String, byte[]> values) {
-    return values.containsKey(LATER_TYPES.contains(type) ? LATER_UNDECIDED : UNDECIDED);
+    return values.containsKey(group(type).undecidedKey);
   }
 
   /** Returns the commands that end the time in which marks can be missing. */
   public static List<Command> decided(Map<String, byte[]> values) {
-    return Stream.of(UNDECIDED, LATER_UNDECIDED)
+    return GROUPS.stream()
+        .map(Group::undecidedKey)
         .filter(values::containsKey)
         .<Command>map(key -> new Command.SetValue(key, null, null))
         .toList();
   }
 
-  /** Returns the command that begins this time for {@link #LATER_TYPES}. */
-  public static Command.SetValue laterUndecided() {
-    return new Command.SetValue(LATER_UNDECIDED, new byte[] {1}, null);
-  }
-
   /** Returns the command that sets or removes the mark of a type. */
   public static Command.SetValue mark(String type, boolean own) {
     return new Command.SetValue(PREFIX + type, own ? new byte[] {1} : null, null);
-  }
-
-  /** Returns the command that begins or ends the time in which marks can be missing. */
-  public static Command.SetValue undecided(boolean undecided) {
-    return new Command.SetValue(UNDECIDED, undecided ? new byte[] {1} : null, null);
   }
 }

@@ -58,9 +58,23 @@ public final class Windows {
     private final String id = UUID.randomUUID().toString();
     private final StringBuilder part = new StringBuilder();
     private int parts;
+    private String senderJson = "";
 
     private Fill(String window) {
       this.window = window;
+    }
+
+    /**
+     * Sets the sender of the messages that {@link #add} and {@link #addJson} add from now on. A
+     * window that asks about the sender needs it.
+     *
+     * @param client its name: {@code /hooks/NAME} for an endpoint, {@code /workflows} for the task
+     *     {@code message.send}
+     * @param roles its roles; an endpoint has those of its declaration
+     */
+    public void setSender(String client, List<String> roles) {
+      senderJson =
+          ",\"client\":" + Request.jsonText(client) + ",\"roles\":" + Request.jsonText(roles);
     }
 
     /** Adds a map, a record or another value that is written as a JSON object. */
@@ -75,7 +89,15 @@ public final class Windows {
      */
     public void addJson(String message, Instant time, @Nullable String type) {
       String typeJson = Request.jsonText(type);
-      append("{\"time\":\"" + time + "\",\"type\":" + typeJson + ",\"message\":" + message + "}");
+      append(
+          "{\"time\":\""
+              + time
+              + "\",\"type\":"
+              + typeJson
+              + senderJson
+              + ",\"message\":"
+              + message
+              + "}");
     }
 
     /** Adds a message that this cluster has stored. */

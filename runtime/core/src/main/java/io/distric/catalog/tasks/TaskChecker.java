@@ -94,7 +94,7 @@ public final class TaskChecker {
         && plugin == null
         && !SecretCalls.names(params).isEmpty()) {
       report(
-          DiagnosticCode.SECRET_ON_COORDINATOR,
+          TaskDescriptions.warningCode(type, DiagnosticCode.SECRET_ON_COORDINATOR),
           Severity.WARNING,
           span,
           "the built-in task %s cannot use a secret, because the cluster would store it"
@@ -160,11 +160,15 @@ public final class TaskChecker {
   }
 
   private void checkNames(String type, TaskDescription known, List<Expr.Entry> params, Span span) {
+    DiagnosticCode code =
+        known.origin() == TaskDescription.Origin.WORKER
+            ? DiagnosticCode.BAD_PARAMETERS
+            : TaskDescriptions.warningCode(type, DiagnosticCode.BAD_PARAMETERS);
     for (Expr.Entry param : params) {
-      known.parameter(param.key()).ifPresent(it -> checkShape(type, it, param.value()));
+      known.parameter(param.key()).ifPresent(it -> checkShape(code, type, it, param.value()));
       if (known.others().isEmpty() && !known.names().contains(param.key())) {
         report(
-            DiagnosticCode.BAD_PARAMETERS,
+            code,
             Severity.WARNING,
             param.value().span(),
             "%s has no parameter '%s'".formatted(type, param.key()),
@@ -181,7 +185,7 @@ public final class TaskChecker {
           && !replaced
           && params.stream().noneMatch(param -> param.key().equals(name))) {
         report(
-            DiagnosticCode.BAD_PARAMETERS,
+            code,
             Severity.WARNING,
             span,
             "%s needs the parameter '%s'".formatted(type, name),
@@ -190,11 +194,12 @@ public final class TaskChecker {
     }
   }
 
-  private void checkShape(String type, TaskDescription.Parameter parameter, Expr value) {
+  private void checkShape(
+      DiagnosticCode code, String type, TaskDescription.Parameter parameter, Expr value) {
     Shape found = Shape.valueOf(TaskDemand.shapeOf(value).name());
     if (found != Shape.ANY && parameter.shape() != Shape.ANY && found != parameter.shape()) {
       report(
-          DiagnosticCode.BAD_PARAMETERS,
+          code,
           Severity.WARNING,
           value.span(),
           "the parameter '%s' of %s must be a %s, but is a %s"

@@ -10,6 +10,7 @@ import io.distric.catalog.item.ItemLimits;
 import io.distric.catalog.item.RefusedException;
 import io.distric.catalog.log.LargeItems;
 import io.distric.command.EngineFeature;
+import io.distric.dsl.expand.WindowDefinition;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -107,6 +108,9 @@ public final class UpgradeGate {
         throw refused(use.getKey(), "uses " + use.getValue() + ", which");
       }
     }
+    if (!available.test(EngineFeature.WINDOW_SENDERS)) {
+      refuseSendersInWindows(plan);
+    }
     List<Construct> missing =
         Construct.ALL.stream().filter(construct -> !available.test(construct.feature())).toList();
     if (missing.isEmpty()) {
@@ -144,6 +148,17 @@ public final class UpgradeGate {
         });
     if (!uses.isEmpty()) {
       throw refused(uses.firstKey(), "uses " + uses.firstEntry().getValue() + ", which");
+    }
+  }
+
+  /** A macro can ask about the sender, so a window can change without an edit of its own. */
+  private static void refuseSendersInWindows(ChangePlan plan) throws RefusedException {
+    for (WindowDefinition window : WindowDefinition.all(plan.model())) {
+      if (window.readsSender()) {
+        throw refused(
+            new ItemKey(ItemKind.WINDOW, window.name()),
+            "asks about the sender of a message, which");
+      }
     }
   }
 

@@ -1,6 +1,5 @@
 package io.distric.workflow.decide;
 
-import io.distric.command.Command;
 import io.distric.command.EngineFeature;
 import io.distric.command.TaggedFields;
 import io.distric.command.TaskOwners;
@@ -42,11 +41,10 @@ final class LevelProcessor {
         state.header, new StateHeader.LevelRaised(level, List.copyOf(plans.values()), instances));
     keepMeaning(decision, state, level);
     keepDefaultKeys(decision, state, level);
-    if (EngineFeature.TASK_OWNERS.isIn(level) && !state.has(EngineFeature.TASK_OWNERS)) {
-      markOwnTaskTypes(decision, state, TaskOwners.TYPES, TaskOwners.undecided(true));
-    }
-    if (EngineFeature.DECISION_TASKS.isIn(level) && !state.has(EngineFeature.DECISION_TASKS)) {
-      markOwnTaskTypes(decision, state, TaskOwners.LATER_TYPES, TaskOwners.laterUndecided());
+    for (TaskOwners.Group group : TaskOwners.GROUPS) {
+      if (group.feature().isIn(level) && !state.has(group.feature())) {
+        markOwnTaskTypes(decision, state, group);
+      }
     }
   }
 
@@ -83,15 +81,15 @@ final class LevelProcessor {
 
   /** Workflows of older releases cannot mean the built-in tasks that begin with this level. */
   private static void markOwnTaskTypes(
-      Decision decision, EngineState state, List<String> types, Command.SetValue undecided) {
+      Decision decision, EngineState state, TaskOwners.Group group) {
     if (state.level == EngineFeature.LEVEL_MIN && state.definitions.size() == 0) {
       // The partition is new.
       return;
     }
     Set<String> used = state.definitions.taskTypes();
-    types.stream()
+    group.types().stream()
         .filter(used::contains)
         .forEach(type -> decision.change(state.values, TaskOwners.mark(type, true)));
-    decision.change(state.values, undecided);
+    decision.change(state.values, group.undecided());
   }
 }

@@ -245,6 +245,7 @@ final class TrialRun {
       return new Report(now, () -> context.messages.send(assignment, depth, now));
     }
     if (assignment.type().equals(TaskDescriptions.TABLE_PUT)
+        || assignment.type().equals(TaskDescriptions.TABLE_GET)
         || assignment.type().equals(TaskDescriptions.TABLE_DELETE)) {
       return new Report(now, results.noted(context.tables.run(assignment, now)));
     }

@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Confined to one thread. Runs {@code table.put} and {@code table.delete} in a test. */
+/** Confined to one thread. Runs the tasks for live tables in a test. */
 final class TrialTables {
 
   /** A node runs tests in its own heap. */
@@ -40,11 +40,16 @@ final class TrialTables {
     live.forEach(it -> formats.put(it.name(), new RowFormat(it.name(), it.keys(), it.by())));
   }
 
-  /** Changes a row, and returns the report of the task. */
+  /** Reads or changes a row, and returns the report of the task. */
   Command run(Assignment task, long now) throws UntestableException {
     LocalTables all = tables(now);
     try {
-      TableCommand.RowChange change = change(task, now);
+      RowParameters given = new RowParameters(Json.trusted(task.input()));
+      if (task.type().equals(TaskDescriptions.TABLE_GET)) {
+        byte[] result = format(given.table()).lookUp(all.tables().at(now), given.key());
+        return new Command.CompleteTask(task.task(), task.attempt(), result);
+      }
+      TableCommand.RowChange change = change(task, given, now);
       FactsOutcome outcome = all.change(change, now);
       if (outcome instanceof FactsOutcome.Overlap overlap) {
         throw RowFormat.refusal(change.table(), overlap);
@@ -62,9 +67,7 @@ final class TrialTables {
     return new Command.CompleteTask(task.task(), task.attempt(), NOTHING);
   }
 
-  private TableCommand.RowChange change(Assignment task, long now) {
-    RowParameters given = new RowParameters(Json.trusted(task.input()));
-    String table = given.table();
+  private RowFormat format(String table) {
     RowFormat format = formats.get(table);
     if (format == null) {
       String hint =
@@ -74,6 +77,12 @@ final class TrialTables {
       throw RefusedException.badParameter(
           "there is no live table '" + table + "'; " + hint, "table");
     }
+    return format;
+  }
+
+  private TableCommand.RowChange change(Assignment task, RowParameters given, long now) {
+    String table = given.table();
+    RowFormat format = format(table);
     return task.type().equals(TaskDescriptions.TABLE_PUT)
         ? new TableCommand.Put(
             table, format.row(given.key(), given.cells(), RowFormat.expiry(given.ttl(), now)))

@@ -100,6 +100,7 @@ final class OwnTaskTypes {
     boolean decides = TaskOwners.isUndecided(stored) && catalogs.isLoaded();
     if (decides) {
       typesOfCatalog().stream()
+          .filter(TaskOwners.ALL::contains)
           .filter(type -> !released.contains(type) && TaskOwners.isUndecided(type, stored))
           .forEach(own::add);
     }

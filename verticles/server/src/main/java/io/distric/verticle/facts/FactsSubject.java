@@ -66,7 +66,7 @@ public final class FactsSubject implements Subject {
     return new FactsReads(log);
   }
 
-  /** Returns the tasks that change live tables. */
+  /** Returns the tasks that read and change live tables. */
   public List<? extends HideableTask> tasks() {
     return TableTask.all(tables);
   }

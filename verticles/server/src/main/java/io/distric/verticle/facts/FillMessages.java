@@ -42,6 +42,7 @@ final class FillMessages {
   private final WindowShape window;
   private final WindowHasher hasher;
   private final boolean strict;
+  private final boolean needsSender;
   private final MessageView view;
 
   /** The words of the window's expressions, which include the names of the fields that it reads. */
@@ -64,12 +65,14 @@ final class FillMessages {
     this.hasher = hasher;
     this.strict = strict;
     this.view = catalog.matcher().newView();
-    this.words =
+    WindowDefinition definition =
         WindowDefinition.all(catalog.model()).stream()
             .filter(it -> it.name().equals(window.name()))
-            .flatMap(it -> it.identity().values().stream())
-            .flatMap(BETWEEN_WORDS::splitAsStream)
-            .toList();
+            .findFirst()
+            .orElseThrow();
+    this.words =
+        definition.identity().values().stream().flatMap(BETWEEN_WORDS::splitAsStream).toList();
+    this.needsSender = definition.readsSender();
   }
 
   /** Adds an element of the list {@code messages} of a request. */
@@ -123,6 +126,12 @@ final class FillMessages {
       throw refused("cannot be read: " + malformed.getMessage());
     }
     String client = text(entry, "client");
+    if (client == null && needsSender) {
+      throw refused(
+          ("has no sender, but window '%s' asks about it; add \"client\" and \"roles\", or give"
+                  + " 'distric window fill' one of --endpoint, --roles and --from-workflow")
+              .formatted(window.name()));
+    }
     Sender sender = client == null ? Sender.UNKNOWN : new Sender(client, texts(entry, "roles"));
     view.setSender(EndpointSettings.withDeclaredRoles(sender, catalog.model()));
   }

@@ -12,11 +12,15 @@ import io.distric.task.api.TaskContext;
 import io.distric.task.api.TaskOutcome;
 import io.distric.verticle.refusal.RefusedException;
 import io.distric.verticle.rows.RowParameters;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** The tasks {@code table.put} and {@code table.delete}. They run on coordinators. Thread-safe. */
+/**
+ * The tasks {@code table.get}, {@code table.put} and {@code table.delete}. They run on
+ * coordinators. Thread-safe.
+ */
 final class TableTask implements HideableTask {
 
   private static final long RETRY_MILLIS = 250;
@@ -31,6 +35,7 @@ final class TableTask implements HideableTask {
 
   static List<HideableTask> all(Tables tables) {
     return List.of(
+        new TableTask(TaskDescriptions.TABLE_GET, tables),
         new TableTask(TaskDescriptions.TABLE_PUT, tables),
         new TableTask(TaskDescriptions.TABLE_DELETE, tables));
   }
@@ -41,13 +46,14 @@ final class TableTask implements HideableTask {
   }
 
   @Override
-  public TaskOutcome execute(TaskContext context) throws InterruptedException {
+  public TaskOutcome execute(TaskContext context) throws InterruptedException, IOException {
     Value input = Json.trusted(PlainJson.write(context.input()));
     // The time limit of the task ends this loop with an interrupt.
     while (true) {
       try {
-        change(new RowParameters(input));
-        return TaskOutcome.completed(Map.of());
+        if (!name.equals(TaskDescriptions.TABLE_GET) || tables.hasCurrentCatalog()) {
+          return TaskOutcome.completed(run(new RowParameters(input)));
+        }
       } catch (RefusedException refused) {
         Problem problem = refused.problem();
         if (problem.retryAfterSeconds() == 0 && !problem.outcomeUnknown()) {
@@ -59,11 +65,15 @@ final class TableTask implements HideableTask {
     }
   }
 
-  private void change(RowParameters given) throws InterruptedException {
+  private Map<String, Object> run(RowParameters given) throws InterruptedException, IOException {
+    if (name.equals(TaskDescriptions.TABLE_GET)) {
+      return PlainJson.readObject(tables.lookUp(given.table(), given.key()));
+    }
     if (name.equals(TaskDescriptions.TABLE_PUT)) {
       var _ = tables.put(given.table(), given.key(), given.cells(), given.ttl(), RowCondition.NONE);
     } else {
       var _ = tables.delete(given.table(), given.key(), RowCondition.NONE);
     }
+    return Map.of();
   }
 }

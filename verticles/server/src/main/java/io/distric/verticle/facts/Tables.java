@@ -124,6 +124,19 @@ final class Tables {
     return row.get();
   }
 
+  /**
+   * Returns the result of {@code table.get}, after all changes that were confirmed before the call.
+   */
+  byte[] lookUp(String table, Value key) {
+    RowFormat format = format(table);
+    return format.lookUp(current().at(CLOCK.millis()), key);
+  }
+
+  /** Another node can have started a workflow with a catalog that this one does not have yet. */
+  boolean hasCurrentCatalog() {
+    return catalogs.isLoaded() && !catalogs.isBehind();
+  }
+
   private Optional<LiveRow> find(String table, String key) {
     return Optional.ofNullable(current().rows(table).find(key))
         .filter(row -> row.isAliveAt(CLOCK.millis()));

@@ -55,6 +55,7 @@ final class Subjects {
 
   private final CompletableFuture<Boolean> folderRead;
   private final FactsSubject facts;
+  private final WorkerSubject workers;
   private final InstanceSubject instances;
   private final List<Evaluator> evaluators;
   private final WebhookSubject webhooks;
@@ -80,9 +81,8 @@ final class Subjects {
     Verticles verticles = new Verticles(namespace);
     evaluators = verticles.deployEvaluators(facts.log(), unmatched);
     verticles.deployPartitions();
-    verticles.deployWorkers(facts);
-
-    WorkerSubject workers = new WorkerSubject(namespace);
+    workers = new WorkerSubject(namespace);
+    verticles.deployWorkers(facts, workers);
     instances = new InstanceSubject(namespace, workers.connected());
     PauseSubject pauses = new PauseSubject(namespace, instances);
     CatalogSubject catalog = new CatalogSubject(namespace, facts.reads(), pauses::writeSchedule);
@@ -170,6 +170,7 @@ final class Subjects {
   void startLeaderWork(BooleanSupplier handsOver) {
     namespace.handOverAtClose(handsOver);
     members.publishEvents();
+    workers.keepRoster();
     webhooks.send();
   }
 }

@@ -25,6 +25,7 @@ import io.distric.verticle.ingest.source.MessageSendTask;
 import io.distric.verticle.ingest.source.SourceIngest;
 import io.distric.verticle.refusal.StorageLimits;
 import io.distric.verticle.running.RunningNamespace;
+import io.distric.verticle.workers.WorkerSubject;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.vertx.core.VerticleBase;
 import java.io.IOException;
@@ -109,7 +110,8 @@ final class Verticles {
   /**
    * Deploys the worker, and the task types that a coordinator runs because they use the cluster.
    */
-  void deployWorkers(FactsSubject facts) throws IOException, InterruptedException {
+  void deployWorkers(FactsSubject facts, WorkerSubject workers)
+      throws IOException, InterruptedException {
     String node = namespace.identity.nodeId();
     InstantSource clock = InstantSource.system();
     SourceIngest ingest =
@@ -119,6 +121,7 @@ final class Verticles {
     List<HideableTask> tasks = new ArrayList<>(facts.tasks());
     tasks.add(new MessageSendTask(ingest));
     tasks.add(CatalogSubject.task(namespace));
+    tasks.add(workers.task());
     deploy(
         "tasks of the coordinator",
         new CoordinatorTaskVerticle(config, node, tasks, clock, tracing));

@@ -2,6 +2,7 @@ package io.distric.verticle.rows;
 
 import io.distric.api.ProblemCode;
 import io.distric.dsl.ast.KeyMatch;
+import io.distric.dsl.value.Functions;
 import io.distric.dsl.value.Json;
 import io.distric.dsl.value.JsonWriter;
 import io.distric.dsl.value.MalformedJson;
@@ -9,6 +10,7 @@ import io.distric.dsl.value.Paths;
 import io.distric.dsl.value.TextFunctions;
 import io.distric.dsl.value.Value;
 import io.distric.dsl.window.BadKeyException;
+import io.distric.dsl.window.LiveRows;
 import io.distric.dsl.window.RangeKeys;
 import io.distric.dsl.window.StoredKeys;
 import io.distric.facts.FactsOutcome;
@@ -41,6 +43,32 @@ public record RowFormat(String table, List<String> columns, KeyMatch by) {
    */
   public String key(Value key) {
     return joined(parts(key), "the key");
+  }
+
+  /**
+   * Finds a row as a rule does, and returns the result of {@code table.get} as JSON.
+   *
+   * @param key as for {@link #key}; for a searched table the value to search for
+   */
+  public byte[] lookUp(LiveRows rows, Value key) {
+    boolean isList = by == KeyMatch.EXACT && columns.size() > 1;
+    String text =
+        switch (isList ? TextFunctions.rowKey(parts(key).toArray(Value[]::new)) : key) {
+          case Value.Text(String written) -> written;
+          case Value.Num(var number) -> JsonWriter.spell(number);
+          // Otherwise a missing value would look like a row that does not exist.
+          default ->
+              throw RefusedException.badParameter(
+                  "the key for table '%s' must %s, but is %s"
+                      .formatted(
+                          table,
+                          isList ? "have only texts and numbers" : "be a text or a number",
+                          Functions.isAbsent(key) ? "missing" : "another value"),
+                  "key");
+        };
+    Value row = rows.row(table, by, text);
+    Value found = Value.Bool.of(row instanceof Value.Fields);
+    return Json.write(Functions.map(new String[] {"found", "row"}, new Value[] {found, row}));
   }
 
   /** Returns a row with a key. Adds the cells of the key that it lacks. */

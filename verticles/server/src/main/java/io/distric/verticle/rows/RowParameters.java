@@ -9,8 +9,8 @@ import java.util.LinkedHashMap;
 import java.util.Optional;
 
 /**
- * The parameters of {@code table.put} or {@code table.delete}. The methods throw a {@link
- * RefusedException} for invalid ones.
+ * The parameters of {@code table.get}, {@code table.put} or {@code table.delete}. The methods throw
+ * a {@link RefusedException} for invalid ones.
  */
 public record RowParameters(Value input) {
 

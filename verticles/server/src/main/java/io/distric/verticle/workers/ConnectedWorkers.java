@@ -38,7 +38,22 @@ public final class ConnectedWorkers {
     this.leaseNanos = lease.toNanos();
   }
 
-  private record Heartbeat(WorkerHello hello, long nanos) {}
+  /**
+   * The last heartbeat of a worker. Times are those of {@link System#nanoTime}.
+   *
+   * @param firstNanos time of its first heartbeat since its lease last ended
+   * @param disconnected whether its session has no stream to any coordinator
+   */
+  private record Heartbeat(WorkerHello hello, long nanos, long firstNanos, boolean disconnected) {}
+
+  /**
+   * A worker whose lease has not ended.
+   *
+   * @param firstNanos time of its first heartbeat, by {@link System#nanoTime}
+   * @param lastNanos time of its last one
+   * @param takesTasks false if it is disconnected or silent, or has no slots because it shuts down
+   */
+  record Presence(WorkerHello hello, long firstNanos, long lastNanos, boolean takesTasks) {}
 
   /** Adds the metrics of the connected workers. */
   public void register(MeterRegistry registry) {
@@ -68,9 +83,38 @@ public final class ConnectedWorkers {
    * @param nanos time of the heartbeat, by {@link System#nanoTime}
    */
   void hello(WorkerHello hello, long nanos) {
-    if (byName.put(hello.worker(), new Heartbeat(hello, nanos)) == null) {
+    Heartbeat last = byName.get(hello.worker());
+    byName.put(
+        hello.worker(), new Heartbeat(hello, nanos, last == null ? nanos : last.firstNanos, false));
+    if (last == null) {
       removeExpired(nanos);
     }
+  }
+
+  /** A session has lost its streams to all coordinators. */
+  void disconnected(String session) {
+    byName.computeIfPresent(
+        WorkerHello.workerOf(session),
+        (_, last) ->
+            last.hello.session().equals(session)
+                ? new Heartbeat(last.hello, last.nanos, last.firstNanos, true)
+                : last);
+  }
+
+  /**
+   * Returns the workers by their names.
+   *
+   * @param nanos current time, by {@link System#nanoTime}
+   */
+  Map<String, Presence> presences(long nanos) {
+    removeExpired(nanos);
+    Map<String, Presence> all = new TreeMap<>();
+    byName.forEach(
+        (name, last) -> {
+          boolean takesTasks = !last.disconnected && !isSilent(name) && last.hello.capacity() != 0;
+          all.put(name, new Presence(last.hello, last.firstNanos, last.nanos, takesTasks));
+        });
+    return all;
   }
 
   void setSilent(SilentWorkers latest) {

@@ -37,6 +37,7 @@ record WorkerRoutes(ConnectedWorkers workers) implements Routes {
         Addresses.WORKERS, hello -> workers.hello(hello.body(), System.nanoTime()));
     bus.<SilentWorkers>localConsumer(
         Addresses.SILENT_WORKERS, silent -> workers.setSilent(silent.body()));
+    bus.<String>localConsumer(Addresses.LOST_WORKERS, lost -> workers.disconnected(lost.body()));
     handlers.on("listWorkers", this::list);
     handlers.on("scaleWorker", this::scale);
   }

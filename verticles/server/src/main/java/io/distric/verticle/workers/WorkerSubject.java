@@ -5,6 +5,7 @@ import io.distric.job.NextRound;
 import io.distric.partition.PartitionMachine;
 import io.distric.protocol.Addresses;
 import io.distric.protocol.BrokenStream;
+import io.distric.task.HideableTask;
 import io.distric.verticle.route.Routes;
 import io.distric.verticle.running.RunningNamespace;
 import io.distric.verticle.running.Subject;
@@ -23,11 +24,13 @@ public final class WorkerSubject implements Subject {
   private static final Duration CHECK_INTERVAL = Duration.ofSeconds(2);
 
   private static final Duration PAUSE_MAX = Duration.ofSeconds(20);
+  private static final Duration ROSTER_INTERVAL = Duration.ofMillis(500);
   private static final int PAUSE_FACTOR = 50;
 
   private final RunningNamespace namespace;
   private final ConnectedWorkers connected;
   private final Limits limits;
+  private final RosterKeeper roster;
 
   public WorkerSubject(RunningNamespace namespace) {
     this.namespace = namespace;
@@ -36,6 +39,7 @@ public final class WorkerSubject implements Subject {
     if (namespace.cluster.tls() != null) {
       connected.registerCertificates(namespace.registry, InstantSource.system());
     }
+    roster = new RosterKeeper(namespace, connected, InstantSource.system());
     limits = new Limits(namespace.gateway, namespace.queries);
     MissingLabels missing = new MissingLabels(connected, namespace.registry);
     TaskGauges tasks = new TaskGauges(namespace.registry, InstantSource.system());
@@ -96,6 +100,16 @@ public final class WorkerSubject implements Subject {
 
   public ConnectedWorkers connected() {
     return connected;
+  }
+
+  /** Returns the task {@code workers.list}. */
+  public HideableTask task() {
+    return new WorkersTask(roster);
+  }
+
+  /** Begins to store the workers that come and go. Call it when workers can connect. */
+  public void keepRoster() {
+    namespace.jobs.every("worker-roster", ROSTER_INTERVAL, roster::store);
   }
 
   /** Returns the task types that have a limit. */

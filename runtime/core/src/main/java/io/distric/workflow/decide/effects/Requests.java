@@ -1,6 +1,8 @@
 package io.distric.workflow.decide.effects;
 
+import io.distric.command.TaskOwners;
 import io.distric.dsl.ast.TaskError;
+import io.distric.workflow.decide.draft.EntryContext;
 import io.distric.workflow.decide.draft.InstanceDraft;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.plan.PlanNode.Part;
@@ -72,19 +74,31 @@ public final class Requests {
   }
 
   public static Effect newEffect(InstanceDraft instance, PlanNode node, Request request) {
-    return newEffect(instance.plan(), instance.record(), node, request);
+    return newEffect(instance.context(), instance.plan(), instance.record(), node, request);
   }
 
   private static Effect newEffect(
-      WorkflowPlan plan, EffectRecord record, PlanNode node, Request request) {
+      EntryContext context,
+      WorkflowPlan plan,
+      EffectRecord record,
+      PlanNode node,
+      Request request) {
     int position = record.position() + 1;
     int flags =
-        (isHarmless(node.task()) ? Effect.HARMLESS : 0)
+        (isHarmless(context, node.task()) ? Effect.HARMLESS : 0)
             + (node.part() == Part.ON_FAILURE ? Effect.ON_FAILURE : 0);
     return new Effect(
         node.id(), request, position, position, flags, KeptValues.NONE, undo(plan, node));
   }
 
+  /** A user's task type with the name of a reading task can have an effect. */
+  static boolean isHarmless(EntryContext context, PlanNode.RunTask task) {
+    return isHarmless(task)
+        || (TaskOwners.READING_TYPES.contains(task.type())
+            && TaskOwners.allowsBuiltIn(task.type(), context.level(), context.values()));
+  }
+
+  /** Returns whether a task has no effect at any engine level. */
   public static boolean isHarmless(PlanNode.RunTask task) {
     return HARMLESS.contains(task.type());
   }
@@ -158,12 +172,13 @@ public final class Requests {
    * result.
    */
   public static EffectRecord supplied(
-      WorkflowPlan plan, EffectRecord record, PlanNode node, String result) {
+      EntryContext context, WorkflowPlan plan, EffectRecord record, PlanNode node, String result) {
     KeptValues.Part step = outcome(node, "{\"status\":\"completed\",\"result\":" + result + "}");
     Effect last = record.last(node.id());
     Effect effect =
         last == null || last.is(Effect.SUPERSEDED | Effect.EARLIER_RUN)
-            ? newEffect(plan, record, node, new Request("", ":supplied" + record.position(), 0))
+            ? newEffect(
+                context, plan, record, node, new Request("", ":supplied" + record.position(), 0))
             : last;
     return effect.request().isCertain()
         ? record

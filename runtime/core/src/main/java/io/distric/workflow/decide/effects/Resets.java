@@ -204,12 +204,12 @@ public final class Resets {
     }
     return !loop.first().isEmpty()
         || node.inside(context.definitions().childrenOf(header.fields)).stream()
-            .anyMatch(Resets::waitsOrActs);
+            .anyMatch(inner -> waitsOrActs(context, inner));
   }
 
-  private static boolean waitsOrActs(PlanNode node) {
+  private static boolean waitsOrActs(EntryContext context, PlanNode node) {
     return node.work() instanceof PlanNode.RunTask task
-        ? task.undo() >= 0 || !Requests.isHarmless(task)
+        ? task.undo() >= 0 || !Requests.isHarmless(context, task)
         : node.work() instanceof PlanNode.Wait || node.work() instanceof PlanNode.Detach;
   }
 }

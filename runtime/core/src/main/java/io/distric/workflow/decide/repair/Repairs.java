@@ -4,6 +4,7 @@ import io.distric.command.Requester;
 import io.distric.command.Retry.Repair;
 import io.distric.workflow.decide.draft.Decision;
 import io.distric.workflow.decide.draft.EffectRules;
+import io.distric.workflow.decide.draft.EntryContext;
 import io.distric.workflow.decide.draft.Failures;
 import io.distric.workflow.decide.draft.InstanceDraft;
 import io.distric.workflow.decide.draft.StepSet;
@@ -159,7 +160,7 @@ final class Repairs {
     TaskState after = task.repaired(sender.name(), decision.now(), result);
     steps.tasks[node.ordinal()] = rules.repaired(decision.context(), node, task, after);
     if (record != null && json != null && isTask && node.part() == Part.MAIN) {
-      record = supplied(record, steps, node, json);
+      record = supplied(decision.context(), record, steps, node, json);
     }
     interventions.skip(steps.plan, node);
 
@@ -170,9 +171,10 @@ final class Repairs {
 
   /** Returns a record in which a task with a supplied result has had its effect. */
   private static EffectRecord supplied(
-      EffectRecord outermost, StepSet steps, PlanNode node, String json) {
+      EntryContext context, EffectRecord outermost, StepSet steps, PlanNode node, String json) {
 
-    UnaryOperator<EffectRecord> change = it -> Requests.supplied(steps.plan, it, node, json);
+    UnaryOperator<EffectRecord> change =
+        it -> Requests.supplied(context, steps.plan, it, node, json);
     StepSet.Outer outer = steps.outer;
     return outer == null ? change.apply(outermost) : inRun(outermost, outer.run().id(), change);
   }

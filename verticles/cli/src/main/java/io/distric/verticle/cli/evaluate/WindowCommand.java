@@ -79,6 +79,8 @@ public final class WindowCommand implements CliCommand {
       description = "For -m: schema of the messages; default: the one whose 'match' is true.")
   private @Nullable String type;
 
+  @Mixin private final SenderOption from = new SenderOption();
+
   @Option(
       names = "--since",
       paramLabel = "TIME",
@@ -116,6 +118,11 @@ public final class WindowCommand implements CliCommand {
     }
     if (messages == null && (timeField != null || type != null)) {
       throw CliException.usage("--time-field and --type are only for 'window fill' with -m");
+    }
+    if (timeField == null && from.isGiven()) {
+      throw CliException.usage(
+          "--endpoint, --roles and --from-workflow are only for 'window fill' with --time-field;"
+              + " stored messages have their own senders");
     }
   }
 
@@ -171,7 +178,7 @@ public final class WindowCommand implements CliCommand {
     FillResult result =
         messages == null
             ? fill.fromStored(String.valueOf(since))
-            : fill.fromFile(messages, timeField, type);
+            : fill.fromFile(messages, timeField, type, from);
     terminal.print(
         output.json()
             ? Json.write(result.json())

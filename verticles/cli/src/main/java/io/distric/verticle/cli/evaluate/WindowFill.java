@@ -8,6 +8,7 @@ import io.distric.client.json.JsonMap;
 import io.distric.client.model.FillResult;
 import io.distric.client.model.StoredMessage;
 import io.distric.dsl.ast.Model;
+import io.distric.dsl.ast.Sender;
 import io.distric.dsl.ast.Uncounts;
 import io.distric.dsl.match.MalformedMessage;
 import io.distric.dsl.read.SourceReader;
@@ -65,8 +66,13 @@ final class WindowFill {
   }
 
   /** Reads the whole file first, so that a wrong line changes nothing. */
-  FillResult fromFile(Path file, @Nullable String timeField, @Nullable String type)
+  FillResult fromFile(
+      Path file, @Nullable String timeField, @Nullable String type, SenderOption from)
       throws CliException, IOException {
+    if (from.isGiven()) {
+      Sender sender = from.sender(model());
+      fill.setSender(sender.name(), sender.roles());
+    }
     try (InputStream in = file.toString().equals("-") ? terminal.in() : Files.newInputStream(file);
         Spool spool = new Spool()) {
       MessageLines lines = new MessageLines(in);
@@ -150,7 +156,7 @@ final class WindowFill {
   }
 
   private FillResult finish(Instant since) {
-    boolean uncounted = isUncounted();
+    boolean uncounted = Uncounts.windows(model()).contains(window);
     FillResult result = fill.finish(since);
     if (result.counted() == 0) {
       warn("no message entered the window; check its 'on' and 'where'");
@@ -163,14 +169,13 @@ final class WindowFill {
     return result;
   }
 
-  private boolean isUncounted() {
+  private Model model() {
     long version = client.catalog().currentVersion();
     if (version == 0) {
-      return false;
+      return Model.EMPTY;
     }
     String content = client.catalog().version(version).content().toString();
-    Model model = new SourceReader().read(new SourceText("catalog.json", content)).model();
-    return Uncounts.windows(model).contains(window);
+    return new SourceReader().read(new SourceText("catalog.json", content)).model();
   }
 
   private void report(long messages, String reason) {

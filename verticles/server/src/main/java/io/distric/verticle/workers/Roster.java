@@ -1,0 +1,128 @@
+package io.distric.verticle.workers;
+
+import io.distric.command.Command.SetValue;
+import io.distric.verticle.workers.ConnectedWorkers.Presence;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The connected and the absent workers of a namespace. The values of the cluster store them.
+ *
+ * @param workers by their names
+ */
+record Roster(SortedMap<String, KnownWorker> workers) {
+
+  static final Duration ABSENCE_MAX = Duration.ofHours(24);
+  static final int ABSENT_MAX = 1000;
+
+  private static final String PREFIX = "worker/";
+
+  /** Workers choose their names and labels, so these limits leave room for other values. */
+  private static final int STORED_MAX = 5000;
+
+  private static final int WORKER_BYTES_MAX = 8 << 10;
+
+  /** Limits the size of a log entry. The next one has the remaining changes. */
+  private static final int CHANGES_MAX = 100;
+
+  Roster {
+    workers = Collections.unmodifiableSortedMap(new TreeMap<>(workers));
+  }
+
+  static Roster read(SortedMap<String, byte[]> values) {
+    SortedMap<String, KnownWorker> workers = new TreeMap<>();
+    values.tailMap(PREFIX).entrySet().stream()
+        .takeWhile(it -> it.getKey().startsWith(PREFIX))
+        .forEach(
+            it ->
+                workers.put(
+                    it.getKey().substring(PREFIX.length()), KnownWorker.read(it.getValue())));
+    return new Roster(workers);
+  }
+
+  /**
+   * Returns the roster in which only those workers are connected that take tasks from this node.
+   *
+   * @param now milliseconds since the epoch
+   */
+  Roster update(Map<String, Presence> heard, long now) {
+    SortedMap<String, KnownWorker> next = new TreeMap<>();
+    workers.forEach((name, worker) -> next.put(name, worker.withLostAt(lostAt(name, now))));
+    heard.forEach(
+        (name, it) ->
+            next.put(name, KnownWorker.of(it.hello(), it.takesTasks() ? 0 : lostAt(name, now))));
+    removeReplaced(next, heard);
+    next.values().removeIf(it -> it.isAbsent() && now - it.lostAt() >= ABSENCE_MAX.toMillis());
+    next.entrySet().stream()
+        .filter(it -> it.getValue().isAbsent())
+        .sorted(Comparator.comparingLong(it -> -it.getValue().lostAt()))
+        .skip(ABSENT_MAX)
+        .map(Map.Entry::getKey)
+        .toList()
+        .forEach(next::remove);
+    return new Roster(next);
+  }
+
+  private long lostAt(String name, long now) {
+    KnownWorker known = workers.get(name);
+    return known != null && known.isAbsent() ? known.lostAt() : now;
+  }
+
+  /**
+   * A worker with a generated name has another one after a restart, but the same host and labels.
+   */
+  private void removeReplaced(Map<String, KnownWorker> next, Map<String, Presence> heard) {
+    Map<KnownWorker, List<String>> absent = new HashMap<>();
+    next.forEach(
+        (name, worker) -> {
+          if (worker.isAbsent()) {
+            absent.computeIfAbsent(worker.withLostAt(0), _ -> new ArrayList<>()).add(name);
+          }
+        });
+    for (Presence fresh : heard.values()) {
+      List<String> equal = absent.get(KnownWorker.of(fresh.hello(), 0));
+      if (equal != null && fresh.takesTasks()) {
+        equal.stream()
+            .filter(old -> next.containsKey(old) && cameAfter(fresh, heard.get(old)))
+            .findFirst()
+            .ifPresent(next::remove);
+      }
+    }
+  }
+
+  private boolean cameAfter(Presence fresh, @Nullable Presence old) {
+    return old == null
+        ? !workers.containsKey(fresh.hello().worker())
+        : fresh.firstNanos() - old.lastNanos() > 0;
+  }
+
+  /** Returns the commands that bring this stored roster closer to another one. */
+  List<SetValue> changesTo(Roster next) {
+    List<SetValue> changes = new ArrayList<>();
+    for (String name : workers.keySet()) {
+      if (!next.workers.containsKey(name)) {
+        changes.add(new SetValue(PREFIX + name, null, null));
+      }
+    }
+    int room = STORED_MAX - workers.size();
+    for (Map.Entry<String, KnownWorker> worker : next.workers.entrySet()) {
+      String name = worker.getKey();
+      KnownWorker stored = workers.get(name);
+      if (!worker.getValue().equals(stored)) {
+        byte[] value = worker.getValue().toBytes();
+        if (name.length() + value.length <= WORKER_BYTES_MAX && (stored != null || room-- > 0)) {
+          changes.add(new SetValue(PREFIX + name, value, null));
+        }
+      }
+    }
+    return changes.subList(0, Math.min(changes.size(), CHANGES_MAX));
+  }
+}
