@@ -204,6 +204,37 @@ final class WindowFillsTest {
     }
   }
 
+  @Test
+  void shouldGiveAWindowTheSendersOfPastAndNewMessages() throws Exception {
+    try (LocalNode node = LocalNode.start(dir, "")) {
+      // given
+      String send =
+          "rule go { when go is present  run w }  workflow w { task t: message.send { message: {"
+              + " type: \"payment\", card: \"a\", amount: 1 } } }\n";
+      String own = "window own { on Payment  key card  where from_workflow()  over 1d }\n";
+      apply(node, RULES + send + own);
+      node.result("{\"go\": 1}");
+      node.send(payment("a", 1).encode());
+      Path file = Files.write(dir.resolve("past.jsonl"), List.of(past("a", 1, 1), past("a", 1, 2)));
+      String fill = "window fill own --time-field at -m " + file;
+
+      // when
+      Console unknown = new Console();
+      unknown.run(fill + " --url " + node.node().url());
+      run(node, 0, fill + " --from-workflow");
+      apply(node, RULES + send + own + own.replace("own", "later"));
+      LocalCluster.await(
+          "the stored message counts",
+          () ->
+              new Console().run("window fill later --since 1h --url " + node.node().url()) == 0
+                  && run(node, 0, "window show later a").startsWith("count: 1\n"));
+
+      // then
+      assertTrue(unknown.err().contains("has no sender, but window 'own' asks"), unknown::err);
+      assertTrue(run(node, 0, "window show own a").startsWith("count: 3\n"));
+    }
+  }
+
   private void apply(LocalNode node, String rules) throws Exception {
     run(node, 0, "apply -f " + Files.writeString(dir.resolve("applied.distric"), rules));
   }

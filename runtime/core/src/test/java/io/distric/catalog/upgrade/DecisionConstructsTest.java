@@ -222,6 +222,21 @@ final class DecisionConstructsTest {
     assertEquals(ProblemCode.UPGRADE_UNFINISHED.code(), problem.code(), problem.detail());
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"chunk(xs, 2)", "flatten(xs)"})
+  void shouldRefuseTheFunctionsForListsUntilTheUpgradeIsFinished(String call) {
+    String yaml = "rules: [{id: r, when: 'length(%s) > 1', actions: [{emit: e}]}]";
+    assertNeedsLevel(9, yaml.formatted(call), "the function " + call.substring(0, 5));
+  }
+
+  @Test
+  void shouldRefuseAWindowThatAsksAboutTheSenderUntilTheUpgradeIsFinished() {
+    assertNeedsLevel(
+        9,
+        "windows: [{name: w, over: 1h, where: {expr: from_workflow()}}]",
+        "asks about the sender");
+  }
+
   private void assertNeedsLevel7(String yaml, String use) {
     assertNeedsLevel(7, yaml, use);
   }
