@@ -2,9 +2,9 @@ package io.distric.workflow.decide.effects;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.distric.api.StandingEffects;
 import io.distric.command.TaskOwners;
 import io.distric.workflow.TestWorld;
-import io.distric.api.StandingEffects;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -12,11 +12,17 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class ReadingTasksTest {
 
   @ParameterizedTest
-  @CsvSource({"table.get, 9, false, 0", "workers.list, 9, false, 0", "table.get, 9, true, 1", "table.get, 8, false, 1"})
+  @CsvSource({
+    "table.get, 9, false, 0",
+    "workers.list, 9, false, 0",
+    "table.get, 9, true, 1",
+    "table.get, 8, false, 1"
+  })
   void shouldLeaveAnEffectOnlyWithTheTypeOfAUser(String type, int level, boolean own, int effects) {
     // given
     TestWorld world =
-        new TestWorld("workflow main { task read: " + type + "  fail no: \"no\" after read }", level);
+        new TestWorld(
+            "workflow main { task read: " + type + "  fail no: \"no\" after read }", level);
     world.run(TaskOwners.mark(type, own));
 
     // when
