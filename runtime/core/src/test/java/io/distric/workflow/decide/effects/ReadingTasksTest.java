@@ -24,6 +24,7 @@ final class ReadingTasksTest {
         new TestWorld(
             "workflow main { task read: " + type + "  fail no: \"no\" after read }", level);
     world.run(TaskOwners.mark(type, own));
+    TaskOwners.decided(world.rig.engine.values()).forEach(world::run);
 
     // when
     world.start("{}");
