@@ -225,8 +225,8 @@ final class DecisionConstructsTest {
   @ParameterizedTest
   @ValueSource(strings = {"chunk(xs, 2)", "flatten(xs)"})
   void shouldRefuseTheFunctionsForListsUntilTheUpgradeIsFinished(String call) {
-    String yaml = "rules: [{id: r, when: 'length(%s) > 1', actions: [{emit: e}]}]";
-    assertNeedsLevel(9, yaml.formatted(call), "the function " + call.substring(0, 5));
+    String yaml = "rules: [{id: r, when: 'length(%s) > 1', actions: [{emit: e}]}]".formatted(call);
+    assertNeedsLevel(9, yaml, "the function " + call.substring(0, 5));
   }
 
   @Test

@@ -137,9 +137,10 @@ final class FleetLanguageTest {
           given workflow w {}
           expect workflow w %s
         }
-        """;
+        """
+            .formatted(parameters, end);
 
-    assertHas("0 failed", run(0, "test", TABLES + source.formatted(parameters, end)));
+    assertHas("0 failed", run(0, "test", TABLES + source));
   }
 
   @ParameterizedTest

@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -54,7 +55,7 @@ record Roster(SortedMap<String, KnownWorker> workers) {
    * @param now milliseconds since the epoch
    */
   Roster update(Map<String, Presence> heard, long now) {
-    SortedMap<String, KnownWorker> next = new TreeMap<>();
+    NavigableMap<String, KnownWorker> next = new TreeMap<>();
     workers.forEach((name, worker) -> next.put(name, worker.withLostAt(lostAt(name, now))));
     heard.forEach(
         (name, it) ->
