@@ -34,7 +34,7 @@ record WorkersTask(RosterKeeper roster) implements HideableTask {
     Value given = Paths.field(Json.trusted(PlainJson.write(context.input())), LABELS);
     // A workflow would act on all workers if a mistake in its filter were ignored.
     for (String name : context.input().keySet()) {
-      if (!name.equals(LABELS)) {
+      if (!name.equals(LABELS) && !name.equals(TaskDescriptions.DEPTH)) {
         return badInput(
             "workers.list has no parameter '%s'; write labels: { role: \"web\" }".formatted(name));
       }
