@@ -56,6 +56,7 @@ final class Subjects {
 
   private final CompletableFuture<Boolean> folderRead;
   private final FactsSubject facts;
+  private final WorkerSubject workers;
   private final InstanceSubject instances;
   private final List<Evaluator> evaluators;
   private final OverloadReport overloads;
@@ -83,9 +84,8 @@ final class Subjects {
     evaluators = verticles.deployEvaluators(facts.log(), unmatched);
     overloads = new OverloadReport(config.scope(), namespace.registry);
     verticles.deployPartitions();
-    verticles.deployWorkers(facts);
-
-    WorkerSubject workers = new WorkerSubject(namespace);
+    workers = new WorkerSubject(namespace);
+    verticles.deployWorkers(facts, workers);
     instances = new InstanceSubject(namespace, workers.connected());
     PauseSubject pauses = new PauseSubject(namespace, instances);
     CatalogSubject catalog = new CatalogSubject(namespace, facts.reads(), pauses::writeSchedule);
@@ -174,6 +174,7 @@ final class Subjects {
   void startLeaderWork(BooleanSupplier handsOver) {
     namespace.handOverAtClose(handsOver);
     members.publishEvents();
+    workers.keepRoster();
     webhooks.send();
   }
 }
