@@ -14,7 +14,7 @@ from contextlib import suppress
 
 from benchmarks import ROOT, BenchmarkError, pages, results
 from benchmarks.goals import GOALS
-from benchmarks.parts import PARTS, USUAL, availability
+from benchmarks.parts import GROUPS, PARTS, USUAL, availability
 from benchmarks.product import Product
 from benchmarks.run import LONG_FACTOR, Options, Part, Run
 
@@ -22,7 +22,7 @@ WORK = ROOT / "target/benchmark"
 DESCRIPTION = """\
 Measures DistriC on this machine, and writes the figures into README.md and
 docs/internals/benchmarks.md.
-Without a name, all parts except availability run, which takes about 95 minutes.
+Without a name, all parts except availability run, which takes about 100 minutes.
 Exits with 1 if a part fails or a goal is missed; the other parts still run.
 
 Run it on a quiet machine with Linux, Maven and Node.js. Logs are in target/benchmark,
@@ -45,11 +45,18 @@ def command(text: str) -> Product:
     return product
 
 
+def list_of_parts() -> str:
+    lines = [f"  {it.name:20}{it.summary}" for it in PARTS.values()]
+    for name, parts in GROUPS.items():
+        lines.append(f"  {name:20}{', '.join(it.name for it in parts)}")
+    return "\n".join(["parts:", *lines])
+
+
 def parse() -> argparse.Namespace:
     parser = argparse.ArgumentParser(
         prog="scripts/benchmark",
         description=DESCRIPTION,
-        epilog="parts:\n" + "\n".join(f"  {it.name:20}{it.summary}" for it in PARTS.values()),
+        epilog=list_of_parts(),
         formatter_class=argparse.RawDescriptionHelpFormatter,
     )
     parser.add_argument("parts", nargs="*", metavar="PART", help="one of the parts below")
@@ -71,8 +78,8 @@ def parse() -> argparse.Namespace:
     add("--seed", type=int, default=random.randrange(1_000_000), help="default: a random one")
     given = parser.parse_args()
     for name in given.parts:
-        if name not in PARTS:
-            parser.error(f"there is no part '{name}'; choose from {', '.join(PARTS)}")
+        if name not in PARTS and name not in GROUPS:
+            parser.error(f"there is no part '{name}'; choose from {', '.join([*PARTS, *GROUPS])}")
     if given.baseline and given.parts and not {"workflows", "commands"} & set(given.parts):
         parser.error("--baseline needs the part workflows or commands")
     return given
@@ -150,5 +157,6 @@ def main() -> int:
             product.prepare()
     except (BenchmarkError, OSError) as failure:
         sys.exit(f"scripts/benchmark: {failure}")
-    parts = [PARTS[name] for name in given.parts] or list(USUAL)
+    named = [part for name in given.parts for part in GROUPS.get(name) or [PARTS[name]]]
+    parts = named or list(USUAL)
     return 0 if run_parts(parts, options, given.prepare) else 1

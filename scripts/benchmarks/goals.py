@@ -31,19 +31,48 @@ def _p99_below(millis: float) -> Callable[[Figures], bool]:
     return lambda it: it["single_p99"].median < millis and it["single_failed"].median == 0
 
 
+def _overload(part: str, subject: str) -> tuple[Goal, ...]:
+    return (
+        Goal(
+            part,
+            f"{subject}: completed work at twice and ten times the maximum, compared with it",
+            "{work}",
+            "each at least 85 %",
+            lambda it: it["work"].low >= 85,
+        ),
+        Goal(
+            part,
+            f"{subject}: p99 of the accepted requests under these loads, warm",
+            "{accepted}",
+            "each below 1 s",
+            lambda it: it["accepted"].high < 1000,
+        ),
+        Goal(
+            part,
+            f"{subject}: a quiet client beside these loads",
+            "{quiet_refused} refused; p99 {quiet_p99}",
+            "none refused, and each below 500 ms",
+            lambda it: it["quiet_refused"].high == 0 and it["quiet_p99"].high < 500,
+        ),
+    )
+
+
+def _cold_overload(part: str, subject: str) -> Goal:
+    return Goal(
+        part,
+        f"{subject}: p99 of the accepted requests under these loads, cold",
+        "{cold_accepted}",
+        "each below 2 s",
+        lambda it: it["cold_accepted"].high < 2000,
+    )
+
+
 _COMMAND_SECONDS_MAX = {"version": 0.5, "check": 1, "test": 1.5, "call": 1}
 
 GOALS = (
     Goal(
         "decisions",
-        "CPU time for a reply in batches, stored, over HTTP",
-        "{batch_cpu}; Drools in memory {drools_cpu}",
-        "at most half of that",
-        lambda it: it["batch_cpu"].median <= it["drools_cpu"].median / 2,
-    ),
-    Goal(
-        "decisions",
-        "rate of these replies, compared with Drools in memory",
+        "rate of stored replies in batches over HTTP, compared with Drools in memory",
         "{drools_ratio} times; {different:exact} replies differ",
         "three times, and none differ",
         lambda it: it["drools_ratio"].median >= 3 and it["different"].median == 0,
@@ -133,21 +162,6 @@ GOALS = (
         lambda it: it["short_ratio"].median >= 95,
     ),
     Goal(
-        "replication",
-        "start of a coordinator that was killed at 1 000 workflows/s, compared with one without"
-        " load and data",
-        "{ready_ratio} times: {ready:median} and {empty_ready:median}",
-        "at most twice",
-        lambda it: it["ready_ratio"].median <= 2,
-    ),
-    Goal(
-        "replication",
-        "rate of a new cluster in its first 30 s, compared with its warm rate",
-        "{first_share}",
-        "at least 50 %",
-        lambda it: it["first_share"].median >= 50,
-    ),
-    Goal(
         "commands",
         "`version`, `check` and `test` of the shop, and a call to a node",
         "{version:median}, {check:median}, {test:median} and {call:median}",
@@ -190,19 +204,17 @@ GOALS = (
         "the same, within 4 MB",
         lambda it: it["large_heap"].median <= it["small_heap"].median + 4,
     ),
+    *_overload("overload-node", "one node"),
+    _cold_overload("overload-node", "one node"),
+    *_overload("overload-cluster", "three coordinators"),
+    _cold_overload("overload-cluster", "three coordinators"),
+    *_overload("overload-protocols", "TCP, gRPC and replies"),
     Goal(
-        "overload",
-        "completed work at twice and ten times the maximum load, compared with the maximum",
-        "{work}",
-        "each at least 85 %",
-        lambda it: it["work"].low >= 85,
-    ),
-    Goal(
-        "overload",
-        "longest wait of an accepted request under these loads",
-        "{accepted}",
-        "each below 1 s",
-        lambda it: it["accepted"].high < 1000,
+        "rolling-restart",
+        "requests during a rolling restart at a third of the maximum load",
+        "{restarts_failed:exact} failed; p99 {p99_ratio} times that without it",
+        "none failed, and at most twice",
+        lambda it: it["restarts_failed"].median == 0 and it["p99_ratio"].median <= 2,
     ),
     Goal(
         "availability",

@@ -46,6 +46,7 @@ class Report:
     rate: float
     millis: Mapping[str, float]
     failed: int
+    sent_rate: float
     accepted_millis: Mapping[str, float]
     refused_millis: Mapping[str, float]
 
@@ -64,7 +65,9 @@ def report_of(load: Process) -> Report:
     if not lines:
         raise BenchmarkError(f"the load generator has no result:\n{text[-2000:]}")
     found = json.loads(lines[-1])
-    if found["requests"] == 0:
+    # Far behind its plan, a generator has only the times from the actual sending.
+    actual = (found.get(key, {}).get("p100") for key in ("accepted_micros", "refused_micros"))
+    if found["requests"] == 0 and not any(actual):
         raise BenchmarkError(f"no request was answered in the measured time; see {load.log}")
     failed = sum(found[key] for key in ("refused", "broken", "unanswered", "unsent"))
     failed += sum(count for status, count in found["status"].items() if status[0] != "2")
@@ -74,8 +77,9 @@ def report_of(load: Process) -> Report:
         return {name: micros / 1000 for name, micros in found.get(key, {}).items()}
 
     rate = found["messages_per_second"]
+    sent = found.get("sent_per_second", rate)
     return Report(
-        rate, millis("micros"), failed, millis("accepted_micros"), millis("refused_micros")
+        rate, millis("micros"), failed, sent, millis("accepted_micros"), millis("refused_micros")
     )
 
 

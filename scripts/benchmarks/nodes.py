@@ -7,6 +7,7 @@ import tempfile
 from collections.abc import Iterator, Mapping
 from contextlib import ExitStack, contextmanager, suppress
 from dataclasses import dataclass, field
+from functools import partial
 from pathlib import Path
 from typing import Any
 
@@ -15,6 +16,7 @@ from benchmarks.processes import Process, wait_until
 from benchmarks.product import Product
 
 WORKFLOW_LOG = "tasks-0"
+WHO_AM_I = "/api/v1/identity"
 
 
 @dataclass(frozen=True)
@@ -27,6 +29,8 @@ class Layout:
     heap: str = "1g"
     settings: Mapping[str, object] = field(default_factory=dict)
     catalog_file: str = "rules.distric"
+    asks_for_keys: bool = False
+    """Without keys, all clients have the same name."""
 
 
 @dataclass
@@ -97,9 +101,29 @@ class Cluster:
     def first(self) -> Node:
         return self.coordinators[0]
 
+    def logs(self) -> Any:
+        return json.loads(web.get(self.first.port, "/api/v1/cluster/status"))["groups"]
+
     def workflow_log(self) -> Any:
-        status = json.loads(web.get(self.first.port, "/api/v1/cluster/status"))
-        return next(log for log in status["groups"] if log["id"] == WORKFLOW_LOG)
+        return next(log for log in self.logs() if log["id"] == WORKFLOW_LOG)
+
+    def is_balanced(self) -> bool:
+        """Whether the cluster has no reason to move a leadership."""
+        leaders = [log.get("leader") for log in self.logs()]
+        shares = [leaders.count(node.name) for node in self.coordinators]
+        return sum(shares) == len(leaders) and max(shares) - min(shares) <= 1
+
+    def create_key(self, client: str) -> str:
+        """Returns the key of a new client, when all coordinators accept it."""
+        created = web.post(
+            self.first.port, "/api/v1/tokens", {"client": client, "roles": ["client"]}
+        )
+        key = str(created["key"])
+        for node in self.coordinators:
+            with web.Connection(node.port, key=key) as connection:
+                ask = partial(connection.send, "GET", WHO_AM_I)
+                wait_until(f"{node.name} knows the key of {client}", ask)
+        return key
 
     def leader(self) -> Node:
         """Waits until the log of the workflows has a leader."""
@@ -129,7 +153,8 @@ def start(product: Product, layout: Layout, parent: Path) -> Iterator[Cluster]:
     (folder / "catalog" / layout.catalog_file).write_text(layout.catalog)
     keys = ("http.port", "ports.grpc", "ports.tcp", "ports.gossip", "replica.port")
     ports = [{key: web.free_port() for key in keys} for _ in range(max(1, layout.coordinators))]
-    shared: dict[str, object] = {"http.insecure": "true", "telemetry.logFormat": "text"}
+    access = {"http.key": web.NODE_KEY} if layout.asks_for_keys else {"http.insecure": "true"}
+    shared: dict[str, object] = {**access, "telemetry.logFormat": "text"}
     if layout.coordinators:
         for setting, key in (
             ("cluster.coordinators", "ports.grpc"),

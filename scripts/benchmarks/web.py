@@ -3,6 +3,7 @@
 import http.client
 import json
 import random
+import secrets
 import socket
 import time
 from collections.abc import Iterator
@@ -13,6 +14,8 @@ from typing import Any
 JSON = "application/json"
 NDJSON = "application/x-ndjson"
 OVERLOAD_PAUSE_SECONDS = 0.1
+NODE_KEY = f"dk_{secrets.token_hex(24)}"
+"""The key of the nodes that ask for one. The others ignore it."""
 # Linux uses higher ports for outgoing connections.
 _PORTS = iter(random.sample(range(20_000, 32_000), 12_000))
 
@@ -33,27 +36,33 @@ def free_port() -> int:
 class Connection:
     """A connection to a port of this machine. Each failure of a request is an OSError."""
 
-    def __init__(self, port: int, timeout: float = 60, namespace: str = "") -> None:
-        self._headers = {"Namespace": namespace} if namespace else {}
+    def __init__(
+        self, port: int, timeout: float = 60, namespace: str = "", key: str = NODE_KEY
+    ) -> None:
+        self._headers = {"X-API-Key": key} | ({"Namespace": namespace} if namespace else {})
         self._http = http.client.HTTPConnection("127.0.0.1", port, timeout=timeout)
 
     def __enter__(self) -> "Connection":
         return self
 
     def __exit__(self, *failure: object) -> None:
+        self.close()
+
+    def close(self) -> None:
         self._http.close()
 
     def send(self, method: str, path: str, body: bytes | None = None, kind: str = JSON) -> bytes:
         """Repeats a request that an overloaded node refuses."""
-        status, content = self._exchange(method, path, body, kind)
+        status, content = self.exchange(method, path, body, kind)
         while status == HTTPStatus.TOO_MANY_REQUESTS and b"ingest.queueAgeMax" in content:
             time.sleep(OVERLOAD_PAUSE_SECONDS)
-            status, content = self._exchange(method, path, body, kind)
+            status, content = self.exchange(method, path, body, kind)
         if status // 100 != 2:
             raise OSError(f"{method} {path}: {status} {content[:500]!r}")
         return content
 
-    def _exchange(self, method: str, path: str, body: bytes | None, kind: str) -> tuple[int, bytes]:
+    def exchange(self, method: str, path: str, body: bytes | None, kind: str) -> tuple[int, bytes]:
+        """Sends a request once. Returns the status and the body of its answer."""
         try:
             headers = self._headers | ({"Content-Type": kind} if body else {})
             self._http.request(method, path, body, headers)

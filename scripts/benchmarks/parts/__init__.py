@@ -19,12 +19,14 @@ from benchmarks.parts import (
     namespaces,
     overload,
     replication,
+    rolling_restart,
     rule_changes,
     waiting,
     workers,
     workflows,
 )
 
+OVERLOAD = (overload.NODE_PART, overload.CLUSTER_PART, rolling_restart.PART, overload.OTHERS_PART)
 USUAL = (
     decisions.PART,
     cluster_decisions.PART,
@@ -39,7 +41,7 @@ USUAL = (
     large_state.PART,
     waiting.PART,
     rule_changes.PART,
-    overload.PART,
+    *OVERLOAD,
     workers.PART,
     fleet.PART,
     commits.PART,
@@ -49,3 +51,5 @@ USUAL = (
     erasure.PART,
 )
 PARTS = {part.name: part for part in (*USUAL, availability.PART)}
+GROUPS = {"overload": OVERLOAD}
+"""Names for several parts."""

@@ -1,15 +1,16 @@
-"""Nodes at their maximum load, and at 2 and 10 times this load."""
+"""Nodes at their maximum load, and at 2 and 10 times this load, beside a quiet client."""
 
 import itertools
 import os
 import statistics
 import time
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass, replace
 
 from benchmarks import BenchmarkError, loads, payments, web
 from benchmarks.nodes import Cluster, Layout
+from benchmarks.paced_client import PacedClient, Summary
 from benchmarks.processes import wait_until
 from benchmarks.run import Part, Run
 
@@ -17,9 +18,14 @@ CATALOG = """
 rule one { when kind == "k"  run one }
 workflow one { task a: core.noop }
 """
-NODE = replace(payments.NODE, catalog=CATALOG + payments.CATALOG)
+NODE = replace(payments.NODE, catalog=CATALOG + payments.CATALOG, asks_for_keys=True)
 CLUSTER = replace(NODE, coordinators=3, workers=1)
 FACTORS = (2, 10)
+SETTLING_SECONDS = 3
+"""A node takes a burst of some seconds without refusals, so the figures begin after this time."""
+WARM_SECONDS = 5
+COLD_SECONDS = 10
+QUIET_RATE = 20
 OPERATOR_PAUSE_SECONDS = 0.2
 PORTS = {"http": "http.port", "tcp": "ports.tcp", "grpc": "ports.grpc"}
 
@@ -42,8 +48,7 @@ WORKFLOWS = Load(
     ("--connections=16", "--batch=100"),
     ("--connections=512", "--batch=100"),
 )
-LOADS = {
-    "http": WORKFLOWS,
+OTHER_LOADS = {
     "tcp": replace(WORKFLOWS, title="workflows over TCP", protocol="tcp"),
     "grpc": Load(
         "workflows over gRPC",
@@ -68,6 +73,7 @@ class Sample:
 
     work: loads.Turn
     report: loads.Report
+    quiet: Summary
     operator_millis: float
 
     @property
@@ -94,92 +100,175 @@ def operator_millis(port: int, seconds: float) -> float:
     return 1000 * longest
 
 
-def sample(run: Run, cluster: Cluster, load: Load, rate: float, seconds: float) -> Sample:
-    """Sends at a rate, or with 0 as fast as the replies come. The times include the beginning."""
-    options = (f"--rate={rate:.0f}", *load.many) if rate else ("--rate=max", *load.waiting)
-    key = PORTS[load.protocol]
-    targets = [replace(it, ports={"http.port": it.ports[key]}) for it in cluster.coordinators]
-    words = loads.arguments(
-        targets,
-        run.file("messages.ndjson", load.messages),
-        f"--protocol={load.protocol}",
-        "--grace=1s",
-        *options,
-        *loads.duration(0, run.seconds(seconds) + 2),
-    )
-    wait_until("earlier work has ended", lambda: cluster.metric("distric_instances_open") == 0)
-    with loads.generator(run, words) as generator, ThreadPoolExecutor(1) as pool:
-        flood = loads.Flood(run, cluster, generator, load.count)
+def received(cluster: Cluster) -> float:
+    return cluster.metric("distric_messages_received_total")
+
+
+class Clients:
+    """A busy and a quiet client of some nodes, each with its own key."""
+
+    def __init__(self, run: Run, cluster: Cluster) -> None:
+        self._run = run
+        self._cluster = cluster
+        self.busy_key = cluster.create_key("busy")
+        self._quiet_key = cluster.create_key("quiet")
+
+    def sample(self, load: Load, rate: float, usual_seconds: float) -> Sample:
+        """Sends at a rate, or with 0 as fast as the replies come."""
+        run, cluster = self._run, self._cluster
+        seconds = run.seconds(usual_seconds)
+        processes = {node.name: node.process for node in cluster.nodes}
+        ports = [node.port for node in cluster.coordinators]
+        wait_until("earlier work has ended", lambda: cluster.metric("distric_instances_open") == 0)
+        before = received(cluster)
+        words = self._arguments(load, rate, seconds)
+        with loads.generator(run, words) as generator, ThreadPoolExecutor(1) as pool:
+            generator.wait_until("the load has begun", lambda: received(cluster) > before)
+            begin = time.monotonic() + SETTLING_SECONDS
+            if len(cluster.nodes) == 1:
+                generator.pin(max(os.sched_getaffinity(0)))
+            operator = pool.submit(operator_millis, ports[0], SETTLING_SECONDS + seconds)
+            with PacedClient(ports, self._quiet_key, load.messages[:1], QUIET_RATE) as quiet:
+                time.sleep(max(0, begin - time.monotonic()))
+                work = loads.turn(seconds, lambda: load.count(cluster), processes)
+            report = loads.report_of(generator)
+        if not report.accepted_millis["p100"]:
+            print("  no request was accepted in time, so the length of the load counts as its wait")
+            report = replace(report, accepted_millis={"p99": 1000 * (SETTLING_SECONDS + seconds)})
+        return Sample(work, report, quiet.summary(begin, begin + seconds), operator.result())
+
+    def _arguments(self, load: Load, rate: float, seconds: float) -> list[str]:
+        options = (f"--rate={rate:.0f}", *load.many) if rate else ("--rate=max", *load.waiting)
+        key = PORTS[load.protocol]
+        nodes = self._cluster.coordinators
+        return loads.arguments(
+            [replace(it, ports={"http.port": it.ports[key]}) for it in nodes],
+            self._run.file("messages.ndjson", load.messages),
+            f"--key={self.busy_key}",
+            f"--protocol={load.protocol}",
+            "--grace=1s",
+            *options,
+            # The load must last until the metrics have been read.
+            *loads.duration(SETTLING_SECONDS, seconds + 1),
+        )
+
+    def warm_up(self, load: Load, usual_seconds: float) -> None:
+        self.sample(load, 0, usual_seconds)
+
+    def settle(self) -> None:
+        """Ends the warm-up of new nodes."""
+        cluster = self._cluster
+        if not self._run.options.quick:
+            wait_until("the leaderships are distributed", cluster.is_balanced)
         if len(cluster.nodes) == 1:
-            generator.pin(max(os.sched_getaffinity(0)))
-        operator = pool.submit(operator_millis, cluster.first.port, run.seconds(seconds))
-        # In the first second, the queues fill.
-        time.sleep(1)
-        return Sample(flood.turn(seconds), loads.report_of(generator), operator.result())
+            # Otherwise the load generator would take more and more CPU time from the node.
+            cluster.first.process.pin(min(os.sched_getaffinity(0)))
+
+    def measure_warm(self, name: str, load: Load) -> None:
+        """Measures the maximum before and after the floods, because the nodes still get faster."""
+        term = self._cluster.workflow_log()["term"]
+        before = self.sample(load, 0, WARM_SECONDS - 1)
+        floods = [self.sample(load, it * before.work.rate, WARM_SECONDS) for it in FACTORS]
+        after = self.sample(load, 0, WARM_SECONDS - 1)
+        for factor, flood in zip(FACTORS, floods, strict=True):
+            record(self._run, f"{name}_{factor}", [before, after], flood)
+        if self._cluster.workflow_log()["term"] != term and not self._run.options.quick:
+            raise BenchmarkError("the log has changed its leader under overload")
 
 
 def record(run: Run, name: str, peaks: Sequence[Sample], flood: Sample) -> None:
     rate = statistics.mean(peak.work.rate for peak in peaks)
     per_cpu_second = statistics.mean(peak.per_cpu_second for peak in peaks)
-    run.record(f"{name}_sent", [flood.report.rate / rate])
+    run.record(f"{name}_maximum", [rate], "/s")
+    run.record(f"{name}_sent", [flood.report.sent_rate / rate])
     run.record(f"{name}_work", [100 * flood.work.rate / rate], "%")
     run.record(f"{name}_cpu", [100 * flood.per_cpu_second / per_cpu_second], "%")
-    run.record(f"{name}_accepted", [flood.report.accepted_millis["p100"]], "ms")
+    run.record(f"{name}_accepted", [flood.report.accepted_millis["p99"]], "ms")
     run.record(f"{name}_refused", [flood.report.refused_millis["p50"]], "ms")
+    run.record(f"{name}_quiet_refused", [flood.quiet.failed])
+    run.record(f"{name}_quiet_p99", [flood.quiet.p99], "ms")
     run.record(f"{name}_operator", [flood.operator_millis], "ms")
 
 
-def measure_warm(run: Run, name: str, layout: Layout, warmup: float) -> None:
+def summarize(run: Run, rows: Mapping[str, str]) -> None:
+    """Records the figures of the goals, with one turn for each row."""
+
+    def gather(name: str, figure: str, names: Sequence[str]) -> None:
+        found = [run.result.figures[f"{row}_{it}_{figure}"] for row in names for it in FACTORS]
+        if found:
+            run.record(name, (it.median for it in found), found[0].unit)
+
+    for figure in "work", "quiet_refused", "quiet_p99":
+        gather(figure, figure, list(rows))
+    gather("accepted", "accepted", [row for row in rows if row != "cold"])
+    gather("cold_accepted", "accepted", [row for row in rows if row == "cold"])
+
+
+def measure_workflows(run: Run, layout: Layout, warmup: float) -> None:
     with run.start(layout) as cluster:
-        for load in LOADS.values():
-            sample(run, cluster, load, 0, warmup)
-        # A new cluster balances its leaders during the warm-up.
-        term = cluster.workflow_log()["term"]
-        if len(cluster.nodes) == 1:
-            # Otherwise the load generator would take more and more CPU time from the node.
-            cluster.first.process.pin(min(os.sched_getaffinity(0)))
-        for kind, load in LOADS.items():
-            before = sample(run, cluster, load, 0, 5)
-            floods = [sample(run, cluster, load, it * before.work.rate, 6) for it in FACTORS]
-            after = sample(run, cluster, load, 0, 5)
-            for factor, flood in zip(FACTORS, floods, strict=True):
-                record(run, f"{name}_{kind}_{factor}", [before, after], flood)
-        if cluster.workflow_log()["term"] != term:
-            raise BenchmarkError("the log has changed its leader under overload")
-
-
-def measure_cold(run: Run, name: str, layout: Layout) -> None:
-    def first_seconds(rate: float) -> Sample:
-        with run.start(layout) as cluster:
-            return sample(run, cluster, WORKFLOWS, rate, 15)
-
-    peak = first_seconds(0)
+        clients = Clients(run, cluster)
+        cold_peak = clients.sample(WORKFLOWS, 0, COLD_SECONDS)
+        clients.warm_up(WORKFLOWS, warmup)
+        clients.settle()
+        clients.measure_warm("warm", WORKFLOWS)
     for factor in FACTORS:
-        record(run, f"{name}_cold_{factor}", [peak], first_seconds(factor * peak.work.rate))
+        with run.start(layout) as cluster:
+            rate = factor * cold_peak.work.rate
+            flood = Clients(run, cluster).sample(WORKFLOWS, rate, COLD_SECONDS)
+            record(run, f"cold_{factor}", [cold_peak], flood)
+    summarize(run, WORKFLOW_ROWS)
 
 
-def measure(run: Run) -> None:
-    for name, layout, warmup in ("node", NODE, 8), ("cluster", CLUSTER, 20):
-        measure_cold(run, name, layout)
-        measure_warm(run, name, layout, warmup)
-    figures = run.result.figures
-    run.record("work", (figures[f"{row}_work"].median for row in ROWS), "%")
-    run.record("accepted", (figures[f"{row}_accepted"].median for row in ROWS), "ms")
+def measure_others(run: Run) -> None:
+    for name, layout, warmup in ("node", NODE, 4), ("cluster", CLUSTER, 15):
+        with run.start(layout) as cluster:
+            clients = Clients(run, cluster)
+            for load in OTHER_LOADS.values():
+                clients.warm_up(load, warmup)
+            clients.settle()
+            for kind, load in OTHER_LOADS.items():
+                clients.measure_warm(f"{name}_{kind}", load)
+    summarize(run, OTHER_ROWS)
 
 
-TITLES = {kind: load.title for kind, load in LOADS.items()} | {"cold": "cold, workflows over HTTP"}
-ROWS = {
-    f"{name}_{kind}_{factor}": f"{nodes}, {title} | {factor}"
-    for name, nodes in (("node", "one node"), ("cluster", "three coordinators"))
-    for kind, title in TITLES.items()
-    for factor in FACTORS
-}
-FIGURES = ("sent", "work", "cpu", "accepted", "refused", "operator")
-TABLE = """
-| load | planned | sent | completed | for each CPU second | accepted | refused | operator |
-|---|---|---|---|---|---|---|---|
-""" + "".join(
-    f"| {title} | {' | '.join(f'{{{row}_{figure}}}' for figure in FIGURES)} |\n"
-    for row, title in ROWS.items()
+def table(subject: str, rows: Mapping[str, str]) -> str:
+    lines = [
+        f"| {subject} | maximum | planned | sent | completed | for each CPU second | accepted"
+        " | refused | quiet: refused | quiet: p99 | operator |",
+        "|---" * 11 + "|",
+    ]
+    for row, title in rows.items():
+        for factor in FACTORS:
+            maximum, *others = (f"{{{row}_{factor}_{figure}}}" for figure in FIGURES)
+            lines.append(f"| {' | '.join([title, maximum, str(factor), *others])} |")
+    return "\n".join(lines)
+
+
+FIGURES = (
+    *("maximum", "sent", "work", "cpu", "accepted", "refused"),
+    *("quiet_refused", "quiet_p99", "operator"),
 )
-PART = Part("overload", "nodes at 2 and 10 times their maximum load", measure, TABLE)
+WORKFLOW_ROWS = {"warm": "warm", "cold": "cold"}
+OTHER_ROWS = {
+    f"{name}_{kind}": f"{nodes}, {load.title}"
+    for name, nodes in (("node", "one node"), ("cluster", "three coordinators"))
+    for kind, load in OTHER_LOADS.items()
+}
+NODE_PART = Part(
+    "overload-node",
+    "one node at 2 and 10 times its maximum, warm and cold",
+    lambda run: measure_workflows(run, NODE, warmup=10),
+    table("one node", WORKFLOW_ROWS),
+)
+CLUSTER_PART = Part(
+    "overload-cluster",
+    "the same for three coordinators",
+    lambda run: measure_workflows(run, CLUSTER, warmup=40),
+    table("three coordinators", WORKFLOW_ROWS),
+)
+OTHERS_PART = Part(
+    "overload-protocols",
+    "the same over TCP and gRPC, and with replies, on warm nodes",
+    measure_others,
+    table("load", OTHER_ROWS),
+)

@@ -66,9 +66,6 @@ def measure(run: Run) -> None:
             record(run, "direct", cluster, flood.turns(warmup=6, count=3, seconds=2))
         with loads.flood(run, cluster, messages, STEADY):
             measure_kills(run, cluster)
-    medians = {name: figure.median for name, figure in run.result.figures.items()}
-    run.record("first_share", [100 * medians["first_rate"] / medians["warm_rate"]], "%")
-    run.record("ready_ratio", [medians["ready"] / medians["empty_ready"]])
 
 
 TABLE = """

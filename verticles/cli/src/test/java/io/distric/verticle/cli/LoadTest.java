@@ -104,6 +104,26 @@ final class LoadTest {
   }
 
   @Test
+  void shouldMeasureRequestsThatWerePlannedInTheWarmUpAndSentAfterIt() {
+    // given: the only connection sends at most 50 of the 1000 requests of a second
+    HttpServer server = serve(request -> vertx.setTimer(20, late -> request.response().end()));
+    String url = "http://127.0.0.1:" + server.actualPort();
+
+    // when
+    console.run(
+        "load -o json --url "
+            + url
+            + " --rate 1000 --for 2s --warmup 1s --connections 1 --grace 0s");
+
+    // then
+    JsonObject result = new JsonObject(console.out());
+    long sent = result.getLong("sent_per_second");
+    assertEquals(0, result.getLong("requests"), result::encode);
+    assertTrue(sent > 0 && sent <= 50, result::encode);
+    assertTrue(result.getJsonObject("accepted_micros").getLong("p50") >= 19_000, result::encode);
+  }
+
+  @Test
   void shouldCountRequestsThatWereNotSent() {
     // given: the tenth request gets no response, and there is only one connection
     HttpServer server =

@@ -88,6 +88,7 @@ final class LoadLoop {
         return;
       }
       result.unanswered++;
+      result.sent += now >= measureFrom && now < end ? 1 : 0;
       idle.poll().send(sent++, new SendTime(dueAt, now));
     }
   }
@@ -116,9 +117,13 @@ final class LoadLoop {
 
   void answered(LoadConnection connection, int status, int refusals, SendTime time) {
     result.unanswered--;
+    long now = System.nanoTime();
     if (time.planned() >= measureFrom) {
-      long now = System.nanoTime();
       result.answered(status, refusals, time, now, measureFrom);
+    }
+    // In an overload, requests are sent long after they were planned.
+    if (time.actual() >= measureFrom) {
+      result.took(status, now - time.actual());
     }
     idle.add(connection);
     sendDue();

@@ -24,6 +24,9 @@ final class LoadResult {
   private long refused;
   private long accepted;
 
+  /** Number of requests that were sent during the measurement, whenever they were planned. */
+  long sent;
+
   /** Number of lost connections. */
   long broken;
 
@@ -51,17 +54,23 @@ final class LoadResult {
    * @param now time of the response, by {@link System#nanoTime}
    * @param begin beginning of the measurement
    */
-  void answered(int status, int refusals, SendTime sent, long now, long begin) {
-    record(micros, now - sent.planned());
+  void answered(int status, int refusals, SendTime time, long now, long begin) {
+    record(micros, now - time.planned());
     if (status / 100 == 2) {
-      record(acceptedMicros, now - sent.actual());
       accepted += plan.batch() - refusals;
-    } else if (status == TOO_MANY_REQUESTS) {
-      record(refusedMicros, now - sent.actual());
     }
     statuses[Math.clamp(status, 0, statuses.length - 1)]++;
     refused += refusals;
     lastAnswer = now - begin;
+  }
+
+  /** Adds the time from the actual sending of a request until its response. */
+  void took(int status, long nanos) {
+    if (status / 100 == 2) {
+      record(acceptedMicros, nanos);
+    } else if (status == TOO_MANY_REQUESTS) {
+      record(refusedMicros, nanos);
+    }
   }
 
   private static void record(Histogram times, long nanos) {
@@ -76,6 +85,7 @@ final class LoadResult {
     Arrays.setAll(statuses, status -> statuses[status] + other.statuses[status]);
     refused += other.refused;
     accepted += other.accepted;
+    sent += other.sent;
     broken += other.broken;
     unanswered += other.unanswered;
     unsent += other.unsent;
@@ -159,6 +169,10 @@ final class LoadResult {
     return (long) (accepted / secondsTaken());
   }
 
+  private long sentPerSecond() {
+    return (long) (1e9 * sent * plan.batch() / plan.length().toNanos());
+  }
+
   private long messagesPerSecond() {
     return (long) (requests() * plan.batch() / secondsTaken());
   }
@@ -175,6 +189,7 @@ final class LoadResult {
     out.name("seconds").number(plan.length().toSeconds());
     out.name("messages_per_second").number(messagesPerSecond());
     out.name("accepted_per_second").number(acceptedPerSecond());
+    out.name("sent_per_second").number(sentPerSecond());
     if (echo != null) {
       out.name("echo_messages_per_second").number(echo.messagesPerSecond());
       out.name("percent_of_echo").number(Math.round(100 * ratio(echo)));
