@@ -153,7 +153,8 @@ record ClusterCommands(
             cluster
                 .leaderChoice(leader, self)
                 .bestFirst()
-                .thenComparingInt(it -> cluster.link().workers().leftBehind(leader, it).size()))
+                .thenComparingInt(it -> cluster.link().workers().leftBehind(leader, it).size())
+                .thenComparing(cluster.warmFirst(self)))
         .orElse("");
   }
 

@@ -176,12 +176,13 @@ final class ClusterMember implements LocalCoordinator {
     return startedAt.isPresent();
   }
 
+  /** A namespace loads its own state, but is as warm as its node. */
   Startup startup() {
-    OptionalLong since = startedAt;
-    if (since.isEmpty()) {
+    if (startedAt.isEmpty()) {
       return Startup.LOADING;
     }
-    return System.nanoTime() - since.getAsLong() < WARM_UP_NANOS
+    OptionalLong since = Objects.requireNonNullElse(host, this).startedAt;
+    return since.isEmpty() || System.nanoTime() - since.getAsLong() < WARM_UP_NANOS
         ? Startup.WARMING_UP
         : Startup.DONE;
   }

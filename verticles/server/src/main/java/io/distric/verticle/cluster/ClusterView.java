@@ -5,10 +5,14 @@ import io.distric.replica.Member;
 import io.distric.replica.Replicas;
 import io.distric.verticle.link.LinkVerticle;
 import io.distric.verticle.link.PeerStatus;
+import io.distric.verticle.link.Startup;
 import io.distric.verticle.majority.Majorities;
 import io.distric.verticle.reach.LeaderChoice;
 import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /**
@@ -57,6 +61,14 @@ record ClusterView(String node, Replicas replicas, LinkVerticle link) {
   LeaderChoice leaderChoice(String leader, ClusterMember self) {
     Majorities reported = majorities(self);
     return LeaderChoice.of(leader, reported.members(), reported.reports());
+  }
+
+  /** Orders coordinators so that those that have just started come last. */
+  Comparator<String> warmFirst(ClusterMember self) {
+    Map<String, Startup> startups = new HashMap<>();
+    link.peers().forEach(peer -> startups.put(peer.node(), peer.startup()));
+    startups.put(node, self.startup());
+    return Comparator.comparing(member -> startups.getOrDefault(member, Startup.LOADING));
   }
 
   /** Returns the members of a replicated log. */

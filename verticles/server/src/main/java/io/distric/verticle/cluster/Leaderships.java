@@ -24,8 +24,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Transfers leaderships of replicated logs to other members: all of them while this node should not
  * lead or members are cut off from it, those of partitions while another member has more workers,
- * and one at a time until they are distributed evenly, see {@link LeaderShares}. Confined to one
- * thread.
+ * and one at a time until they are distributed evenly, see {@link LeaderShares}. A member that
+ * warms up gets none while a warm one can have it. Confined to one thread.
  */
 final class Leaderships {
 
@@ -86,13 +86,17 @@ final class Leaderships {
     WorkerLists workers = cluster.link().workers();
     Predicate<String> hasWorkers = other -> workers.leftBehind(cluster.node(), other).isEmpty();
     if (self.avoidsLeading()) {
-      List<String> successors = fastestFirst().stream().sorted(choice.bestFirst()).toList();
+      List<String> successors = warmFirst(shares(_ -> true)).sorted(choice.bestFirst()).toList();
       if (!transferOne(catalogLast(), successors, hasWorkers)) {
         transferOne(catalogLast(), successors, other -> true);
       }
     } else if (cluster.others().isEmpty()) {
       leaveIsolation();
-    } else if (!followLinks(hasWorkers) && !followWorkers(workers) && steady) {
+    } else if (!followLinks(hasWorkers)
+        && !followWorkers(workers)
+        && !followWarmth(hasWorkers)
+        && steady
+        && membersAreEquallyWarm()) {
       if (!followOrder(hasWorkers)) {
         // The catalog is the first log, and no message waits for its transfer.
         transferOne(cluster.replicas().groups(), shares().receivers(), hasWorkers);
@@ -117,7 +121,7 @@ final class Leaderships {
       return false;
     }
     List<String> better =
-        shares().successors().stream().filter(choice::isBetter).sorted(choice.bestFirst()).toList();
+        warmFirst(shares()).filter(choice::isBetter).sorted(choice.bestFirst()).toList();
     boolean begun =
         transferOne(catalogLast(), better, hasWorkers)
             || (cutOff.containsAll(cluster.others())
@@ -176,9 +180,7 @@ final class Leaderships {
       return false;
     }
     List<String> better =
-        shares().successors().stream()
-            .filter(other -> workers.hasMore(other, cluster.node(), since))
-            .toList();
+        warmFirst(shares()).filter(other -> workers.hasMore(other, cluster.node(), since)).toList();
     for (SupervisedGroup group : cluster.replicas().groups()) {
       if (isPartition(group) && transfer(group, better)) {
         LOG.warn(
@@ -189,6 +191,31 @@ final class Leaderships {
       }
     }
     return false;
+  }
+
+  /**
+   * Transfers a log that this node has got in its warm-up, because another member has failed or
+   * drains. An election after a time-out can choose any member, and only a member with a complete
+   * log can win one. While all members can lead, a log is here because an operator wants this, or
+   * because all members were cold.
+   *
+   * @return whether a transfer has begun
+   */
+  private boolean followWarmth(Predicate<String> hasWorkers) {
+    if (self.startup() == Startup.DONE || shares().others().size() == members().size() - 1) {
+      return false;
+    }
+    LeaderShares warm =
+        shares(peer -> peer.startup() == Startup.DONE && choice.isAsGood(peer.node()));
+    return transferOne(catalogLast(), warm.successors(), hasWorkers);
+  }
+
+  /** Otherwise an even distribution would take logs from warm members, and give them to others. */
+  private boolean membersAreEquallyWarm() {
+    Set<String> members = members();
+    Startup own = self.startup();
+    return cluster.link().peers().stream()
+        .allMatch(peer -> peer.startup() == own || !members.contains(peer.node()));
   }
 
   private Set<String> members() {
@@ -206,11 +233,9 @@ final class Leaderships {
             .noneMatch(peer -> peer.startup() == Startup.LOADING && members.contains(peer.node()));
   }
 
-  /** The members that can lead instead of this node. Those that have just started come last. */
-  private List<String> fastestFirst() {
-    return Stream.of(Startup.values())
-        .flatMap(startup -> shares(peer -> peer.startup() == startup).successors().stream())
-        .toList();
+  /** The successors of this node. Those that have just started come last. */
+  private Stream<String> warmFirst(LeaderShares shares) {
+    return shares.successors().stream().sorted(cluster.warmFirst(self));
   }
 
   /** The shares of the members that have caught up since their start, and have working links. */
