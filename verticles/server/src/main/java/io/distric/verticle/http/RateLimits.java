@@ -141,9 +141,12 @@ public final class RateLimits {
     if (buckets.size() > CLIENTS_MAX) {
       buckets.remove(buckets.keySet().iterator().next());
     }
-    double added = (nanos - bucket.at) / NANOS_PER_SECOND * perSecond;
-    bucket.tokens = Math.min(burst, bucket.tokens + added);
-    bucket.at = nanos;
+    // Another event loop may have read the clock later, but got the lock earlier.
+    if (nanos - bucket.at > 0) {
+      double added = (nanos - bucket.at) / NANOS_PER_SECOND * perSecond;
+      bucket.tokens = Math.min(burst, bucket.tokens + added);
+      bucket.at = nanos;
+    }
     return bucket;
   }
 

@@ -40,6 +40,16 @@ final class RateLimitsTest {
   }
 
   @Test
+  void shouldAllowTheBurstIfEventLoopsReadTheClockInAnotherOrder() {
+    // given
+    RateLimits limits = new RateLimits(1, 2);
+    assertEquals(0, limits.take("a", 1, SECOND));
+
+    // when, then
+    assertEquals(0, limits.take("a", 1, SECOND - 1000));
+  }
+
+  @Test
   void shouldLimitEachClientSeparately() {
     // given
     RateLimits limits = new RateLimits(10, 10);
