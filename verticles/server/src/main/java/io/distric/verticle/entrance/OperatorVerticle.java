@@ -9,6 +9,7 @@ import io.vertx.core.Handler;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.net.SocketAddress;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -61,7 +62,7 @@ public final class OperatorVerticle extends VerticleBase {
               }
             },
             connection -> {});
-    return http.open(ports.host(), ports.admin(), "ports.admin");
+    return http.open(SocketAddress.inetSocketAddress(ports.admin(), ports.host()), "ports.admin");
   }
 
   /** Returns the entrances of the namespaces, after the start. */

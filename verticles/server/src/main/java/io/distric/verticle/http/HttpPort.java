@@ -12,6 +12,7 @@ import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.net.SocketAddress;
 import java.io.IOException;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
@@ -63,15 +64,16 @@ public final class HttpPort {
    *
    * @param key configuration key of the port, for errors
    */
-  public Future<?> open(String host, int port, String key) {
+  public Future<?> open(SocketAddress address, String key) {
+    int port = Math.max(0, address.port());
     return server
-        .listen(port, host)
+        .listen(address)
         .recover(
             failure ->
                 Future.failedFuture(
                     new IOException(
                         "cannot open %s = %d on %s: %s; change %s or http.host"
-                            .formatted(key, port, host, failure.getMessage(), key),
+                            .formatted(key, port, address.host(), failure.getMessage(), key),
                         failure)));
   }
 

@@ -54,7 +54,7 @@ public final class IngestVerticle extends VerticleBase {
             ofDefault::openFastPath);
     frames = new FramePort(vertx, ofDefault.parts(), this::partsForFrames);
     // HTTP comes first, in case both have the same port.
-    return http.open(ports.host(), ports.http(), "http.port").compose(open -> frames.open(ports));
+    return http.open(ports.httpSocket(), "http.port").compose(open -> frames.open(ports));
   }
 
   private IngestParts partsForFrames(String namespace) throws Refused {

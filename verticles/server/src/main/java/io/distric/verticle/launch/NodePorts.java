@@ -72,10 +72,10 @@ final class NodePorts {
       ports = server.actualPorts();
       operators = server.entrances();
     }
+    ClientPorts wanted = ports;
     for (int i = 0; i < namespace.config.ingest().instances(); i++) {
-      IngestVerticle server = new IngestVerticle(fronts, i, ports, setup);
+      IngestVerticle server = new IngestVerticle(fronts, i, wanted.sharedWith(ports), setup);
       namespace.resources.add("ingest", namespace.loops.deploy(server));
-      // If the first server has picked a free port, the others share it.
       ports = server.actualPorts();
       ingest.add(server.entrances());
     }

@@ -84,10 +84,10 @@ public final class FramePort {
     vertx.setPeriodic(
         SWEEP_MILLIS,
         timer -> List.copyOf(connections).forEach(each -> each.closeIfIdle(idleNanos)));
-    return listen(ports, ports.tcp())
+    return listen(ports)
         .recover(
             failure ->
-                listen(ports, 0)
+                listen(ports.withFreeTcp())
                     .onSuccess(
                         opened ->
                             LOG.warn(
@@ -99,7 +99,7 @@ public final class FramePort {
                                 opened.actualPort())));
   }
 
-  private Future<NetServer> listen(ClientPorts ports, int port) {
+  private Future<NetServer> listen(ClientPorts ports) {
     NetServerOptions options =
         new NetServerOptions()
             .setTcpNoDelay(true)
@@ -112,7 +112,7 @@ public final class FramePort {
     return vertx
         .createNetServer(options)
         .connectHandler(this::connected)
-        .listen(port, ports.host())
+        .listen(ports.tcpSocket())
         .onSuccess(opened -> server = opened);
   }
 
