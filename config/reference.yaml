@@ -101,13 +101,14 @@ ingest:
   # What happens to messages that violate their schema. `flag`: their receipts list the violations,
   # and rules can test `is_valid()`; `strict`: they are refused; `off`: messages are not checked.
   validation: flag
-  # How long a message should wait for its reply at most. If more than 4096 messages of an event
-  # loop are without a reply, and they would wait longer, the excess gets status 429. Raise it if
-  # replies take more than 400 ms even without load.
+  # How long a message should wait for its reply at most. A client whose queue stays longer, and
+  # who keeps sending, gets status 429 for the excess. A burst can wait for several times as long.
+  # Raise it if replies take more than 400 ms even without load.
   queueAgeMax: 1s
   # Priorities of clients, from 0 to 9. With `reports=2,*=6`, the client `reports` has priority 2,
-  # and all others have 6. Empty: all have 9. A client with priority `p` gets status 429 when `10 *
-  # (p + 1)` percent of a limit of the node are in use, so 70 % with priority 6.
+  # and all others have 6. Empty: all have 9. A client with priority `p` gets `p + 1` shares of a
+  # busy node. It gets status 429 when `10 * (p + 1)` percent of a limit of the node are in use, so
+  # 70 % with priority 6.
   priorities: ""
   # The roles that authors may give to endpoints, separated by commas; `*`: all that are not built
   # in. An endpoint with another role refuses its requests.

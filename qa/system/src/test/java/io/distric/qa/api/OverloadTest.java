@@ -1,5 +1,5 @@
 package io.distric.qa.api;
-import java.io.IOException;
+
 
 import static io.distric.qa.fixtures.LocalCluster.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -13,7 +13,6 @@ import io.distric.verticle.cli.Console;
 import java.io.ByteArrayOutputStream;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -104,8 +103,9 @@ final class OverloadTest {
                 });
       }
       try {
-        await("the overload", () -> metrics(admin)
-                        .contains("distric_ingest_overload_seconds{client=\"flood\"}"));
+        await(
+            "the overload",
+            () -> metrics(admin).contains("distric_ingest_overload_seconds{client=\"flood\"}"));
         for (int i = 0; i < 5; i++) {
           assertEquals(202, node.send("{}", "X-API-Key", quiet).statusCode());
         }
@@ -122,8 +122,7 @@ final class OverloadTest {
             .orElseThrow();
     assertEquals("1", answers.get(refused).headers().firstValue("Retry-After").orElseThrow());
     assertTrue(answers.get(refused).body().contains("client 'flood'"), answers.get(refused)::body);
-    await("its end", () -> !metrics(admin)
-                    .contains("distric_ingest_overload_seconds{"));
+    await("its end", () -> !metrics(admin).contains("distric_ingest_overload_seconds{"));
     HttpResponse<String> again = node.send(BATCH, "X-API-Key", flood, "Idempotency-Key", refused);
     assertEquals(202, again.statusCode(), again::body);
     assertFalse(again.body().contains("\"duplicate\":true"), "a refused batch has had an effect");
@@ -137,7 +136,7 @@ final class OverloadTest {
     return console.out().strip();
   }
 
-private String metrics(String key) throws Exception {
-return node.get("/metrics", "X-API-Key", key).body();
-}
+  private String metrics(String key) throws Exception {
+    return node.get("/metrics", "X-API-Key", key).body();
+  }
 }

@@ -36,7 +36,7 @@ public final class IngestEntrance implements Entrance {
 
   private final Vertx vertx;
   private final IngestParts parts;
-private final ClientQueues queues;
+  private final ClientQueues queues;
   private final MessageResource messages;
   private final MessageSockets sockets;
   private final EndpointResource endpoints;
@@ -135,13 +135,13 @@ private final ClientQueues queues;
   /** Closes the fast path. Returns whether its requests have their replies. */
   boolean closeFastPath() {
     queues.stop();
-return messages.closeFastPath();
+    return messages.closeFastPath();
   }
 
   @Override
   public Future<?> drain() {
     queues.stop();
-Duration timeout = parts.config().http().drainTimeout();
+    Duration timeout = parts.config().http().drainTimeout();
     return Drain.await(vertx, timeout, () -> parts.pending().size() == 0);
   }
 }

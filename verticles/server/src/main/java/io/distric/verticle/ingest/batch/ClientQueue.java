@@ -27,9 +27,9 @@ final class ClientQueue {
   static final long CALM_NANOS = TimeUnit.SECONDS.toNanos(2);
 
   /** A client whose queue has been empty for so long sends bursts, and no longer overloads. */
-private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(400);
+  private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(400);
 
-private final String client;
+  private final String client;
   private final int weight;
   private final long ageNanosMax;
   private final Deque<Request> requests = new ArrayDeque<>(1);
@@ -50,7 +50,7 @@ private final String client;
   private Traffic before = traffic;
   private boolean wasRefused;
   private long refusedAt;
-private long lastWaitedAt;
+  private long lastWaitedAt;
 
   private static final class Traffic {
     private long arrived;
@@ -72,7 +72,7 @@ private long lastWaitedAt;
   void add(Request request, double currentTurn, long now) {
     if (requests.isEmpty()) {
       turn = Math.max(turn, currentTurn);
-wasRefused &= now - lastWaitedAt < PAUSE_NANOS;
+      wasRefused &= now - lastWaitedAt < PAUSE_NANOS;
       intervals = 0;
       beganAt = now;
       beginInterval(now);
@@ -84,14 +84,15 @@ wasRefused &= now - lastWaitedAt < PAUSE_NANOS;
   }
 
   /** Removes the oldest request, because it is its turn. */
-  Request next(long now) { Request request = drop(now);
+  Request next(long now) {
+    Request request = drop(now);
     turn += (double) request.size() / weight;
     return request;
   }
 
   /** Removes the oldest request, because it is refused. */
   Request drop(long now) {
-lastWaitedAt = now;
+    lastWaitedAt = now;
     Request request = requests.remove();
     waiting -= request.size();
     return request;
@@ -179,10 +180,10 @@ lastWaitedAt = now;
   }
 
   int waiting() {
-return waiting;
-}
+    return waiting;
+  }
 
-int inWork() {
+  int inWork() {
     return inWork;
   }
 

@@ -34,10 +34,11 @@ public final class ClientQueues {
 
   private static final long COMPANY_NANOS = TimeUnit.MINUTES.toNanos(1);
 
-private static final Problem UNANSWERED =
+  private static final Problem UNANSWERED =
       ProblemCode.NOT_READY.retry(
-          "the message was not accepted, because earlier ones got no reply in time: a log has had no leader, or the node is stopping. Send it again",
-RETRY_SECONDS);
+          "the message was not accepted, because earlier ones got no reply in time: a log has had"
+              + " no leader, or the node is stopping. Send it again",
+          RETRY_SECONDS);
 
   private final Duration queueAgeMax;
   private final Duration drainTimeout;
@@ -58,11 +59,11 @@ RETRY_SECONDS);
       new PriorityQueue<>(Comparator.comparingDouble(ClientQueue::turn));
 
   private long waitNanosMax;
-private boolean isStopping;
-private @Nullable String lastClient;
-private boolean hadSeveralClients;
-private long otherClientAt;
-private int weights;
+  private boolean isStopping;
+  private @Nullable String lastClient;
+  private boolean hadSeveralClients;
+  private long otherClientAt;
+  private int weights;
   private int waiting;
   private double currentTurn;
   private long judgedAt;
@@ -88,7 +89,7 @@ private int weights;
     this.queueAgeMax = config.ingest().queueAgeMax();
     this.waitNanosMax = config.coordinate().proposalTimeout().toNanos();
     this.drainTimeout = config.http().drainTimeout();
-this.priorities = new ClientPriorities(config.ingest());
+    this.priorities = new ClientPriorities(config.ingest());
     this.pending = pending;
     this.meters = meters;
     this.report = report;
@@ -108,11 +109,11 @@ this.priorities = new ClientPriorities(config.ingest());
   boolean passes(Request request) {
     long now = clock.getAsLong();
     ClientQueue queue = queueOf(request.client());
-if (!queue.client().equals(lastClient)) {
-hadSeveralClients = lastClient != null;
-lastClient = queue.client();
-otherClientAt = now;
-}
+    if (!queue.client().equals(lastClient)) {
+      hadSeveralClients = lastClient != null;
+      lastClient = queue.client();
+      otherClientAt = now;
+    }
     if (queue.isEmpty() && ((turns.isEmpty() && limit.hasRoom()) || isInShare(queue, request))) {
       beginWork(queue, request, now);
       return true;
@@ -206,7 +207,8 @@ otherClientAt = now;
   private void judge(long now) {
     List<Runnable> refusals = new ArrayList<>();
     long excuse = limit.excuseNanos(now);
-boolean works = !isStopping && now - answeredAt < waitNanosMax / 2 && excuse < waitNanosMax / 10;
+    boolean works =
+        !isStopping && now - answeredAt < waitNanosMax / 2 && excuse < waitNanosMax / 10;
     for (ClientQueue queue : turns) {
       boolean isStale = queue.oldestNanos(now) > waitNanosMax;
       if (queue.hasStayed(excuse, now) || (isStale && works)) {
@@ -228,7 +230,8 @@ boolean works = !isStopping && now - answeredAt < waitNanosMax / 2 && excuse < w
   }
 
   /** Removes the oldest request of a queue, and returns the action that refuses it. */
-  private Runnable drop(ClientQueue queue, Problem problem, long now) { Request request = queue.drop(now);
+  private Runnable drop(ClientQueue queue, Problem problem, long now) {
+    Request request = queue.drop(now);
     waiting -= request.size();
     return () -> {
       for (InboundMessage message : request.takeMessages()) {
@@ -254,23 +257,25 @@ boolean works = !isStopping && now - answeredAt < waitNanosMax / 2 && excuse < w
     return overload(queueOf(client), messages, reached, clock.getAsLong());
   }
 
-  /** Notes that a client overloads the node if it has filled a limit itself, which has refused it. */
-void blameIfHeavy(String client, int messages) {
-if (isHeavy(client)) {
-blame(queueOf(client), messages, clock.getAsLong());
-}
-}
+  /**
+   * Notes that a client overloads the node if it has filled a limit itself, which has refused it.
+   */
+  void blameIfHeavy(String client, int messages) {
+    if (isHeavy(client)) {
+      blame(queueOf(client), messages, clock.getAsLong());
+    }
+  }
 
-private void blame(ClientQueue queue, int messages, long now) {
-queue.overload(now);
-isOverloaded = true;
-refusedAt = now;
-report.refused(queue.client(), messages, now);
-}
+  private void blame(ClientQueue queue, int messages, long now) {
+    queue.overload(now);
+    isOverloaded = true;
+    refusedAt = now;
+    report.refused(queue.client(), messages, now);
+  }
 
-private Problem overload(ClientQueue queue, int messages, MessageLimit reached, long now) {
-blame(queue, messages, now);
-meters.shed(reached, messages);
+  private Problem overload(ClientQueue queue, int messages, MessageLimit reached, long now) {
+    blame(queue, messages, now);
+    meters.shed(reached, messages);
     return ProblemCode.OVERLOADED.retry(
         "the node is overloaded: client '"
             + queue.client()
@@ -294,25 +299,30 @@ meters.shed(reached, messages);
     return queue != null && !queue.isEmpty();
   }
 
-  /** Returns whether a client has at least half as many messages without a reply as the average one. */
-boolean isHeavy(String client) {
-ClientQueue queue = clients.get(client);
-long open = queue == null ? 0 : queue.waiting() + queue.inWork();
-return open > 0 && 2 * open * clients.size() >= pending.size();
-}
+  /**
+   * Returns whether a client has at least half as many messages without a reply as the average one.
+   */
+  boolean isHeavy(String client) {
+    ClientQueue queue = clients.get(client);
+    long open = queue == null ? 0 : queue.waiting() + queue.inWork();
+    return open > 0 && 2 * open * clients.size() >= pending.size();
+  }
 
-/** Returns whether room has to be kept: several clients have sent lately, or one overloads the node. */
-boolean keepsRoom() {
-return isOverloaded || (hadSeveralClients && clock.getAsLong() - otherClientAt < COMPANY_NANOS);
-}
+  /**
+   * Returns whether room has to be kept: several clients have sent lately, or one overloads the
+   * node.
+   */
+  boolean keepsRoom() {
+    return isOverloaded || (hadSeveralClients && clock.getAsLong() - otherClientAt < COMPANY_NANOS);
+  }
 
-/** Shortens the waits, so that a request is answered or refused before its connection closes. */
-public void stop() {
-isStopping = true;
-waitNanosMax = Math.min(waitNanosMax, drainTimeout.toNanos() / 2);
-}
+  /** Shortens the waits, so that a request is answered or refused before its connection closes. */
+  public void stop() {
+    isStopping = true;
+    waitNanosMax = Math.min(waitNanosMax, drainTimeout.toNanos() / 2);
+  }
 
-/** Returns the number of messages in all queues. */
+  /** Returns the number of messages in all queues. */
   int waiting() {
     return waiting;
   }

@@ -29,7 +29,9 @@ public final class IngestLimits {
   /** A stream is slowed down at this percentage of the use at which its client is refused. */
   private static final int STREAM_PERCENT = 95;
 
-  /** A client with many open messages can use so much of a limit, so that others still find room. */
+  /**
+   * A client with many open messages can use so much of a limit, so that others still find room.
+   */
   private static final int HEAVY_PERCENT = 90;
 
   private final IngestConfig config;
@@ -111,17 +113,17 @@ public final class IngestLimits {
    * Returns the limit whose last part a client would take although it is kept for others, or null.
    */
   private @Nullable MessageLimit takenReserve(String client, int messages) {
-long allowed = (long) config.inflightMax() * priorities.percent(client) / ALL;
-boolean tooMany = 100L * (pending.size() + messages) > HEAVY_PERCENT * allowed;
-MemoryBudget memory = pending.memory();
-long bytes = memory.bytesMax() / ALL * (ALL - HEAVY_PERCENT) + messages * PendingTable.OVERHEAD;
-if ((!tooMany && memory.hasRoomFor(bytes)) || !queues.keepsRoom() || !queues.isHeavy(client)) {
-return null;
-}
-return tooMany ? MessageLimit.INFLIGHT : MessageLimit.INFLIGHT_BYTES;
-}
+    long allowed = (long) config.inflightMax() * priorities.percent(client) / ALL;
+    boolean tooMany = 100L * (pending.size() + messages) > HEAVY_PERCENT * allowed;
+    MemoryBudget memory = pending.memory();
+    long bytes = memory.bytesMax() / ALL * (ALL - HEAVY_PERCENT) + messages * PendingTable.OVERHEAD;
+    if ((!tooMany && memory.hasRoomFor(bytes)) || !queues.keepsRoom() || !queues.isHeavy(client)) {
+      return null;
+    }
+    return tooMany ? MessageLimit.INFLIGHT : MessageLimit.INFLIGHT_BYTES;
+  }
 
-/** Counts messages for the limits of the node, and then for the rate of the client's key. */
+  /** Counts messages for the limits of the node, and then for the rate of the client's key. */
   public @Nullable Problem refusal(Client client, int messages) {
     Problem refusal = refusalByName(client.name(), messages);
     if (refusal != null) {
@@ -154,7 +156,7 @@ return tooMany ? MessageLimit.INFLIGHT : MessageLimit.INFLIGHT_BYTES;
     }
     if (!pending.hasRoomFor(messages)) {
       meters.shed(MessageLimit.INFLIGHT, messages);
-queues.blameIfHeavy(client, messages);
+      queues.blameIfHeavy(client, messages);
       return ProblemCode.OVERLOADED.retry(
           pending.size()
               + " messages are in flight, and "
@@ -196,7 +198,7 @@ queues.blameIfHeavy(client, messages);
       return null;
     }
     meters.shed(MessageLimit.INFLIGHT, messages);
-queues.blameIfHeavy(client, messages);
+    queues.blameIfHeavy(client, messages);
     String reserved =
         percent < ALL
             ? ", but accepts messages of client '%s' only below %d %% (see ingest.priorities)"

@@ -88,11 +88,11 @@ final class Request implements PendingTable.Answer {
   }
 
   @SuppressWarnings("ReferenceEquality")
-boolean isFor(PendingTable.Answer other) {
-return answer == other;
-}
+  boolean isFor(PendingTable.Answer other) {
+    return answer == other;
+  }
 
-boolean isAnswered() {
+  boolean isAnswered() {
     return replies == size;
   }
 

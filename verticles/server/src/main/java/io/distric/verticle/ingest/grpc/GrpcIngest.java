@@ -71,7 +71,7 @@ public final class GrpcIngest {
   private final IngestMeters meters;
   private final PendingTable pending;
   private final IngestLimits limits;
-private final ClientQueues queues;
+  private final ClientQueues queues;
   private final MessageBatcher batcher;
   private final GrpcUploads uploads;
   private boolean closing;
@@ -159,7 +159,7 @@ private final ClientQueues queues;
     context.runOnContext(
         event -> {
           closing = true;
-queues.stop();
+          queues.stop();
           Drain.await(vertx, drainTimeout, () -> pending.size() == 0).onComplete(drained);
         });
     return drained.future();

@@ -1,6 +1,4 @@
 package io.distric.verticle.ingest.batch;
-import io.distric.verticle.vertx.LocalCodec;
-import java.util.concurrent.atomic.AtomicInteger;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -17,10 +15,10 @@ import io.distric.verticle.http.Refused;
 import io.distric.verticle.ingest.body.MediaTypes;
 import io.distric.verticle.ingest.body.MessageHeaders;
 import io.distric.verticle.ingest.body.MessageSplitter;
+import io.distric.verticle.vertx.LocalCodec;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
-import io.vertx.junit5.Checkpoint;
 import io.vertx.junit5.VertxExtension;
 import io.vertx.junit5.VertxTestContext;
 import java.nio.charset.StandardCharsets;
@@ -28,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -141,7 +140,7 @@ final class MessageBatcherTest {
       Vertx vertx, VertxTestContext test) {
     // given
     LocalCodec.register(vertx.eventBus());
-Evaluators several =
+    Evaluators several =
         new Evaluators(vertx.eventBus(), List.of(evaluator, new Slow(), new Slow()), 1, _ -> {});
     MessageBatcher toSeveral = batcher(several);
     AtomicInteger received = new AtomicInteger();
@@ -160,8 +159,8 @@ Evaluators several =
                             // then
                             test.verify(() -> assertEquals(message.connection() % 3, number));
                             if (received.incrementAndGet() == 30) {
-test.completeNow();
-}
+                              test.completeNow();
+                            }
                           }));
     }
 

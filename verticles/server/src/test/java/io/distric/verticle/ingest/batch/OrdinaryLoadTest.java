@@ -122,17 +122,18 @@ final class OrdinaryLoadTest {
 
   @ParameterizedTest
   @CsvSource({"2000, 0", "20000, 0", "1000, 8000", "10000, 8000"})
-void shouldNoticeThatRepliesHaveBecomeSlow(int perSecond, int from) {
+  void shouldNoticeThatRepliesHaveBecomeSlow(int perSecond, int from) {
     // given
     SimulatedEntrances cluster = cluster(1, 50_000, 10);
     cluster.delay = now -> now < 5_000 ? 10 : 300;
     SimulatedClient steady = new SimulatedClient("orders", perSecond, 10).between(from, 25_000);
 
-// when
-cluster.run(25_000, steady, new SimulatedClient("orders", 10, 1));
+    // when
+    cluster.run(25_000, steady, new SimulatedClient("orders", 10, 1));
 
-// then
-assertEquals(0, steady.refused, steady::toString); assertTrue(steady.p99(20_000) < 350, () -> steady.p99(14_000) + " ms");
+    // then
+    assertEquals(0, steady.refused, steady::toString);
+    assertTrue(steady.p99(20_000) < 350, () -> steady.p99(14_000) + " ms");
   }
 
   @ParameterizedTest
@@ -167,34 +168,35 @@ assertEquals(0, steady.refused, steady::toString); assertTrue(steady.p99(20_000)
   }
 
   @Test
-void shouldNotBlameAClientAfterALongOutage() {
-// given
-SimulatedEntrances cluster = cluster(1, 6_000, 10);
-cluster.isPaused = now -> now >= 2_000 && now < 14_000;
-SimulatedClient steady = new SimulatedClient("orders", 2_000, 10);
+  void shouldNotBlameAClientAfterALongOutage() {
+    // given
+    SimulatedEntrances cluster = cluster(1, 6_000, 10);
+    cluster.isPaused = now -> now >= 2_000 && now < 14_000;
+    SimulatedClient steady = new SimulatedClient("orders", 2_000, 10);
 
-// when
-cluster.run(30_000, steady);
+    // when
+    cluster.run(30_000, steady);
 
-// then: only requests that have waited for coordinate.proposalTimeout are lost
-assertEquals(0, steady.refusedAtOnce);
-assertTrue(steady.refused < 4_200, steady::toString);
-}
+    // then: only requests that have waited for coordinate.proposalTimeout are lost
+    assertEquals(0, steady.refusedAtOnce);
+    assertTrue(steady.refused < 4_200, steady::toString);
+  }
 
-@Test
-void shouldGiveASingleClientTheWholeLimit() {
-// given
-SimulatedClient burst = SimulatedClient.burst(1_000, 1);
-SimulatedClient more = SimulatedClient.burst(500, 1);
+  @Test
+  void shouldGiveASingleClientTheWholeLimit() {
+    // given
+    SimulatedClient burst = SimulatedClient.burst(1_000, 1);
+    SimulatedClient more = SimulatedClient.burst(500, 1);
 
-// when
-new SimulatedEntrances(1, 6_000, seed, Map.of("ingest.inflightMax", "1000")).run(1, burst.over(500), more);
+    // when
+    new SimulatedEntrances(1, 6_000, seed, Map.of("ingest.inflightMax", "1000"))
+        .run(1, burst.over(500), more);
 
-// then
-assertEquals(1_000, burst.answered + more.answered);
-}
+    // then
+    assertEquals(1_000, burst.answered + more.answered);
+  }
 
-@Test
+  @Test
   void shouldNotBlameAClientForALongOutage() {
     // given
     SimulatedEntrances cluster = cluster(1, 6_000, 10);
