@@ -1,6 +1,5 @@
 package io.distric.qa.api;
 
-
 import static io.distric.qa.fixtures.LocalCluster.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;

@@ -55,6 +55,7 @@ public final class IngestEntrance implements Entrance {
         new PendingTable(
             config.ingest().inflightMax(), gate.memory().addServer(setup.evaluators()));
     IngestMeters meters = new IngestMeters(setup.registry());
+    setup.overloads().addServer(context);
     queues = new ClientQueues(config, pending, meters, setup.overloads());
     meters.watch(pending, queues, instance);
     String address = Addresses.replies("http-" + instance);

@@ -50,6 +50,7 @@ final class ClientQueue {
   private Traffic before = traffic;
   private boolean wasRefused;
   private long refusedAt;
+  private long unreported;
   private long lastWaitedAt;
 
   private static final class Traffic {
@@ -139,10 +140,19 @@ final class ClientQueue {
   }
 
   /** Begins an overload, or prolongs it. */
-  void overload(long now) {
+  void overload(int messages, long now) {
+    unreported += messages;
     wasRefused = true;
     refusedAt = now;
     traffic.wasRefused = true;
+  }
+
+  /** Passes on the refusals since the last call. */
+  void reportTo(OverloadReport report) {
+    if (unreported > 0) {
+      report.refused(client, unreported, refusedAt);
+      unreported = 0;
+    }
   }
 
   boolean overloads(long now) {

@@ -222,9 +222,14 @@ public final class ClientQueues {
       }
     }
     turns.removeIf(ClientQueue::isEmpty);
-    List.copyOf(clients.values()).forEach(queue -> forgetIfIdle(queue, now));
-    isOverloaded &= now - refusedAt < ClientQueue.CALM_NANOS;
-    report.endCalmOnes(now);
+    for (ClientQueue queue : List.copyOf(clients.values())) {
+      queue.reportTo(report);
+      forgetIfIdle(queue, now);
+    }
+    if (isOverloaded) {
+      report.endCalmOnes(now);
+      isOverloaded = now - refusedAt < ClientQueue.CALM_NANOS;
+    }
     // Last, because a refusal can let its connection read further requests.
     refusals.forEach(Runnable::run);
   }
@@ -267,10 +272,9 @@ public final class ClientQueues {
   }
 
   private void blame(ClientQueue queue, int messages, long now) {
-    queue.overload(now);
+    queue.overload(messages, now);
     isOverloaded = true;
     refusedAt = now;
-    report.refused(queue.client(), messages, now);
   }
 
   private Problem overload(ClientQueue queue, int messages, MessageLimit reached, long now) {

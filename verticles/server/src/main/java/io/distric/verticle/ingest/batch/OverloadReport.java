@@ -4,24 +4,30 @@ import io.distric.config.Scope;
 import io.distric.telemetry.Metrics;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.vertx.core.Context;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Says in the log and in a metric which clients overload a namespace. All its servers on a node
- * share one report. Has no clock. Thread-safe.
+ * share one report. Has no clock. Its state is confined to the context of the first server, to
+ * which the others pass their refusals.
  */
 public final class OverloadReport {
 
   private static final Logger LOG = LoggerFactory.getLogger(OverloadReport.class);
   private static final int NAMED_MAX = 10;
+  private static final Executor DIRECT = Runnable::run;
 
+  private final AtomicReference<Executor> context = new AtomicReference<>(DIRECT);
   private final String place;
   private final MeterRegistry registry;
 
@@ -57,8 +63,25 @@ public final class OverloadReport {
     this.registry = registry;
   }
 
-  /** Counts messages that were refused, because their client sends too much. */
-  synchronized void refused(String client, int count, long now) {
+  /** Notes that a server uses this report. Any thread. */
+  public void addServer(Context server) {
+    context.compareAndSet(DIRECT, task -> server.runOnContext(_ -> task.run()));
+  }
+
+  /** Counts messages that were refused, because their client sends too much. Any thread. */
+  void refused(String client, long count, long now) {
+    context.get().execute(() -> add(client, count, now));
+  }
+
+  /**
+   * Removes the clients that are no longer refused, and ends the overload after the last one. Any
+   * thread.
+   */
+  void endCalmOnes(long now) {
+    context.get().execute(() -> removeCalmOnes(now));
+  }
+
+  private void add(String client, long count, long now) {
     if (named.isEmpty()) {
       beganAt = now;
       LOG.warn(
@@ -79,8 +102,7 @@ public final class OverloadReport {
     }
   }
 
-  /** Removes the clients that are no longer refused, and ends the overload after the last one. */
-  synchronized void endCalmOnes(long now) {
+  private void removeCalmOnes(long now) {
     for (Map.Entry<String, Refusals> client : Map.copyOf(current).entrySet()) {
       if (now - client.getValue().latestAt >= ClientQueue.CALM_NANOS) {
         registry.remove(client.getValue().gauge);

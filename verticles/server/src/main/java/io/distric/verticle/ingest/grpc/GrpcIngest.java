@@ -94,6 +94,7 @@ public final class GrpcIngest {
     int servers = config.ingest().instances();
 
     pending = new PendingTable(config.ingest().inflightMax(), gate.memory().addServer(evaluators));
+    overloads.addServer(context);
     queues = new ClientQueues(config, pending, meters, overloads);
     // The HTTP servers have the numbers from 0.
     meters.watch(pending, queues, servers);
