@@ -3,6 +3,7 @@ package io.distric.workflow.state.queue;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
@@ -59,7 +60,7 @@ public final class ReadyPositions {
     return groups.values().stream().mapToLong(ReadyPositions::first).min().orElse(Long.MAX_VALUE);
   }
 
-  private static long first(TreeMap<Long, Long> words) {
+  private static long first(NavigableMap<Long, Long> words) {
     Map.Entry<Long, Long> word = words.firstEntry();
     return word.getKey() * Long.SIZE + Long.numberOfTrailingZeros(word.getValue());
   }

@@ -74,7 +74,7 @@ final class OrdinaryLoadTest {
     cluster.run(6_000, burst, sameClient);
 
     // then
-    assertEquals(requests * batch, burst.answered);
+    assertEquals((long) requests * batch, burst.answered);
     assertEquals(0, sameClient.refused);
     assertTrue(burst.p99(0) < millisMax, () -> burst.p99(0) + " ms");
   }
