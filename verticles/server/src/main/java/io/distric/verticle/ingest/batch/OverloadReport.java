@@ -84,13 +84,14 @@ public final class OverloadReport {
   private void add(String client, long count, long now) {
     if (named.isEmpty()) {
       beganAt = now;
+      lastAt = now;
       LOG.warn(
           "An overload has begun{}: client '{}' sends more than this node can answer, and gets"
               + " status 429 for the excess. See docs/operate/overload.md",
           place,
           client);
     }
-    lastAt = now;
+    lastAt = later(lastAt, now);
     messages += count;
     if (named.size() < NAMED_MAX) {
       named.add(client);
@@ -98,7 +99,8 @@ public final class OverloadReport {
       hasUnnamed |= !named.contains(client);
     }
     if (current.size() < NAMED_MAX || current.containsKey(client)) {
-      current.computeIfAbsent(client, _ -> new Refusals(client, now)).latestAt = now;
+      Refusals refusals = current.computeIfAbsent(client, _ -> new Refusals(client, now));
+      refusals.latestAt = later(refusals.latestAt, now);
     }
   }
 
@@ -121,6 +123,11 @@ public final class OverloadReport {
       hasUnnamed = false;
       messages = 0;
     }
+  }
+
+  /** The servers report in any order. */
+  private static long later(long one, long other) {
+    return one - other > 0 ? one : other;
   }
 
   private static long seconds(long nanos) {
