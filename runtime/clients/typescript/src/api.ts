@@ -8384,19 +8384,22 @@ export interface operations {
             };
             cookie?: never;
         };
+        /** @description An object. An endpoint with each body() takes an array of objects instead */
         requestBody?: {
             content: {
-                "application/json": unknown;
+                "application/json": {
+                    [key: string]: unknown;
+                };
             };
         };
         responses: {
-            /** @description The receipt. With the setting each: a result for each element */
+            /** @description The receipt. An endpoint with the setting each answers with a BatchResult instead */
             202: {
                 headers: {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["MessageAnswer"];
+                    "application/json": components["schemas"]["Receipt"];
                 };
             };
             default: components["responses"]["Problem"];
@@ -8414,19 +8417,22 @@ export interface operations {
             };
             cookie?: never;
         };
+        /** @description An object. An endpoint with each body() takes an array of objects instead */
         requestBody?: {
             content: {
-                "application/json": unknown;
+                "application/json": {
+                    [key: string]: unknown;
+                };
             };
         };
         responses: {
-            /** @description The receipt. With the setting each: a result for each element */
+            /** @description The receipt. An endpoint with the setting each answers with a BatchResult instead */
             202: {
                 headers: {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["MessageAnswer"];
+                    "application/json": components["schemas"]["Receipt"];
                 };
             };
             default: components["responses"]["Problem"];
