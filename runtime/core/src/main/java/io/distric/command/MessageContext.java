@@ -65,6 +65,11 @@ public record MessageContext(
     return joined;
   }
 
+  /** Returns by how many bytes {@link #addTo} lengthens a message, at most. */
+  public int addedBytes() {
+    return fields().length;
+  }
+
   private static int beforeBlanks(byte[] bytes, int from, int to) {
     int end = to;
     while (end > from && bytes[end - 1] <= ' ' && bytes[end - 1] >= 0) {

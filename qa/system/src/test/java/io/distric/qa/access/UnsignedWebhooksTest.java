@@ -8,6 +8,9 @@ import io.distric.qa.fixtures.LocalCluster;
 import io.distric.qa.fixtures.LocalNode;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.net.URI;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,6 +35,7 @@ final class UnsignedWebhooksTest {
           headers: [X-Team]
         - {name: lines, verify: 'basic("ann", secret("new"))', each: body()}
         - {name: busy, verify: 'bearer(secret("new"))', each: body()}
+        - {name: wide, verify: 'bearer(secret("new"))', each: body(), headers: [X-Wide]}
         - {name: single, verify: 'bearer(secret("new"))'}
       rules:
         - id: alert
@@ -197,6 +201,47 @@ final class UnsignedWebhooksTest {
       // then
       LocalCluster.await("all alerts have instances", () -> instances(small).size() >= 9);
       assertEquals(9, instances(small).size());
+    }
+  }
+
+  @Test
+  void shouldCountTheHeadersOfEachElementForTheMemory(@TempDir Path own) throws Exception {
+    String secrets = dir.resolve("secrets").toString();
+    byte[] body = list(2000).getBytes(UTF_8);
+    try (LocalNode small =
+            LocalNode.start(
+                own, CATALOG, "secrets.dir", secrets, "ingest.inflightBytesMax", "4Mi");
+        Socket slow =
+            new Socket(
+                InetAddress.getLoopbackAddress(), URI.create(small.node().url()).getPort())) {
+      // given: an unfinished message, because a node without any takes each request
+      String head =
+          "POST /api/v1/messages HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/json\r\n";
+      slow.getOutputStream().write((head + "Content-Length: 99\r\n\r\n{").getBytes(UTF_8));
+      LocalCluster.await(
+          "it takes memory",
+          () ->
+              small
+                  .get("/metrics")
+                  .body()
+                  .lines()
+                  .anyMatch(it -> it.matches("distric_ingest_bytes(\\{.*})? [1-9].*")));
+
+      // when
+      HttpResponse<String> wide =
+          small.post(
+              "/hooks/wide",
+              "application/json",
+              body,
+              "Authorization",
+              NEW,
+              "X-Wide",
+              "x".repeat(4000));
+
+      // then
+      assertRefused(503, "DC-1055", wide);
+      assertTrue(wide.body().contains("ingest.inflightBytesMax"), wide.body());
+      assertEquals(2000, results(post(small, "wide", NEW, list(2000))).size());
     }
   }
 

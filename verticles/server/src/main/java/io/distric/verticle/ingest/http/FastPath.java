@@ -2,6 +2,7 @@ package io.distric.verticle.ingest.http;
 
 import io.distric.api.Reply;
 import io.distric.codec.GrowingBytes;
+import io.distric.dsl.ast.Sender;
 import io.distric.protocol.InboundMessage;
 import io.distric.verticle.http.HalfClose;
 import io.distric.verticle.http.MemoryBudget;
@@ -70,7 +71,7 @@ public final class FastPath extends ChannelDuplexHandler implements PendingTable
   private int size;
   private boolean answering;
 
-  /** Whether the last request got status 429. */
+  /** Whether the last request was refused because of a limit. */
   private boolean refused;
 
   /** The address of the last request that Vert.x got. */
@@ -188,12 +189,19 @@ public final class FastPath extends ChannelDuplexHandler implements PendingTable
       passed--;
     }
     if (part instanceof HttpResponse head) {
-      refused = head.status().code() == HttpResponseStatus.TOO_MANY_REQUESTS.code();
+      refused = isRefusal(head.status());
       if (refused) {
         retries.refused(out.executor().ticker().nanoTime());
       }
     }
     var _ = out.write(part, promise);
+  }
+
+  /** Some endpoints answer with status 503 in place of 429. */
+  private boolean isRefusal(HttpResponseStatus status) {
+    return status.equals(HttpResponseStatus.TOO_MANY_REQUESTS)
+        || (status.equals(HttpResponseStatus.SERVICE_UNAVAILABLE)
+            && passedUri.startsWith(Sender.ENDPOINT_PREFIX));
   }
 
   @Override

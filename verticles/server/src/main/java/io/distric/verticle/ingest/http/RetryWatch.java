@@ -14,7 +14,7 @@ final class RetryWatch {
   private boolean refused;
   private long refusedAt;
 
-  /** A request on the connection got status 429. */
+  /** A request on the connection was refused because of a limit. */
   void refused(long nanos) {
     refused = true;
     refusedAt = nanos;

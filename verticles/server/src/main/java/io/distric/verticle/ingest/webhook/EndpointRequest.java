@@ -236,7 +236,7 @@ final class EndpointRequest implements Upload.Receiver {
 
   private void send(EndpointMessage message, Answer expected) throws EndpointRefusal {
     byte[] json = message.json();
-    admit(1, json.length);
+    admit(1, json.length, 0);
     server
         .parts()
         .batcher()
@@ -259,8 +259,9 @@ final class EndpointRequest implements Upload.Receiver {
         bytes += message.json().length;
       }
     }
+    MessageContext context = context();
     if (messages > 0) {
-      admit(messages, bytes);
+      admit(messages, bytes, context == null ? 0 : (long) messages * context.addedBytes());
     }
     CollectedReplies replies = new CollectedReplies(elements.size(), all -> answer(all, expected));
     if (elements.isEmpty()) {
@@ -269,7 +270,6 @@ final class EndpointRequest implements Upload.Receiver {
     }
     MessageBatcher batcher = server.parts().batcher();
     Origin origin = origin();
-    MessageContext context = context();
     for (int i = 0; i < elements.size(); i++) {
       switch (elements.get(i)) {
         case Element.Invalid(var problem) -> replies.reply(i, problem);
@@ -283,12 +283,17 @@ final class EndpointRequest implements Upload.Receiver {
     batcher.endRequest();
   }
 
-  private void admit(int messages, int bytes) throws EndpointRefusal {
+  /**
+   * Checks the limits. The copies of the headers in a long list can be much larger than its body.
+   */
+  private void admit(int messages, int bytes, long copiedBytes) throws EndpointRefusal {
     IngestParts parts = server.parts();
     String client = EndpointClients.name(endpoint.name());
     MemoryBudget memory = parts.pending().memory();
     Problem refusal =
-        memory.hasRoomFor(bytes) ? parts.limits().refusal(client, messages) : memory.refusal();
+        memory.hasRoomFor(bytes + copiedBytes)
+            ? parts.limits().refusal(client, messages)
+            : memory.refusal();
     if (!request.response().closed()) {
       parts.limits().headers(client).forEach(request.response()::putHeader);
     }

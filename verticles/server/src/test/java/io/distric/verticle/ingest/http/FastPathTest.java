@@ -42,6 +42,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests a connection whose client ignores {@code Retry-After}, as many others do. */
 final class FastPathTest {
@@ -134,7 +136,7 @@ final class FastPathTest {
     HttpRequest second = request("/api/v1/messages");
     HttpContent dropped = new DefaultLastHttpContent(Unpooled.buffer(1).writeByte(1));
     HttpContent kept = new DefaultLastHttpContent(Unpooled.buffer(1).writeByte(2));
-    channel.pipeline().addLast(new RefusesOnce());
+    channel.pipeline().addLast(new RefusesOnce(HttpResponseStatus.TOO_MANY_REQUESTS));
 
     // when
     channel.writeInbound(first, dropped, second, kept);
@@ -147,12 +149,15 @@ final class FastPathTest {
   }
 
   private static final class RefusesOnce extends ChannelInboundHandlerAdapter {
+    private final HttpResponseStatus status;
+
+    RefusesOnce(HttpResponseStatus status) {
+      this.status = status;
+    }
+
     @Override
     public void channelRead(ChannelHandlerContext in, Object request) {
-      var _ =
-          in.write(
-              new DefaultFullHttpResponse(
-                  HttpVersion.HTTP_1_1, HttpResponseStatus.TOO_MANY_REQUESTS));
+      var _ = in.write(new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, status));
       in.fireChannelRead(request).pipeline().remove(this);
     }
   }
@@ -174,13 +179,26 @@ final class FastPathTest {
   void shouldDelayTheRepetitionOfARefusedRun() {
     // given
     HttpRequest first = request("/api/v1/workflows/one/run");
-    channel.pipeline().addLast(new RefusesOnce());
+    channel.pipeline().addLast(new RefusesOnce(HttpResponseStatus.TOO_MANY_REQUESTS));
 
     // when
     channel.writeInbound(first, request(first.uri()));
 
     // then
     assertEquals(List.of(first), List.copyOf(channel.inboundMessages()));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"/hooks/alerts, 1", "/health/ready, 2"})
+  void shouldDelayARepetitionAfterStatus503OnlyAtAnEndpoint(String uri, int passed) {
+    // given
+    channel.pipeline().addLast(new RefusesOnce(HttpResponseStatus.SERVICE_UNAVAILABLE));
+
+    // when
+    channel.writeInbound(request(uri), request(uri));
+
+    // then
+    assertEquals(passed, channel.inboundMessages().size());
   }
 
   @Test
