@@ -137,7 +137,7 @@ final class FleetTasksTest {
       JsonObject result = node.result("{\"list\": 1}");
 
       assertEquals("bad_input", result.getJsonObject("error").getString("code"), result::encode);
-      assertTrue(result.encode().contains("at least one label"), result::encode);
+      assertTrue(result.encode().contains("the label 'role' has no value"), result::encode);
     }
   }
 

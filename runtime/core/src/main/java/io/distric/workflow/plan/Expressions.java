@@ -55,6 +55,34 @@ final class Expressions {
     return source.map(this::add);
   }
 
+  /** Adds a parameter whose written map has null for each missing value. Null if there is none. */
+  @Nullable Supplier<CompiledExpression> addWithNulls(List<Expr.Entry> params, String name) {
+    return params.stream()
+        .filter(it -> it.key().equals(name))
+        .findFirst()
+        .map(it -> add(withNulls(it.value())))
+        .orElse(null);
+  }
+
+  private static Expr withNulls(Expr source) {
+    if (source instanceof Expr.Conditional(var condition, var then, var otherwise, var span)) {
+      return new Expr.Conditional(condition, withNulls(then), withNulls(otherwise), span);
+    }
+    if (!(source instanceof Expr.MapOf(var entries, var span))) {
+      return source;
+    }
+    Expr none = new Expr.Literal(Value.Null.NULL, span);
+    return new Expr.MapOf(
+        entries.stream()
+            .map(
+                it ->
+                    new Expr.Entry(
+                        it.key(),
+                        new Expr.Binary(Expr.BinaryOperator.COALESCE, it.value(), none, span)))
+            .toList(),
+        span);
+  }
+
   /** Adds the expressions of parameters. Call the supplier only after {@link #compile}. */
   Supplier<Binding> addParams(List<Expr.Entry> params) {
     List<String> keys = params.stream().map(Expr.Entry::key).toList();

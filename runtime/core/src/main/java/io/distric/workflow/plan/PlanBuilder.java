@@ -15,6 +15,7 @@ import io.distric.dsl.expand.SecretCalls;
 import io.distric.dsl.expand.TaskSettings;
 import io.distric.dsl.expand.WorkflowConstants;
 import io.distric.dsl.source.Span;
+import io.distric.dsl.task.TaskDescriptions;
 import io.distric.workflow.plan.PlanNode.Branch;
 import io.distric.workflow.plan.PlanNode.Part;
 import java.time.Duration;
@@ -361,6 +362,10 @@ public final class PlanBuilder {
     List<Expr.Entry> hidden = SecretCalls.replace(params, _ -> SecretCalls.HIDDEN);
     Supplier<Binding> input = bind(draft, hidden);
     @Nullable Supplier<UrlTemplate> url = UrlTemplate.add(type, hidden, expressions);
+    @Nullable Supplier<CompiledExpression> labels =
+        type.equals(TaskDescriptions.WORKERS_LIST)
+            ? expressions.addWithNulls(hidden, "labels")
+            : null;
     Supplier<ReferencePlan> references = ReferencePlan.add(type, params, expressions);
     @Nullable Supplier<CompiledExpression> key = compile(draft, options.idempotencyKey());
     ComputedOptions computed =
@@ -377,6 +382,7 @@ public final class PlanBuilder {
             type,
             input.get(),
             url == null ? null : url.get(),
+            labels == null ? null : labels.get(),
             references.get(),
             options,
             times.stream().map(Supplier::get).toList(),

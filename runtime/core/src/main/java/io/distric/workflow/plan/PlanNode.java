@@ -143,6 +143,8 @@ public record PlanNode(
    * @param type task type, which selects the plugin
    * @param input input of the task, in which the values in its URL are not encoded
    * @param url the URL of an HTTP task if values are inserted into it, else null
+   * @param labels the parameter of {@code workers.list}, with null for missing values; null if it
+   *     is not written
    * @param references its secrets and its connection
    * @param options options of the task
    * @param times the durations in its options that are expressions
@@ -160,6 +162,7 @@ public record PlanNode(
       String type,
       Binding input,
       @Nullable UrlTemplate url,
+      @Nullable CompiledExpression labels,
       ReferencePlan references,
       Options options,
       List<Computed> times,

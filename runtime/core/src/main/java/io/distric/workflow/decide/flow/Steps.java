@@ -36,6 +36,7 @@ public final class Steps {
       instance.step(ordinal).ready();
     }
     TaskInputs.checkUrl(instance, ordinal);
+    TaskInputs.checkLabels(instance, ordinal);
     TimeOptions.check(instance, ordinal);
     SchedulingValues.compute(instance, ordinal);
   }

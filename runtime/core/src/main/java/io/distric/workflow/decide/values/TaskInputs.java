@@ -2,8 +2,10 @@ package io.distric.workflow.decide.values;
 
 import io.distric.api.Event;
 import io.distric.command.EngineFeature;
+import io.distric.command.TaskOwners;
 import io.distric.dsl.ast.TaskError;
 import io.distric.dsl.compile.CompiledExpression;
+import io.distric.dsl.value.Comparison;
 import io.distric.dsl.value.Value;
 import io.distric.protocol.SecretText;
 import io.distric.protocol.TaskReferences;
@@ -102,5 +104,36 @@ public final class TaskInputs {
       Event.Failure cause = new Event.Failure(TaskError.BAD_INPUT.code(), message);
       instance.step(ordinal).failLater(cause);
     }
+  }
+
+  /** Fails {@code workers.list} if it would select more workers because a value is missing. */
+  public static void checkLabels(InstanceDraft instance, int ordinal) {
+    PlanNode node = instance.node(ordinal);
+    CompiledExpression written = node.task().labels();
+    EntryContext context = instance.context();
+    if (written == null
+        || !TaskOwners.allowsBuiltIn(node.task().type(), context.level(), context.values())) {
+      return;
+    }
+    String absent = absentLabel(written.evaluate(UndoValues.scope(instance, node)));
+    if (absent != null) {
+      String message =
+          absent
+              + " has no value in task '"
+              + node.id()
+              + "', so no workers were listed; correct the value, or give a default with ??";
+      instance.step(ordinal).failLater(new Event.Failure(TaskError.BAD_INPUT.code(), message));
+    }
+  }
+
+  private static @Nullable String absentLabel(Value labels) {
+    if (labels instanceof Value.Fields(var fields)) {
+      return fields.entrySet().stream()
+          .filter(it -> Comparison.isAbsent(it.getValue()))
+          .findFirst()
+          .map(it -> "the label '" + it.getKey() + "'")
+          .orElse(null);
+    }
+    return Comparison.isAbsent(labels) ? "the parameter 'labels'" : null;
   }
 }

@@ -1,10 +1,12 @@
 package io.distric.workflow.decide.effects;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.api.StandingEffects;
 import io.distric.command.TaskOwners;
 import io.distric.workflow.TestWorld;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -32,5 +34,35 @@ final class ReadingTasksTest {
     // then
     StandingEffects standing = StandingEffects.of(world.end());
     assertEquals(effects, standing == null ? 0 : standing.listed().size());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          { labels: input.none }                             | 9 | false | the parameter 'labels'
+          { labels: { role: "web", zone: input.none } }      | 9 | false | the label 'zone'
+          { labels: input.a > 0 ? { b: input.none } : {} }   | 9 | false | the label 'b'
+          { labels: { a: input.a, b: input.none ?? "x" } }   | 9 | false |
+          {}                                                 | 9 | false |
+          { labels: input.none }                             | 9 | true  |
+          { labels: input.none }                             | 8 | false |
+          """)
+  void shouldNotListWorkersIfALabelIsMissing(
+      String params, int level, boolean own, @Nullable String missing) {
+    // given
+    TestWorld world =
+        new TestWorld("workflow main { task read: workers.list " + params + " }", level);
+    world.run(TaskOwners.mark("workers.list", own));
+    TaskOwners.decided(world.rig.engine.values()).forEach(world::run);
+
+    // when
+    world.start("{\"a\": 1}");
+
+    // then
+    assertEquals(missing == null ? "completed" : "failed bad_input", world.status());
+    assertTrue(
+        missing == null || world.end().error().message().contains(missing + " has no value"));
   }
 }
