@@ -39,21 +39,18 @@ public final class ConnectedWorkers {
   }
 
   /**
-   * The last heartbeat of a worker. Times are those of {@link System#nanoTime}.
+   * The last heartbeat of a worker. Its time is that of {@link System#nanoTime}.
    *
-   * @param firstNanos time of its first heartbeat since its lease last ended
    * @param disconnected whether its session has no stream to any coordinator
    */
-  private record Heartbeat(WorkerHello hello, long nanos, long firstNanos, boolean disconnected) {}
+  private record Heartbeat(WorkerHello hello, long nanos, boolean disconnected) {}
 
   /**
    * A worker whose lease has not ended.
    *
-   * @param firstNanos time of its first heartbeat, by {@link System#nanoTime}
-   * @param lastNanos time of its last one
    * @param takesTasks false if it is disconnected or silent, or has no slots because it shuts down
    */
-  record Presence(WorkerHello hello, long firstNanos, long lastNanos, boolean takesTasks) {}
+  record Presence(WorkerHello hello, boolean takesTasks) {}
 
   /** Adds the metrics of the connected workers. */
   public void register(MeterRegistry registry) {
@@ -83,10 +80,7 @@ public final class ConnectedWorkers {
    * @param nanos time of the heartbeat, by {@link System#nanoTime}
    */
   void hello(WorkerHello hello, long nanos) {
-    Heartbeat last = byName.get(hello.worker());
-    byName.put(
-        hello.worker(), new Heartbeat(hello, nanos, last == null ? nanos : last.firstNanos, false));
-    if (last == null) {
+    if (byName.put(hello.worker(), new Heartbeat(hello, nanos, false)) == null) {
       removeExpired(nanos);
     }
   }
@@ -97,7 +91,7 @@ public final class ConnectedWorkers {
         WorkerHello.workerOf(session),
         (_, last) ->
             last.hello.session().equals(session)
-                ? new Heartbeat(last.hello, last.nanos, last.firstNanos, true)
+                ? new Heartbeat(last.hello, last.nanos, true)
                 : last);
   }
 
@@ -112,7 +106,7 @@ public final class ConnectedWorkers {
     byName.forEach(
         (name, last) -> {
           boolean takesTasks = !last.disconnected && !isSilent(name) && last.hello.capacity() != 0;
-          all.put(name, new Presence(last.hello, last.firstNanos, last.nanos, takesTasks));
+          all.put(name, new Presence(last.hello, takesTasks));
         });
     return all;
   }

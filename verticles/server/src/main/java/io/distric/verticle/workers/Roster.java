@@ -6,13 +6,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Collectors;
 
 /**
  * The connected and the absent workers of a namespace. The values of the cluster store them.
@@ -23,6 +23,9 @@ record Roster(SortedMap<String, KnownWorker> workers) {
 
   static final Duration ABSENCE_MAX = Duration.ofHours(24);
   static final int ABSENT_MAX = 1000;
+
+  /** A worker that was lost so recently may only have lost its coordinator, which was stopping. */
+  static final Duration EXPECTED_MAX = Duration.ofMinutes(10);
 
   private static final String PREFIX = "worker/";
 
@@ -50,13 +53,17 @@ record Roster(SortedMap<String, KnownWorker> workers) {
   }
 
   /**
-   * Returns the roster in which only those workers are connected that take tasks from this node.
+   * Returns the roster after the heartbeats at this node.
    *
+   * @param hasWaited whether workers have had the time to connect. If not, those without a
+   *     heartbeat stay as they are
    * @param now milliseconds since the epoch
    */
-  Roster update(Map<String, Presence> heard, long now) {
-    NavigableMap<String, KnownWorker> next = new TreeMap<>();
-    workers.forEach((name, worker) -> next.put(name, worker.withLostAt(lostAt(name, now))));
+  Roster update(Map<String, Presence> heard, boolean hasWaited, long now) {
+    NavigableMap<String, KnownWorker> next = new TreeMap<>(workers);
+    if (hasWaited) {
+      next.replaceAll((name, worker) -> worker.withLostAt(lostAt(name, now)));
+    }
     heard.forEach(
         (name, it) ->
             next.put(name, KnownWorker.of(it.hello(), it.takesTasks() ? 0 : lostAt(name, now))));
@@ -80,29 +87,21 @@ record Roster(SortedMap<String, KnownWorker> workers) {
   /**
    * A worker with a generated name has another one after a restart, but the same host and labels.
    */
-  private void removeReplaced(Map<String, KnownWorker> next, Map<String, Presence> heard) {
-    Map<KnownWorker, List<String>> absent = new HashMap<>();
-    next.forEach(
-        (name, worker) -> {
-          if (worker.isAbsent()) {
-            absent.computeIfAbsent(worker.withLostAt(0), _ -> new ArrayList<>()).add(name);
-          }
-        });
-    for (Presence fresh : heard.values()) {
-      List<String> equal = absent.get(KnownWorker.of(fresh.hello(), 0));
-      if (equal != null && fresh.takesTasks()) {
-        equal.stream()
-            .filter(old -> next.containsKey(old) && cameAfter(fresh, heard.get(old)))
-            .findFirst()
-            .ifPresent(next::remove);
-      }
-    }
+  private static void removeReplaced(Map<String, KnownWorker> next, Map<String, Presence> heard) {
+    Set<KnownWorker> connected =
+        heard.values().stream()
+            .filter(it -> it.takesTasks() && !it.hello().hostName().isEmpty())
+            .map(it -> KnownWorker.of(it.hello(), 0))
+            .collect(Collectors.toSet());
+    next.values().removeIf(it -> it.isAbsent() && connected.contains(it.withLostAt(0)));
   }
 
-  private boolean cameAfter(Presence fresh, @Nullable Presence old) {
-    return old == null
-        ? !workers.containsKey(fresh.hello().worker())
-        : fresh.firstNanos() - old.lastNanos() > 0;
+  /** Returns whether a worker without a heartbeat at this node is likely to connect to it. */
+  boolean expectsOthersThan(Set<String> heard, long now) {
+    return workers.entrySet().stream()
+        .filter(it -> !heard.contains(it.getKey()))
+        .map(Map.Entry::getValue)
+        .anyMatch(it -> !it.isAbsent() || now - it.lostAt() < EXPECTED_MAX.toMillis());
   }
 
   /** Returns the commands that bring this stored roster closer to another one. */

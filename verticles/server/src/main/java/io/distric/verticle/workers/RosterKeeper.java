@@ -54,20 +54,11 @@ final class RosterKeeper {
       return;
     }
     Roster stored = Roster.read(table.values());
-    Map<String, Presence> heard = connected.presences(nanos);
-    Roster next = stored.update(heard, clock.millis());
-    List<SetValue> changes =
-        stored.changesTo(hasWaited(nanos) ? next : keepUnheard(stored, next, heard));
+    Roster next = stored.update(connected.presences(nanos), hasWaited(nanos), clock.millis());
+    List<SetValue> changes = stored.changesTo(next);
     if (!changes.isEmpty()) {
       var _ = table.put(changes);
     }
-  }
-
-  private static Roster keepUnheard(Roster stored, Roster next, Map<String, Presence> heard) {
-    SortedMap<String, KnownWorker> workers = new TreeMap<>(next.workers());
-    workers.replaceAll(
-        (name, it) -> heard.containsKey(name) ? it : stored.workers().getOrDefault(name, it));
-    return new Roster(workers);
   }
 
   /**
@@ -82,15 +73,18 @@ final class RosterKeeper {
     }
     long nanos = System.nanoTime();
     Map<String, Presence> heard = connected.presences(nanos);
-    Roster all = Roster.read(namespace.table.values()).update(heard, clock.millis());
+    boolean hasWaited = hasWaited(nanos);
+    long now = clock.millis();
+    Roster all = Roster.read(namespace.table.values()).update(heard, hasWaited, now);
     SortedMap<String, KnownWorker> found = new TreeMap<>(all.workers());
     found.values().removeIf(it -> !it.labels().entrySet().containsAll(labels.entrySet()));
 
     boolean hearsOwn =
         namespace.config.execute().capacity() == 0
             || heard.containsKey(namespace.identity.nodeId());
-    boolean hearsAll = hearsOwn && heard.keySet().containsAll(found.keySet());
-    return hearsAll || hasWaited(nanos) ? Optional.of(new Roster(found)) : Optional.empty();
+    Roster result = new Roster(found);
+    boolean hearsAll = hearsOwn && !result.expectsOthersThan(heard.keySet(), now);
+    return hearsAll || hasWaited ? Optional.of(result) : Optional.empty();
   }
 
   /** After the start of this node, or a pause of its process, workers get a lease to connect. */

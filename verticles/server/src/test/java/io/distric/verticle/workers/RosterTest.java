@@ -1,12 +1,15 @@
 package io.distric.verticle.workers;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.command.Command.SetValue;
 import io.distric.protocol.WorkerHello;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -20,7 +23,16 @@ final class RosterTest {
 
   private void hello(String name, String host, int slots, long second) {
     connected.hello(
-        new WorkerHello(name, name + "/1", "", List.of(), slots, null, Map.of("host", host), null),
+        new WorkerHello(
+            name,
+            name + "/1",
+            "",
+            List.of(),
+            slots,
+            null,
+            Map.of("role", "web"),
+            null,
+            new WorkerHello.Origin(host, "", 0)),
         second * SECOND);
   }
 
@@ -28,7 +40,8 @@ final class RosterTest {
   private String store(long second) {
     Roster stored = Roster.read(values);
     for (SetValue change :
-        stored.changesTo(stored.update(connected.presences(second * SECOND), second * 1000))) {
+        stored.changesTo(
+            stored.update(connected.presences(second * SECOND), true, second * 1000))) {
       values.compute(change.key(), (_, _) -> change.value());
     }
     Map<String, Long> losses = new TreeMap<>();
@@ -52,20 +65,62 @@ final class RosterTest {
   }
 
   @Test
-  void shouldForgetAWorkerThatHasStartedAgainUnderAnotherName() {
+  void shouldForgetAnAbsentWorkerIfAnEqualOneIsConnected() {
+    // given: the successor is stored before the loss is noticed
     hello("a1", "a", 1, 1);
-    hello("twin", "a", 1, 1);
+    hello("a2", "a", 1, 1);
     hello("b1", "b", 1, 1);
-    var _ = store(1);
+    assertEquals("{a1=0, a2=0, b1=0}", store(1));
+
+    // when
     connected.disconnected("a1/1");
-    assertEquals("{a1=2, b1=0, twin=0}", store(2));
 
-    hello("a2", "a", 1, 3);
-    assertEquals("{a2=0, b1=0, twin=0}", store(3));
-    assertEquals("{a2=30, b1=30, twin=30}", store(30));
+    // then
+    assertEquals("{a2=0, b1=0}", store(2));
+    assertEquals("{a2=30, b1=30}", store(30));
     hello("b2", "b", 1, 40);
+    assertEquals("{a2=30, b2=0}", store(40));
+  }
 
-    assertEquals("{a2=30, b2=0, twin=30}", store(40));
+  @Test
+  void shouldNotTakeWorkersWithoutHostNamesForEqual() {
+    hello("a", "", 1, 1);
+    hello("b", "", 0, 1);
+
+    assertEquals("{a=0, b=1}", store(1));
+  }
+
+  @Test
+  void shouldKeepALargeFleetUntilItHasHadTimeToConnect() {
+    // given
+    SortedMap<String, KnownWorker> stored = new TreeMap<>();
+    stored.put("lost", new KnownWorker("", Map.of(), 1));
+    for (int i = 0; i <= Roster.ABSENT_MAX; i++) {
+      stored.put("w" + i, new KnownWorker("", Map.of(), 0));
+    }
+
+    // when
+    Roster next = new Roster(stored).update(Map.of(), false, 5000);
+
+    // then
+    assertEquals(stored, next.workers());
+  }
+
+  @Test
+  void shouldExpectOnlyWorkersThatWereConnectedRecently() {
+    Roster roster =
+        new Roster(
+            new TreeMap<>(
+                Map.of(
+                    "up",
+                    new KnownWorker("", Map.of(), 0),
+                    "lost",
+                    new KnownWorker("", Map.of(), 1))));
+    long late = 1 + Roster.EXPECTED_MAX.toMillis();
+
+    assertTrue(roster.expectsOthersThan(Set.of(), late));
+    assertTrue(roster.expectsOthersThan(Set.of("up"), late - 1));
+    assertFalse(roster.expectsOthersThan(Set.of("up"), late));
   }
 
   @Test
@@ -75,7 +130,7 @@ final class RosterTest {
       lost.put("w" + i, new KnownWorker("", Map.of(), i));
     }
 
-    Roster next = new Roster(lost).update(Map.of(), 5000);
+    Roster next = new Roster(lost).update(Map.of(), true, 5000);
 
     lost.remove("w1");
     assertEquals(lost, next.workers());
