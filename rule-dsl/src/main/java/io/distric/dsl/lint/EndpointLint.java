@@ -7,6 +7,7 @@ import io.distric.dsl.check.Sources.Part;
 import io.distric.dsl.expand.Calls;
 import io.distric.dsl.expand.DecisionCall;
 import io.distric.dsl.expand.EndpointSettings;
+import io.distric.dsl.expand.ReadPaths;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.Severity;
 import java.util.ArrayList;
@@ -14,6 +15,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Finds endpoints whose secrets protect nothing, because no rule asks for them. */
 final class EndpointLint {
@@ -48,7 +50,16 @@ final class EndpointLint {
     model
         .decisionsAndModels()
         .forEach(decision -> all.addAll(new DecisionCall(decision).arguments()));
-    model.windows().forEach(window -> window.settings().forEach(it -> all.add(it.value())));
+    // A window protects nothing unless something reads it.
+    Set<String> read =
+        Stream.concat(
+                model.rules().stream().flatMap(rule -> ReadPaths.of(rule).stream()),
+                all.stream().flatMap(expr -> ReadPaths.of(expr).stream()))
+            .map(Expr.Path::head)
+            .collect(Collectors.toSet());
+    model.windows().stream()
+        .filter(window -> read.contains(window.name()))
+        .forEach(window -> window.settings().forEach(it -> all.add(it.value())));
     return all.stream().flatMap(expr -> Calls.in(expr).stream()).toList();
   }
 

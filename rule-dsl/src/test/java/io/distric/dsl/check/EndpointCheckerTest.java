@@ -163,6 +163,14 @@ final class EndpointCheckerTest {
   }
 
   @Test
+  void shouldWarnUntilARuleReadsTheWindowThatNamesTheEndpoint() {
+    String window = ENDPOINT + "window paid { where from_endpoint(\"shop\") over 1h }\n";
+
+    assertTrue(lint(window).stream().anyMatch(it -> it.toString().contains("endpoint 'shop'")));
+    assertEquals(List.of(), lint(window + "rule r { when paid.count > 3 emit \"a\" }"));
+  }
+
+  @Test
   void shouldWarnUntilARuleNamesTheEndpoint() {
     String rule = "rule r { when from_endpoint(\"shop\") emit \"a\" }";
 
