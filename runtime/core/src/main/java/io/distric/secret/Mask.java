@@ -40,12 +40,23 @@ public final class Mask {
 
   /** Also hides long parts of values. For messages, which often quote only a part of a text. */
   public String inMessage(String text) {
+    return replace(text, wholesAndParts(text));
+  }
+
+  /** Also hides each line of a value. For the output of a task, which is divided into lines. */
+  public String inLines(String text) {
+    BitSet found = wholesAndParts(text);
+    secrets.forEach(secret -> secret.findShortLines(text, found));
+    return replace(text, found);
+  }
+
+  private BitSet wholesAndParts(String text) {
     BitSet found = new BitSet();
     for (SecretForms secret : secrets) {
       secret.findWhole(text, found);
       secret.findParts(text, found);
     }
-    return replace(text, found);
+    return found;
   }
 
   private static String replace(String text, BitSet found) {

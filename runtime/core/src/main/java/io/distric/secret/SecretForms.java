@@ -36,6 +36,9 @@ final class SecretForms {
   /** Sorted hashes of all parts of the sources. */
   private final int[] parts;
 
+  /** The lines of a value with line breaks that are too short to be found as parts. */
+  private final List<String> shortLines;
+
   SecretForms(String secret) {
     // Servers remove white space around a header.
     String value = secret.isBlank() ? secret : secret.strip();
@@ -60,6 +63,15 @@ final class SecretForms {
                     IntStream.rangeClosed(0, form.length() - partLength).map(i -> hash(form, i)))
             .sorted()
             .toArray();
+    this.shortLines =
+        value
+            .lines()
+            .map(String::strip)
+            .filter(line -> line.length() < partLength && !line.equals(value))
+            // Brackets, as in JSON, tell nothing.
+            .filter(line -> !line.matches("[\\[\\]{},]*"))
+            .distinct()
+            .toList();
   }
 
   /** Returns the value as a request can contain it, because servers encode whole requests. */
@@ -108,6 +120,15 @@ final class SecretForms {
         if (sources.stream().anyMatch(form -> form.contains(part))) {
           found.set(at, at + partLength);
         }
+      }
+    }
+  }
+
+  /** Adds the positions at which a text has a line of the value that {@link #findParts} misses. */
+  void findShortLines(String text, BitSet found) {
+    for (String line : shortLines) {
+      for (int at = text.indexOf(line); at >= 0; at = text.indexOf(line, at + 1)) {
+        found.set(at, at + line.length());
       }
     }
   }

@@ -34,7 +34,7 @@ public final class AttemptLog implements TaskLog {
   @Override
   public void write(Level level, String text) {
     Objects.requireNonNull(level, "the level of a log line must not be null");
-    String masked = mask.inMessage(String.valueOf(text));
+    String masked = mask.inLines(String.valueOf(text));
     synchronized (this) {
       builder().add(InstantSource.system().millis(), level, masked);
     }

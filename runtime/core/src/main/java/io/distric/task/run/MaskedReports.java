@@ -49,7 +49,7 @@ final class MaskedReports {
           failed.attempt(),
           code(failed.code(), mask),
           code(failed.exactCode(), mask),
-          mask.inMessage(String.valueOf(failed.message())),
+          mask.inLines(String.valueOf(failed.message())),
           failed.retryable(),
           failed.retryAfterMillis(),
           details(failed.details(), mask));

@@ -11,6 +11,8 @@ import io.distric.command.LogLines;
 import io.distric.config.ConfigLoader;
 import io.distric.dsl.ast.Isolation;
 import io.distric.protocol.Assignment;
+import io.distric.protocol.SecretText;
+import io.distric.protocol.TaskReferences;
 import io.distric.task.PlainJson;
 import io.distric.task.TestAssignments;
 import io.distric.task.command.Scripts;
@@ -170,6 +172,28 @@ final class CommandAttemptsTest {
   }
 
   @Test
+  void shouldMaskTheShortLinesOfASecret() throws IOException {
+    // given
+    Path secrets = Files.createDirectory(dir.resolve("secrets"));
+    Files.writeString(secrets.resolve("login"), "{\nann\r\n  pin=4711\n}\nz9");
+    Scripts.write(dir, "host.run", "#!/bin/sh\necho \"is $DISTRIC_INPUT_TEXT now\" >&2; exit 1");
+    Assignment plain = TestAssignments.of("host.run", "{\"text\": \"***\"}");
+    SecretText text = new SecretText("/text", List.of(new SecretText.Part("login", true)));
+
+    // when
+    Command report =
+        runner()
+            .run(
+                plain.with(
+                    plain.deadline(), plain.input(), new TaskReferences(List.of(text), null)),
+                log);
+
+    // then
+    assertEquals(List.of("is {", "***", "  ***", "}", "*** now"), lines());
+    assertEquals("host.run has exited with 1: *** now", failure(report).message());
+  }
+
+  @Test
   void shouldLetACommandWithTooMuchOutputRunToItsEnd() throws IOException {
     // when
     Command.FailTask failed =
@@ -203,6 +227,22 @@ final class CommandAttemptsTest {
     assertEquals(Map.of("stdout", "started\n"), result(report));
     assertEquals(List.of(), Scripts.living(dir.resolve("pids")));
     assertTrue(lines().getFirst().contains("ended before its children"), lines()::toString);
+  }
+
+  @Test
+  void shouldLeaveADaemonThatIsDetachedAsTheManualSays() throws IOException {
+    // when
+    var _ =
+        result(
+            run(
+                "env -u DISTRIC_PROCESS_MARK setsid -f sh -c 'echo $$ >pids; exec sleep 60'"
+                    + " </dev/null >>log 2>&1; until [ -s pids ]; do :; done",
+                Map.of()));
+
+    // then
+    List<Long> left = Scripts.living(dir.resolve("pids"));
+    left.forEach(pid -> ProcessHandle.of(pid).ifPresent(ProcessHandle::destroy));
+    assertEquals(1, left.size());
   }
 
   @Test
@@ -294,7 +334,12 @@ final class CommandAttemptsTest {
         TaskRegistry.load(
             ConfigLoader.with(
                 Map.of(
-                    "execute.commandsDir", dir.toString(), "execute.isolationRequired", "true")));
+                    "execute.commandsDir",
+                    dir.toString(),
+                    "execute.isolationRequired",
+                    "true",
+                    "secrets.dir",
+                    dir.resolve("secrets").toString())));
     registry.followCommands((_, resource) -> resources.add(resource));
     return registry;
   }
