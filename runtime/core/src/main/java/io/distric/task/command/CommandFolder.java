@@ -16,6 +16,9 @@ public final class CommandFolder implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(CommandFolder.class);
 
+  /** A folder can be missing for a moment, for example while it is replaced. */
+  static final int FAILURES_MAX = 5;
+
   private final Path folder;
   private final Map<String, String> taken;
   private final boolean hasSlots;
@@ -24,8 +27,9 @@ public final class CommandFolder implements AutoCloseable {
   private final @Nullable Supervisor supervisor;
 
   private volatile Map<String, CommandTask> tasks = Map.of();
-  private FolderListing listing = new FolderListing(Map.of(), List.of(), List.of());
+  private FolderListing listing = new FolderListing(Map.of(), List.of(), List.of(), false);
   private boolean logged;
+  private int failures;
 
   /**
    * Creates an instance that has not read the folder yet.
@@ -47,6 +51,16 @@ public final class CommandFolder implements AutoCloseable {
   /** Reads the folder, and logs what has changed. Blocks. */
   public synchronized void read() {
     FolderListing latest = list();
+    failures = latest.failed() ? Math.min(failures + 1, FAILURES_MAX) : 0;
+    if (latest.failed() && failures < FAILURES_MAX && !tasks.isEmpty()) {
+      if (failures == 1) {
+        LOG.warn(
+            "The folder {} cannot be read. Its commands stay offered for {} more tries",
+            folder,
+            FAILURES_MAX - 1);
+      }
+      return;
+    }
     if (logged && latest.equals(listing)) {
       return;
     }

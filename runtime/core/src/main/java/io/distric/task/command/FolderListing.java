@@ -19,8 +19,10 @@ import java.util.stream.Stream;
  * @param commands the files by their task types
  * @param skipped the names of hidden files and of subfolders
  * @param problems why the other files are no commands, one sentence each
+ * @param failed whether the whole folder is unusable
  */
-record FolderListing(Map<String, Path> commands, List<String> skipped, List<String> problems) {
+record FolderListing(
+    Map<String, Path> commands, List<String> skipped, List<String> problems, boolean failed) {
 
   /** Each heartbeat names all task types. */
   static final int ENTRIES_MAX = 1000;
@@ -48,7 +50,7 @@ record FolderListing(Map<String, Path> commands, List<String> skipped, List<Stri
   static FolderListing unusable(Path folder, String reason) {
     String problem =
         "no command of %s (execute.commandsDir) is offered, because %s".formatted(folder, reason);
-    return new FolderListing(Map.of(), List.of(), List.of(problem));
+    return new FolderListing(Map.of(), List.of(), List.of(problem), true);
   }
 
   private static FolderListing of(List<Path> entries, Map<String, String> taken) {
@@ -86,7 +88,7 @@ record FolderListing(Map<String, Path> commands, List<String> skipped, List<Stri
             commands.put(type, files.getFirst());
           }
         });
-    return new FolderListing(commands, skipped, problems);
+    return new FolderListing(commands, skipped, problems, false);
   }
 
   private static String problem(Path file, String fault) {

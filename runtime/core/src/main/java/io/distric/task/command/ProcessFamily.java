@@ -48,8 +48,10 @@ final class ProcessFamily {
 
   private final ProcessTable table;
   private final List<Root> roots;
-  private final Set<Long> sessions;
   private final long firstStart;
+
+  /** The ids of the sessions that still belong to the commands. */
+  private final Set<Long> sessions;
 
   /** The start of each member by its id. A member stays one when its parent ends. */
   private final Map<Long, Long> known = new HashMap<>();
@@ -57,7 +59,7 @@ final class ProcessFamily {
   ProcessFamily(ProcessTable table, List<Root> roots) {
     this.table = table;
     this.roots = List.copyOf(roots);
-    this.sessions = roots.stream().map(Root::pid).collect(Collectors.toSet());
+    this.sessions = roots.stream().map(Root::pid).collect(Collectors.toCollection(HashSet::new));
     this.firstStart = roots.stream().mapToLong(Root::start).min().orElse(0);
     roots.forEach(root -> known.put(root.pid, root.start));
   }
@@ -125,7 +127,9 @@ final class ProcessFamily {
 
   /** The oldest come first, so that a script does not go on when its child has got a signal. */
   private List<Long> members() throws IOException {
-    List<Row> young = table.rows().stream().filter(row -> row.start() >= firstStart).toList();
+    List<Row> all = table.rows();
+    sessions.removeIf(id -> !isOwnSession(id, all));
+    List<Row> young = all.stream().filter(row -> row.start() >= firstStart).toList();
     Set<Long> members = new HashSet<>();
     young.stream().filter(this::belongs).forEach(row -> members.add(row.pid()));
     for (boolean grown = !members.isEmpty(); grown; ) {
@@ -139,8 +143,18 @@ final class ProcessFamily {
             .filter(row -> members.contains(row.pid()))
             .sorted(Comparator.comparingLong(Row::start).thenComparingLong(Row::pid))
             .toList();
+    known.clear();
     rows.forEach(row -> known.put(row.pid(), row.start()));
     return rows.stream().map(Row::pid).toList();
+  }
+
+  /** The system reuses the id of a session when its leader and all its members have ended. */
+  private boolean isOwnSession(long id, List<Row> all) {
+    return all.stream()
+        .filter(row -> row.pid() == id)
+        .findFirst()
+        .map(leader -> roots.stream().anyMatch(it -> it.pid == id && it.start == leader.start()))
+        .orElseGet(() -> all.stream().anyMatch(row -> row.session() == id));
   }
 
   private boolean belongs(Row row) {
@@ -148,7 +162,8 @@ final class ProcessFamily {
       return true;
     }
     // Threads of the kernel have no session.
-    String variables = row.session() == 0 ? "" : table.variables(row.pid());
-    return roots.stream().anyMatch(root -> variables.contains(MARK + '=' + root.mark));
+    String variables = row.session() == 0 ? "" : '\0' + table.variables(row.pid()) + '\0';
+    return roots.stream()
+        .anyMatch(root -> variables.contains('\0' + MARK + '=' + root.mark + '\0'));
   }
 }

@@ -119,12 +119,16 @@ final class Supervisor implements AutoCloseable {
   void end(Started command, String reason, Consumer<String> notes) throws IOException {
     try {
       new ProcessFamily(table, List.of(command.root)).end(reason, notes);
-    } catch (IOException e) {
-      // The watchdog keeps the command, and ends its other processes with the worker.
-      command.process.destroyForcibly();
-      throw e;
+    } finally {
+      // The command is left over if the search has failed.
+      if (command.process.isAlive()) {
+        List<ProcessHandle> children = command.process.descendants().toList();
+        command.process.toHandle().destroyForcibly();
+        children.forEach(ProcessHandle::destroyForcibly);
+      }
+      // The watchdog must not keep an id that the system can give to another process.
+      remove(command.root);
     }
-    remove(command.root);
   }
 
   private ProcessBuilder shell(String script, String name) {

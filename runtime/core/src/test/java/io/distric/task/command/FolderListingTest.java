@@ -35,7 +35,7 @@ final class FolderListingTest {
     Path file = Scripts.write(dir, name, SCRIPT);
 
     // then
-    assertEquals(new FolderListing(Map.of(type, file), List.of(), List.of()), list());
+    assertEquals(new FolderListing(Map.of(type, file), List.of(), List.of(), false), list());
   }
 
   static Stream<Arguments> unusable() {

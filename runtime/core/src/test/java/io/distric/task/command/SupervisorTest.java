@@ -3,13 +3,17 @@ package io.distric.task.command;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTimeout;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.task.api.TaskLog;
+import io.distric.task.command.ProcessFamily.Root;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -84,6 +88,51 @@ final class SupervisorTest {
 
     // then
     Scripts.await("no process is left", () -> Scripts.living(dir.resolve("pids")).isEmpty());
+  }
+
+  @Test
+  void shouldSpareAProcessWithAReusedIdOrASimilarMark() throws Exception {
+    try (Supervisor supervisor = Supervisor.find(Map.of()).orElseThrow()) {
+      // given
+      Supervisor.Started other = run(supervisor, "echo $$ >pids; exec sleep 600");
+      Scripts.await("it runs", () -> Files.exists(dir.resolve("pids")));
+      Root now = other.root();
+      Root earlier = new Root(now.pid(), now.start() - 1, now.mark().substring(0, 30));
+      List<String> notes = new ArrayList<>();
+
+      // when
+      new ProcessFamily(ProcessTable.PROC, List.of(earlier)).end("", notes::add);
+
+      // then
+      assertEquals(List.of(), notes);
+      assertTrue(other.process().isAlive());
+      supervisor.end(other, "", _ -> {});
+    }
+  }
+
+  @Test
+  void shouldKillAndForgetACommandAfterAnErrorWhileEndingIt() throws Exception {
+    try (Supervisor supervisor = Supervisor.find(Map.of()).orElseThrow()) {
+      // given
+      Path pids = dir.resolve("pids");
+      Supervisor.Started command = run(supervisor, "trap '' TERM; sleep 600 & echo $! >pids; wait");
+      Scripts.await("it runs", () -> Files.exists(pids) && Scripts.living(pids).size() == 1);
+
+      // when
+      assertThrows(
+          IllegalStateException.class,
+          () ->
+              supervisor.end(
+                  command,
+                  "",
+                  _ -> {
+                    throw new IllegalStateException("scripted");
+                  }));
+
+      // then: close would wait twice as long for a command that it still knows
+      Scripts.await("no process is left", () -> Scripts.living(pids).isEmpty());
+      assertTimeout(ProcessFamily.GRACE, supervisor::close);
+    }
   }
 
   @Test
