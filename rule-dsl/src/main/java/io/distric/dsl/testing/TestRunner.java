@@ -11,6 +11,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Runs the tests of a model, with the same compiled rules as on a node. The clock is set to the
@@ -59,10 +61,11 @@ public final class TestRunner {
     try {
       TestScript script = script(test, expressions, begin, /* awaitsCancellations= */ false);
       TestOutcome outcome = play(test, script, expressions);
-      if (!outcome.failures().isEmpty() && script.lackedSignal()) {
+      if (!outcome.passed() && !script.missingMocks().isEmpty()) {
+        List<String> hints = script.missingMocks().stream().filter(isIn(outcome)).toList();
         // Only now, because an instance that goes on could change a test that passes without it.
         script = script(test, expressions, begin, /* awaitsCancellations= */ true);
-        outcome = play(test, script, expressions);
+        outcome = withHints(play(test, script, expressions), hints);
       }
       for (Observation one : script.evaluated()) {
         if (coverage.isPresent()) {
@@ -77,6 +80,26 @@ public final class TestRunner {
       throw new IllegalStateException(
           "internal error: a message that was already read is malformed", e);
     }
+  }
+
+  /** A test that also fails without the mocks may have forgotten them. */
+  private static TestOutcome withHints(TestOutcome outcome, List<String> hints) {
+    if (outcome.passed()) {
+      return outcome;
+    }
+    List<Failure> failures = new ArrayList<>(outcome.failures());
+    Failure first = failures.getFirst();
+    List<String> details = new ArrayList<>(first.details());
+    hints.stream().filter(isIn(outcome).negate()).forEach(details::add);
+    failures.set(0, new Failure(first.span(), first.sentence(), details));
+    return new TestOutcome(outcome.test(), failures, outcome.warnings());
+  }
+
+  private static Predicate<String> isIn(TestOutcome outcome) {
+    return hint ->
+        outcome.failures().stream()
+            .flatMap(it -> Stream.concat(Stream.of(it.sentence()), it.details().stream()))
+            .anyMatch(line -> line.contains(hint));
   }
 
   private TestScript script(

@@ -23,9 +23,11 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -56,7 +58,7 @@ final class TestScript implements WorkflowTrials.Script {
 
   private @Nullable Observation last;
   private @Nullable Failure fault;
-  private boolean lackedSignal;
+  private final Set<String> missingMocks = new LinkedHashSet<>();
 
   private record Due(Test.Given given, long at) {}
 
@@ -247,14 +249,14 @@ final class TestScript implements WorkflowTrials.Script {
   }
 
   @Override
-  public boolean mayWaitForCancellation() {
-    lackedSignal = true;
+  public boolean mayWaitForCancellation(String hint) {
+    missingMocks.add(hint);
     return awaitsCancellations;
   }
 
-  /** Returns whether a step has waited for a signal that nothing in the test can send. */
-  boolean lackedSignal() {
-    return lackedSignal;
+  /** Returns a sentence for each wait for a signal that nothing in the test can send. */
+  List<String> missingMocks() {
+    return List.copyOf(missingMocks);
   }
 
   boolean expectsOpen() {

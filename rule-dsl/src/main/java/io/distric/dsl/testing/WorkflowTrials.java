@@ -56,9 +56,11 @@ public interface WorkflowTrials {
 
     /**
      * Returns whether a step may wait for any other signal, until something cancels it. If it times
-     * out or stays open, it has needed a mock after all.
+     * out, reaches a deadline or stays open, it has needed a mock after all.
+     *
+     * @param hint the sentence that asks for its mock
      */
-    boolean mayWaitForCancellation();
+    boolean mayWaitForCancellation(String hint);
   }
 
   /**

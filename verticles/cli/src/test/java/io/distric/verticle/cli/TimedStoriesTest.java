@@ -62,6 +62,18 @@ final class TimedStoriesTest {
       }
       workflow page { wait ack: signal("ack") with { timeout: 1h } }
       workflow ask { wait answer: signal("answer") }
+      workflow due {
+        defaults { deadline: 1h }
+        wait ok: signal("ok")
+        task pay: host.run after ok
+      }
+      workflow outer {
+        defaults { deadline: 1h }
+        workflow inner: ask
+      }
+      workflow fleet {
+        task all: workers.list { labels: { role: "web", zone: input.zone } }
+      }
       workflow race {
         wait ack: signal("ack")
         wait pause: 5m
@@ -99,6 +111,8 @@ final class TimedStoriesTest {
       given { firing: 1 } mock ack => {} with { takes: 2h } expect workflow page failed with { at: 1h }
       given { firing: 1 } after 2m given { calm: 1 } expect workflow page cancelled with { at: 2m }
       given { firing: 1 } after 1m given { firing: 1 } after 1m given { calm: 1 } expect workflow page cancelled with { times: 2 }
+      given workflow due mock ok => {} with { takes: 2h } expect workflow due failed with { error: "deadline" } expect no task due.pay
+      given workflow fleet mock workers.list => {} expect workflow fleet failed with { error: "bad_input" }
       given workflow race expect workflow race completed with { at: 5m, output: { late: true } }
       FULL given { side: 1 } CLEAN expect workflow clean completed
       """
@@ -157,6 +171,9 @@ final class TimedStoriesTest {
           given { firing: 1 } expect workflow page failed | or mock ack => error "timeout"
           given { firing: 1 } after 2m given { calm: 1 } expect workflow page completed | but it was cancelled
           given workflow ask expect workflow ask cancelled | add mock answer
+          given workflow race expect workflow race completed with { at: 0s } | add mock ack
+          given workflow due expect no task due.pay | To test the deadline
+          given workflow outer expect workflow outer failed | add mock answer
           """)
   void shouldFail(String clauses, String output) throws IOException {
     // given

@@ -47,6 +47,7 @@ final class TrialRun {
 
   private static final String SLEEP = "core.sleep";
   private static final String TIMEOUT = "timeout";
+  private static final String DEADLINE = "deadline";
   private static final byte[] NOTHING = "{}".getBytes(StandardCharsets.UTF_8);
 
   /** The roles of mocks. They pass each list that is not empty. */
@@ -65,6 +66,9 @@ final class TrialRun {
 
   /** The waits without a mock that only a cancellation may end, by the ids of their tasks. */
   private final Map<UUID, Unanswered> unanswered = new LinkedHashMap<>();
+
+  /** Asks for the mock of the last such wait, also after its end. */
+  private @Nullable String missingMock;
 
   private int separateAnswers;
 
@@ -126,6 +130,12 @@ final class TrialRun {
 
   /** Records the start or the end of the instance or a child. */
   void follow(Event.InstanceChanged event) {
+    // A deadline is a time-out, although it cancels the waits.
+    if (missingMock != null && event.error() != null && event.error().code().equals(DEADLINE)) {
+      refuse(
+          missingMock + ". To test the deadline, let the mock take longer: with { takes: … }",
+          event.time());
+    }
     results.follow(event);
   }
 
@@ -238,10 +248,11 @@ final class TrialRun {
       String why =
           "'%s' waits for the signal '%s', which has no mock; add mock %s => …%s"
               .formatted(step, waiting.signal(), waiting.signal(), timeout);
-      if (!context.script.mayWaitForCancellation()) {
+      if (!context.script.mayWaitForCancellation(why)) {
         throw new UntestableException(why);
       }
       unanswered.put(waiting.task(), new Unanswered(now, why));
+      missingMock = why;
     }
     return found;
   }

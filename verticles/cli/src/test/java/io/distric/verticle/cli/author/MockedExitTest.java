@@ -22,7 +22,7 @@ final class MockedExitTest {
 
       test "it fails" {
         given workflow patch {}
-        mock host.patch => error "CODE"
+        mock host.patch => error "CODE" OPTIONS
         mock host.revert => {}
         expect workflow patch STATUS
       }
@@ -32,13 +32,18 @@ final class MockedExitTest {
   @TempDir private Path dir;
 
   @ParameterizedTest
-  @CsvSource({"exit_1,failed,true", "effect_unknown,compensated,false"})
-  void shouldWarnIfANodeWouldUndoTheTask(String code, String status, boolean warns)
+  @CsvSource({
+    "exit_1,failed,true,''",
+    "exit_1,failed,true,with { takes: 1m }",
+    "effect_unknown,compensated,false,''"
+  })
+  void shouldWarnIfANodeWouldUndoTheTask(String code, String status, boolean warns, String options)
       throws IOException {
     // given
     Path file =
         Files.writeString(
-            dir.resolve("a.distric"), STORY.replace("CODE", code).replace("STATUS", status));
+            dir.resolve("a.distric"),
+            STORY.replace("CODE", code).replace("STATUS", status).replace("OPTIONS", options));
 
     // when
     int exit = console.run("test -f " + file);
