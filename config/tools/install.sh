@@ -27,3 +27,17 @@ from_debian() {
   install="apt-get install -y -qq --no-install-recommends -o DPkg::Lock::Timeout=120 $*"
   { $install || { for pause in 5 15 40; do apt-get update -qq && break; sleep $pause; done; $install; }; } >&2
 }
+
+# unpack_debian NAME PACKAGE PATH... takes files of a package of Debian or Ubuntu into $cache/NAME. Unlike an installation,
+# this starts no server, and needs no root rights.
+unpack_debian() {
+  command -v apt-get >/dev/null && mkdir -p "$cache" && new=$(mktemp -d -p "$cache") && chmod 755 "$new" || return 1
+  link=$cache/$1
+  package=$2
+  shift 2
+  trap 'rm -rf "$new"' EXIT
+  trap 'exit 1' HUP INT TERM
+  (cd "$new" && $limit apt-get download -qq -o APT::Sandbox::User="$(id -un)" "$package" &&
+    dpkg-deb --fsys-tarfile ./*.deb | tar -x "$@" && rm ./*.deb) >&2 &&
+    ln -sfn "$new" "$link" && trap - EXIT || { rm -rf "$new" && false; }
+}

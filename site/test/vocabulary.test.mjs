@@ -43,6 +43,8 @@ const GUIDES = {
   'runbook automation': 'workflows/fleet',
   'external task': 'start/from-camunda',
   'process variables': 'start/from-camunda',
+  'action alias': 'start/from-stackstorm',
+  'node filter': 'start/from-stackstorm',
   'local activity': 'start/from-temporal',
 };
 

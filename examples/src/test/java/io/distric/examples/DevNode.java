@@ -55,12 +55,7 @@ public final class DevNode implements AutoCloseable {
 
   private static DevNode start(Path folder, String catalog, List<String> flags, String... settings)
       throws Exception {
-    List<String> command = new ArrayList<>();
-    command.add(ProcessHandle.current().info().command().orElseThrow());
-    // The optimizing compiler would cost more than it saves in a node that runs for seconds.
-    command.add("-XX:TieredStopAtLevel=1");
-    command.addAll(List.of("--enable-native-access=ALL-UNNAMED", "-cp", classPath()));
-    command.addAll(List.of("io.distric.verticle.launch.Main", "dev"));
+    List<String> command = distric("dev");
     command.addAll(flags);
     command.addAll(List.of("--http-port", "0", "--catalog", catalog));
     command.addAll(List.of("--data", folder.resolve("data").toString()));
@@ -78,6 +73,18 @@ public final class DevNode implements AutoCloseable {
       process.destroyForcibly().waitFor();
       throw failed;
     }
+  }
+
+  /** Returns the command line of {@code distric} with these arguments. It can be extended. */
+  public static List<String> distric(String... arguments) throws URISyntaxException {
+    List<String> command = new ArrayList<>();
+    command.add(ProcessHandle.current().info().command().orElseThrow());
+    // The optimizing compiler would cost more than it saves in a node that runs for seconds.
+    command.add("-XX:TieredStopAtLevel=1");
+    command.addAll(List.of("--enable-native-access=ALL-UNNAMED", "-cp", classPath()));
+    command.add("io.distric.verticle.launch.Main");
+    command.addAll(List.of(arguments));
+    return command;
   }
 
   private static String classPath() throws URISyntaxException {
