@@ -29,7 +29,9 @@ final class Alertmanager implements AutoCloseable {
   private final Path log;
   private final Process process;
 
-  /** Starts it for the node at an HTTP address. The token is in {@code run/secrets} of the folder. */
+  /**
+   * Starts it for the node at an HTTP address. The token is in {@code run/secrets} of the folder.
+   */
   Alertmanager(Path folder, String node) throws IOException {
     String program = find();
     String example = Files.readString(Path.of("fleet/alertmanager.yml"));
@@ -71,7 +73,8 @@ final class Alertmanager implements AutoCloseable {
   }
 
   private void post(Instant end, String... hosts) throws Exception {
-    String alert = "{\"labels\": {\"alertname\": \"DiskFull\", \"host\": \"%s\"}, \"endsAt\": \"%s\"}";
+    String alert =
+        "{\"labels\": {\"alertname\": \"DiskFull\", \"host\": \"%s\"}, \"endsAt\": \"%s\"}";
     String alerts =
         Stream.of(hosts)
             .map(host -> alert.formatted(host, end))

@@ -106,10 +106,11 @@ final class Fleet implements AutoCloseable {
     return field(succeeded(send("POST", "/tokens", ADMIN, body)), "key");
   }
 
-  /** Waits until the newest instance of a workflow for a host has a status, and returns it. */
+  /** Waits until an instance of a workflow for a host has a status, and returns it. */
   String awaitInstance(String workflow, String host, String status) throws Exception {
-    String list = "/instances?limit=1&workflow=" + workflow + "&business_key=" + host;
-    await(() -> get(list), "\"status\":\"" + status + "\"");
+    String list =
+        "/instances?workflow=%s&business_key=%s&status=%s".formatted(workflow, host, status);
+    await(() -> get(list), "workflow_instance_id");
     return get("/instances/" + field(get(list), "workflow_instance_id"));
   }
 

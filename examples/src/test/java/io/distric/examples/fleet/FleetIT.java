@@ -131,6 +131,7 @@ final class FleetIT {
     alerts.fire("web1", "web2");
     assertHas(fleet.awaitInstance("remediate", "web1", "completed"), "'outcome':'cleaned'");
     assertHas(fleet.awaitInstance("remediate", "web2", "completed"), "'outcome':'escalated'");
+    assertHas(fleet.get("/windows/cleanups?key=web1"), "'count':1");
     await(pages::toString, "secondary");
     await(pages::toString, "primary");
     assertEquals(2, pages.size(), pages::toString);
