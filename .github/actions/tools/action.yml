@@ -15,6 +15,9 @@ runs:
     - uses: mamba-org/setup-micromamba@v3
       with:
         init-shell: none
-    # find-promtool and find-alertmanager unpack packages of Ubuntu, and need current lists of packages for it.
+    # find-promtool unpacks a package of Ubuntu, and needs current lists of packages for it.
     - run: sudo apt-get update -qq
+      shell: bash
+    # Only root can install the templates of Alertmanager.
+    - run: sudo config/tools/find-alertmanager
       shell: bash
