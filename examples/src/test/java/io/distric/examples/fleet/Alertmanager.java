@@ -73,18 +73,19 @@ final class Alertmanager implements AutoCloseable {
   }
 
   private void post(Instant end, String... hosts) throws Exception {
-    String alert =
-        "{\"labels\": {\"alertname\": \"DiskFull\", \"host\": \"%s\"}, \"endsAt\": \"%s\"}";
     String alerts =
-        Stream.of(hosts)
-            .map(host -> alert.formatted(host, end))
-            .collect(Collectors.joining(",", "[", "]"));
+        Stream.of(hosts).map(host -> alert(host, end)).collect(Collectors.joining(",", "[", "]"));
     HttpRequest request =
         HttpRequest.newBuilder(URI.create("http://" + address + "/api/v2/alerts"))
             .header("Content-Type", "application/json")
             .POST(HttpRequest.BodyPublishers.ofString(alerts))
             .build();
     Fleet.await(() -> send(request), "status 200");
+  }
+
+  private static String alert(String host, Instant end) {
+    return "{\"labels\": {\"alertname\": \"DiskFull\", \"host\": \"%s\"}, \"endsAt\": \"%s\"}"
+        .formatted(host, end);
   }
 
   private String send(HttpRequest request) throws IOException, InterruptedException {
