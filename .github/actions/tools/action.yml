@@ -18,3 +18,6 @@ runs:
     # find-promtool unpacks a package of Ubuntu, and needs current lists of packages for it.
     - run: sudo apt-get update -qq
       shell: bash
+    # Only root can install the templates of Alertmanager.
+    - run: sudo config/tools/find-alertmanager
+      shell: bash
