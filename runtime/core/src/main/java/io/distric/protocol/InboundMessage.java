@@ -33,6 +33,7 @@ import org.jspecify.annotations.Nullable;
  *     again
  * @param connection number of the connection or source within this node, whose messages keep their
  *     order; {@link #ALONE} if there is none
+ * @param repeated whether a source passes a refused record again, which metrics have counted
  */
 public record InboundMessage(
     long correlation,
@@ -52,17 +53,31 @@ public record InboundMessage(
     @Nullable String recordTime,
     @Nullable Client identity,
     boolean generatedId,
-    int connection) {
+    int connection,
+    boolean repeated) {
 
   /** The {@link #connection} of a message that has no order with others. */
   public static final int ALONE = 0;
 
   /**
-   * Returns the number of a connection or source. Two of them rarely have the same number, and then
-   * keep a common order.
+   * Returns the number of a connection. Two of them rarely have the same number, and then keep a
+   * common order.
    */
   public static int numberOf(Object connection) {
     return System.identityHashCode(connection) | Integer.MIN_VALUE;
+  }
+
+  /**
+   * Returns the number of one attempt of a source. It contains all records that wait, in their
+   * order, so it has no order with other attempts.
+   */
+  public static int numberOfAttempt(Object attempt) {
+    return Math.max(1, System.identityHashCode(attempt) & Integer.MAX_VALUE);
+  }
+
+  /** Returns whether a {@link #connection} is an attempt of a source. */
+  public static boolean isAttempt(int connection) {
+    return connection > 0;
   }
 
   /** Formats of payloads. */
@@ -94,7 +109,8 @@ public record InboundMessage(
         recordTime,
         identity,
         generatedId,
-        connection);
+        connection,
+        repeated);
   }
 
   /** Returns a copy that has an id if its payload has none. */
@@ -117,7 +133,8 @@ public record InboundMessage(
         recordTime,
         identity,
         generated,
-        connection);
+        connection,
+        repeated);
   }
 
   /** Returns a reference to the span of the message, or null if the message is not traced. */

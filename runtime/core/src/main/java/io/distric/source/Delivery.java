@@ -62,7 +62,8 @@ public final class Delivery {
     List<RefusedRecord> refused = new ArrayList<>();
     Set<String> reassigned = new HashSet<>();
     List<SourceRecord> open = records;
-    for (long wait = WAIT_MILLIS_MIN; !open.isEmpty(); wait = Math.min(2 * wait, WAIT_MILLIS_MAX)) {
+    long wait = 0;
+    while (!open.isEmpty()) {
       List<SourceRecord> again = new ArrayList<>();
       List<Reply> replies = replies(open);
       for (int i = 0; i < open.size(); i++) {
@@ -82,6 +83,8 @@ public final class Delivery {
         if (readsOn.getAsBoolean()) {
           return new Result(refused, reassigned, again);
         }
+        boolean progress = again.size() < open.size();
+        wait = Math.clamp(progress ? 0 : 2 * wait, WAIT_MILLIS_MIN, WAIT_MILLIS_MAX);
         TimeUnit.MILLISECONDS.sleep(wait);
         again.stream()
             .map(record -> record.place().part())

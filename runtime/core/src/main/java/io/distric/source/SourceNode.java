@@ -55,7 +55,8 @@ public interface SourceNode {
 
   /**
    * Returns how many refused records a reader may keep while it reads on, because later records can
-   * make room for them. Returns 0 unless a partition is full.
+   * make room for them. Returns 0 unless a partition is full for this source, and all leaders keep
+   * the order of refused records.
    */
   default int backlogMax() {
     return 0;

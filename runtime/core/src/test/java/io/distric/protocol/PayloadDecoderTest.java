@@ -62,7 +62,8 @@ final class PayloadDecoderTest {
             null,
             null,
             false,
-            InboundMessage.ALONE);
+            InboundMessage.ALONE,
+            false);
 
     // when
     InboundMessage read = decoder.read(message);

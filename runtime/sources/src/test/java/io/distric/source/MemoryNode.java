@@ -29,13 +29,33 @@ public final class MemoryNode implements SourceNode {
   private final Queue<SourceRecord> taken = new ConcurrentLinkedQueue<>();
   private final List<RefusedRecord> refused = new CopyOnWriteArrayList<>();
 
+  private final List<List<String>> attempts = new CopyOnWriteArrayList<>();
+  private final List<Integer> storedRefusals = new CopyOnWriteArrayList<>();
+
   private volatile int bytesMax;
+  private volatile int backlogMax;
 
   /** The reply to the next messages; null: they get none, as if the node crashed. */
   private volatile Reply reply = ACCEPTED;
 
   public void reply(Reply next) {
     reply = next;
+  }
+
+  /** Refuses all messages, and lets a reader keep some. With 0, takes them again. */
+  public void fill(int backlog) {
+    reply = backlog == 0 ? ACCEPTED : FULL;
+    backlogMax = backlog;
+  }
+
+  /** Returns the content of the messages of each refused attempt. */
+  public List<List<String>> attempts() {
+    return List.copyOf(attempts);
+  }
+
+  /** Returns the highest number of refused messages that were stored at once. */
+  public int storedRefusalsMax() {
+    return storedRefusals.stream().max(Integer::compare).orElse(0);
   }
 
   /** Returns the ids of the messages that were taken or have no reply, in order. */
@@ -45,7 +65,11 @@ public final class MemoryNode implements SourceNode {
 
   /** Returns the content of the same messages. */
   public List<String> contents() {
-    return taken.stream().map(it -> new String(it.content(), StandardCharsets.UTF_8)).toList();
+    return taken.stream().map(MemoryNode::text).toList();
+  }
+
+  private static String text(SourceRecord record) {
+    return new String(record.content(), StandardCharsets.UTF_8);
   }
 
   /** Returns the highest position of all parts. */
@@ -112,7 +136,9 @@ public final class MemoryNode implements SourceNode {
   public CompletableFuture<List<Reply>> take(List<SourceRecord> records) {
     Reply next = reply;
     records.forEach(record -> bytesMax = Math.max(bytesMax, record.content().length));
-    if (!FULL.equals(next)) {
+    if (FULL.equals(next)) {
+      attempts.add(records.stream().map(MemoryNode::text).toList());
+    } else {
       taken.addAll(records);
     }
     return next == null
@@ -124,6 +150,12 @@ public final class MemoryNode implements SourceNode {
   public CompletableFuture<Void> advance(String part, long next, List<RefusedRecord> records) {
     positions.merge(part, next, Math::max);
     refused.addAll(records);
+    storedRefusals.add(records.size());
     return CompletableFuture.completedFuture(null);
+  }
+
+  @Override
+  public int backlogMax() {
+    return backlogMax;
   }
 }

@@ -54,6 +54,7 @@ final class TestBatches {
         null,
         null,
         false,
-        InboundMessage.ALONE);
+        InboundMessage.ALONE,
+        false);
   }
 }

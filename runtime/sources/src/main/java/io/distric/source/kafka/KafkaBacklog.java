@@ -6,6 +6,7 @@ import io.distric.source.SourceNode;
 import io.distric.source.SourceRecord;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,13 +28,17 @@ import java.util.stream.Collectors;
 final class KafkaBacklog {
 
   private static final long REPEAT_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
+  /** While nothing changes, the time between two attempts doubles up to this one. */
+  private static final long REPEAT_NANOS_MAX = TimeUnit.SECONDS.toNanos(8);
+
   private static final long BYTES_MAX = 4 << 20;
 
   /** The replicated state has the offset of each accepted record of an unfinished batch. */
   private static final long READ_MAX = 100_000;
 
-  /** The invalid records of a batch are stored in one log entry. */
-  private static final int INVALID_MAX = 500;
+  /** The invalid records that share a log entry. */
+  private static final int ENTRY_RECORDS_MAX = 500;
 
   private final SourceNode node;
   private final Delivery delivery;
@@ -45,6 +50,10 @@ final class KafkaBacklog {
   private boolean refused;
 
   private long triedAt;
+  private long repeatNanos = REPEAT_NANOS;
+
+  /** Whether records were read after the last attempt. */
+  private boolean extended;
 
   /** The records of a part after its position. */
   private static final class Batch {
@@ -52,9 +61,6 @@ final class KafkaBacklog {
     private final List<RefusedRecord> invalid = new ArrayList<>();
     private long end;
     private long read;
-
-    /** Whether the node has refused one of its records at the last attempt. */
-    private boolean refused;
 
     Batch(KafkaPart part) {
       this.part = part;
@@ -74,6 +80,7 @@ final class KafkaBacklog {
   /** Notes that a part was read up to an offset. Call it before adding its records. */
   void extend(KafkaPart part, long end, int records) {
     Batch batch = batches.computeIfAbsent(part.name(), _ -> new Batch(part));
+    extended |= end != batch.end;
     batch.end = end;
     batch.read += records;
   }
@@ -86,12 +93,19 @@ final class KafkaBacklog {
     Objects.requireNonNull(batches.get(invalid.part())).invalid.add(invalid);
   }
 
-  /** Drops the records of all other parts. They are read again from their stored positions. */
+  /**
+   * Drops the records of all other parts, which are read again from their stored positions. A part
+   * of which Kafka has lost records is never read again, so its records stay.
+   */
   void retain(Collection<KafkaPart> parts) {
-    if (batches.values().removeIf(batch -> !parts.contains(batch.part))) {
+    if (batches.values().removeIf(batch -> !parts.contains(batch.part) && !hasEnded(batch.part))) {
       waiting.removeIf(record -> !batches.containsKey(record.place().part()));
       refused &= !waiting.isEmpty();
     }
+  }
+
+  private boolean hasEnded(KafkaPart part) {
+    return KafkaPart.loss(node, part.name()) >= 0 && node.reads(part.name());
   }
 
   /** Returns whether the node has refused records at the last attempt. */
@@ -99,34 +113,18 @@ final class KafkaBacklog {
     return refused;
   }
 
-  /** Returns the parts that must not be read at the moment. */
-  Set<KafkaPart> paused(Collection<KafkaPart> parts) {
+  /**
+   * Returns whether no part may be read at the moment. If one were read on alone, its signals could
+   * overtake the unread starts of another.
+   */
+  boolean isFull() {
     if (!refused) {
-      return Set.of();
+      return false;
     }
-    double use = use();
-    // A part without refused records can have the signals for the others, so it stops later.
-    return parts.stream()
-        .filter(part -> use >= (waits(part) ? 1 : 2) || hasManyInvalid(part))
-        .collect(Collectors.toSet());
-  }
-
-  private boolean waits(KafkaPart part) {
-    Batch batch = batches.get(part.name());
-    return batch != null && batch.refused;
-  }
-
-  private boolean hasManyInvalid(KafkaPart part) {
-    Batch batch = batches.get(part.name());
-    return batch != null && batch.invalid.size() >= INVALID_MAX;
-  }
-
-  /** Returns the highest use of a limit, of which 1 is the whole. */
-  private double use() {
-    double records = (double) waiting.size() / Math.max(1, node.backlogMax());
-    double bytes = waiting.stream().mapToLong(it -> it.content().length).sum();
-    double read = batches.values().stream().mapToLong(it -> it.read).sum();
-    return Math.max(records, Math.max(bytes / BYTES_MAX, read / READ_MAX));
+    long invalid = batches.values().stream().mapToLong(it -> it.invalid.size()).sum();
+    return waiting.size() + invalid >= node.backlogMax()
+        || waiting.stream().mapToLong(it -> it.content().length).sum() >= BYTES_MAX
+        || batches.values().stream().mapToLong(it -> it.read).sum() >= READ_MAX;
   }
 
   /**
@@ -135,40 +133,52 @@ final class KafkaBacklog {
    * @return the parts that have to be read again from their stored positions
    */
   List<KafkaPart> offer() throws InterruptedException {
-    boolean early = refused && System.nanoTime() - triedAt < REPEAT_NANOS && node.backlogMax() > 0;
-    return batches.isEmpty() || early ? List.of() : finish(delivery.offer(List.copyOf(waiting)));
-  }
-
-  /** Does the same, and returns when no record waits. */
-  List<KafkaPart> drain() throws InterruptedException {
-    return finish(delivery.send(List.copyOf(waiting)));
-  }
-
-  private List<KafkaPart> finish(Delivery.Result result) throws InterruptedException {
+    boolean early = System.nanoTime() - triedAt < (extended ? REPEAT_NANOS : repeatNanos);
+    if (batches.isEmpty() || (refused && early && node.backlogMax() > 0)) {
+      return List.of();
+    }
+    Delivery.Result result = delivery.offer(List.copyOf(waiting));
+    boolean changed = extended || result.waiting().size() < waiting.size();
+    repeatNanos = changed ? REPEAT_NANOS : Math.min(2 * repeatNanos, REPEAT_NANOS_MAX);
     triedAt = System.nanoTime();
+    extended = false;
     waiting.clear();
     waiting.addAll(result.waiting());
     refused = !waiting.isEmpty();
     result.refused().forEach(this::add);
+    return finishBatches(result.reassigned());
+  }
+
+  private List<KafkaPart> finishBatches(Set<String> reassigned) throws InterruptedException {
     Set<String> open = waiting.stream().map(it -> it.place().part()).collect(Collectors.toSet());
     List<KafkaPart> left = new ArrayList<>();
     for (Batch batch : List.copyOf(batches.values())) {
-      KafkaPart part = batch.part;
-      batch.refused = open.contains(part.name());
-      if (batch.refused) {
+      String name = batch.part.name();
+      if (open.contains(name)) {
         continue;
       }
-      batches.remove(part.name());
-      if (result.reassigned().contains(part.name())) {
-        // Another node reads the records that this one has not delivered.
-        left.add(part);
-      } else if (batch.invalid.isEmpty()) {
-        part.moveTo(batch.end);
-      } else if (!part.store(batch.end, batch.invalid)) {
-        // Must be stored first: with the next batch, all earlier records count as processed.
-        left.add(part);
+      batches.remove(name);
+      // Another node reads the records that this one has not delivered.
+      if (reassigned.contains(name) || !moveBehind(batch)) {
+        left.add(batch.part);
       }
     }
     return left;
+  }
+
+  /** Moves the position of a part to the end of its batch. Returns whether that has succeeded. */
+  private static boolean moveBehind(Batch batch) throws InterruptedException {
+    // Must be stored first: with the next batch, all earlier records count as processed.
+    List<RefusedRecord> invalid = batch.invalid;
+    invalid.sort(Comparator.comparingLong(RefusedRecord::offset));
+    for (int from = 0; from < invalid.size(); from += ENTRY_RECORDS_MAX) {
+      int to = Math.min(invalid.size(), from + ENTRY_RECORDS_MAX);
+      long next = to == invalid.size() ? batch.end : invalid.get(to).offset();
+      if (!batch.part.store(next, invalid.subList(from, to))) {
+        return false;
+      }
+    }
+    batch.part.moveTo(batch.end);
+    return true;
   }
 }

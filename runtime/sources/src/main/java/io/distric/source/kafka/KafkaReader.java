@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -102,8 +101,8 @@ final class KafkaReader implements AutoCloseable {
       } else {
         pause();
         poll();
-        deliver();
       }
+      deliver();
     } catch (TopicAuthorizationException denied) {
       topics.deny(denied.unauthorizedTopics());
     }
@@ -211,13 +210,12 @@ final class KafkaReader implements AutoCloseable {
     return offsets.values().iterator().next();
   }
 
-  /** Lets the next poll leave out the partitions for which the backlog has no room. */
+  /** Lets the next poll return nothing if the backlog has no room. */
   private void pause() {
-    Set<KafkaPart> paused = backlog.paused(reading.values());
-    consumer.resume(consumer.paused());
-    if (!paused.isEmpty()) {
-      consumer.pause(
-          reading.keySet().stream().filter(it -> paused.contains(reading.get(it))).toList());
+    if (backlog.isFull()) {
+      consumer.pause(reading.keySet());
+    } else {
+      consumer.resume(consumer.paused());
     }
   }
 
@@ -243,8 +241,6 @@ final class KafkaReader implements AutoCloseable {
       }
     } catch (OffsetOutOfRangeException gap) {
       if (checkTopics(topicsOf(gap.partitions()), 0)) {
-        // A position after the gap would mark the waiting records as processed.
-        reading.values().removeAll(backlog.drain());
         for (TopicPartition partition : gap.partitions()) {
           skipGap(partition, gap);
         }
@@ -322,11 +318,12 @@ final class KafkaReader implements AutoCloseable {
             .formatted(first - 1);
     RefusedRecord deleted =
         new RefusedRecord(part.name(), position, 0, ProblemCode.RECORDS_DELETED.code(), detail);
-    if (position == first || part.store(first, List.of(deleted))) {
-      consumer.seek(partition, first);
-    } else {
-      reading.remove(partition);
+    if (position < first) {
+      // The position moves behind the gap when the records before it are processed.
+      backlog.extend(part, first, 0);
+      backlog.add(deleted);
     }
+    consumer.seek(partition, first);
   }
 
   /** Stores all changed positions at once, so that they share log entries. */

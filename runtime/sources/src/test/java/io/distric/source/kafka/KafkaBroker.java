@@ -219,6 +219,18 @@ final class KafkaBroker implements AutoCloseable {
     producer.send(new ProducerRecord<>(topic, partition, key, value, List.of(headers))).get();
   }
 
+  /** Sends records to the first partition, and returns when all are stored. */
+  void sendAll(String topic, List<String> values) throws ExecutionException, InterruptedException {
+    try (KafkaProducer<String, String> ordered =
+        producer("max.in.flight.requests.per.connection", "1")) {
+      var sent =
+          values.stream().map(it -> ordered.send(new ProducerRecord<>(topic, 0, "a", it))).toList();
+      for (var each : sent) {
+        each.get();
+      }
+    }
+  }
+
   void sendCompressed(String topic, String compression, String value)
       throws ExecutionException, InterruptedException {
     try (KafkaProducer<String, String> compressing = producer("compression.type", compression)) {

@@ -4,6 +4,7 @@ import io.distric.api.Problem;
 import io.distric.api.ProblemCode;
 import io.distric.catalog.ActiveCatalog;
 import io.distric.catalog.CatalogReference;
+import io.distric.command.Command;
 import io.distric.command.Command.AcceptMessage;
 import io.distric.command.EngineFeature;
 import io.distric.command.MessageSignals;
@@ -17,6 +18,7 @@ import io.distric.protocol.EvaluatedBatch;
 import io.distric.protocol.InboundMessage;
 import io.distric.telemetry.MessageLimit;
 import io.distric.verticle.refusal.MessageSubjects;
+import io.distric.verticle.refusal.RefusedAttempts;
 import io.distric.verticle.refusal.RefusedMessages;
 import io.distric.verticle.refusal.StorageLimits;
 import java.util.EnumMap;
@@ -35,6 +37,9 @@ final class Admission {
 
   private static final int RETRY_SECONDS = 1;
 
+  /** Estimated memory of a new instance, without its message and input. */
+  private static final int INSTANCE_BYTES = 1024;
+
   private final CoordinateConfig config;
   private final ClientPriorities priorities;
   private final BooleanSupplier diskIsFull;
@@ -42,6 +47,7 @@ final class Admission {
   private final PartitionMachine machine;
   private final CoordinateMeters meters;
   private final RefusedMessages refused;
+  private final RefusedAttempts attempts;
   private @Nullable MessageSubjects subjects;
   private long subjectsVersion;
 
@@ -59,28 +65,37 @@ final class Admission {
     this.meters = meters;
     this.refused =
         new RefusedMessages(RefusedMessages.placesMax(StorageLimits.openBytesMax(this.config)));
+    this.attempts = new RefusedAttempts(StorageLimits.openBytesMax(this.config));
   }
 
   /**
    * Checks the limits that hold for all messages.
    *
-   * @param messages number of new messages
    * @return the reply to the messages; null if {@link #refusals} decides
    */
-  @Nullable Problem check(int messages, PartitionLeader leader) {
+  @Nullable Problem check(EvaluatedBatch batch, PartitionLeader leader) {
+    int messages = batch.messages().size();
     if (diskIsFull.getAsBoolean()) {
       meters.refused(MessageLimit.FREE_SPACE, messages);
       return StorageLimits.DISK_FULL;
     }
-    int queued = leader.queued();
-    if (queued + messages > config.queueMax()) {
+    // Of the attempt of a source, only the records that pass need a place in the queue.
+    if (leader.queued() + messages > config.queueMax() && !isAttempt(batch)) {
       meters.refused(MessageLimit.QUEUE, messages);
-      return overloaded(
-          MessageLimit.QUEUE,
-          config.queueMax(),
-          queued + " messages and task results are waiting for the replicated log");
+      return queueFull(leader.queued());
     }
     return null;
+  }
+
+  private static boolean isAttempt(EvaluatedBatch batch) {
+    return !batch.messages().isEmpty() && InboundMessage.isAttempt(batch.connection(0));
+  }
+
+  private Problem queueFull(int queued) {
+    return overloaded(
+        MessageLimit.QUEUE,
+        config.queueMax(),
+        queued + " messages and task results are waiting for the replicated log");
   }
 
   /**
@@ -90,33 +105,43 @@ final class Admission {
    */
   Map<Integer, Problem> refusals(EvaluatedBatch batch, PartitionLeader leader) {
     Round round = new Round(batch, leader);
+    attempts.expire(round.nanos);
     Map<Integer, Problem> replies = new HashMap<>();
     for (int i = 0; i < batch.messages().size(); i++) {
       Problem reply = round.refusal(i);
-      if (reply != null) {
+      if (reply == null) {
+        round.admit(i);
+      } else {
         replies.put(i, reply);
       }
     }
     return replies;
   }
 
-  /** The decisions about one batch. They all see the same use of the limits. */
+  /**
+   * The decisions about one batch. The messages of a client all see the same use of the limits, so
+   * that they are accepted together. The records of a source see those before them.
+   */
   private final class Round {
     private final EvaluatedBatch batch;
     private final PartitionLeader leader;
     private final long nanos = System.nanoTime();
-    private final int open;
-    private final long openBytes;
-    private final @Nullable MessageLimit full;
+    private final boolean isAttempt;
     private final boolean refusesStarts;
     private final Map<MessageLimit, Problem> replies = new EnumMap<>(MessageLimit.class);
 
     /** Below this level, evaluators with windows refuse starts without telling the leader. */
     private final boolean seesAllRefusals;
 
+    private int admitted;
+    private int open;
+    private long openBytes;
+    private @Nullable MessageLimit full;
+
     Round(EvaluatedBatch batch, PartitionLeader leader) {
       this.batch = batch;
       this.leader = leader;
+      this.isAttempt = isAttempt(batch);
       this.open = leader.state().openInstances();
       this.openBytes = leader.openBytes();
       this.full = StorageLimits.ofPartition(config, open, openBytes);
@@ -128,8 +153,14 @@ final class Admission {
 
     @Nullable Problem refusal(int position) {
       AcceptMessage message = batch.messages().get(position);
-      if (!priorities.areEqual() && queueUse() >= priorities.percent(message.client())) {
-        return refuse(MessageLimit.PRIORITIES);
+      MessageLimit busy = queueLimit(message);
+      if (busy != null) {
+        if (isAttempt) {
+          // The queue can have room for the next batch of this attempt.
+          remember(position, busy);
+        }
+        meters.refused(busy, 1);
+        return reply(busy);
       }
       boolean uncounted = message.fields().bytes(Field.UNCOUNTED) != null;
       MessageLimit limit = limit(message);
@@ -143,11 +174,38 @@ final class Admission {
       }
       // The evaluator has seen a full partition, which can have room by now.
       MessageLimit reason = Objects.requireNonNullElse(limit, MessageLimit.OPEN_INSTANCES);
-      if (!repeated && hasOrder(position)) {
-        refused.refuse(describe(position), reason, nanos);
+      if (!repeated) {
+        remember(position, reason);
       }
       meters.refused(reason, 1);
       return limit == null ? StorageLimits.PARTITION_FULL : reply(limit);
+    }
+
+    /** Notes that a message has passed. */
+    void admit(int position) {
+      if (!isAttempt) {
+        return;
+      }
+      admitted++;
+      AcceptMessage message = batch.messages().get(position);
+      // Only such records are read ahead. Another source would get stuck within its batch.
+      if (message.fields().bytes(Field.SOURCE_OFFSET) != null
+          && EngineFeature.ORDERED_REFUSALS.isIn(leader.state().level())) {
+        for (Command.Run run : message.runs()) {
+          open++;
+          openBytes += INSTANCE_BYTES + message.payload().length + run.input().length;
+        }
+        full = StorageLimits.ofPartition(config, open, openBytes);
+      }
+    }
+
+    private @Nullable MessageLimit queueLimit(AcceptMessage message) {
+      if (isAttempt && leader.queued() + admitted >= config.queueMax()) {
+        return MessageLimit.QUEUE;
+      }
+      return !priorities.areEqual() && queueUse() >= priorities.percent(message.client())
+          ? MessageLimit.PRIORITIES
+          : null;
     }
 
     /** Returns the limit that has no room for a message, or null. */
@@ -184,12 +242,31 @@ final class Admission {
           || machine.engine().hasAccepted(message.client(), message.messageId());
     }
 
+    private void remember(int position, MessageLimit limit) {
+      if (!hasOrder(position)) {
+        return;
+      }
+      RefusedMessages.Message message = describe(position);
+      if (isAttempt) {
+        attempts.refuse(message.connection(), message.subjects(), limit, nanos);
+      } else {
+        refused.refuse(message, limit, nanos);
+      }
+    }
+
     private @Nullable Problem behindEarlier(int position) {
-      if (!refused.hasAnyOf(batch.messages().get(position).client(), nanos)
-          || !hasOrder(position)) {
+      boolean mayWait =
+          isAttempt
+              ? attempts.hasAnyOf(batch.connection(position))
+              : refused.hasAnyOf(batch.messages().get(position).client(), nanos);
+      if (!mayWait || !hasOrder(position)) {
         return null;
       }
-      MessageLimit limit = refused.pass(describe(position), nanos);
+      RefusedMessages.Message message = describe(position);
+      MessageLimit limit =
+          isAttempt
+              ? attempts.pass(message.connection(), message.subjects())
+              : refused.pass(message, nanos);
       if (limit == null) {
         return null;
       }
@@ -210,16 +287,14 @@ final class Admission {
           subjects().of(message));
     }
 
-    private Problem refuse(MessageLimit limit) {
-      meters.refused(limit, 1);
-      return reply(limit);
-    }
-
     private Problem reply(MessageLimit limit) {
       return replies.computeIfAbsent(limit, this::explain);
     }
 
     private Problem explain(MessageLimit limit) {
+      if (limit == MessageLimit.QUEUE) {
+        return queueFull(leader.queued() + admitted);
+      }
       if (limit == MessageLimit.OPEN_INSTANCES) {
         return overloaded(limit, config.openInstancesMax(), open + " workflow instances are open");
       }
@@ -239,11 +314,8 @@ final class Admission {
       return 100L * leader.queued() / config.queueMax();
     }
 
-    /** Returns the same for the limit of open instances that has the higher use. */
     private long openUse() {
-      return Math.max(
-          100L * open / config.openInstancesMax(),
-          100 * openBytes / StorageLimits.openBytesMax(config));
+      return StorageLimits.openPercent(config, open, openBytes);
     }
   }
 

@@ -337,7 +337,7 @@ public final class CoordinateVerticle extends VerticleBase {
     } else if (isHeld()) {
       refusal = StorageLimits.held(config.scope().name());
     } else if (leader.leads()) {
-      refusal = admission.check(work.size(), leader);
+      refusal = admission.check(work.batch(), leader);
     }
     if (refusal != null) {
       leader.refuse(work, refusal);

@@ -284,6 +284,10 @@ final class Evaluation {
       return;
     }
     if (known != null && known.uncounted) {
+      // Its repetitions will not count.
+      if (InboundMessage.isAttempt(sent.connection())) {
+        countMatches(sent, known.id, known.windowed.receivedAt());
+      }
       keep(message, known.id, false, now);
       return;
     }
@@ -299,13 +303,12 @@ final class Evaluation {
       output.reply(sent, returning);
       return;
     }
-    matched += matches.size();
     if (span.isRecording()) {
       MessageSpan.matched(span, catalog.version(), results.ruleIds());
     }
     String id = id(sentId);
     long receivedAt = known == null ? now : known.windowed.receivedAt();
-    settings.counts().add(matches, id, receivedAt);
+    countMatches(sent, id, receivedAt);
     if (known != null) {
       output.uncount(sent, known.uncount(matches.uncounts()));
     }
@@ -322,6 +325,13 @@ final class Evaluation {
         settings.unmatched().add(unmatched(message, id, now));
       }
       output.reply(message, notStored(id, reply));
+    }
+  }
+
+  private void countMatches(InboundMessage sent, String id, long receivedAt) {
+    if (!sent.repeated()) {
+      matched += matches.size();
+      settings.counts().add(matches, id, receivedAt);
     }
   }
 

@@ -387,7 +387,8 @@ public final class Instances {
             null,
             client,
             false,
-            InboundMessage.ALONE);
+            InboundMessage.ALONE,
+            false);
     return gateway.accept(message, clock.millis());
   }
 

@@ -80,6 +80,12 @@ public final class StorageLimits {
     return openBytes >= openBytesMax(config) ? MessageLimit.OPEN_BYTES : null;
   }
 
+  /** Returns the use of the limit of open instances that has the higher use, in percent. */
+  public static long openPercent(CoordinateConfig config, long openInstances, long openBytes) {
+    return Math.max(
+        100 * openInstances / config.openInstancesMax(), 100 * openBytes / openBytesMax(config));
+  }
+
   /** Returns whether a partition starts no workflows, because it has to keep its dead letters. */
   public static boolean refusesStarts(CoordinateConfig config, long deadLetterBytes) {
     return config.keepDeadLetters()

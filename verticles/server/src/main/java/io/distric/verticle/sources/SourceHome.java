@@ -11,8 +11,8 @@ import io.distric.source.SourceNode;
 import io.distric.source.SourceRecord;
 import io.distric.verticle.data.Partitions;
 import io.distric.verticle.ingest.source.SourceIngest;
+import io.distric.verticle.refusal.RefusedAttempts;
 import io.distric.verticle.refusal.RefusedException;
-import io.distric.verticle.refusal.RefusedMessages;
 import io.distric.verticle.refusal.StorageLimits;
 import io.distric.verticle.running.RunningNamespace;
 import io.micrometer.core.instrument.Counter;
@@ -24,8 +24,10 @@ import java.util.stream.IntStream;
  * Assigns each part of a source, such as a partition of a Kafka topic, to a partition of the
  * cluster, whose leader reads it. The state of this partition contains the position and the refused
  * records. Thread-safe.
+ *
+ * @param percentMax the part of the limits of open instances that the source may use
  */
-record SourceHome(RunningNamespace namespace, SourceIngest ingest, Counter refusals)
+record SourceHome(RunningNamespace namespace, SourceIngest ingest, int percentMax, Counter refusals)
     implements SourceNode {
 
   @Override
@@ -77,10 +79,12 @@ record SourceHome(RunningNamespace namespace, SourceIngest ingest, Counter refus
 
   @Override
   public boolean storesEpochs() {
+    return allHave(EngineFeature.SOURCE_EPOCHS);
+  }
+
+  private boolean allHave(EngineFeature feature) {
     return IntStream.range(0, namespace.partitions.size())
-        .allMatch(
-            p ->
-                EngineFeature.SOURCE_EPOCHS.isIn(namespace.partitions.machine(p).gauges().level()));
+        .allMatch(p -> feature.isIn(namespace.partitions.machine(p).gauges().level()));
   }
 
   @Override
@@ -93,9 +97,16 @@ record SourceHome(RunningNamespace namespace, SourceIngest ingest, Counter refus
     CoordinateConfig limits = namespace.config.coordinate();
     boolean full =
         IntStream.range(0, namespace.partitions.size())
-            .anyMatch(p -> namespace.partitions.isFull(p, limits));
-    // The leader has to remember all of them, each with its key and some labels.
-    return full ? RefusedMessages.placesMax(StorageLimits.openBytesMax(limits)) / 8 : 0;
+            .mapToObj(p -> namespace.partitions.machine(p).engine())
+            .mapToLong(
+                it ->
+                    StorageLimits.openPercent(
+                        limits, it.gauges().openInstances(), it.memory().heapBytes()))
+            .anyMatch(percent -> percent >= percentMax);
+    // The leader of an older release would let a signal overtake its start.
+    return full && allHave(EngineFeature.ORDERED_REFUSALS)
+        ? RefusedAttempts.recordsMax(StorageLimits.openBytesMax(limits))
+        : 0;
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.distric.verticle.sources;
 
 import io.distric.access.Client;
 import io.distric.command.RefusedRecord;
+import io.distric.config.ClientPriorities;
 import io.distric.config.KafkaConfig;
 import io.distric.config.MqttConfig;
 import io.distric.config.NodeConfig;
@@ -78,9 +79,13 @@ public final class SourceSubject implements Subject {
       SourceIngest ingest =
           new SourceIngest(config, name, section.client(), section.ignoreMessageId(), registry);
       resources.add("ingest of " + name, namespace.loops.deploy(ingest));
+      int percentMax = new ClientPriorities(config.ingest()).percent(section.client().name());
       SourceHome home =
           new SourceHome(
-              namespace, ingest, registry.counter(Metrics.SOURCE_REFUSED, Metrics.SOURCE, name));
+              namespace,
+              ingest,
+              percentMax,
+              registry.counter(Metrics.SOURCE_REFUSED, Metrics.SOURCE, name));
       Source source = SourcePackage.open(name, section.packageDir(), config, home);
       resources.add(name, source);
       open.put(name, source);

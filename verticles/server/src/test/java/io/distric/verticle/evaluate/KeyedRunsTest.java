@@ -108,7 +108,8 @@ final class KeyedRunsTest {
         null,
         null,
         false,
-        InboundMessage.ALONE);
+        InboundMessage.ALONE,
+        false);
   }
 
   private static byte[] json(String text) {

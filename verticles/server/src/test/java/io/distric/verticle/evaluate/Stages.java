@@ -200,7 +200,8 @@ final class Stages implements AfterEachCallback, CountStage.Log {
         null,
         null,
         false,
-        InboundMessage.ALONE);
+        InboundMessage.ALONE,
+        false);
   }
 
   private void note(ReplyBatch batch) {

@@ -139,7 +139,8 @@ final class UncountStageTest {
             null,
             null,
             false,
-            InboundMessage.ALONE);
+            InboundMessage.ALONE,
+            false);
     Batch batch = stages.batch("server", List.of(message));
     batch.use(rules);
     CountStage count = stages.countStage(HOUR);

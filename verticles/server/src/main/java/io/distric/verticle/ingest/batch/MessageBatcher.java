@@ -156,10 +156,10 @@ public final class MessageBatcher {
     Client client = origin.client();
     Span span = tracing.receive(headers.trace());
     if (request != null && !request.isFor(answer)) {
-// An error has kept the request before from ending.
-pass();
-}
-if (request == null) {
+      // An error has kept the request before from ending.
+      pass();
+    }
+    if (request == null) {
       request = queues.begin(client.name(), stamp, answer);
     }
     request.add(
@@ -184,7 +184,8 @@ if (request == null) {
             null,
             client,
             false,
-            origin.connection()));
+            origin.connection(),
+            false));
   }
 
   private static PendingTable.Answer traced(

@@ -264,7 +264,8 @@ public record MessageHeaders(
         null,
         null,
         false,
-        InboundMessage.ALONE);
+        InboundMessage.ALONE,
+        false);
   }
 
   /** Returns the error if a header is empty or too long. */

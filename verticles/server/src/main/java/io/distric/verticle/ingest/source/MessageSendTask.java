@@ -104,7 +104,8 @@ public final class MessageSendTask implements HideableTask {
                 null,
                 null,
                 false,
-                InboundMessage.ALONE);
+                InboundMessage.ALONE,
+                false);
     // The time limit of the task ends this loop with an interrupt.
     for (long wait = WAIT_MILLIS_MIN; ; wait = Math.min(2 * wait, WAIT_MILLIS_MAX)) {
       switch (reply(json.length, message)) {

@@ -49,8 +49,6 @@ public final class SourceIngest extends VerticleBase {
 
   private static final Logger LOG = LoggerFactory.getLogger(SourceIngest.class);
   private static final String EVENT_PREFIX = "ce_";
-  private static final Problem TOO_MANY =
-      ProblemCode.OVERLOADED.retry("earlier records fill half of coordinate.queueMax", 1);
 
   private final NodeConfig config;
   private final Client client;
@@ -59,7 +57,7 @@ public final class SourceIngest extends VerticleBase {
   private final PendingTable pending;
   private final String address;
 
-  /** The records that have counted for the rate, while their reader may still repeat them. */
+  /** The records that the rate and the metrics have counted, while they may be repeated. */
   private final Set<SourceRecord> counted = Collections.newSetFromMap(new WeakHashMap<>());
 
   /**
@@ -120,9 +118,7 @@ public final class SourceIngest extends VerticleBase {
   private void send(List<SourceRecord> records, CompletableFuture<List<Reply>> done) {
     long nanos = System.nanoTime();
     List<InboundMessage> messages = new ArrayList<>(records.size());
-    // A partition would refuse more than coordinate.queueMax messages at each attempt.
-    int fitting = Math.min(records.size(), Math.max(1, config.coordinate().queueMax() / 2));
-    int allowed = withinRate(records.subList(0, fitting), nanos);
+    int allowed = withinRate(records, nanos);
     CollectedReplies replies =
         new CollectedReplies(
             records.size(),
@@ -133,18 +129,20 @@ public final class SourceIngest extends VerticleBase {
             });
     if (allowed < records.size()) {
       // The source waits, and passes these records again.
-      Problem later = allowed < fitting ? NamespaceRate.exceeded(config.scope(), 1) : TOO_MANY;
+      Problem later = NamespaceRate.exceeded(config.scope(), 1);
       IntStream.range(allowed, records.size()).forEach(i -> replies.reply(i, later));
     }
-    // A reader repeats all refused records in their order, so each attempt has its own order.
-    int connection = InboundMessage.numberOf(replies);
+    int connection = InboundMessage.numberOfAttempt(replies);
     for (int i = 0; i < allowed; i++) {
       SourceRecord record = records.get(i);
-      meters.received(1, record.content().length);
+      boolean repeated = counted.contains(record);
+      if (!repeated) {
+        meters.received(1, record.content().length);
+      }
       try {
         MessageBody body = read(record);
         long correlation = pending.add(replies, i, body.length(), nanos);
-        messages.add(message(correlation, record, body, connection));
+        messages.add(message(correlation, record, body, connection, repeated));
       } catch (Refused e) {
         replies.reply(i, e.problem());
       } catch (RuntimeException bug) {
@@ -241,7 +239,7 @@ public final class SourceIngest extends VerticleBase {
   }
 
   private InboundMessage message(
-      long correlation, SourceRecord record, MessageBody body, int connection) {
+      long correlation, SourceRecord record, MessageBody body, int connection, boolean repeated) {
     MessageHeaders headers = body.headers();
     String id = record.id();
     TaggedFields fields = TaggedFields.NONE;
@@ -268,6 +266,7 @@ public final class SourceIngest extends VerticleBase {
         record.id() == null && record.context() != null ? record.context().time() : null,
         client,
         false,
-        connection);
+        connection,
+        repeated);
   }
 }

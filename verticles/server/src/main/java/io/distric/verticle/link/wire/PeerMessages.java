@@ -85,7 +85,8 @@ public final class PeerMessages {
   private static int[] connections(MessageBatch batch, String replyTo) {
     int[] connections = new int[batch.getByteHashesCount()];
     boolean known = batch.getConnectionsCount() == connections.length;
-    Arrays.setAll(connections, i -> known ? batch.getConnections(i) : replyTo.hashCode() | 1);
+    int common = replyTo.hashCode() | Integer.MIN_VALUE;
+    Arrays.setAll(connections, i -> known ? batch.getConnections(i) : common);
     return connections;
   }
 

@@ -249,6 +249,7 @@ final class SimulatedEntrances {
         null,
         null,
         false,
-        InboundMessage.ALONE);
+        InboundMessage.ALONE,
+        false);
   }
 }
