@@ -78,7 +78,7 @@ public final class ReadingNode implements AutoCloseable {
   public double metric(String name) {
     return text("/metrics")
         .lines()
-        .filter(line -> line.startsWith(name + "{"))
+        .filter(line -> line.startsWith(name + "{") || line.startsWith(name + " "))
         .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' '))))
         .findFirst()
         .orElseThrow();
