@@ -43,6 +43,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -61,6 +62,12 @@ final class CoordinationTest {
   private final BlockingQueue<Object> toIngest = new LinkedBlockingQueue<>();
   private final BlockingQueue<Object> evaluate = new LinkedBlockingQueue<>();
   private final BlockingQueue<Object> events = new LinkedBlockingQueue<>();
+
+  /**
+   * The heartbeats by worker. They repeat, because a lease can end before a busy machine assigns.
+   */
+  private final Map<String, WorkerHello> heartbeats = new ConcurrentHashMap<>();
+
   private Vertx vertx;
   private ScriptedGroup group;
   private CoordinateVerticle verticle;
@@ -95,6 +102,9 @@ final class CoordinationTest {
     vertx.eventBus().localConsumer("ingest", message -> toIngest.add(message.body()));
     vertx.eventBus().localConsumer(Addresses.EVALUATE, message -> evaluate.add(message.body()));
     vertx.eventBus().localConsumer(Addresses.EVENTS, message -> events.add(message.body()));
+    vertx.setPeriodic(
+        50,
+        _ -> heartbeats.values().forEach(it -> vertx.eventBus().publish(Addresses.WORKERS, it)));
     group.lead(true);
     EntriesTest.awaitSettled(verticle, machine, meters);
   }
@@ -244,6 +254,7 @@ final class CoordinationTest {
     Assignment first = assignment(silent);
 
     // when
+    heartbeats.remove("a");
     BlockingQueue<Object> other = worker("b", "1");
     Assignment second = assignment(other);
 
@@ -327,10 +338,7 @@ final class CoordinationTest {
             1,
             Map.of(),
             null);
-    vertx.eventBus().publish(Addresses.WORKERS, hello);
-    if (name.equals("b")) {
-      vertx.setPeriodic(50, timer -> vertx.eventBus().publish(Addresses.WORKERS, hello));
-    }
+    heartbeats.put(name, hello);
     return orders;
   }
 
