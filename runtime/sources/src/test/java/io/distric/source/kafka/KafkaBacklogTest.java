@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests how Kafka is read while a partition of the cluster is full. */
 @Tag("all")
@@ -43,6 +44,12 @@ final class KafkaBacklogTest {
         }
         wait shipping: signal("shipped")
       }
+      """;
+
+  private static final String WINDOW =
+      """
+      window seen { key id  over 1h }
+      rule often { when seen.count > 2  emit "often" }
       """;
 
   private static final String LIMIT = "coordinate.openInstancesMax";
@@ -94,19 +101,26 @@ final class KafkaBacklogTest {
     }
   }
 
-  @Test
-  void shouldHoldASignalBehindTheRefusedStartOfAnotherTopic() throws Exception {
-    try (ReadingNode node = new ReadingNode(dir, RULES, create("starts", "signals"))) {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void shouldHoldASignalBehindTheRefusedStartOfAnotherTopic(boolean windows) throws Exception {
+    String starts = "starts-" + windows;
+    String signals = "signals-" + windows;
+    String rules = windows ? RULES + WINDOW : RULES;
+    try (ReadingNode node = new ReadingNode(dir, rules, create(starts, signals))) {
       // given
-      send("starts", "placed", 1, 2, 3, 4);
+      send(starts, "placed", 1, 2, 3, 4);
       await(node, () -> node.state().contains(LIMIT));
+      send(starts, "placed", 5);
+      await(node, () -> node.metric("distric_messages_received_total") == 5);
 
       // when
-      send("signals", "shipped", 4, 1);
+      send(signals, "shipped", 4, 5, 1);
 
       // then
-      await(node, () -> count(node, "completed") == 2);
+      await(node, () -> count(node, "completed") == 3);
       assertEquals(2, count(node, "running"));
+      assertEquals(8, node.metric("distric_rule_matches_total"));
     }
   }
 

@@ -306,7 +306,7 @@ final class Evaluation {
     if (span.isRecording()) {
       MessageSpan.matched(span, catalog.version(), results.ruleIds());
     }
-    String id = id(sentId);
+    String id = known == null ? Objects.requireNonNullElseGet(sentId, settings::newId) : known.id;
     long receivedAt = known == null ? now : known.windowed.receivedAt();
     countMatches(sent, id, receivedAt);
     if (known != null) {
@@ -362,13 +362,6 @@ final class Evaluation {
         MatchResults.text(reply),
         List.of(),
         List.of());
-  }
-
-  private String id(@Nullable String sentId) {
-    if (known != null) {
-      return known.id;
-    }
-    return sentId == null ? settings.newId() : sentId;
   }
 
   /** Keeps a message that got a reply, or for which rules used a window or found a live row. */
