@@ -184,7 +184,8 @@ public final class MessageBatcher {
             null,
             client,
             false,
-            origin.connection()));
+            origin.connection(),
+            false));
   }
 
   private static PendingTable.Answer traced(
