@@ -2,6 +2,7 @@ package io.distric.qa.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.qa.fixtures.LocalCluster;
 import java.nio.file.Path;
@@ -37,25 +38,26 @@ final class ColdLeadersTest {
       // when: the cluster could balance its leaders
       cluster.stop(2);
       cluster.start(2);
+      long restarted = System.nanoTime();
       await(MANY_BALANCE_DELAYS);
 
       // then
       assertFalse(cluster.leaders(0).contains("n2"));
 
-      // when: an operator chooses the cold coordinator
-      String path = "/api/v1/cluster/nodes/n2/transfer-leader";
-      assertEquals(
-          2, cluster.node(0).post(path, "application/json", new byte[0]).statusCode() / 100);
+      // when: it leads all logs while all members run
+      change(cluster, "n2/transfer-leader");
+
+      // then: it does not wait for the end of its warm-up
+      awaitLeaders(cluster, "n0", "n1", "n2");
+      assertTrue(System.nanoTime() - restarted < WARM.toNanos() / 2);
+
+      // when: an operator chooses it while a member is missing
+      cluster.stop(1);
+      change(cluster, "n2/transfer-leader");
       await(MANY_BALANCE_DELAYS);
 
       // then
       assertEquals(List.of("n2", "n2", "n2"), cluster.leaders(0));
-
-      // when: it leads while a member is missing, as after an election
-      cluster.stop(1);
-
-      // then
-      awaitLeaders(cluster, "n0");
 
       // when: the warm-up ends
       cluster.start(1);
@@ -63,6 +65,11 @@ final class ColdLeadersTest {
       // then
       awaitLeaders(cluster, "n0", "n1", "n2");
     }
+  }
+
+  private static void change(LocalCluster cluster, String action) throws Exception {
+    String path = "/api/v1/cluster/nodes/" + action;
+    assertEquals(2, cluster.node(0).post(path, "application/json", new byte[0]).statusCode() / 100);
   }
 
   private static void awaitLeaders(LocalCluster cluster, String... nodes) {

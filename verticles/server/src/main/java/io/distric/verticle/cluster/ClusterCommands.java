@@ -26,6 +26,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -147,12 +148,18 @@ record ClusterCommands(
   /** A member other than the leader that can lead a log instead. */
   private String other(String group, String leader) {
     List<String> connected = cluster.connected();
+    List<String> unable =
+        Stream.concat(Stream.of(self.status()), cluster.link().peers().stream())
+            .filter(peer -> !Leaderships.canLead(peer))
+            .map(PeerStatus::node)
+            .toList();
     return cluster.members(group).stream()
         .filter(member -> !member.equals(leader) && connected.contains(member))
         .min(
             cluster
                 .leaderChoice(leader, self)
                 .bestFirst()
+                .thenComparing(unable::contains)
                 .thenComparingInt(it -> cluster.link().workers().leftBehind(leader, it).size())
                 .thenComparing(cluster.warmFirst(self)))
         .orElse("");

@@ -6,6 +6,7 @@ import io.distric.replica.SupervisedGroup;
 import io.distric.verticle.data.Partitions;
 import io.distric.verticle.link.PeerStatus;
 import io.distric.verticle.link.Startup;
+import io.distric.verticle.reach.InheritedLogs;
 import io.distric.verticle.reach.LeaderChoice;
 import io.distric.verticle.reach.Links;
 import java.time.Duration;
@@ -39,6 +40,7 @@ final class Leaderships {
   private final ClusterView cluster;
   private final ClusterMember self;
   private final long leaseNanos;
+  private final InheritedLogs inherited;
 
   /** Completes when the next transfer can start. */
   private CompletableFuture<Void> transfer = CompletableFuture.completedFuture(null);
@@ -60,6 +62,7 @@ final class Leaderships {
     this.cluster = cluster;
     this.self = self;
     this.leaseNanos = self.lease().toNanos();
+    this.inherited = new InheritedLogs(cluster.node());
     this.choice = new LeaderChoice(cluster.node(), Links.NONE, Links.NONE);
     Placement placement = self.placement();
     if (placement != null && placement.info().state() == NamespaceInfo.State.CREATING) {
@@ -74,6 +77,12 @@ final class Leaderships {
     if (!present.equals(leaders) || !allMembersRun()) {
       leaders = present;
       steadySince = System.nanoTime();
+    }
+    if (self.startup() != Startup.DONE) {
+      List<PeerStatus> able = ablePeers();
+      for (SupervisedGroup group : cluster.replicas().groups()) {
+        inherited.observe(group.name(), group.status().leader(), able);
+      }
     }
     boolean steady = System.nanoTime() - steadySince > self.balanceDelay().toNanos();
     if (steady && !leaders.contains(cluster.node()) && !leaders.contains("")) {
@@ -95,12 +104,25 @@ final class Leaderships {
     } else if (!followLinks(hasWorkers)
         && !followWorkers(workers)
         && !followWarmth(hasWorkers)
-        && steady
-        && membersAreEquallyWarm()) {
+        && steady) {
+      balance(hasWorkers);
+    }
+  }
+
+  /**
+   * While only some members are warm, logs move only from the others to them. An even distribution
+   * would also take logs from the warm ones.
+   */
+  private void balance(Predicate<String> hasWorkers) {
+    // The catalog is the first log, and no message waits for its transfer.
+    List<SupervisedGroup> logs = cluster.replicas().groups();
+    if (membersAreEquallyWarm()) {
       if (!followOrder(hasWorkers)) {
-        // The catalog is the first log, and no message waits for its transfer.
-        transferOne(cluster.replicas().groups(), shares().receivers(), hasWorkers);
+        transferOne(logs, shares().receivers(), hasWorkers);
       }
+      steadySince = System.nanoTime();
+    } else if (self.startup() != Startup.DONE
+        && transferOne(logs, warmShares().receivers(), hasWorkers)) {
       steadySince = System.nanoTime();
     }
   }
@@ -194,10 +216,9 @@ final class Leaderships {
   }
 
   /**
-   * Transfers a log that this node has got in its warm-up, because another member has failed or
-   * drains. An election after a time-out can choose any member, and only a member with a complete
-   * log can win one. While all members can lead, a log is here because an operator wants this, or
-   * because all members were cold.
+   * Transfers a log that this node has got in its warm-up, because its leader has failed or drains.
+   * An election after a time-out can choose any member, and only a member with a complete log can
+   * win one. While all members can lead, {@link #balance} applies instead.
    *
    * @return whether a transfer has begun
    */
@@ -205,12 +226,30 @@ final class Leaderships {
     if (self.startup() == Startup.DONE || shares().others().size() == members().size() - 1) {
       return false;
     }
-    LeaderShares warm =
-        shares(peer -> peer.startup() == Startup.DONE && choice.isAsGood(peer.node()));
-    return transferOne(catalogLast(), warm.successors(), hasWorkers);
+    List<PeerStatus> able = ablePeers();
+    List<String> warm = warmShares().successors().stream().filter(this::isInAllLogs).toList();
+    for (SupervisedGroup group : catalogLast()) {
+      if (inherited.mayPassOn(group.name(), able)
+          && transferOne(List.of(group), warm, hasWorkers)) {
+        inherited.passOn(group.name());
+        return true;
+      }
+    }
+    return false;
   }
 
-  /** Otherwise an even distribution would take logs from warm members, and give them to others. */
+  /** A member that is being removed leaves one log after the other. */
+  private boolean isInAllLogs(String member) {
+    return cluster.replicas().groups().stream()
+        .allMatch(group -> cluster.members(group.name()).contains(member));
+  }
+
+  private List<PeerStatus> ablePeers() {
+    return cluster.link().peers().stream()
+        .filter(peer -> canLead(peer) && peer.startup() != Startup.LOADING)
+        .toList();
+  }
+
   private boolean membersAreEquallyWarm() {
     Set<String> members = members();
     Startup own = self.startup();
@@ -241,6 +280,10 @@ final class Leaderships {
   /** The shares of the members that have caught up since their start, and have working links. */
   private LeaderShares shares() {
     return shares(peer -> peer.startup() != Startup.LOADING && choice.isAsGood(peer.node()));
+  }
+
+  private LeaderShares warmShares() {
+    return shares(peer -> peer.startup() == Startup.DONE && choice.isAsGood(peer.node()));
   }
 
   private LeaderShares shares(Predicate<PeerStatus> wanted) {
