@@ -391,7 +391,7 @@ public final class Diagnosis {
               + " coordinators";
       case "ingest.queueAgeMax" ->
           "the node gets more messages than it can process, and a refused batch can count as one;"
-              + " send fewer, or see docs/operate/sizing.md";
+              + " its log names the clients, see docs/operate/overload.md";
       case "coordinate.deadLetterBytesMax" ->
           "retry or discard failed instances, see %s, or raise %s"
               .formatted(report.command("dead-letter list"), report.toRaise(limit));
