@@ -42,7 +42,10 @@ final class CommandFile {
     return ENDING.matcher(String.valueOf(file.getFileName())).replaceFirst("");
   }
 
-  /** Returns why a file is no command, and what to do. The text can follow "because". */
+  /**
+   * Returns the reason why a file cannot run as a command, with advice. The text can follow
+   * "because".
+   */
   static Optional<String> fault(Path file) {
     if (BACKUP.matcher(String.valueOf(file.getFileName())).matches()) {
       return Optional.of("its name is that of a backup copy; remove or rename it");

@@ -48,7 +48,7 @@ public final class CommandFolder implements AutoCloseable {
     return tasks;
   }
 
-  /** Reads the folder, and logs what has changed. Blocks. */
+  /** Reads the folder, and logs the changes. Blocks. */
   public synchronized void read() {
     FolderListing latest = list();
     failures = latest.failed() ? Math.min(failures + 1, FAILURES_MAX) : 0;

@@ -22,7 +22,7 @@ import java.util.Optional;
 /** A task type that runs an executable file. No process of an attempt outlasts it. */
 public final class CommandTask implements TaskPlugin {
 
-  /** What all commands accept and return. */
+  /** The parameters and the result that all commands have. */
   public static final TaskSignature SIGNATURE =
       TaskSignature.of("Runs a command of the worker.")
           .acceptingOthers()

@@ -14,7 +14,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * What a folder of commands contains at one moment. Each of its entries is in one component.
+ * The contents of a folder of commands at one moment. Each of its entries is in one component.
  *
  * @param commands the files by their task types
  * @param skipped the names of hidden files and of subfolders

@@ -26,7 +26,7 @@ final class WorkLimit {
   /** A round has stalled if it has had no reply for so long, and for twice the usual time. */
   private static final long STALL_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(500);
 
-  /** So many stalled messages do not count, so that messages which need another log can pass. */
+  /** Up to this number, stalled messages do not count. Messages for other logs can then pass. */
   private static final int STALLED_MAX = 4096;
 
   /** The excuse fades by one second in so many. */

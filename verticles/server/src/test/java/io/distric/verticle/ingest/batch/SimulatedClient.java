@@ -3,9 +3,7 @@ package io.distric.verticle.ingest.batch;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * What a client sends to a {@link SimulatedEntrances}, and what it has got back. Times are in ms.
- */
+/** A client of {@link SimulatedEntrances}, with its load and its replies. Times are in ms. */
 final class SimulatedClient {
 
   static final int UNLIMITED = Integer.MAX_VALUE;
