@@ -25,6 +25,7 @@ enum Limit {
   CATALOG_UPLOADS("catalog.uploadBytesMax"),
   STREAM_QUEUES("events that wait for the clients of event streams"),
   MESSAGES_IN_FLIGHT("ingest.inflightBytesMax"),
+  MESSAGE_COUNT_IN_FLIGHT("ingest.inflightMax"),
   REPLAYS("messages of a replay on a node, at most 64 MiB"),
   QUEUE_AGE("ingest.queueAgeMax"),
   FOLDER_AWAY("replica.folderAwayMax"),

@@ -110,7 +110,8 @@ public final class SourceIngest extends VerticleBase {
     context.runOnContext(
         event -> {
           meters.received(1, bytes);
-          evaluate(List.of(message.apply(pending.add(replies, 0, bytes, System.nanoTime()))));
+          InboundMessage alone = message.apply(pending.add(replies, 0, bytes, System.nanoTime()));
+          evaluate(List.of(alone), alone.evaluator(config.evaluate().instances()));
         });
     return done;
   }
@@ -155,7 +156,8 @@ public final class SourceIngest extends VerticleBase {
       }
     }
     if (!messages.isEmpty()) {
-      evaluate(messages);
+      // Each attempt has its own connection number, but all of them keep one order.
+      evaluate(messages, Math.floorMod(address.hashCode(), config.evaluate().instances()));
     }
   }
 
@@ -182,9 +184,9 @@ public final class SourceIngest extends VerticleBase {
     }
   }
 
-  private void evaluate(List<InboundMessage> messages) {
+  private void evaluate(List<InboundMessage> messages, int evaluator) {
     MessageBatch batch = new MessageBatch(address, InstantSource.system().millis(), messages);
-    int evaluator = messages.getFirst().evaluator(config.evaluate().instances());
+
     vertx.eventBus().send(Addresses.evaluator(evaluator), batch, Delivery.LOCAL);
   }
 
