@@ -150,7 +150,7 @@ final class CatalogWriter {
     Approvals approvals = proposals.approvals();
     CatalogOutcome outcome;
     try {
-      outcome = attempt(view, change, author, dryRun);
+      outcome = attempt(view, approvals, change, author, dryRun);
     } catch (RefusedException e) {
       outcome = new Refused(e.problem());
     }
@@ -182,12 +182,16 @@ final class CatalogWriter {
     return machine.view().current() == view.current() && proposals.approvals().equals(approvals);
   }
 
+  /**
+   * Checks and plans with the same {@code approvals}, because another node can close a proposal at
+   * any moment, which removes its content. The log then declines the change.
+   */
   private @Nullable CatalogOutcome attempt(
-      CatalogView view, CatalogChange change, Author author, boolean dryRun)
+      CatalogView view, Approvals approvals, CatalogChange change, Author author, boolean dryRun)
       throws RefusedException, InterruptedException {
-    proposals.check(change, author);
+    proposals.check(approvals, change, author);
     Done unchanged = new Done(view.current(), List.of(), List.of(), Optional.empty(), dryRun);
-    Optional<Done> ended = proposals.endApproval(change, author, unchanged);
+    Optional<Done> ended = proposals.endApproval(approvals, change, author, unchanged);
     if (ended.isPresent()) {
       return ended.get();
     }
@@ -195,7 +199,7 @@ final class CatalogWriter {
     memory.expect(view.current());
     // The planner and the editor read the same chunk of a changed item, so they share its cache.
     CatalogItems base = CatalogItems.current(view);
-    ChangePlan plan = plan(change, view, base, model);
+    ChangePlan plan = plan(change, view, approvals, base, model);
     if (plan.isEmpty()) {
       remember(change, plan, view.current(), dryRun);
       if (!dryRun) {
@@ -221,7 +225,8 @@ final class CatalogWriter {
     }
     loader.prepare(prepared);
     Activate activate =
-        activate(version, edited.root(), plan, proposals.what(change, plan), author);
+        activate(
+            version, edited.root(), plan, ProposalWriter.what(approvals, change, plan), author);
     CatalogEntry entry = proposals.entry(change, activate);
     try {
       return outcome(proposer.propose(notStored(edited.blobs(), view), entry), change, plan);
@@ -256,21 +261,23 @@ final class CatalogWriter {
     return new Done(catalogVersion, plan.changes(), warnings, plan.only(), dryRun);
   }
 
-  private ChangePlan plan(CatalogChange change, CatalogView view, CatalogItems base, Model model)
+  private ChangePlan plan(
+      CatalogChange change, CatalogView view, Approvals approvals, CatalogItems base, Model model)
       throws RefusedException {
     try {
-      return planner(view, base, model).plan(change);
+      return planner(view, approvals, base, model).plan(change);
     } catch (RefusedException e) {
       if (change instanceof CatalogChange.Folder folder && memory.knows(folder)) {
         // Read all files again, so that the diagnostics contain positions.
         memory.forget();
-        return planner(view, base, model).plan(change);
+        return planner(view, approvals, base, model).plan(change);
       }
       throw e;
     }
   }
 
-  private ChangePlanner planner(CatalogView view, CatalogItems base, Model model) {
+  private ChangePlanner planner(
+      CatalogView view, Approvals approvals, CatalogItems base, Model model) {
     return new ChangePlanner(
         view,
         new ItemMeanings(base, ItemNotes.of(view), loader.inherited()),
@@ -279,7 +286,7 @@ final class CatalogWriter {
         types,
         clock.millis(),
         memory,
-        proposals.approvals(),
+        approvals,
         upgrade.allowsModelSettings());
   }
 

@@ -61,12 +61,12 @@ final class ProposalWriter {
    * Refuses the approval of a proposal by a client that cannot approve it, and an emergency change
    * by an unknown author.
    */
-  void check(CatalogChange change, Author author) throws RefusedException {
+  void check(Approvals approvals, CatalogChange change, Author author) throws RefusedException {
     if (change instanceof CatalogChange.Approve approve) {
-      refuse(approvals().refusalOfApproval(approve.proposal(), author.who(), clock.millis()));
+      refuse(approvals.refusalOfApproval(approve.proposal(), author.who(), clock.millis()));
     }
     if (change instanceof CatalogChange.Emergency
-        && approvals().required()
+        && approvals.required()
         && author.who().equals(Client.ANONYMOUS)) {
       throw new RefusedException(
           ProblemCode.SECOND_PERSON,
@@ -103,10 +103,10 @@ final class ProposalWriter {
   }
 
   /** Describes a change for its audit record. */
-  String what(CatalogChange change, ChangePlan plan) {
+  static String what(Approvals approvals, CatalogChange change, ChangePlan plan) {
     return switch (change) {
       case CatalogChange.Approve approve -> {
-        Proposal proposal = approvals().find(approve.proposal()).orElseThrow();
+        Proposal proposal = approvals.find(approve.proposal()).orElseThrow();
         yield "approve proposal %d by '%s': %s%s"
             .formatted(proposal.id(), proposal.who(), proposal.what(), note(approve.comment()));
       }
@@ -142,7 +142,7 @@ final class ProposalWriter {
         new ReviewStep.Propose(
             kind,
             outcome.catalogVersion(),
-            what(change, plan),
+            what(approvals(), change, plan),
             parts.stream().map(Blob::hash).toList(),
             replace);
     CatalogApplied applied = proposer.propose(parts, review(author, step));
@@ -187,10 +187,11 @@ final class ProposalWriter {
    * Switches approval off if the change approves a proposal to do so. Returns empty for all other
    * changes.
    */
-  Optional<Done> endApproval(CatalogChange change, Author author, Done unchanged)
+  Optional<Done> endApproval(
+      Approvals approvals, CatalogChange change, Author author, Done unchanged)
       throws RefusedException, InterruptedException {
     if (!(change instanceof CatalogChange.Approve approve)
-        || approvals().find(approve.proposal()).orElseThrow().kind() != Kind.END_OF_APPROVAL) {
+        || approvals.find(approve.proposal()).orElseThrow().kind() != Kind.END_OF_APPROVAL) {
       return Optional.empty();
     }
     ReviewStep step = new ReviewStep.Decide(approve.proposal(), Status.APPROVED, approve.comment());

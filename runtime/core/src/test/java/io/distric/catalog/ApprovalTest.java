@@ -143,6 +143,23 @@ final class ApprovalTest {
   }
 
   @Test
+  void shouldRefuseAnApprovalIfTheProposalIsClosedAfterItsCheck() throws Exception {
+    // given
+    require();
+    propose(bundle("rule a 1"));
+    CatalogEntry rejection = new CatalogEntry.Review(1_000, "eve", "", decide(1, Status.REJECTED));
+    harness.atNextClockRead.set(
+        () -> harness.group.submit(CatalogEntryCodec.encode(rejection)).join());
+
+    // when
+    Problem problem = refused(approve(1), BOB);
+
+    // then
+    assertEquals(ProblemCode.PROPOSAL_CLOSED.code(), problem.code());
+    assertNull(harness.find(rule("a")));
+  }
+
+  @Test
   void shouldRejectWithdrawAndExpireProposals() throws Exception {
     // given
     require();

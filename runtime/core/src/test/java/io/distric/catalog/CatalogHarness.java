@@ -35,6 +35,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -47,6 +48,10 @@ public final class CatalogHarness implements AutoCloseable {
   public static final Author AUTHOR = new Author("test", "127.0.0.1");
 
   public final AtomicLong now = new AtomicLong(1_000);
+
+  /** Runs once, and so lets a test act in the middle of a change. */
+  final AtomicReference<Runnable> atNextClockRead = new AtomicReference<>(() -> {});
+
   final List<LiveEvent> news = new CopyOnWriteArrayList<>();
   final Map<String, TaskPlugin> plugins = new HashMap<>();
   private final NodeConfig node;
@@ -83,10 +88,15 @@ public final class CatalogHarness implements AutoCloseable {
         feature -> feature.isIn(level),
         () -> meaning,
         node,
-        () -> Instant.ofEpochMilli(now.get()),
+        this::readClock,
         news::add,
         registry,
         with);
+  }
+
+  private synchronized Instant readClock() {
+    atNextClockRead.getAndSet(() -> {}).run();
+    return Instant.ofEpochMilli(now.get());
   }
 
   CatalogOutcome apply(CatalogChange change) {
