@@ -19,6 +19,7 @@ from benchmarks.product import Product
 from benchmarks.run import LONG_FACTOR, Options, Part, Run
 
 WORK = ROOT / "target/benchmark"
+WITH_BASELINE = {"messages", "workflows", "commands"}
 DESCRIPTION = """\
 Measures DistriC on this machine, and writes the figures into README.md and
 docs/internals/benchmarks.md.
@@ -64,7 +65,7 @@ def parse() -> argparse.Namespace:
         "--baseline",
         type=command,
         metavar="COMMAND",
-        help="the ./distric of another release, for the parts workflows and commands",
+        help="the ./distric of another release, for the parts messages, workflows and commands",
     )
     add = parser.add_mutually_exclusive_group().add_argument
     add("--quick", action="store_true", help="try the parts with little work; save no figures")
@@ -80,8 +81,8 @@ def parse() -> argparse.Namespace:
     for name in given.parts:
         if name not in PARTS and name not in GROUPS:
             parser.error(f"there is no part '{name}'; choose from {', '.join([*PARTS, *GROUPS])}")
-    if given.baseline and given.parts and not {"workflows", "commands"} & set(given.parts):
-        parser.error("--baseline needs the part workflows or commands")
+    if given.baseline and given.parts and not WITH_BASELINE & set(given.parts):
+        parser.error("--baseline needs the part messages, workflows or commands")
     return given
 
 

@@ -2,12 +2,11 @@
 
 import time
 from collections.abc import Callable
-from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack
 
 from benchmarks import BenchmarkError, catalogs, loads, nodes, restate, web
 from benchmarks.product import Product
-from benchmarks.results import Figure, percentile
+from benchmarks.results import percentile
 from benchmarks.run import Part, Run
 
 LAYOUT = nodes.Layout(catalogs.THREE_TASKS, coordinators=1, workers=1)
@@ -41,18 +40,6 @@ def in_turns(run: Run, floods: list[loads.Flood]) -> list[list[loads.Turn]]:
     return turns
 
 
-def compare(run: Run, ours: loads.Flood, theirs: loads.Flood) -> None:
-    """Runs both at once. In turns, the machine's speed would vary more than releases differ."""
-    ours.resume()
-    theirs.resume()
-    with ThreadPoolExecutor(2) as pool:
-        pairs = [list(pool.map(lambda it: it.turn(6), (ours, theirs))) for _ in run.turns(7)]
-    rates = (100 * one.rate / other.rate for one, other in pairs)
-    costs = (100 * one.micros("n1") / other.micros("n1") for one, other in pairs)
-    print(f"  rate compared with the baseline: {Figure.of(rates, '%')}")
-    print(f"  CPU time of the server compared with the baseline: {Figure.of(costs, '%')}")
-
-
 def measure_distric(run: Run) -> None:
     messages = catalogs.three_task_messages(run)
     with ExitStack() as clusters, ExitStack() as generators:
@@ -69,7 +56,7 @@ def measure_distric(run: Run) -> None:
         floods = [flood for _, flood in started]
         [ours] = in_turns(run, floods[:1])
         if run.options.baseline:
-            compare(run, *floods)
+            loads.compare(run, "workflows", *floods)
         generators.close()
         run.record("rate", (turn.rate for turn in ours), "/s")
         run.record("server_cpu", (turn.micros("n1") for turn in ours), "µs")
