@@ -145,10 +145,12 @@ final class BulkActions {
     BulkOrder order =
         new BulkOrder(
             id, stored, sender, clock.millis(), before, commands.versions(request.operation()));
+    // The log entry wakes the runner, which can end the action before this request is answered.
+    Action started = Action.of(order, table.values());
     String position =
         gateway.submit(
             ClusterTable.PARTITION, new Command.SetValue(order.key(), order.toBytes(), null));
-    return new Changed<>(Action.of(order, table.values()), position);
+    return new Changed<>(started, position);
   }
 
   private Changed<Action> repeated(BulkOrder earlier, BulkRequest request, String body) {

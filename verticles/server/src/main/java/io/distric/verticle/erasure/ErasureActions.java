@@ -127,10 +127,12 @@ final class ErasureActions {
     ErasureOrder order =
         new ErasureOrder(
             erasure(id, request), request.cancels(), request.dryRun(), sender, clock.millis());
+    // The log entry wakes the runner, which can end the action before this request is answered.
+    Action started = action(order);
     String position =
         gateway.submit(
             ClusterTable.PARTITION, new Command.SetValue(order.key(), order.toBytes(), null));
-    return new Changed<>(action(order), position);
+    return new Changed<>(started, position);
   }
 
   /** Instances store a declared number in one spelling, and a hash finds no other one. */
