@@ -35,6 +35,9 @@ public final class CommandTask implements TaskPlugin {
   /** Time in which a child such as {@code tee} can write the rest of the output. */
   private static final Duration LATE_OUTPUT = Duration.ofSeconds(1);
 
+  /** Time to empty the pipes after all known processes have ended, even on a stalled host. */
+  private static final Duration READING_MAX = Duration.ofSeconds(10);
+
   /** A longer line is left out of an error, because a cut could keep a secret from being masked. */
   private static final int QUOTED_CHARS_MAX = 500;
 
@@ -110,7 +113,7 @@ public final class CommandTask implements TaskPlugin {
     } finally {
       supervisor.end(command, reason, log::warn);
     }
-    if (!streams.awaitEnd(LATE_OUTPUT)) {
+    if (!streams.awaitEnd(READING_MAX)) {
       log.warn(
           "a process that the worker cannot find keeps the output of the command open; the attempt"
               + " ends without it");
