@@ -113,11 +113,14 @@ public final class IngestLimits {
    * Returns the limit whose last part a client would take although it is kept for others, or null.
    */
   private @Nullable MessageLimit takenReserve(String client, int messages) {
+    if (!queues.keepsRoom()) {
+      return null;
+    }
     long allowed = (long) config.inflightMax() * priorities.percent(client) / ALL;
     boolean tooMany = 100L * (pending.size() + messages) > HEAVY_PERCENT * allowed;
     MemoryBudget memory = pending.memory();
     long bytes = memory.bytesMax() / ALL * (ALL - HEAVY_PERCENT) + messages * PendingTable.OVERHEAD;
-    if ((!tooMany && memory.hasRoomFor(bytes)) || !queues.keepsRoom() || !queues.isHeavy(client)) {
+    if ((!tooMany && memory.hasRoomFor(bytes)) || !queues.isHeavy(client)) {
       return null;
     }
     return tooMany ? MessageLimit.INFLIGHT : MessageLimit.INFLIGHT_BYTES;
