@@ -50,7 +50,7 @@ final class SignalAdviceTest {
         state { paid: rounds.paid }
       }
       workflow brief {
-        defaults { retention: 3s }
+        defaults { retention: 10s }
         key input.id
         repeat rounds: until false with { max: 100 } {
           carry paid: 0 then rounds.paid + payment.result.amount

@@ -77,6 +77,7 @@ final class SupervisorTest {
       List<ProcessHandle> others = ProcessHandle.current().children().toList();
       Supervisor.Started command = run(supervisor, Scripts.FAMILY);
       Scripts.awaitFamily(dir);
+      Scripts.await("the watchdog runs", () -> watchdog(others, command).isPresent());
       ProcessHandle first = watchdog(others, command).orElseThrow();
 
       // when

@@ -211,7 +211,8 @@ final class CommandAttemptsTest {
     // when
     Command report =
         run(
-            "(while kill -0 $$ 2>/dev/null; do :; done; for n in 1 2 3; do env echo $n; done) &",
+            "trap '' TERM; (while kill -0 $$ 2>/dev/null; do :; done;"
+                + " for n in 1 2 3; do env echo $n; done) &",
             Map.of());
 
     // then

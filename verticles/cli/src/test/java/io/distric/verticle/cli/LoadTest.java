@@ -113,7 +113,7 @@ final class LoadTest {
     console.run(
         "load -o json --url "
             + url
-            + " --rate 1000 --for 2s --warmup 1s --connections 1 --grace 0s");
+            + " --rate 1000 --for 8s --warmup 1s --connections 1 --grace 0s");
 
     // then
     JsonObject result = new JsonObject(console.out());
