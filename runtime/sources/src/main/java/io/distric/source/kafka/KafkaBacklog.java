@@ -1,6 +1,7 @@
 package io.distric.source.kafka;
 
 import io.distric.command.RefusedRecord;
+import io.distric.command.SourceOffset;
 import io.distric.source.Delivery;
 import io.distric.source.SourceNode;
 import io.distric.source.SourceRecord;
@@ -23,7 +24,7 @@ import java.util.stream.Collectors;
  * <p>While a partition of the cluster is full, the signals that would empty it can be far behind a
  * refused start. So the reader reads on, and the batch of a part grows. Each attempt passes all
  * waiting records in their order, and the node keeps those for one business key in this order. The
- * position of a part moves when its whole batch is processed.
+ * position of a part moves up to its first waiting record.
  */
 final class KafkaBacklog {
 
@@ -150,35 +151,46 @@ final class KafkaBacklog {
   }
 
   private List<KafkaPart> finishBatches(Set<String> reassigned) throws InterruptedException {
-    Set<String> open = waiting.stream().map(it -> it.place().part()).collect(Collectors.toSet());
+    Map<String, Long> firstWaiting =
+        waiting.stream()
+            .map(SourceRecord::place)
+            .collect(Collectors.toMap(SourceOffset::part, SourceOffset::offset, Math::min));
     List<KafkaPart> left = new ArrayList<>();
     for (Batch batch : List.copyOf(batches.values())) {
       String name = batch.part.name();
-      if (open.contains(name)) {
+      Long first = firstWaiting.get(name);
+      if (first != null) {
+        // If this fails, the next attempt repeats it.
+        var _ = moveTo(batch, first);
         continue;
       }
       batches.remove(name);
       // Another node reads the records that this one has not delivered.
-      if (reassigned.contains(name) || !moveBehind(batch)) {
+      if (reassigned.contains(name) || !moveTo(batch, batch.end)) {
         left.add(batch.part);
       }
     }
     return left;
   }
 
-  /** Moves the position of a part to the end of its batch. Returns whether that has succeeded. */
-  private static boolean moveBehind(Batch batch) throws InterruptedException {
-    // Must be stored first: with the next batch, all earlier records count as processed.
-    List<RefusedRecord> invalid = batch.invalid;
-    invalid.sort(Comparator.comparingLong(RefusedRecord::offset));
+  /** Moves the position of a part within its batch. Returns whether that has succeeded. */
+  private static boolean moveTo(Batch batch, long position) throws InterruptedException {
+    // Must be stored first: all records before the position count as processed.
+    List<RefusedRecord> invalid =
+        batch.invalid.stream()
+            .filter(record -> record.offset() < position)
+            .sorted(Comparator.comparingLong(RefusedRecord::offset))
+            .toList();
     for (int from = 0; from < invalid.size(); from += ENTRY_RECORDS_MAX) {
       int to = Math.min(invalid.size(), from + ENTRY_RECORDS_MAX);
-      long next = to == invalid.size() ? batch.end : invalid.get(to).offset();
+      long next = to == invalid.size() ? position : invalid.get(to).offset();
       if (!batch.part.store(next, invalid.subList(from, to))) {
         return false;
       }
+      batch.invalid.removeIf(record -> record.offset() < next);
     }
-    batch.part.moveTo(batch.end);
+    batch.part.moveTo(position);
+    batch.read = Math.min(batch.read, batch.end - position);
     return true;
   }
 }

@@ -101,6 +101,31 @@ final class KafkaBacklogTest {
     }
   }
 
+  @Test
+  void shouldMoveThePositionWhileLaterStartsStillWait() throws Exception {
+    // given
+    Map<String, String> config = create("steady");
+    try (ReadingNode node = new ReadingNode(dir, RULES, config)) {
+      send("steady", "placed", 1, 2, 3, 4);
+      await(node, () -> node.state().contains(LIMIT));
+      kafka.send("steady", 0, "a", "{");
+      send("steady", "placed", 5);
+      kafka.send("steady", 0, "a", "{");
+
+      // when
+      send("steady", "shipped", 1);
+
+      // then: only the invalid record before the waiting start is stored
+      await(node, () -> !node.refused().isEmpty());
+      assertEquals(List.of("kafka/steady/0 4 DC-1001"), node.refused());
+      await(node, () -> node.metric("distric_source_lag") == 3);
+    }
+    try (ReadingNode node = new ReadingNode(dir, RULES, config)) {
+      send("steady", "shipped", 2);
+      await(node, () -> node.refused().size() == 2 && node.instances().size() == 5);
+    }
+  }
+
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void shouldHoldASignalBehindTheRefusedStartOfAnotherTopic(boolean windows) throws Exception {
