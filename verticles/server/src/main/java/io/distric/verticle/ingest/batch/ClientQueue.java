@@ -36,6 +36,9 @@ final class ClientQueue {
   private int waiting;
   private int inWork;
 
+  /** The memory of the messages that wait or are in work. */
+  private long bytes;
+
   /** The queue with the lowest turn is next. Each message that leaves raises it by 1 / weight. */
   private double turn;
 
@@ -81,6 +84,7 @@ final class ClientQueue {
     request.enqueue(now);
     requests.add(request);
     waiting += request.size();
+    bytes += request.bytes();
     traffic.arrived += request.size();
   }
 
@@ -96,15 +100,18 @@ final class ClientQueue {
     lastWaitedAt = now;
     Request request = requests.remove();
     waiting -= request.size();
+    bytes -= request.bytes();
     return request;
   }
 
-  void beganWork(int messages) {
-    inWork += messages;
+  void beganWork(Request request) {
+    inWork += request.size();
+    bytes += request.bytes();
   }
 
   void endedWork(Request request) {
     inWork -= request.size();
+    bytes -= request.bytes();
     traffic.answered += request.hasTimedOut() ? 0 : request.size();
   }
 
@@ -195,6 +202,10 @@ final class ClientQueue {
 
   int inWork() {
     return inWork;
+  }
+
+  long bytes() {
+    return bytes;
   }
 
   double turn() {

@@ -149,7 +149,7 @@ public final class ClientQueues {
 
   private void beginWork(ClientQueue queue, Request request, long now) {
     limit.add(request, now);
-    queue.beganWork(request.size());
+    queue.beganWork(request);
   }
 
   private void endWork(Request request) {
@@ -265,8 +265,8 @@ public final class ClientQueues {
   /**
    * Notes that a client overloads the node if it has filled a limit itself, which has refused it.
    */
-  void blameIfHeavy(String client, int messages) {
-    if (isHeavy(client)) {
+  void blameIfHeavy(String client, int messages, MessageLimit reached) {
+    if (isHeavy(client, reached)) {
       blame(queueOf(client), messages, clock.getAsLong());
     }
   }
@@ -304,12 +304,18 @@ public final class ClientQueues {
   }
 
   /**
-   * Returns whether a client has at least half as many messages without a reply as the average one.
+   * Returns whether a client takes much of a limit that is nearly full. That is half as many open
+   * messages as the average client has, or a quarter of an equal share of the memory. The part is
+   * smaller for memory, because uploads and other servers use it too.
    */
-  boolean isHeavy(String client) {
+  boolean isHeavy(String client, MessageLimit reached) {
     ClientQueue queue = clients.get(client);
-    long open = queue == null ? 0 : queue.waiting() + queue.inWork();
-    return open > 0 && 2 * open * clients.size() >= pending.size();
+    if (queue == null || queue.bytes() == 0) {
+      return false;
+    }
+    return reached == MessageLimit.INFLIGHT_BYTES
+        ? 4 * queue.bytes() * clients.size() >= pending.memory().bytesMax()
+        : 2L * (queue.waiting() + queue.inWork()) * clients.size() >= pending.size();
   }
 
   /**

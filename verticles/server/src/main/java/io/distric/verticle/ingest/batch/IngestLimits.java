@@ -118,12 +118,25 @@ public final class IngestLimits {
     }
     long allowed = (long) config.inflightMax() * priorities.percent(client) / ALL;
     boolean tooMany = 100L * (pending.size() + messages) > HEAVY_PERCENT * allowed;
+    if (tooMany && queues.isHeavy(client, MessageLimit.INFLIGHT)) {
+      return MessageLimit.INFLIGHT;
+    }
     MemoryBudget memory = pending.memory();
     long bytes = memory.bytesMax() / ALL * (ALL - HEAVY_PERCENT) + messages * PendingTable.OVERHEAD;
-    if ((!tooMany && memory.hasRoomFor(bytes)) || !queues.isHeavy(client)) {
-      return null;
-    }
-    return tooMany ? MessageLimit.INFLIGHT : MessageLimit.INFLIGHT_BYTES;
+    return !memory.hasRoomFor(bytes) && queues.isHeavy(client, MessageLimit.INFLIGHT_BYTES)
+        ? MessageLimit.INFLIGHT_BYTES
+        : null;
+  }
+
+  /**
+   * Counts a request for which there is no memory, and returns its error.
+   *
+   * @param client empty if it is unknown
+   */
+  public Problem noMemory(String client) {
+    meters.shed(MessageLimit.INFLIGHT_BYTES, 1);
+    queues.blameIfHeavy(client, 1, MessageLimit.INFLIGHT_BYTES);
+    return pending.memory().refusal();
   }
 
   /** Counts messages for the limits of the node, and then for the rate of the client's key. */
@@ -159,7 +172,7 @@ public final class IngestLimits {
     }
     if (!pending.hasRoomFor(messages)) {
       meters.shed(MessageLimit.INFLIGHT, messages);
-      queues.blameIfHeavy(client, messages);
+      queues.blameIfHeavy(client, messages, MessageLimit.INFLIGHT);
       return ProblemCode.OVERLOADED.retry(
           pending.size()
               + " messages are in flight, and "
@@ -201,7 +214,7 @@ public final class IngestLimits {
       return null;
     }
     meters.shed(MessageLimit.INFLIGHT, messages);
-    queues.blameIfHeavy(client, messages);
+    queues.blameIfHeavy(client, messages, MessageLimit.INFLIGHT);
     String reserved =
         percent < ALL
             ? ", but accepts messages of client '%s' only below %d %% (see ingest.priorities)"

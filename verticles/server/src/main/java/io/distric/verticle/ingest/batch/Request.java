@@ -23,6 +23,7 @@ final class Request implements PendingTable.Answer {
   private final Consumer<Request> afterWork;
   private List<InboundMessage> messages = new ArrayList<>(1);
   private int size;
+  private long bytes;
   private int replies;
   private boolean timedOut;
   private boolean stored;
@@ -46,6 +47,7 @@ final class Request implements PendingTable.Answer {
   void add(InboundMessage message) {
     messages.add(message);
     size++;
+    bytes += message.length() + PendingTable.OVERHEAD;
   }
 
   /** Returns the messages, and forgets them. */
@@ -85,6 +87,11 @@ final class Request implements PendingTable.Answer {
 
   int size() {
     return size;
+  }
+
+  /** Returns the memory that its messages take until their replies. */
+  long bytes() {
+    return bytes;
   }
 
   @SuppressWarnings("ReferenceEquality")

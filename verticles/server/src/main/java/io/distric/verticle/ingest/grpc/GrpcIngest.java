@@ -14,7 +14,6 @@ import io.distric.grpc.v1.SendResponse;
 import io.distric.protocol.Addresses;
 import io.distric.protocol.Evaluator;
 import io.distric.protocol.InboundMessage;
-import io.distric.telemetry.MessageLimit;
 import io.distric.tracing.Tracing;
 import io.distric.verticle.http.KeyGate;
 import io.distric.verticle.http.Refused;
@@ -259,8 +258,7 @@ public final class GrpcIngest {
       return ProblemCode.NOT_READY.retry("the node is shutting down", RETRY_SECONDS);
     }
     if (!pending.memory().hasRoomFor(length)) {
-      meters.shed(MessageLimit.INFLIGHT_BYTES, 1);
-      return pending.memory().refusal();
+      return limits.noMemory(client.name());
     }
     return limits.refusal(client, 1);
   }

@@ -5,7 +5,6 @@ import io.distric.api.Problem;
 import io.distric.api.ProblemCode;
 import io.distric.api.Receipt;
 import io.distric.api.Reply;
-import io.distric.telemetry.MessageLimit;
 import io.distric.verticle.http.HttpResponses;
 import io.distric.verticle.http.Refused;
 import io.distric.verticle.http.Warnings;
@@ -163,8 +162,8 @@ public final class MessageResource implements Upload.Receiver {
 
   @Override
   public void tooMuch(HttpServerRequest request) {
-    parts.meters().shed(MessageLimit.INFLIGHT_BYTES, 1);
-    HttpResponses.problem(request, parts.pending().memory().refusal());
+    Client client = parts.gate().identify(request);
+    HttpResponses.problem(request, parts.limits().noMemory(client == null ? "" : client.name()));
   }
 
   @Override

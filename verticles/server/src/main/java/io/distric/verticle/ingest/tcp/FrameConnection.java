@@ -283,7 +283,7 @@ final class FrameConnection implements FrameReader.Receiver {
 
   @Override
   public void overloaded(int id) {
-    refused(id, port.overloaded(parts));
+    refused(id, parts.limits().noMemory(clientName));
   }
 
   @Override

@@ -1,10 +1,8 @@
 package io.distric.verticle.ingest.tcp;
 
 import io.distric.access.Client;
-import io.distric.api.Problem;
 import io.distric.api.ProblemCode;
 import io.distric.config.NodeConfig;
-import io.distric.telemetry.MessageLimit;
 import io.distric.verticle.http.ClientPorts;
 import io.distric.verticle.http.Refused;
 import io.distric.verticle.ingest.batch.IngestLimits;
@@ -177,12 +175,6 @@ public final class FramePort {
     Refused.ifPresent(target.limits().refusal(client, body.size()));
     target.meters().received(body.size(), bytes.length);
     return body;
-  }
-
-  /** Counts a frame for which there is no memory, and returns its error. */
-  Problem overloaded(IngestParts target) {
-    target.meters().shed(MessageLimit.INFLIGHT_BYTES, 1);
-    return target.pending().memory().refusal();
   }
 
   /** Returns the maximum length of a body. */

@@ -293,7 +293,7 @@ final class EndpointRequest implements Upload.Receiver {
     Problem refusal =
         memory.hasRoomFor(bytes + copiedBytes)
             ? parts.limits().refusal(client, messages)
-            : memory.refusal();
+            : parts.limits().noMemory(client);
     if (!request.response().closed()) {
       parts.limits().headers(client).forEach(request.response()::putHeader);
     }

@@ -174,7 +174,7 @@ final class SimulatedEntrances {
       Request request = queues.begin(client.name, now, work);
       for (int item = 0; item < client.batch; item++) {
         work.correlations[item] = pending.add(request, item, 2, 0);
-        request.add(message(work.correlations[item]));
+        request.add(message(work.correlations[item], BODY));
       }
       waiting.put(request, work);
       if (queues.passes(request)) {
@@ -230,7 +230,7 @@ final class SimulatedEntrances {
     }
   }
 
-  private static InboundMessage message(long correlation) {
+  static InboundMessage message(long correlation, byte[] body) {
     return new InboundMessage(
         correlation,
         "",
@@ -238,9 +238,9 @@ final class SimulatedEntrances {
         null,
         null,
         null,
-        BODY,
+        body,
         0,
-        0,
+        body.length,
         null,
         TaggedFields.NONE,
         InboundMessage.Format.JSON,
