@@ -339,7 +339,7 @@ final class Leaderships {
   private static CompletableFuture<Void> waitAfter(Throwable failure, String group) {
     LOG.warn(
         "This node still leads replicated log '{}', because the transfer of the leadership failed:"
-            + " {}. It is tried again in {} s",
+            + " {}. The next transfer can begin in {} s",
         group,
         failure.toString(),
         RETRY_SECONDS);
