@@ -1,6 +1,7 @@
 package io.distric.verticle.gossip;
 
 import io.distric.config.GossipConfig;
+import io.distric.verticle.vertx.Datagrams;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
@@ -32,8 +33,8 @@ record Sockets(DatagramSocket udp, NetServer tcp, int port) {
   private static Future<Sockets> open(
       Vertx vertx, GossipConfig config, int port, Handler<NetSocket> accept, int tries) {
     DatagramSocket udp =
-        vertx.createDatagramSocket(
-            new DatagramSocketOptions().setIpV6(config.host().indexOf(':') >= 0));
+        Datagrams.create(
+            vertx, new DatagramSocketOptions().setIpV6(config.host().indexOf(':') >= 0));
     NetServer tcp =
         vertx
             .createNetServer(new NetServerOptions().setTcpNoDelay(true).setAcceptBacklog(BACKLOG))
