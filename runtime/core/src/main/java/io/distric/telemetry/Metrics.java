@@ -126,6 +126,9 @@ public final class Metrics {
   /** Gauge: open workflow instances, by tag {@link #PARTITION}. */
   public static final String INSTANCES_OPEN = "distric.instances.open";
 
+  /** Gauge: 1 while open instances fill a partition, by tag {@link #PARTITION}. */
+  public static final String INSTANCES_FULL = "distric.instances.full";
+
   /** Gauge: failed instances that can be retried, by tag {@link #PARTITION}. */
   public static final String DEAD_LETTERS = "distric.dead.letters";
 

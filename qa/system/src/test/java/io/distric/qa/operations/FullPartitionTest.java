@@ -119,6 +119,27 @@ final class FullPartitionTest {
   }
 
   @Test
+  void shouldBeAProblemForDoctorUntilThereIsRoom() throws Exception {
+    try (LocalNode node = full(SHOP)) {
+      // given
+      String finding = "so that new workflows are refused";
+      await("the finding", () -> problems(node).contains(finding));
+
+      // when
+      assertEquals(202, node.send(json("shipped 1")).statusCode());
+
+      // then
+      await("the end of the finding", () -> !problems(node).contains(finding));
+    }
+  }
+
+  /** Returns the output of doctor if it has found a problem. */
+  private static String problems(LocalNode node) {
+    Console console = new Console();
+    return console.run("doctor --url " + node.node().url()) == 1 ? console.out() : "";
+  }
+
+  @Test
   void shouldHoldActionsThatCouldReachARefusedMessage() throws Exception {
     try (LocalNode node = full(SHOP)) {
       // when

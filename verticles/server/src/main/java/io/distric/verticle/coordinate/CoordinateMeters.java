@@ -13,6 +13,7 @@ import io.distric.telemetry.Metrics;
 import io.distric.telemetry.StoredMeters;
 import io.distric.tracing.LogIds;
 import io.distric.tracing.Tracing;
+import io.distric.verticle.refusal.StorageLimits;
 import io.distric.workflow.outcome.Applied;
 import io.distric.workflow.state.views.FailureKind;
 import io.micrometer.core.instrument.Counter;
@@ -108,6 +109,7 @@ final class CoordinateMeters {
   }
 
   void registerGauges(PartitionMachine machine, CoordinateConfig limits) {
+    gauge(Metrics.INSTANCES_FULL, machine, it -> StorageLimits.isFull(limits, it.engine()) ? 1 : 0);
     gauge(Metrics.DEAD_LETTERS_KEEP, machine, _ -> limits.keepDeadLetters() ? 1 : 0);
     StoredMeters stored = new StoredMeters(registry, group);
     stored.add(

@@ -387,10 +387,7 @@ public final class Partitions implements AutoCloseable {
 
   /** Whether a partition refuses messages because of the number or size of its open instances. */
   public boolean isFull(int partition, CoordinateConfig config) {
-    PartitionEngine engine = machine(partition).engine();
-    return StorageLimits.ofPartition(
-            config, engine.gauges().openInstances(), engine.memory().heapBytes())
-        != null;
+    return StorageLimits.isFull(config, machine(partition).engine());
   }
 
   public FileJournal journal(int partition) {

@@ -12,8 +12,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Finds coordinators that refuse clients because of an overload, and tasks that have waited for
- * long. Older releases have neither metric, and so cause no finding.
+ * Finds coordinators that refuse clients because of an overload, full partitions, and tasks that
+ * have waited for long. Older releases lack these metrics, and so cause no finding.
  *
  * <p>No finding begins with the name of a namespace. The command would take it from a coordinator
  * too, with other figures, and print both; see {@link Findings#addOfCoordinator}.
@@ -21,6 +21,7 @@ import java.util.stream.Collectors;
 final class OverloadFindings {
 
   private static final String OVERLOAD = "distric_ingest_overload_seconds";
+  private static final String FULL = "distric_instances_full";
   private static final String WAITING = "distric_tasks_waiting_seconds";
 
   /** From this wait on, a task gets a finding. */
@@ -50,6 +51,9 @@ final class OverloadFindings {
             .toList();
     List<Finding> findings = new ArrayList<>();
     reports.forEach(report -> overload(report, waits).ifPresent(findings::add));
+    if (reports.stream().anyMatch(report -> report.metrics().sum(FULL) > 0)) {
+      findings.add(full(reports.getFirst()));
+    }
     longWaits(reports.getFirst(), waits, false).ifPresent(findings::add);
     longWaits(reports.getFirst(), waits, true).ifPresent(findings::add);
     return findings;
@@ -80,6 +84,15 @@ final class OverloadFindings {
             "let these clients send less, and wait for the time in Retry-After. If their load is"
                 + " normal, check the CPU and the disk of the coordinators; see"
                 + " docs/operate/overload.md"));
+  }
+
+  private static Finding full(Report report) {
+    return new Finding(
+        true,
+        "open instances%s fill coordinate.openInstancesMax or coordinate.openBytesMax, so that new workflows are refused"
+            .formatted(inNamespace(report)),
+        "%s says why an instance does not end. Add workers, cancel instances, or raise the limit; see docs/operate/overload.md"
+            .formatted(report.command("instance why ID")));
   }
 
   /** Only a hint, because a large batch can wait for long without any fault. */

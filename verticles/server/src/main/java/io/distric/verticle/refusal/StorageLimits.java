@@ -5,6 +5,7 @@ import io.distric.api.ProblemCode;
 import io.distric.command.Hold;
 import io.distric.config.CoordinateConfig;
 import io.distric.telemetry.MessageLimit;
+import io.distric.workflow.PartitionEngine;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -78,6 +79,12 @@ public final class StorageLimits {
       return MessageLimit.OPEN_INSTANCES;
     }
     return openBytes >= openBytesMax(config) ? MessageLimit.OPEN_BYTES : null;
+  }
+
+  /** Returns whether the open instances of a partition have reached a limit. Any thread. */
+  public static boolean isFull(CoordinateConfig config, PartitionEngine engine) {
+    return ofPartition(config, engine.gauges().openInstances(), engine.memory().heapBytes())
+        != null;
   }
 
   /** Returns the use of the limit of open instances that has the higher use, in percent. */

@@ -283,7 +283,7 @@ public final class ClientQueues {
     return ProblemCode.OVERLOADED.retry(
         "the node is overloaded: client '"
             + queue.client()
-            + "' sends more than it can answer within "
+            + "' sends more than the node can answer within "
             + reached.key()
             + "; try again, and send more slowly",
         RETRY_SECONDS);
