@@ -5,48 +5,52 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.distric.config.ConfigLoader;
 import io.distric.config.GossipConfig;
 import io.vertx.core.Vertx;
-import io.vertx.junit5.VertxExtension;
-import java.net.DatagramPacket;
-import java.net.DatagramSocket;
+import io.vertx.core.VertxOptions;
+import io.vertx.core.net.NetSocket;
 import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-@ExtendWith(VertxExtension.class)
+/** Tests ports that are free for UDP but used for TCP. */
 final class SocketsTest {
 
-  @Test
-  void shouldReadSeveralWaitingDatagramsInOneTurnOfTheEventLoop(Vertx vertx) throws Exception {
-    // given: the first datagram keeps the loop busy until all are sent
-    GossipConfig config = ConfigLoader.with(Map.of()).gossip();
-    Sockets sockets = Sockets.open(vertx, config, 0, _ -> {}).await(60, TimeUnit.SECONDS);
-    CompletableFuture<Boolean> sent = new CompletableFuture<>();
-    CompletableFuture<Integer> readInFirstTurn = new CompletableFuture<>();
-    AtomicInteger read = new AtomicInteger();
-    sockets
-        .udp()
-        .handler(
-            _ -> {
-              sent.join();
-              read.incrementAndGet();
-              vertx.runOnContext(_ -> readInFirstTurn.complete(read.get()));
-            });
+  private static final String HOST = "127.0.0.77";
 
-    // when
-    try (DatagramSocket sender = new DatagramSocket()) {
-      for (int i = 0; i < 50; i++) {
-        sender.send(
-            new DatagramPacket(new byte[1], 1, InetAddress.getLoopbackAddress(), sockets.port()));
+  /** About one in thirty of the ports that the system assigns. */
+  private static final int TAKEN = 1_000;
+
+  private static final int OPENED = 200;
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void shouldTryAnotherPortIfTheFirstIsInUseForTcp(boolean nativeTransport) throws Exception {
+    // given
+    Vertx vertx = Vertx.vertx(new VertxOptions().setPreferNativeTransport(nativeTransport));
+    List<ServerSocket> taken = new ArrayList<>();
+    try {
+      for (int i = 0; i < TAKEN; i++) {
+        taken.add(new ServerSocket(0, 1, InetAddress.getByName(HOST)));
+      }
+      GossipConfig config = ConfigLoader.with(Map.of("gossip.host", HOST)).gossip();
+
+      for (int i = 0; i < OPENED; i++) {
+        // when
+        Sockets open = Sockets.open(vertx, config, 0, NetSocket::close).await(30, TimeUnit.SECONDS);
+
+        // then
+        assertTrue(open.port() > 0);
+        open.close().await(30, TimeUnit.SECONDS);
       }
     } finally {
-      sent.complete(true);
+      for (ServerSocket one : taken) {
+        one.close();
+      }
+      vertx.close().await(30, TimeUnit.SECONDS);
     }
-
-    // then
-    assertTrue(readInFirstTurn.get(60, TimeUnit.SECONDS) > 1);
   }
 }
