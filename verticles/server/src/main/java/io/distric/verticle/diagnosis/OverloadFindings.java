@@ -51,8 +51,10 @@ final class OverloadFindings {
             .toList();
     List<Finding> findings = new ArrayList<>();
     reports.forEach(report -> overload(report, waits).ifPresent(findings::add));
-    if (reports.stream().anyMatch(report -> report.metrics().sum(FULL) > 0)) {
-      findings.add(full(reports.getFirst()));
+    // NamespaceFindings reports the other namespaces.
+    if (reports.getFirst().isOfDefault()
+        && reports.stream().anyMatch(report -> report.metrics().sum(FULL) > 0)) {
+      findings.add(full());
     }
     longWaits(reports.getFirst(), waits, false).ifPresent(findings::add);
     longWaits(reports.getFirst(), waits, true).ifPresent(findings::add);
@@ -86,13 +88,13 @@ final class OverloadFindings {
                 + " docs/operate/overload.md"));
   }
 
-  private static Finding full(Report report) {
+  private static Finding full() {
     return new Finding(
         true,
-        "open instances%s fill coordinate.openInstancesMax or coordinate.openBytesMax, so that new workflows are refused"
-            .formatted(inNamespace(report)),
-        "%s says why an instance does not end. Add workers, cancel instances, or raise the limit; see docs/operate/overload.md"
-            .formatted(report.command("instance why ID")));
+        "open instances fill coordinate.openInstancesMax or coordinate.openBytesMax, so that new"
+            + " workflows are refused",
+        "'distric instance why ID' says why an instance does not end. Add workers, cancel"
+            + " instances, or raise the limit; see docs/operate/overload.md");
   }
 
   /** Only a hint, because a large batch can wait for long without any fault. */
