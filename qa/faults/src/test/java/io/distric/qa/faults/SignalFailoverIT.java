@@ -67,19 +67,19 @@ final class SignalFailoverIT {
               .retryFor(Duration.ofMinutes(2))
               .build();
       int leader = cluster.leader();
-      Map<String, Object> first = new HashMap<>();
-      send(client, messages.subList(0, half), first);
+      Map<String, Receipt> latest = new HashMap<>();
+      send(client, messages.subList(0, half), latest);
 
       // when
       CompletableFuture<Void> rest =
           CompletableFuture.runAsync(
-              () -> send(client, messages.subList(half, messages.size()), first),
+              () -> send(client, messages.subList(half, messages.size()), latest),
               Thread.ofVirtual()::start);
       cluster.kill(List.of(leader));
       rest.join();
 
       // then
-      send(client, IntStream.range(0, ORDERS).mapToObj(i -> message("closed", i)).toList(), first);
+      send(client, IntStream.range(0, ORDERS).mapToObj(i -> message("closed", i)).toList(), latest);
       LocalCluster.await(
           "the end of all orders",
           () ->
@@ -117,12 +117,13 @@ final class SignalFailoverIT {
   }
 
   /**
-   * Sends messages until they are accepted, and checks that repeats get the same receipt.
+   * Sends messages until they are accepted, and checks that repeats get the same receipt. Only a
+   * kept signal can have been delivered in between.
    *
-   * @param first the instances and signals in the first receipt, by message id
+   * @param latest the last receipt, by message id
    */
   private static void send(
-      Client client, List<Map<String, String>> messages, Map<String, Object> first) {
+      Client client, List<Map<String, String>> messages, Map<String, Receipt> latest) {
     for (int from = 0; from < messages.size(); from += BATCH) {
       List<Map<String, String>> batch =
           messages.subList(from, Math.min(messages.size(), from + BATCH));
@@ -135,9 +136,16 @@ final class SignalFailoverIT {
             return receipts.stream().allMatch(Receipt::isAccepted);
           });
       for (Receipt receipt : receipts) {
-        Object content = List.of(receipt.instances(), receipt.signals());
-        assertEquals(first.computeIfAbsent(receipt.messageId(), _ -> content), content);
+        Receipt before = latest.put(receipt.messageId(), receipt);
+        if (before != null && !(hasStatus(before, "kept") && hasStatus(receipt, "delivered"))) {
+          assertEquals(before.instances(), receipt.instances());
+          assertEquals(before.signals(), receipt.signals());
+        }
       }
     }
+  }
+
+  private static boolean hasStatus(Receipt receipt, String status) {
+    return receipt.signals().size() == 1 && receipt.signals().getFirst().status().equals(status);
   }
 }
