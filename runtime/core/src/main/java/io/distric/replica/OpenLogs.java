@@ -264,6 +264,7 @@ final class OpenLogs {
         shared.guard().refuseAll();
       }
       submitters.forEach(ExecutorService::shutdown);
+      machines.values().forEach(ReplicatedMachine::beforeClose);
       closing = Thread.ofPlatform().name("replica-close").daemon().start(this::closeGroups);
     }
     long deadline = System.nanoTime() + timeout.toNanos();

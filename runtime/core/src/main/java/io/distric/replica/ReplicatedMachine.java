@@ -73,6 +73,10 @@ final class ReplicatedMachine extends BaseStateMachine {
 
   private boolean leads;
   private volatile @Nullable Fault fault;
+  private volatile boolean closing;
+
+  /** The result of an entry that has failed while the log closes, and of all entries after it. */
+  private @Nullable CompletableFuture<Message> abandoned;
 
   ReplicatedMachine(
       GroupSpec spec,
@@ -228,9 +232,34 @@ final class ReplicatedMachine extends BaseStateMachine {
     return transaction;
   }
 
+  /** Notes that the log is about to close. */
+  void beforeClose() {
+    closing = true;
+  }
+
+  /**
+   * An exception makes Ratis close the log. But if it is closing already, its apply thread would
+   * spin for ever, and keep the state in memory. So the remaining entries then fail without one.
+   */
   @Override
   public CompletableFuture<Message> applyTransaction(TransactionContext transaction) {
-    LogEntryProto entry = transaction.getLogEntry();
+    if (abandoned != null) {
+      return abandoned;
+    }
+    try {
+      applyAndReport(transaction.getLogEntry());
+      return DONE;
+    } catch (RuntimeException | Error failed) {
+      if (!closing) {
+        throw failed;
+      }
+      fail(fault(name(transaction.getLogEntry()), failed), failed);
+      abandoned = CompletableFuture.failedFuture(failed);
+      return abandoned;
+    }
+  }
+
+  private void applyAndReport(LogEntryProto entry) {
     StateMachineLogEntryProto data = entry.getStateMachineLogEntry();
     long cpuBefore = THREADS.getCurrentThreadCpuTime();
     Object result;
@@ -247,7 +276,6 @@ final class ReplicatedMachine extends BaseStateMachine {
       onApplied.run();
       onChange.run();
     }
-    return DONE;
   }
 
   private @Nullable Object apply(LogEntryProto entry, ByteBuffer bytes) {

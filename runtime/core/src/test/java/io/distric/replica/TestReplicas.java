@@ -81,21 +81,26 @@ final class TestReplicas {
   }
 
   static Replicas alone(Path dir, LogMachine machine, Duration proposalTimeout) throws IOException {
-    return alone(dir, machine, config(1L << 40, 1 << 20, 0), proposalTimeout);
+    return alone(
+        dir, new GroupSpec("ledger", machine), config(1L << 40, 1 << 20, 0), proposalTimeout);
   }
 
   static Replicas alone(Path dir, LogMachine machine, ReplicaConfig config) throws IOException {
-    return alone(dir, machine, config, PROPOSAL_TIMEOUT);
+    return alone(dir, new GroupSpec("ledger", machine), config, PROPOSAL_TIMEOUT);
+  }
+
+  static Replicas alone(Path dir, GroupSpec ledger) throws IOException {
+    return alone(dir, ledger, config(1L << 40, 1 << 20, 0), PROPOSAL_TIMEOUT);
   }
 
   private static Replicas alone(
-      Path dir, LogMachine machine, ReplicaConfig config, Duration proposalTimeout)
+      Path dir, GroupSpec ledger, ReplicaConfig config, Duration proposalTimeout)
       throws IOException {
     Replicas replicas =
         Replicas.open(
             config,
             new LocalMember(dir, "test", "n1", LocalMember.Start.ALONE, null),
-            List.of(new GroupSpec("ledger", machine)),
+            List.of(ledger),
             proposalTimeout,
             () -> "",
             NO_RELAY);
