@@ -25,10 +25,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs the application and the commands in {@code docs/connect/vertx.md}, in processes of their
+ * Runs the application and the commands in {@code docs/connect/launchers.md}, in processes of their
  * own.
  */
-final class VertxGuideTest {
+final class LaunchersGuideTest {
 
   private static final String CATALOG =
       """
@@ -40,7 +40,7 @@ final class VertxGuideTest {
       """;
   private static final long START_NANOS = TimeUnit.SECONDS.toNanos(60);
 
-  private final String guide = read(Path.of("../../docs/connect/vertx.md"));
+  private final String guide = read(Path.of("../../docs/connect/launchers.md"));
 
   @TempDir private Path dir;
 
