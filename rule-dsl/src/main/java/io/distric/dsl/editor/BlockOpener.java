@@ -87,7 +87,7 @@ record BlockOpener(DocumentScanner scan) {
       case "input" -> new OpenBlock(OpenBlock.Kind.FIELDS, "input", node, null);
       case "defaults", "with" -> {
         boolean ofTask = block.clause.equals("with") && block.step.equals("task");
-        String subject = ofTask ? TaskProposals.OPTIONS + taskType() : "options";
+        String subject = ofTask ? OpenBlock.TASK_OPTIONS + taskType() : "options";
         yield new OpenBlock(OpenBlock.Kind.OPTIONS, subject, node, null);
       }
       case "allow" -> new OpenBlock(OpenBlock.Kind.OPTIONS, "allow", node, null);
@@ -95,7 +95,7 @@ record BlockOpener(DocumentScanner scan) {
       case "params" ->
           block.step.equals("workflow")
               ? new OpenBlock(OpenBlock.Kind.PARAMS, workflowId(block), node, null)
-              : new OpenBlock(OpenBlock.Kind.MAP, TaskProposals.PARAMS + taskType(), node, null);
+              : new OpenBlock(OpenBlock.Kind.MAP, OpenBlock.TASK_PARAMS + taskType(), node, null);
       case "configuration" -> new OpenBlock(OpenBlock.Kind.MAP, "configuration", node, null);
       case "labels", "output", "state" -> new OpenBlock(OpenBlock.Kind.MAP, "", node, null);
       default -> ofStep(block);

@@ -23,7 +23,7 @@ import java.util.Set;
  * @param declaration the declaration around the cursor, with the parts above the cursor
  * @param elements names of the elements of the list expressions around the cursor
  */
-record CursorContext(
+public record CursorContext(
     OpenBlock.Kind kind,
     String clause,
     String subject,

@@ -3,19 +3,19 @@ package io.distric.dsl.editor;
 import java.util.regex.Pattern;
 
 /** Quotes names that contain special characters or are words of the rule language. */
-final class NameQuotes {
+public final class NameQuotes {
 
   private static final Pattern PLAIN = Pattern.compile("[\\p{L}_][\\p{L}0-9_]*");
 
   private NameQuotes() {}
 
   /** Whether a name only has letters, digits and underscores. */
-  static boolean isPlain(String name) {
+  public static boolean isPlain(String name) {
     return PLAIN.matcher(name).matches();
   }
 
   /** Writes the name of a field, constant, let or macro, in backticks if necessary. */
-  static String name(String name) {
+  public static String name(String name) {
     boolean taken = Vocabulary.isOperator(name) || Vocabulary.isValueWord(name);
     return isPlain(name) && !taken && Vocabulary.word(name).isEmpty()
         ? name
@@ -23,7 +23,7 @@ final class NameQuotes {
   }
 
   /** Writes the id of a rule or workflow, in quotes if necessary. */
-  static String id(String id) {
+  public static String id(String id) {
     return isPlain(id) && !Vocabulary.keywords().contains(id)
         ? id
         : '"' + id.replace("\\", "\\\\").replace("\"", "\\\"") + '"';

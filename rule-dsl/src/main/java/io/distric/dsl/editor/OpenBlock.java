@@ -1,5 +1,6 @@
 package io.distric.dsl.editor;
 
+import io.distric.dsl.ast.TaskConnection;
 import io.distric.dsl.read.Lexeme;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,10 +11,10 @@ import org.jspecify.annotations.Nullable;
  * A block or bracket that is open at the current position of a {@link DocumentScanner}. The
  * outermost block is the file. Confined to its scan.
  */
-final class OpenBlock {
+public final class OpenBlock {
 
   /** The type of the content. */
-  enum Kind {
+  public enum Kind {
     FILE,
     RULE,
     CHAIN,
@@ -36,6 +37,12 @@ final class OpenBlock {
     /** An expression in a text: <code>"a ${b}"</code>. */
     PART
   }
+
+  /** Begins the subject of the block with a task's parameters. The task type follows. */
+  public static final String TASK_PARAMS = "task ";
+
+  /** Begins the subject of the block with a task's options. The task type follows. */
+  public static final String TASK_OPTIONS = "options of ";
 
   final Kind kind;
 
@@ -89,6 +96,14 @@ final class OpenBlock {
     this.subject = subject;
     this.node = node;
     this.before = before;
+  }
+
+  /** Whether a block is at the value of the parameter {@code connection} of an HTTP task. */
+  public static boolean isConnectionName(Kind kind, String subject, String clause) {
+    return kind == Kind.MAP
+        && clause.equals(TaskConnection.PARAMETER)
+        && subject.startsWith(TASK_PARAMS)
+        && TaskConnection.isSupportedBy(subject.substring(TASK_PARAMS.length()));
   }
 
   /** Whether the content consists of keys with values. */

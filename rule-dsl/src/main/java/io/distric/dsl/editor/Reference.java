@@ -45,7 +45,7 @@ public record Reference(Kind kind, List<String> names, List<TextRange> places, i
   }
 
   /** The names with dots between them. */
-  String dotted() {
+  public String dotted() {
     return String.join(".", names);
   }
 

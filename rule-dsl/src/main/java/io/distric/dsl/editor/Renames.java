@@ -87,14 +87,14 @@ public final class Renames {
               at, other ? StructuredFile.written(name, at.place(), symbol.name()) : written));
     }
     for (Workspace.Occurrence at : readsBefore(workspace, definition.get())) {
-      changes.add(new Change(at, NameQuotes.name(name + ResultProposals.BEFORE)));
+      changes.add(new Change(at, NameQuotes.name(name + Vocabulary.BEFORE)));
     }
     return new Rename(changes, "");
   }
 
   /** For the value {@code spent} of a window, finds the reads of {@code spent_before}. */
   private static List<Workspace.Occurrence> readsBefore(Workspace workspace, Definition value) {
-    String name = value.symbol().name() + ResultProposals.BEFORE;
+    String name = value.symbol().name() + Vocabulary.BEFORE;
     Symbol window = value.owner().filter(it -> it.kind() == Symbol.Kind.WINDOW).orElse(null);
     if (window == null || window.part(Symbol.Kind.FIELD, name).isPresent()) {
       return List.of();

@@ -34,15 +34,18 @@ public final class Vocabulary {
   private static final Set<String> NOT_PROPOSED =
       Set.of(OptionWord.CAPACITY.word(), OptionWord.SIGN.word(), OptionWord.OK.word());
 
-  static final List<Word> DECLARATIONS = clauses(Clause.Parent.FILE);
-  static final List<Word> RULE = clauses(Clause.Parent.RULE, Clause.Parent.RUN);
-  static final List<Word> STEPS = clauses(Clause.Parent.STEPS);
-  static final List<Word> IN_REPEAT = clauses(Clause.Parent.REPEAT);
-  static final List<Word> WORKFLOW = clauses(Clause.Parent.WORKFLOW);
-  static final List<Word> AFTER_STEP = clauses(Clause.Parent.STEP);
-  static final List<Word> TEST = clauses(Clause.Parent.TEST);
-  static final List<Word> CHAIN = clauses(Clause.Parent.CHAIN, Clause.Parent.EDGE);
-  static final List<Word> BETWEEN_OPERANDS =
+  /** Ends the name of a window's value without the current message. */
+  public static final String BEFORE = "_before";
+
+  public static final List<Word> DECLARATIONS = clauses(Clause.Parent.FILE);
+  public static final List<Word> RULE = clauses(Clause.Parent.RULE, Clause.Parent.RUN);
+  public static final List<Word> STEPS = clauses(Clause.Parent.STEPS);
+  public static final List<Word> IN_REPEAT = clauses(Clause.Parent.REPEAT);
+  public static final List<Word> WORKFLOW = clauses(Clause.Parent.WORKFLOW);
+  public static final List<Word> AFTER_STEP = clauses(Clause.Parent.STEP);
+  public static final List<Word> TEST = clauses(Clause.Parent.TEST);
+  public static final List<Word> CHAIN = clauses(Clause.Parent.CHAIN, Clause.Parent.EDGE);
+  public static final List<Word> BETWEEN_OPERANDS =
       List.of(
           new Word("and", "True if both conditions are true."),
           new Word("or", "True if one of the conditions is true."),
@@ -56,15 +59,15 @@ public final class Vocabulary {
           new Word("starts_with", "True if a text begins with the other one."),
           new Word("ends_with", "True if a text ends with the other one."),
           new Word("matches", "True if an RE2 pattern matches a part of the text."));
-  static final List<Word> CONSTANTS =
+  public static final List<Word> CONSTANTS =
       List.of(new Word("true", "True."), new Word("false", "False."), new Word("null", "Null."));
-  static final List<Word> AFTER_IS =
+  public static final List<Word> AFTER_IS =
       List.of(
           new Word("missing", "The field does not exist."),
           new Word("present", "The field exists. Its value may be null."),
           new Word("null", "The field exists, and its value is null."),
           new Word("not", "Negates the test, as in `is not null`."));
-  static final List<Word> TYPES =
+  public static final List<Word> TYPES =
       List.of(
           new Word("string", "Text."),
           new Word("int", "A whole number."),
@@ -78,10 +81,10 @@ public final class Vocabulary {
           new Word("map", "A map with texts as keys: `map<decimal>`."));
 
   /** The options of steps, schedules and {@code run}. */
-  static final List<Word> OPTIONS =
+  public static final List<Word> OPTIONS =
       options(Stream.of(Place.values()).filter(it -> !hasOwnOptions(it)).toArray(Place[]::new));
 
-  static final List<Word> DECISION =
+  public static final List<Word> DECISION =
       List.of(
           new Word("when", "The columns with conditions: `when { country: string }`."),
           new Word("then", "The columns with results: `then { points: int }`."),
@@ -133,14 +136,14 @@ public final class Vocabulary {
   }
 
   /** The options at some places. Options with the same word have their help texts joined. */
-  static List<Word> options(Place... places) {
+  public static List<Word> options(Place... places) {
     Map<String, String> docs = new LinkedHashMap<>();
     OptionWord.of(places).forEach(it -> docs.merge(it.word(), it.help(), (a, b) -> a + " " + b));
     return docs.entrySet().stream().map(it -> new Word(it.getKey(), it.getValue())).toList();
   }
 
   /** The options in a block with a {@link OpenBlock#subject subject}. */
-  static List<Word> optionsOf(String subject) {
+  public static List<Word> optionsOf(String subject) {
     if (subject.equals("test")) {
       return TEST_OPTIONS;
     }
@@ -156,14 +159,14 @@ public final class Vocabulary {
   }
 
   /** Whether a keyword begins an action on the open instances of a workflow. */
-  static boolean selectsInstances(String word) {
+  public static boolean selectsInstances(String word) {
     return word.equals("signal") || word.equals("cancel");
   }
 
   /**
    * The values that the first option with this word takes; any value if there is no such option.
    */
-  static Form form(String option) {
+  public static Form form(String option) {
     return Stream.of(OptionWord.values())
         .filter(it -> it.word().equals(option))
         .findFirst()
@@ -172,12 +175,12 @@ public final class Vocabulary {
   }
 
   /** Whether the value of an option is or contains a duration, so that editors propose units. */
-  static boolean takesDuration(String option) {
+  public static boolean takesDuration(String option) {
     return Set.of(Form.DURATION, Form.DURATION_VALUE, Form.BACKOFF).contains(form(option));
   }
 
   /** The settings of the declaration with a keyword; none if it has no settings. */
-  static List<Word> settings(String declaration) {
+  public static List<Word> settings(String declaration) {
     if (declaration.equals("decision")) {
       return DECISION;
     }
@@ -211,19 +214,19 @@ public final class Vocabulary {
         .findFirst();
   }
 
-  static boolean isProposed(Word option) {
+  public static boolean isProposed(Word option) {
     return !NOT_PROPOSED.contains(option.text());
   }
 
-  static boolean isOperator(String word) {
+  public static boolean isOperator(String word) {
     return OPERATORS.contains(word);
   }
 
-  static boolean isValueWord(String word) {
+  public static boolean isValueWord(String word) {
     return VALUE_WORDS.contains(word);
   }
 
-  static boolean has(List<Word> group, String text) {
+  public static boolean has(List<Word> group, String text) {
     return group.stream().anyMatch(word -> word.text().equals(text));
   }
 

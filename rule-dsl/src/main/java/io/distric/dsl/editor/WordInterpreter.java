@@ -406,7 +406,7 @@ record WordInterpreter(DocumentScanner scan) {
         next.is(":")
             ? block.conditionals > 0
             : !next.is("?") && !Vocabulary.isOperator(next.text());
-    return last && ConnectionProposals.isName(block.kind, block.subject, block.clause);
+    return last && OpenBlock.isConnectionName(block.kind, block.subject, block.clause);
   }
 
   private static boolean isWorkflow(OpenBlock block) {

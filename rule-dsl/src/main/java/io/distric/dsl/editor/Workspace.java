@@ -27,13 +27,13 @@ public record Workspace(
     List<TaskDescription> tasks) {
 
   /** Kinds that share one set of names, because expressions refer to them in the same way. */
-  static final Set<Kind> VALUES =
+  public static final Set<Kind> VALUES =
       DeclarationKind.in(DeclarationKind.Namespace.VALUES).stream()
           .map(Kind::of)
           .collect(Collectors.toUnmodifiableSet());
 
   /** Variables of all workflows, with the kind of the names that can follow after a dot. */
-  static final Map<String, Kind> WORKFLOW_VARIABLES =
+  public static final Map<String, Kind> WORKFLOW_VARIABLES =
       Map.of("input", Kind.INPUT, "configuration", Kind.FIELD);
 
   public Workspace {
@@ -43,7 +43,7 @@ public record Workspace(
   }
 
   /** Returns the description of a task type of users, or else of a built-in one. */
-  Optional<TaskDescription> task(String type) {
+  public Optional<TaskDescription> task(String type) {
     return tasks.stream()
         .filter(task -> task.type().equals(type))
         .findFirst()
@@ -138,7 +138,7 @@ public record Workspace(
   }
 
   /** Finds the declaration to which a path leads, such as a field of the message. */
-  Optional<Definition> walk(
+  public Optional<Definition> walk(
       String uri, Optional<Symbol> owner, Optional<String> schema, List<String> names) {
     String head = names.getFirst();
     boolean inWorkflow = owner.filter(o -> o.kind() == Kind.WORKFLOW).isPresent();

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.distric.dsl.ast.ConditionOperator;
 import io.distric.dsl.ast.Expr;
-import io.distric.dsl.editor.FunctionDocs;
+import io.distric.dsl.editor.assist.FunctionDocs;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.value.Builtin;
 import java.io.IOException;

@@ -2,6 +2,8 @@ package io.distric.dsl.editor;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.distric.dsl.editor.assist.Completer;
+import io.distric.dsl.editor.assist.Proposal;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

@@ -3,6 +3,9 @@ package io.distric.dsl.editor;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.distric.dsl.editor.assist.Completer;
+import io.distric.dsl.editor.assist.Hovers;
+import io.distric.dsl.editor.assist.Proposal;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

@@ -1,9 +1,7 @@
 package io.distric.verticle.cli.lsp;
 
-import io.distric.dsl.editor.Completer;
 import io.distric.dsl.editor.Definition;
 import io.distric.dsl.editor.Folds;
-import io.distric.dsl.editor.Hovers;
 import io.distric.dsl.editor.QuickFixes;
 import io.distric.dsl.editor.Renames;
 import io.distric.dsl.editor.StructuredFile;
@@ -11,6 +9,8 @@ import io.distric.dsl.editor.Symbol;
 import io.distric.dsl.editor.TextLines;
 import io.distric.dsl.editor.TextRange;
 import io.distric.dsl.editor.Workspace;
+import io.distric.dsl.editor.assist.Completer;
+import io.distric.dsl.editor.assist.Hovers;
 import io.distric.dsl.task.TaskDescription;
 import io.distric.dsl.task.TaskDescriptions;
 import java.util.ArrayList;

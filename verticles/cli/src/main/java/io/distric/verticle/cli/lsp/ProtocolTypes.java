@@ -1,10 +1,10 @@
 package io.distric.verticle.cli.lsp;
 
 import io.distric.dsl.editor.Folds;
-import io.distric.dsl.editor.Proposal;
 import io.distric.dsl.editor.Symbol;
 import io.distric.dsl.editor.TextLines;
 import io.distric.dsl.editor.TextRange;
+import io.distric.dsl.editor.assist.Proposal;
 import io.distric.dsl.source.Severity;
 import org.eclipse.lsp4j.CompletionItem;
 import org.eclipse.lsp4j.CompletionItemKind;

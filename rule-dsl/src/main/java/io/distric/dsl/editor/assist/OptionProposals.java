@@ -1,10 +1,12 @@
-package io.distric.dsl.editor;
+package io.distric.dsl.editor.assist;
 
 import io.distric.dsl.ast.Endpoint;
 import io.distric.dsl.ast.OptionWord.Form;
 import io.distric.dsl.ast.Options;
-import io.distric.dsl.editor.Proposal.Kind;
+import io.distric.dsl.editor.CursorContext;
+import io.distric.dsl.editor.Vocabulary;
 import io.distric.dsl.editor.Vocabulary.Word;
+import io.distric.dsl.editor.assist.Proposal.Kind;
 
 /** Proposes options of tasks: missing keys, and typical values. */
 final class OptionProposals {

@@ -1,7 +1,13 @@
-package io.distric.dsl.editor;
+package io.distric.dsl.editor.assist;
 
-import io.distric.dsl.editor.ConnectionProposals.Call;
-import io.distric.dsl.editor.Proposal.Kind;
+import io.distric.dsl.editor.CursorContext;
+import io.distric.dsl.editor.Definition;
+import io.distric.dsl.editor.NameQuotes;
+import io.distric.dsl.editor.OpenBlock;
+import io.distric.dsl.editor.Symbol;
+import io.distric.dsl.editor.Workspace;
+import io.distric.dsl.editor.assist.ConnectionProposals.Call;
+import io.distric.dsl.editor.assist.Proposal.Kind;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -1,5 +1,12 @@
-package io.distric.dsl.editor;
+package io.distric.dsl.editor.assist;
 
+import io.distric.dsl.editor.CursorContext;
+import io.distric.dsl.editor.Definition;
+import io.distric.dsl.editor.Document;
+import io.distric.dsl.editor.OpenBlock;
+import io.distric.dsl.editor.Reference;
+import io.distric.dsl.editor.Symbol;
+import io.distric.dsl.editor.Workspace;
 import io.distric.dsl.read.Lexeme;
 import java.util.List;
 import java.util.Optional;

@@ -1,4 +1,4 @@
-package io.distric.dsl.editor;
+package io.distric.dsl.editor.assist;
 
 import io.distric.dsl.value.Builtin;
 import java.util.Locale;

@@ -1,6 +1,15 @@
-package io.distric.dsl.editor;
+package io.distric.dsl.editor.assist;
 
 import io.distric.dsl.ast.OptionWord;
+import io.distric.dsl.editor.CursorContext;
+import io.distric.dsl.editor.Definition;
+import io.distric.dsl.editor.Document;
+import io.distric.dsl.editor.OpenBlock;
+import io.distric.dsl.editor.Reference;
+import io.distric.dsl.editor.Symbol;
+import io.distric.dsl.editor.TextRange;
+import io.distric.dsl.editor.Vocabulary;
+import io.distric.dsl.editor.Workspace;
 import io.distric.dsl.read.Lexeme;
 import io.distric.dsl.task.TaskDescription;
 import io.distric.dsl.value.Builtin;

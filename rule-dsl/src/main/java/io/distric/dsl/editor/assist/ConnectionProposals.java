@@ -1,7 +1,11 @@
-package io.distric.dsl.editor;
+package io.distric.dsl.editor.assist;
 
-import io.distric.dsl.ast.TaskConnection;
-import io.distric.dsl.editor.Proposal.Kind;
+import io.distric.dsl.editor.CursorContext;
+import io.distric.dsl.editor.Definition;
+import io.distric.dsl.editor.OpenBlock;
+import io.distric.dsl.editor.Symbol;
+import io.distric.dsl.editor.Workspace;
+import io.distric.dsl.editor.assist.Proposal.Kind;
 import io.distric.dsl.expand.SecretCalls;
 import java.util.List;
 import java.util.Optional;
@@ -39,7 +43,8 @@ final class ConnectionProposals {
 
   /** Returns false if the cursor is at no place for which only this class has proposals. */
   static boolean add(Workspace workspace, CursorContext context, ProposalList proposals) {
-    if (isName(context.kind(), context.subject(), context.clause()) && !context.operand()) {
+    if (OpenBlock.isConnectionName(context.kind(), context.subject(), context.clause())
+        && !context.operand()) {
       for (Definition connection : workspace.declared(Set.of(Symbol.Kind.CONNECTION))) {
         String name = connection.symbol().name();
         String insert = context.inTextOrComment() ? name : '"' + name + '"';
@@ -68,14 +73,6 @@ final class ConnectionProposals {
           SECRET.name + SECRET.arguments,
           3);
     }
-  }
-
-  /** Whether a block is at the value of the parameter {@code connection} of an HTTP task. */
-  static boolean isName(OpenBlock.Kind kind, String subject, String clause) {
-    return kind == OpenBlock.Kind.MAP
-        && clause.equals(TaskConnection.PARAMETER)
-        && subject.startsWith(TaskProposals.PARAMS)
-        && TaskConnection.isSupportedBy(subject.substring(TaskProposals.PARAMS.length()));
   }
 
   /** Explains a function that begins at the cursor. */

@@ -1,9 +1,11 @@
-package io.distric.dsl.editor;
+package io.distric.dsl.editor.assist;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.distric.dsl.editor.Document;
+import io.distric.dsl.editor.Workspace;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

@@ -1,6 +1,13 @@
-package io.distric.dsl.editor;
+package io.distric.dsl.editor.assist;
 
-import io.distric.dsl.editor.Proposal.Kind;
+import io.distric.dsl.editor.CursorContext;
+import io.distric.dsl.editor.Document;
+import io.distric.dsl.editor.NameQuotes;
+import io.distric.dsl.editor.OpenBlock;
+import io.distric.dsl.editor.Reference;
+import io.distric.dsl.editor.Symbol;
+import io.distric.dsl.editor.Workspace;
+import io.distric.dsl.editor.assist.Proposal.Kind;
 import io.distric.dsl.task.TaskDescription;
 import java.util.List;
 import java.util.Optional;
@@ -9,26 +16,20 @@ import java.util.Optional;
 record TaskProposals(
     Workspace workspace, Document document, CursorContext context, ProposalList proposals) {
 
-  /** Begins the subject of the block with a task's parameters. The task type follows. */
-  static final String PARAMS = "task ";
-
-  /** Begins the subject of the block with a task's options. The task type follows. */
-  static final String OPTIONS = "options of ";
-
   /** Proposes the missing keys if the cursor is among the parameters of a task. */
   void parameters() {
-    if (context.subject().startsWith(PARAMS)) {
+    if (context.subject().startsWith(OpenBlock.TASK_PARAMS)) {
       workspace
-          .task(context.subject().substring(PARAMS.length()))
+          .task(context.subject().substring(OpenBlock.TASK_PARAMS.length()))
           .ifPresent(task -> keys(task.parameters()));
     }
   }
 
   /** Proposes the options that only the type of this task has. */
   void options() {
-    if (context.subject().startsWith(OPTIONS) && context.clause().isEmpty()) {
+    if (context.subject().startsWith(OpenBlock.TASK_OPTIONS) && context.clause().isEmpty()) {
       workspace
-          .task(context.subject().substring(OPTIONS.length()))
+          .task(context.subject().substring(OpenBlock.TASK_OPTIONS.length()))
           .ifPresent(task -> keys(task.options()));
     }
   }

@@ -1,12 +1,12 @@
-package io.distric.dsl.editor;
+package io.distric.dsl.editor.assist;
 
-import io.distric.dsl.editor.Proposal.Kind;
+import io.distric.dsl.editor.NameQuotes;
+import io.distric.dsl.editor.Symbol;
+import io.distric.dsl.editor.Vocabulary;
+import io.distric.dsl.editor.assist.Proposal.Kind;
 
 /** Proposes the values that can follow the name of a window, a model or a decision, and a dot. */
 final class ResultProposals {
-
-  /** Ends the name of a window's value without the current message. */
-  static final String BEFORE = "_before";
 
   private ResultProposals() {}
 
@@ -20,7 +20,12 @@ final class ResultProposals {
       declaration.parts().stream()
           .filter(it -> !it.detail().equals("previous"))
           .forEach(
-              it -> field(it.name() + BEFORE, "The value without this message.", 2, proposals));
+              it ->
+                  field(
+                      it.name() + Vocabulary.BEFORE,
+                      "The value without this message.",
+                      2,
+                      proposals));
     } else if (kind == Symbol.Kind.MODEL && declaration.parts().isEmpty()) {
       // Only the file of the model says which of the two it has.
       field("probability", "For two classes: the probability of the second.", 0, proposals);

@@ -1,4 +1,4 @@
-package io.distric.dsl.editor;
+package io.distric.dsl.editor.assist;
 
 /**
  * A proposal of the completion.

@@ -1,9 +1,17 @@
-package io.distric.dsl.editor;
+package io.distric.dsl.editor.assist;
 
 import io.distric.dsl.ast.Decision;
 import io.distric.dsl.ast.KeyMatch;
 import io.distric.dsl.ast.Test;
-import io.distric.dsl.editor.Proposal.Kind;
+import io.distric.dsl.editor.CursorContext;
+import io.distric.dsl.editor.Definition;
+import io.distric.dsl.editor.Document;
+import io.distric.dsl.editor.OpenBlock;
+import io.distric.dsl.editor.Symbol;
+import io.distric.dsl.editor.TextRange;
+import io.distric.dsl.editor.Vocabulary;
+import io.distric.dsl.editor.Workspace;
+import io.distric.dsl.editor.assist.Proposal.Kind;
 import io.distric.dsl.feel.DmnEngine;
 import io.distric.dsl.value.Builtin;
 import java.util.Comparator;

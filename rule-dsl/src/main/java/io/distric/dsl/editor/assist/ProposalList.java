@@ -1,7 +1,16 @@
-package io.distric.dsl.editor;
+package io.distric.dsl.editor.assist;
 
-import io.distric.dsl.editor.Proposal.Kind;
+import io.distric.dsl.editor.CursorContext;
+import io.distric.dsl.editor.Definition;
+import io.distric.dsl.editor.Document;
+import io.distric.dsl.editor.NameQuotes;
+import io.distric.dsl.editor.OpenBlock;
+import io.distric.dsl.editor.Reference;
+import io.distric.dsl.editor.Symbol;
+import io.distric.dsl.editor.Vocabulary;
 import io.distric.dsl.editor.Vocabulary.Word;
+import io.distric.dsl.editor.Workspace;
+import io.distric.dsl.editor.assist.Proposal.Kind;
 import io.distric.dsl.task.TaskDescription;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
