@@ -4,8 +4,6 @@ import io.distric.dsl.editor.Definition;
 import io.distric.dsl.editor.Folds;
 import io.distric.dsl.editor.QuickFixes;
 import io.distric.dsl.editor.Renames;
-import io.distric.dsl.editor.StructuredFile;
-import io.distric.dsl.editor.Symbol;
 import io.distric.dsl.editor.TextLines;
 import io.distric.dsl.editor.TextRange;
 import io.distric.dsl.editor.Workspace;
@@ -17,7 +15,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
@@ -111,7 +108,7 @@ final class DocumentRequests implements TextDocumentService {
           TextLines lines = documents.lines(uri);
           int offset = ProtocolTypes.offset(lines, params.getPosition());
           Completer.Completion found =
-              Completer.complete(documents.workspace(), uri, offset, TASK_TYPES);
+              Completer.complete(documents.workspace(uri), uri, offset, TASK_TYPES);
           return Either.forLeft(
               found.proposals().stream()
                   .map(p -> ProtocolTypes.completion(p, lines, found.replaced()))
@@ -124,7 +121,7 @@ final class DocumentRequests implements TextDocumentService {
     return documents.ask(
         () -> {
           At at = at(params);
-          return Hovers.at(documents.workspace(), at.uri, at.offset)
+          return Hovers.at(documents.workspace(at.uri), at.uri, at.offset)
               .map(
                   h ->
                       new Hover(
@@ -141,7 +138,8 @@ final class DocumentRequests implements TextDocumentService {
         () -> {
           At at = at(params);
           return Either.forLeft(
-              documents.workspace().at(at.uri, at.offset).map(this::location).stream().toList());
+              documents.workspace(at.uri).at(at.uri, at.offset).map(this::location).stream()
+                  .toList());
         });
   }
 
@@ -172,7 +170,7 @@ final class DocumentRequests implements TextDocumentService {
   }
 
   private List<Workspace.Occurrence> occurrences(At at, boolean withDeclaration) {
-    Workspace workspace = documents.workspace();
+    Workspace workspace = documents.workspace(at.uri);
     return workspace
         .at(at.uri, at.offset)
         .map(definition -> workspace.occurrences(definition, withDeclaration))
@@ -185,7 +183,7 @@ final class DocumentRequests implements TextDocumentService {
     return documents.ask(
         () -> {
           At at = at(params);
-          return Renames.target(documents.workspace(), at.uri, at.offset)
+          return Renames.target(documents.workspace(at.uri), at.uri, at.offset)
               .map(
                   place ->
                       Either3.<Range, PrepareRenameResult, PrepareRenameDefaultBehavior>forFirst(
@@ -200,7 +198,7 @@ final class DocumentRequests implements TextDocumentService {
         () -> {
           At at = at(params);
           Renames.Rename rename =
-              Renames.rename(documents.workspace(), at.uri, at.offset, params.getNewName());
+              Renames.rename(documents.workspace(at.uri), at.uri, at.offset, params.getNewName());
           if (!rename.refusal().isEmpty()) {
             throw new ResponseErrorException(
                 new ResponseError(ResponseErrorCode.InvalidParams, rename.refusal(), null));
@@ -224,7 +222,7 @@ final class DocumentRequests implements TextDocumentService {
         () -> {
           String uri = params.getTextDocument().getUri();
           TextLines lines = documents.lines(uri);
-          return symbols(uri).stream()
+          return documents.symbols(uri).stream()
               .map(
                   symbol ->
                       Either.<SymbolInformation, DocumentSymbol>forRight(
@@ -238,16 +236,8 @@ final class DocumentRequests implements TextDocumentService {
     return documents.ask(
         () -> {
           String uri = params.getTextDocument().getUri();
-          return TestLens.of(uri, symbols(uri), documents.lines(uri));
+          return TestLens.of(uri, documents.symbols(uri), documents.lines(uri));
         });
-  }
-
-  private List<Symbol> symbols(String uri) {
-    Workspace workspace = documents.workspace();
-    return Optional.ofNullable(workspace.documents().get(uri))
-        .map(document -> document.symbols())
-        .or(() -> Optional.ofNullable(workspace.others().get(uri)).map(StructuredFile::symbols))
-        .orElse(List.of());
   }
 
   @Override

@@ -2,22 +2,26 @@ package io.distric.verticle.cli.lsp;
 
 import io.distric.dsl.ast.DeclarationKind;
 import io.distric.dsl.print.FileFormat;
+import io.distric.dsl.source.SourceText;
 import io.distric.dsl.source.TextFiles;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileVisitOption;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Finds files with rules in the folders of an editor. */
+/** The files with rules that one search of a folder has found. Confined to one thread. */
 final class FolderFiles {
 
   /** Maximum number of files to read. Files that are open in the editor are always read. */
@@ -30,7 +34,7 @@ final class FolderFiles {
   static final long TABLE_BYTES_MAX = 16L << 20;
 
   /** Maximum depth of folders. */
-  static final int DEPTH_MAX = 12;
+  static final int DEPTH_MAX = 16;
 
   private static final Set<String> FOLDERS_SKIPPED =
       Set.of("node_modules", "target", "build", "dist");
@@ -39,9 +43,6 @@ final class FolderFiles {
       DeclarationKind.ALL.stream()
           .map(DeclarationKind::section)
           .collect(Collectors.joining("|", "(?:", ")"));
-
-  /** Folders inside of a catalog. */
-  private static final Pattern KIND = Pattern.compile("/" + SECTIONS + "/");
 
   private static final Pattern SECTION = Pattern.compile("(?m)^\"?" + SECTIONS + "\"?\\s*:");
 
@@ -57,68 +58,107 @@ final class FolderFiles {
 
   private static final Pattern ID = Pattern.compile("(?m)^\\s{0,2}\"?id\"?\\s*:");
 
+  /** JSON in any layout that begins with a section. */
+  private static final Pattern FIRST_SECTION =
+      Pattern.compile(
+          "\\s*\\{\\s*(?:\"(?:\\$schema|package|version)\"[^,]*,\\s*){0,3}\""
+              + SECTIONS
+              + "\"\\s*:");
+
+  private final Map<Path, String> texts = new TreeMap<>();
+  private final Map<Path, String> unread = new TreeMap<>();
+
   private FolderFiles() {}
 
-  /** Returns the texts of a folder by their URIs. Skips unreadable files. */
-  static Map<String, String> under(Path folder) {
-    Map<String, String> texts = new TreeMap<>();
+  /** Reads a file, or the files of a folder, as far as their paths are wanted. */
+  static FolderFiles under(Path start, Predicate<Path> wanted) {
+    FolderFiles found = new FolderFiles();
     try {
-      Files.walkFileTree(folder, Set.of(), DEPTH_MAX, visitor(texts));
+      Files.walkFileTree(
+          start, Set.of(FileVisitOption.FOLLOW_LINKS), DEPTH_MAX, found.visitor(start, wanted));
     } catch (IOException unreadable) {
-      // Uses the files that were found before.
+      found.unread.put(start, "cannot be read");
     }
+    return found;
+  }
+
+  Map<Path, String> texts() {
     return texts;
   }
 
-  /** Returns the text of a file if its extension and size allow it to contain rules. */
-  static Optional<String> read(Path file) {
-    try {
-      boolean fits =
-          FileFormat.ofFile(file.toString()).isPresent()
-              && Files.isRegularFile(file)
-              && Files.size(file) <= FILE_BYTES_MAX;
-      return fits
-          ? Optional.of(TextFiles.decode(Files.readAllBytes(file), file.toString()))
-          : Optional.empty();
-    } catch (IOException unreadable) {
-      return Optional.empty();
+  /** The files and folders that may have further rules, each with the reason for leaving it out. */
+  Map<Path, String> unread() {
+    return unread;
+  }
+
+  /** Whether a path below a folder is hidden, or is the output of a build. */
+  static boolean isSkipped(Path folder, Path path) {
+    boolean inPart = false;
+    for (Path step : folder.relativize(path)) {
+      String name = step.toString();
+      boolean hidden = name.startsWith(".") || name.startsWith("#") || name.startsWith("~");
+      if (hidden || name.equals("lost+found") || (!inPart && FOLDERS_SKIPPED.contains(name))) {
+        return true;
+      }
+      inPart = ProjectLayout.isPart(step);
     }
+    return false;
   }
 
   /** Returns true if a text in YAML or JSON seems to contain rules or workflows. */
   static boolean mayContainRules(String text) {
     // Files of other tools have keys such as 'endpoints' below their own keys.
     Pattern section = UNINDENTED_KEY.matcher(text).find() ? SECTION : INDENTED_SECTION;
-    return section.matcher(text).find() || (ID.matcher(text).find() && ITEM.matcher(text).find());
+    return section.matcher(text).find()
+        || FIRST_SECTION.matcher(text).lookingAt()
+        || (ID.matcher(text).find() && ITEM.matcher(text).find());
   }
 
-  /** Returns the catalog folder of a file: the parent of folders such as {@code rules}. */
-  static String catalog(String uri) {
-    Matcher kind = KIND.matcher(uri);
-    return uri.substring(0, kind.find() ? kind.start() : Math.max(0, uri.lastIndexOf('/')));
+  private void read(Path file, long bytes) {
+    boolean language = file.toString().endsWith(".distric");
+    try (InputStream in = Files.newInputStream(file)) {
+      byte[] content = in.readNBytes((int) FILE_BYTES_MAX);
+      if (bytes <= FILE_BYTES_MAX) {
+        String text = new SourceText("file", TextFiles.decode(content, file.toString())).text();
+        if (language || mayContainRules(text)) {
+          texts.put(file, text);
+        }
+      } else if (language || mayContainRules(new String(content, StandardCharsets.UTF_8))) {
+        unread.put(file, "is larger than " + (FILE_BYTES_MAX >> 20) + " MB");
+      }
+    } catch (IOException unreadable) {
+      unread.put(file, "cannot be read (" + unreadable.getMessage() + ")");
+    }
   }
 
-  private static SimpleFileVisitor<Path> visitor(Map<String, String> texts) {
+  private SimpleFileVisitor<Path> visitor(Path start, Predicate<Path> wanted) {
     return new SimpleFileVisitor<>() {
       @Override
       public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes unused) {
-        Path name = folder.getFileName();
-        boolean skipped =
-            name != null
-                && (name.toString().startsWith(".") || FOLDERS_SKIPPED.contains(name.toString()));
-        return skipped ? FileVisitResult.SKIP_SUBTREE : FileVisitResult.CONTINUE;
+        return wanted.test(folder) ? FileVisitResult.CONTINUE : FileVisitResult.SKIP_SUBTREE;
       }
 
       @Override
-      public FileVisitResult visitFile(Path file, BasicFileAttributes unused) {
-        read(file)
-            .filter(text -> file.toString().endsWith(".distric") || mayContainRules(text))
-            .ifPresent(text -> texts.put(file.toUri().toString(), text));
-        return texts.size() < FILES_MAX ? FileVisitResult.CONTINUE : FileVisitResult.TERMINATE;
+      public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
+        if (attributes.isRegularFile()
+            && FileFormat.ofFile(file.toString()).isPresent()
+            && wanted.test(file)) {
+          read(file, attributes.size());
+        }
+        if (texts.size() <= FILES_MAX) {
+          return FileVisitResult.CONTINUE;
+        }
+        unread.put(start, "has more than " + FILES_MAX + " rule files");
+        return FileVisitResult.TERMINATE;
       }
 
       @Override
-      public FileVisitResult visitFileFailed(Path file, IOException unused) {
+      public FileVisitResult visitFileFailed(Path file, IOException cause) {
+        boolean inPart =
+            ProjectLayout.isPart(file) || ProjectLayout.isPart(ProjectLayout.parent(file));
+        if (cause instanceof AccessDeniedException && inPart && wanted.test(file)) {
+          unread.put(file, "cannot be read");
+        }
         return FileVisitResult.CONTINUE;
       }
     };

@@ -4,6 +4,7 @@ import io.distric.catalog.folder.TableFiles;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.editor.Document;
 import io.distric.dsl.editor.StructuredFile;
+import io.distric.dsl.editor.Symbol;
 import io.distric.dsl.editor.TextLines;
 import io.distric.dsl.editor.TextRange;
 import io.distric.dsl.editor.Workspace;
@@ -19,18 +20,19 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.eclipse.lsp4j.Location;
 import org.eclipse.lsp4j.PublishDiagnosticsParams;
 import org.eclipse.lsp4j.Range;
@@ -46,7 +48,10 @@ final class OpenDocuments {
   /** Delay between the last change and the check. */
   static final long PAUSE_MILLIS = 150;
 
-  private record Text(String text, boolean open) {}
+  /** Files from which a table, a decision or a model can have its content. */
+  private static final Pattern DATA_FILE = Pattern.compile("(?i)\\.(csv|xlsx|dmn|json|ubj|txt)$");
+
+  private record Text(String text, boolean open, boolean hasRules) {}
 
   private final ScheduledExecutorService thread;
   private final Consumer<PublishDiagnosticsParams> publisher;
@@ -60,12 +65,19 @@ final class OpenDocuments {
   private final Map<String, ReadResult> read = new HashMap<>();
 
   /** Diagnostics of the last check, by the URIs of their documents. */
-  private final Map<String, List<Diagnostic>> found = new HashMap<>();
+  private final Map<String, List<Diagnostic>> found = new TreeMap<>();
 
-  private List<Path> folders = List.of();
+  /** The URI of each file in {@link #texts}. Editors escape other characters than Java does. */
+  private final Map<Path, String> uris = new HashMap<>();
+
+  private final Map<String, StructuredFile> structured = new HashMap<>();
+  private final SearchedFolders folders = new SearchedFolders();
+
   private List<TaskDescription> tasks = List.of();
   private @Nullable ScheduledFuture<?> check;
-  private @Nullable Workspace workspace;
+
+  /** The project of each document; null after a change. */
+  private @Nullable Map<String, Project> projects;
 
   OpenDocuments(ScheduledExecutorService thread, Consumer<PublishDiagnosticsParams> publisher) {
     this.thread = thread;
@@ -83,25 +95,55 @@ final class OpenDocuments {
   }
 
   void openFolders(List<Path> opened) {
-    folders = List.copyOf(opened);
-    for (Path folder : folders) {
-      FolderFiles.under(folder).forEach((uri, text) -> put(uri, new Text(text, false)));
+    opened.stream().map(folders::addWorkspace).toList().forEach(this::load);
+  }
+
+  /** Reads a file or folder from disk. Open documents keep their texts. */
+  private FolderFiles load(Path start) {
+    FolderFiles onDisk = FolderFiles.under(start, folders::covers);
+    Set<Path> files = new HashSet<>(onDisk.texts().keySet());
+    uris.keySet().stream().filter(file -> file.startsWith(start)).forEach(files::add);
+    for (Path file : files) {
+      String uri = uris.getOrDefault(file, file.toUri().toString());
+      Text known = texts.get(uri);
+      String text = onDisk.texts().get(file);
+      if (known != null && (known.open() || known.text().equals(text))) {
+        continue;
+      }
+      if (text == null) {
+        remove(uri);
+      } else {
+        put(uri, text, false);
+      }
     }
-    checkSoon();
+    return onDisk;
+  }
+
+  /**
+   * Reads the project of a document from disk again, because not all editors report changed files.
+   *
+   * @return the files and folders that were left out, each with the reason
+   */
+  Map<Path, String> reload(String uri) {
+    read.clear();
+    return DistricLanguageServer.path(projectOf(uri).root())
+        .map(root -> load(root).unread())
+        .orElse(Map.of());
   }
 
   /** Replaces the descriptions of the task types of users. */
   void useTasks(List<TaskDescription> described) {
     if (!described.equals(tasks)) {
       tasks = List.copyOf(described);
-      workspace = null;
       checkSoon();
     }
   }
 
   void open(String uri, String text) {
-    put(uri, new Text(text, true));
-    checkSoon();
+    put(uri, text, true);
+    if (hasRules(uri, text)) {
+      DistricLanguageServer.path(uri).flatMap(folders::addAround).ifPresent(this::load);
+    }
   }
 
   void change(String uri, List<TextDocumentContentChangeEvent> changes) {
@@ -109,7 +151,7 @@ final class OpenDocuments {
     for (TextDocumentContentChangeEvent change : changes) {
       text = changed(text, change);
     }
-    open(uri, text);
+    put(uri, text, true);
   }
 
   /** Replaces the range of the change, or the whole text if it has none. */
@@ -126,82 +168,125 @@ final class OpenDocuments {
 
   /** Replaces the text of the editor by the file on disk. */
   void close(String uri) {
-    Optional<String> onDisk =
-        DistricLanguageServer.path(uri).filter(this::isBelowAFolder).flatMap(FolderFiles::read);
-    if (onDisk.isPresent()) {
-      put(uri, new Text(onDisk.get(), false));
-    } else {
-      texts.remove(uri);
-      forget(uri);
+    remove(uri);
+    DistricLanguageServer.path(uri)
+        .map(file -> FolderFiles.under(file, folders::covers).texts().get(file))
+        .ifPresent(text -> put(uri, text, false));
+  }
+
+  /** Handles a created, changed or deleted file or folder. */
+  void fileChanged(String uri) {
+    if (DATA_FILE.matcher(uri).find()) {
+      read.clear();
+      structured.clear();
+      checkSoon();
     }
+    DistricLanguageServer.path(uri).ifPresent(this::load);
+  }
+
+  private void put(String uri, String text, boolean open) {
+    remove(known(uri));
+    texts.put(uri, new Text(text, open, hasRules(uri, text)));
+    DistricLanguageServer.path(uri).ifPresent(file -> uris.put(file, uri));
+  }
+
+  private void remove(String uri) {
+    texts.remove(uri);
+    DistricLanguageServer.path(uri).ifPresent(file -> uris.remove(file, uri));
+    documents.remove(uri);
+    structured.remove(uri);
+    read.remove(uri);
+    projects = null;
     checkSoon();
   }
 
-  /** Handles a created, changed or deleted file. */
-  void fileChanged(String uri) {
-    String name = uri.toLowerCase(Locale.ROOT);
-    if (name.endsWith(".csv") || name.endsWith(".xlsx") || name.endsWith(".dmn")) {
-      // Any table or decision can have its content from this file.
-      read.clear();
-      workspace = null;
-      checkSoon();
-      return;
+  /** Returns the spelling of a URI under which its document is known. */
+  String known(String uri) {
+    return DistricLanguageServer.path(uri).map(uris::get).orElse(uri);
+  }
+
+  /** Returns all projects in the order of their folders. */
+  List<Project> projects() {
+    Map<String, Project> byRoot = new TreeMap<>();
+    projectsByDocument().values().forEach(project -> byRoot.put(project.root(), project));
+    return List.copyOf(byRoot.values());
+  }
+
+  /** Returns the project of a document. It has no files if the document has no rules. */
+  Project projectOf(String uri) {
+    return projectsByDocument().getOrDefault(known(uri), new Project(uri, List.of()));
+  }
+
+  private Map<String, Project> projectsByDocument() {
+    if (projects != null) {
+      return projects;
     }
-    if (name.endsWith(".json") || name.endsWith(".ubj") || name.endsWith(".txt")) {
-      // It can be the file of a model.
-      read.clear();
-      workspace = null;
-      checkSoon();
+    Map<String, Project> divided = new HashMap<>();
+    texts.forEach(
+        (uri, text) -> {
+          if (text.hasRules()) {
+            divided.put(uri, new Project(uri, List.of(uri)));
+          }
+        });
+    List<Path> files =
+        uris.keySet().stream()
+            .filter(file -> divided.containsKey(uriOf(file)) && folders.covers(file))
+            .toList();
+    new ProjectLayout(folders::isTop, this::declaredNames)
+        .divide(files)
+        .forEach(
+            (root, members) -> {
+              List<String> sorted = members.stream().map(this::uriOf).sorted().toList();
+              Project project = new Project(root.toUri().toString(), sorted);
+              sorted.forEach(uri -> divided.put(uri, project));
+            });
+    projects = divided;
+    return divided;
+  }
+
+  private String uriOf(Path file) {
+    return Objects.requireNonNull(uris.get(file));
+  }
+
+  private Set<String> declaredNames(Path file) {
+    return symbols(uriOf(file)).stream()
+        .filter(symbol -> symbol.kind() != Symbol.Kind.TEST && !symbol.name().isEmpty())
+        .map(symbol -> symbol.kind() + " " + symbol.name())
+        .collect(Collectors.toSet());
+  }
+
+  /** Returns the declarations and references in the project of a document. */
+  Workspace workspace(String uri) {
+    Map<String, Document> language = new HashMap<>();
+    Map<String, StructuredFile> others = new HashMap<>();
+    for (String file : projectOf(uri).files()) {
+      document(file)
+          .ifPresentOrElse(it -> language.put(file, it), () -> others.put(file, structured(file)));
     }
+    return new Workspace(language, others, tasks);
+  }
+
+  /** Returns the declarations of a document in any format. */
+  List<Symbol> symbols(String uri) {
     Text known = texts.get(uri);
-    if (known == null || !known.open()) {
-      // Reads the file again.
-      close(uri);
-    }
+    return known == null || !known.hasRules()
+        ? List.of()
+        : document(uri).map(Document::symbols).orElseGet(() -> structured(uri).symbols());
   }
 
-  private boolean isBelowAFolder(Path path) {
-    return folders.stream().anyMatch(path::startsWith);
-  }
-
-  private void put(String uri, Text text) {
-    texts.put(uri, text);
-    forget(uri);
-  }
-
-  private void forget(String uri) {
-    documents.remove(uri);
-    read.remove(uri);
-    workspace = null;
-  }
-
-  Workspace workspace() {
-    Workspace known = workspace;
-    if (known == null) {
-      Map<String, Document> language = new HashMap<>();
-      Map<String, StructuredFile> others = new HashMap<>();
-      texts.forEach(
-          (uri, text) -> {
-            if (isRuleLanguage(uri)) {
-              language.put(uri, documents.computeIfAbsent(uri, _ -> new Document(text.text())));
-            } else if (FolderFiles.mayContainRules(text.text())) {
-              SourceText source = new SourceText(nameOf(uri), text.text());
-              others.put(uri, StructuredFile.of(source, read(uri).model()));
-            }
-          });
-      known = new Workspace(language, others, tasks);
-      workspace = known;
-    }
-    return known;
+  private StructuredFile structured(String uri) {
+    return structured.computeIfAbsent(
+        uri, _ -> StructuredFile.of(new SourceText(uri, text(uri)), read(uri).model()));
   }
 
   Optional<Document> document(String uri) {
-    return Optional.ofNullable(workspace().documents().get(uri));
+    return isRuleLanguage(uri) && texts.containsKey(uri)
+        ? Optional.of(documents.computeIfAbsent(uri, _ -> new Document(text(uri))))
+        : Optional.empty();
   }
 
   TextLines lines(String uri) {
-    Document document = workspace().documents().get(uri);
-    return document == null ? new TextLines(text(uri)) : document.lines();
+    return document(uri).map(Document::lines).orElseGet(() -> new TextLines(text(uri)));
   }
 
   Location location(String uri, TextRange place) {
@@ -228,24 +313,15 @@ final class OpenDocuments {
     return alone.hasErrors() ? Optional.empty() : Optional.of(alone.model());
   }
 
-  /** Returns all documents in the catalog of a document, by their URIs. */
+  /** Returns all documents in the project of a document, by their URIs. */
   Map<String, ReadResult> catalogOf(String uri) {
-    return readCatalog(FolderFiles.catalog(uri));
-  }
-
-  private Map<String, ReadResult> readCatalog(String catalog) {
     Map<String, ReadResult> results = new TreeMap<>();
-    texts.forEach(
-        (uri, text) -> {
-          if (FolderFiles.catalog(uri).equals(catalog) && hasRules(uri, text)) {
-            results.put(uri, read(uri));
-          }
-        });
+    projectOf(uri).files().forEach(file -> results.put(file, read(file)));
     return results;
   }
 
-  private static boolean hasRules(String uri, Text text) {
-    return isRuleLanguage(uri) || FolderFiles.mayContainRules(text.text());
+  private static boolean hasRules(String uri, String text) {
+    return isRuleLanguage(uri) || FolderFiles.mayContainRules(text);
   }
 
   /** Returns the diagnostics of the last check. */
@@ -265,11 +341,10 @@ final class OpenDocuments {
   private SourceText source(String uri) {
     String text = text(uri);
     Path file = DistricLanguageServer.path(uri).orElse(null);
-    Path folder = file == null ? null : file.getParent();
-    if (file == null || folder == null) {
+    if (file == null) {
       return new SourceText(nameOf(uri), text);
     }
-    Path root = folders.stream().filter(file::startsWith).findFirst().orElse(folder);
+    Path root = folders.top(file);
     try {
       return new SourceText(
           nameOf(uri), text, TableFiles.beside(file, text, root, FolderFiles.TABLE_BYTES_MAX));
@@ -291,24 +366,22 @@ final class OpenDocuments {
     check = thread.schedule(this::check, PAUSE_MILLIS, TimeUnit.MILLISECONDS);
   }
 
-  /** Checks every catalog with an open document, and clears the diagnostics of the others. */
+  /** Checks every project with an open document, and clears the diagnostics of the others. */
   private void check() {
-    Set<String> catalogs = new TreeSet<>();
+    Map<String, String> openByRoot = new TreeMap<>();
     texts.forEach(
         (uri, text) -> {
-          if (text.open() && hasRules(uri, text)) {
-            catalogs.add(FolderFiles.catalog(uri));
+          if (text.open()) {
+            openByRoot.put(projectOf(uri).root(), uri);
           }
         });
     Set<String> before = new HashSet<>(found.keySet());
     found.clear();
-    for (String catalog : catalogs) {
-      Map<String, List<Diagnostic>> diagnostics = CatalogCheck.of(readCatalog(catalog), tasks);
-      found.putAll(diagnostics);
-      diagnostics.forEach(this::publish);
-    }
+    openByRoot.values().forEach(uri -> found.putAll(CatalogCheck.of(catalogOf(uri), tasks)));
     before.removeAll(found.keySet());
+    // Clears first, because an old URI can be another spelling of a current one.
     before.forEach(uri -> publish(uri, List.of()));
+    found.forEach(this::publish);
   }
 
   private void publish(String uri, List<Diagnostic> diagnostics) {

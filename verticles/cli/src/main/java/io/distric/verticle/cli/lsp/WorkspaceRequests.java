@@ -42,7 +42,9 @@ final class WorkspaceRequests implements WorkspaceService {
     return documents.ask(
         () ->
             Either.forRight(
-                documents.workspace().declared(EnumSet.allOf(Symbol.Kind.class)).stream()
+                documents.projects().stream()
+                    .map(project -> documents.workspace(project.files().getFirst()))
+                    .flatMap(project -> project.declared(EnumSet.allOf(Symbol.Kind.class)).stream())
                     .filter(d -> d.symbol().name().toLowerCase(Locale.ROOT).contains(wanted))
                     .limit(SYMBOLS_MAX)
                     .map(this::workspaceSymbol)

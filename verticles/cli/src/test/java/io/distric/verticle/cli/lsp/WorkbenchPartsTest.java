@@ -5,15 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.dsl.ast.DeclarationKind;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import org.eclipse.lsp4j.Position;
 import org.eclipse.lsp4j.Range;
 import org.eclipse.lsp4j.TextDocumentContentChangeEvent;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Tests changes of open documents, and which files of a folder the language server reads. */
 final class WorkbenchPartsTest {
@@ -40,6 +37,8 @@ final class WorkbenchPartsTest {
   void shouldRecognizeFilesWithRules() {
     assertTrue(FolderFiles.mayContainRules("rules:\n  - id: a\n"));
     assertTrue(FolderFiles.mayContainRules("{\n  \"workflows\": []\n}"));
+    assertTrue(FolderFiles.mayContainRules("{\"rules\":[]}"));
+    assertTrue(FolderFiles.mayContainRules("{\n    \"version\": 1,\n    \"rules\": []}"));
     assertTrue(FolderFiles.mayContainRules("id: a\nconditions: []\n"));
     assertFalse(
         FolderFiles.mayContainRules("name: build\non: [push]\njobs:\n  test:\n    steps: []\n"));
@@ -59,37 +58,5 @@ final class WorkbenchPartsTest {
   void shouldIgnoreTheNameOfASectionBelowAnotherKey() {
     assertFalse(FolderFiles.mayContainRules("kind: ServiceMonitor\nspec:\n  endpoints: []\n"));
     assertFalse(FolderFiles.mayContainRules("kind: Ingress\nspec:\n  rules: []\n"));
-  }
-
-  @Test
-  void shouldFindTheCatalogAboveTheFolderOfAnySection() {
-    for (String section : SECTIONS) {
-      assertEquals("file:///a", FolderFiles.catalog("file:///a/" + section + "/x.yaml"), section);
-    }
-  }
-
-  @Test
-  void shouldFindTheCatalogFolder() {
-    assertEquals("file:///a/b", FolderFiles.catalog("file:///a/b/rules/x/y.yaml"));
-    assertEquals("file:///a/b", FolderFiles.catalog("file:///a/b/workflows/y.yaml"));
-    assertEquals("file:///a/b", FolderFiles.catalog("file:///a/b/main.distric"));
-  }
-
-  @Test
-  void shouldSkipOtherFiles(@TempDir Path folder) throws Exception {
-    // given
-    Files.createDirectories(folder.resolve("node_modules/x"));
-    Files.writeString(folder.resolve("node_modules/x/a.distric"), "");
-    Files.writeString(folder.resolve("a.distric"), "");
-    Files.writeString(folder.resolve("b.yaml"), "jobs: {}");
-    Files.writeString(folder.resolve("c.yaml"), "rules: []");
-    Files.write(folder.resolve("d.yaml"), new byte[] {(byte) 0xff, (byte) 0xfe});
-
-    // then
-    assertEquals(
-        List.of("a.distric", "c.yaml"),
-        FolderFiles.under(folder).keySet().stream()
-            .map(uri -> uri.substring(uri.lastIndexOf('/') + 1))
-            .toList());
   }
 }
