@@ -21,12 +21,17 @@ public final class Main {
     Utf8Locale.applyToOutput();
     UnsafeWarning.turnOff();
     HttpConnections.allowHostHeader();
-    Logging.warningsOnly();
+    boolean runsVerticle = arguments.length > 0 && arguments[0].equals("run");
+    if (runsVerticle) {
+      ProcessSettings.logForVerticle();
+    } else {
+      Logging.warningsOnly();
+    }
     ProcessSettings.setStartedByMain();
     int exitCode = run(arguments);
     Logging.flush();
     // 'run' returns while its verticles still stop, and they may need their HTTP clients for this.
-    if (arguments.length == 0 || !arguments[0].equals("run")) {
+    if (!runsVerticle) {
       HttpSelectors.end();
     }
     System.exit(exitCode);

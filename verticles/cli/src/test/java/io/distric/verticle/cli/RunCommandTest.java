@@ -12,6 +12,8 @@ import java.util.List;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class RunCommandTest {
 
@@ -86,8 +88,24 @@ final class RunCommandTest {
     assertTrue(console.err().contains("-cluster-host = 0.0.0.0 is not a loopback"), console.err());
   }
 
-  @Test
-  void shouldFailForAMissingVerticle() {
-    assertEquals(1, new Console().run(List.of("run", "no.Such")));
+  @ParameterizedTest
+  @CsvSource({
+    "run no.Such, 1, name its jar or folder with --class-path",
+    "run lib/b.jar no.Such, 1, put quotes around a wildcard",
+    "run -cp absent no.Such, 2, which does not exist",
+    "run no.Such -cp absent/*, 2, which does not exist",
+    "run no.Such --class-path=absent, 2, which does not exist",
+    "run no.Such --class-path, 2, needs jars or folders"
+  })
+  void shouldSayWhyItCannotLoadAVerticle(String command, int code, String message) {
+    // given
+    Console console = new Console();
+
+    // when
+    int exit = console.run(command);
+
+    // then
+    assertEquals(code, exit);
+    assertTrue(console.err().contains(message), console.err());
   }
 }

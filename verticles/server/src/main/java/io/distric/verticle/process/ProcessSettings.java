@@ -8,6 +8,7 @@ import io.distric.config.TelemetryConfig;
 public final class ProcessSettings {
 
   private static volatile boolean startedByMain;
+  private static volatile boolean logOfApplication;
 
   private ProcessSettings() {}
 
@@ -16,16 +17,25 @@ public final class ProcessSettings {
     startedByMain = true;
   }
 
+  /** Shows the log of a user's verticle. If its class path configures logging, that stays. */
+  public static void logForVerticle() {
+    logOfApplication = !Logging.hasDefaults();
+    if (!logOfApplication) {
+      Logging.apply(new TelemetryConfig("info", "text", ""));
+    }
+  }
+
   public static void apply(TelemetryConfig config) {
-    Logging.apply(config);
+    if (!logOfApplication) {
+      Logging.apply(config);
+    }
     Logging.queueStandardStreams();
     OutOfMemory.exitWhenHeapIsFull();
   }
 
   /**
    * Applies all settings if {@code Main} started the process. Other applications keep their own
-   * settings. If such an application has not configured Logback, only the log is configured,
-   * because Logback would print debug messages.
+   * settings. If such an application has not configured Logback, only the log is configured.
    */
   public static void applyToOwnProcess(TelemetryConfig config) {
     if (startedByMain) {

@@ -91,6 +91,8 @@ final class EventBusCluster {
   }
 
   ClusterManager manager() {
+    // Hazelcast logs its first lines before it has read its configuration.
+    System.getProperties().putIfAbsent("hazelcast.logging.type", "slf4j");
     return System.getProperty(OWN_CONFIG) == null
         ? new HazelcastClusterManager(hazelcast())
         : new HazelcastClusterManager();

@@ -15,9 +15,12 @@ import io.vertx.core.VertxOptions;
 import io.vertx.launcher.application.HookContext;
 import io.vertx.launcher.application.VertxApplication;
 import io.vertx.launcher.application.VertxApplicationHooks;
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -37,7 +40,8 @@ import picocli.CommandLine.Parameters;
 @Command(
     description = "Runs a verticle with Vert.x's application launcher; -h shows its options.",
     customSynopsis =
-        "distric run [--config FILE] VERTICLE [-cluster] [-conf JSON|FILE] [-instances N] ...")
+        "distric run [--config FILE] [--class-path PATH] VERTICLE [-cluster] [-conf JSON|FILE]"
+            + " [-instances N] ...")
 public final class RunCommand implements CliCommand {
 
   private static final long CHECK_MILLIS = 500;
@@ -47,6 +51,12 @@ public final class RunCommand implements CliCommand {
       paramLabel = "FILE",
       description = "For -cluster: file with the sections bus, tls and cluster.")
   private @Nullable Path config;
+
+  @Option(
+      names = {"-cp", "--class-path"},
+      paramLabel = "PATH",
+      description = "Jars and folders with your classes, as for java: 'target/classes:lib/*'.")
+  private List<String> classPath = new ArrayList<>();
 
   @Parameters(arity = "0..*", hidden = true)
   private List<String> words = List.of();
@@ -62,6 +72,57 @@ public final class RunCommand implements CliCommand {
 
   @Override
   public int run(Session session) throws Exception {
+    takeClassPathFromWords();
+    if (classPath.isEmpty()) {
+      requireVerticle();
+      return launch();
+    }
+    List<String> again = new ArrayList<>(List.of("run"));
+    if (config != null) {
+      again.add("--config=" + config);
+    }
+    again.addAll(words);
+    ApplicationClassPath.run(
+        ApplicationClassPath.expand(String.join(File.pathSeparator, classPath)), again);
+    return ExitCode.OK;
+  }
+
+  /** The class path can also follow the verticle, among the options for the launcher. */
+  private void takeClassPathFromWords() throws CliException {
+    List<String> others = new ArrayList<>();
+    for (Iterator<String> rest = words.iterator(); rest.hasNext(); ) {
+      String word = rest.next();
+      if (!word.matches("(-cp|--class-path)(=.*)?")) {
+        others.add(word);
+      } else if (word.contains("=")) {
+        classPath.add(word.substring(word.indexOf('=') + 1));
+      } else if (rest.hasNext()) {
+        classPath.add(rest.next());
+      } else {
+        throw CliException.usage(word + " needs jars or folders, such as target/classes");
+      }
+    }
+    words = others;
+  }
+
+  /** The launcher would join the cluster first, and then print a stack trace. */
+  private void requireVerticle() throws IOException {
+    String name = words.isEmpty() ? "" : words.getFirst();
+    if (name.endsWith(".jar")) {
+      throw new IOException(
+          "expected the class of a verticle, but found '%s'; name jars in --class-path, and put quotes around a wildcard: --class-path 'lib/*'"
+              .formatted(name));
+    }
+    // Other forms of names belong to the verticle factories of Vert.x.
+    if (name.matches("([\\w.]+\\.)?[A-Z][\\w$]*")
+        && RunCommand.class.getResource("/" + name.replace('.', '/') + ".class") == null) {
+      throw new IOException(
+          "the class '%s' was not found; check its full name, and name its jar or folder with --class-path"
+              .formatted(name));
+    }
+  }
+
+  private int launch() throws CliException, ConfigException, IOException, InterruptedException {
     String[] arguments = ConfOption.read(words).toArray(String[]::new);
     Hooks hooks = new Hooks(cluster());
     // Prints the usage after an error, but does not end this process.

@@ -7,7 +7,8 @@ import java.util.List;
 /** Creates command lines that run {@code distric} in a new process, with the JVM of this one. */
 public final class JavaCommand {
 
-  private static final String MAIN = "io.distric.verticle.launch.Main";
+  /** Name of the class that runs the commands. */
+  public static final String MAIN = "io.distric.verticle.launch.Main";
 
   private JavaCommand() {}
 
