@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Values that are written can also be other maps, collections and numbers, arrays, records,
  * enums, {@code Optional}, {@code UUID} and times of {@code java.time}. A {@code byte[]} is a text
- * in Base64.
+ * in Base64. {@code JsonObject} and {@code JsonArray} of Vert.x work in both directions.
  */
 public final class Json {
 

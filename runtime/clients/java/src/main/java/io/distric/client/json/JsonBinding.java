@@ -66,7 +66,9 @@ final class JsonBinding {
     if (value instanceof JsonMap object && wanted.isRecord()) {
       return record(object, wanted, pointer);
     }
-    return scalar(value, wanted).orElseThrow(() -> mismatch(value, type, pointer));
+    return scalar(value, wanted)
+        .or(() -> VertxJson.wrap(value, wanted))
+        .orElseThrow(() -> mismatch(value, type, pointer));
   }
 
   private static Optional<Object> scalar(Object value, Class<?> wanted) {

@@ -13,6 +13,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +28,8 @@ final class JsonPrinter {
   /** The names and indexes that lead to the current value, for error messages. */
   private final List<Object> place = new ArrayList<>();
 
-  void value(@Nullable Object value, int depth) {
+  void value(@Nullable Object given, int depth) {
+    Object value = VertxJson.unwrap(given);
     if (depth > Json.DEPTH_MAX) {
       throw unwritable("contains itself, or has more than " + Json.DEPTH_MAX + " levels");
     }
@@ -147,10 +149,21 @@ final class JsonPrinter {
     }
     if (!value.getClass().isArray()) {
       throw unwritable(
-          "is a %s, which cannot be written as JSON; use a record, a map or Json.raw"
-              .formatted(value.getClass().getName()));
+          "is a %s, which cannot be written as JSON; %s"
+              .formatted(value.getClass().getName(), advice(value)));
     }
     return IntStream.range(0, Array.getLength(value)).mapToObj(i -> Array.get(value, i)).toList();
+  }
+
+  private static String advice(Object value) {
+    if (value instanceof CompletionStage
+        || value instanceof java.util.concurrent.Future
+        || value.getClass().getName().startsWith("io.vertx.core.impl.future.")) {
+      return "use the value of this future. A task can return a CompletionStage of its whole"
+          + " result";
+    }
+    return "use a record, a map or Json.raw. Convert a bean with your JSON library, as in"
+        + " Json.raw(mapper.writeValueAsString(bean))";
   }
 
   private static Map<String, @Nullable Object> components(Record record) {
