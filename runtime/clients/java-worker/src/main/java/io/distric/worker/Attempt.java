@@ -7,8 +7,11 @@ import io.distric.grpc.v1.Released;
 import io.distric.grpc.v1.Report;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /** An assigned attempt, as its task and the worker see it. Thread-safe. */
@@ -21,6 +24,8 @@ final class Attempt implements Context {
   private final Assignment assignment;
   private final long startNanos = System.nanoTime();
   private final AttemptLog log = new AttemptLog();
+  private final List<Runnable> cancelActions = new ArrayList<>();
+  private Executor notifier = Runnable::run;
   private volatile boolean cancelled;
   private @Nullable Thread thread;
 
@@ -46,11 +51,52 @@ final class Attempt implements Context {
     thread = runner;
   }
 
+  /** Sets the executor for the actions of {@link #onCancel}. */
+  synchronized void notifiesOn(Executor executor) {
+    notifier = executor;
+  }
+
   synchronized void cancel() {
     cancelled = true;
     if (thread != null) {
       thread.interrupt();
     }
+    for (Runnable action : cancelActions) {
+      notifier.execute(() -> runCancelAction(action));
+    }
+    cancelActions.clear();
+  }
+
+  @Override
+  public void onCancel(Runnable action) {
+    synchronized (this) {
+      if (!cancelled) {
+        cancelActions.add(action);
+        return;
+      }
+    }
+    runCancelAction(action);
+  }
+
+  private void runCancelAction(Runnable action) {
+    try {
+      action.run();
+    } catch (RuntimeException e) {
+      log.error("an action of onCancel threw " + e);
+    }
+  }
+
+  Duration age() {
+    return Duration.ofNanos(System.nanoTime() - startNanos);
+  }
+
+  /** Returns the report for an attempt that has started, and that this worker cannot finish. */
+  Report handedBack(String reason) {
+    String lost =
+        "the attempt was interrupted: "
+            + reason
+            + "; the task does not start again, because it has the option at_most_once";
+    return assignment.getAtMostOnce() ? failed("worker_lost", lost, false) : released(reason);
   }
 
   Report completed(ByteString result) {

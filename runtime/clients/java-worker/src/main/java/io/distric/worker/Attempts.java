@@ -8,6 +8,7 @@ import io.distric.grpc.v1.Report;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Executor;
@@ -22,6 +23,8 @@ final class Attempts {
 
   private static final System.Logger LOG = System.getLogger(Worker.class.getName());
 
+  private static final int SHARED_THREADS = 4;
+
   private final Settings settings;
   private final Slots slots;
   private final Executor loop;
@@ -30,6 +33,10 @@ final class Attempts {
   /** The slots limit the number of threads. */
   private final ExecutorService threads =
       Executors.newCachedThreadPool(Loop.daemons("distric-task"));
+
+  /** Starts asynchronous attempts, and runs cancellation actions. The slots limit its queue. */
+  private final ExecutorService shared =
+      Executors.newFixedThreadPool(SHARED_THREADS, Loop.daemons("distric-async"));
 
   /** The attempts whose outcome is still wanted, by task. */
   private final Map<ByteString, Attempt> running = new HashMap<>();
@@ -126,18 +133,23 @@ final class Attempts {
 
   private void launch(Attempt attempt, Offer<?> offer, int resultBytesMax) {
     running.put(attempt.id().task(), attempt);
+    Executor executor = offer.blocks() ? shared : settings.host().executor(shared);
+    attempt.notifiesOn(executor);
+    Execution execution =
+        new Execution(
+            attempt,
+            settings,
+            resultBytesMax,
+            report -> loop.execute(() -> finished(attempt, report)));
     try {
-      threads.execute(
-          () -> {
-            Report report =
-                attempt.failed("plugin_error", "the error of the task cannot be described", true);
-            try {
-              report = new Execution(attempt, resultBytesMax).run(offer, settings.secrets());
-            } finally {
-              Report outcome = report;
-              loop.execute(() -> finished(attempt, outcome));
-            }
-          });
+      if (offer.blocks()) {
+        threads.execute(() -> execution.start(offer, Runnable::run));
+      } else if (attempt.assignment().getSecretsCount() > 0) {
+        // Secrets come from files, which an event loop must not read.
+        shared.execute(() -> execution.start(offer, executor));
+      } else {
+        executor.execute(() -> execution.start(offer, Runnable::run));
+      }
     } catch (OutOfMemoryError e) {
       // The JVM also throws this error at the thread limit of the system or container.
       finished(attempt, attempt.released("the worker cannot start another thread"));
@@ -148,6 +160,11 @@ final class Attempts {
   private void finished(Attempt attempt, Report report) {
     slots.free(attempt.assignment().getType());
     stuck.returned(attempt);
+    String outcome =
+        attempt.isCancelled()
+            ? "cancelled"
+            : report.getOutcomeCase().name().toLowerCase(Locale.ROOT);
+    settings.host().attemptEnded(attempt.assignment().getType(), outcome, attempt.age());
     if (running.remove(attempt.id().task(), attempt)) {
       end(attempt, report);
     } else {
@@ -171,14 +188,7 @@ final class Attempts {
   void giveBack(Predicate<Attempt> condition, String reason) {
     for (Attempt attempt : select(condition)) {
       interrupt(attempt);
-      String lost =
-          "the attempt was interrupted: %s; the task does not start again, because it has the option at_most_once"
-              .formatted(reason);
-      end(
-          attempt,
-          attempt.assignment().getAtMostOnce()
-              ? attempt.failed("worker_lost", lost, false)
-              : attempt.released(reason));
+      end(attempt, attempt.handedBack(reason));
     }
   }
 
@@ -200,6 +210,7 @@ final class Attempts {
   void close() {
     select(attempt -> true).forEach(this::interrupt);
     threads.shutdown();
+    shared.shutdown();
   }
 
   private List<Attempt> select(Predicate<Attempt> condition) {

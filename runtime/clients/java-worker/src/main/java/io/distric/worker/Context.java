@@ -30,6 +30,18 @@ public interface Context {
    */
   boolean isCancelled();
 
+  /**
+   * Runs an action once when the attempt is cancelled, reaches its time limit or is handed back. If
+   * that has happened, the action runs at once. It must not block.
+   *
+   * <p>The default is for contexts in tests whose state does not change.
+   */
+  default void onCancel(Runnable action) {
+    if (isCancelled()) {
+      action.run();
+    }
+  }
+
   /** The value for the HTTP header {@code traceparent} of requests to other systems. */
   Optional<String> traceparent();
 

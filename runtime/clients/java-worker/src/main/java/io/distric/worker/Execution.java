@@ -9,10 +9,16 @@ import io.distric.grpc.v1.Report;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.Map;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Runs the code of one attempt, and turns each outcome into a report. Confined to its thread. */
+/**
+ * Runs the code of one attempt, and turns each outcome into a report. Used by one thread at a time.
+ */
 final class Execution {
 
   private static final System.Logger LOG = System.getLogger(Worker.class.getName());
@@ -21,27 +27,75 @@ final class Execution {
   private final Attempt attempt;
   private final Assignment assignment;
   private final int resultBytesMax;
+  private final Settings settings;
+  private final Consumer<Report> receiver;
   private Mask mask = Mask.NONE;
 
-  Execution(Attempt attempt, int resultBytesMax) {
+  Execution(Attempt attempt, Settings settings, int resultBytesMax, Consumer<Report> receiver) {
     this.attempt = attempt;
     this.assignment = attempt.assignment();
+    this.settings = settings;
     this.resultBytesMax = resultBytesMax;
+    this.receiver = receiver;
   }
 
-  Report run(Offer<?> offer, Secrets secrets) {
-    attempt.runsOn(Thread.currentThread());
+  /** Reads the input on this thread, and calls the task on the executor. */
+  void start(Offer<?> offer, Executor executor) {
+    try {
+      JsonMap input = input(settings.secrets());
+      executor.execute(() -> run(offer, input));
+    } catch (Throwable e) {
+      end(null, e);
+    }
+  }
+
+  private void run(Offer<?> offer, JsonMap input) {
+    attempt.runsOn(offer.blocks() ? Thread.currentThread() : null);
     try {
       if (attempt.isCancelled()) {
-        return attempt.released("the attempt was cancelled before it started");
+        receiver.accept(attempt.released("the attempt was cancelled before it started"));
+      } else {
+        end(offer.run(input, attempt), null);
       }
-      return completed(offer.run(input(secrets), attempt));
-    } catch (TaskException e) {
-      return failed(e);
     } catch (Throwable e) {
-      return thrown(e);
+      end(null, e);
     } finally {
       attempt.runsOn(null);
+    }
+  }
+
+  private void end(@Nullable Object result, @Nullable Throwable failure) {
+    if (result instanceof CompletionStage<?> stage) {
+      var unused = stage.whenComplete((value, error) -> end(value, cause(error)));
+      return;
+    }
+    Report report;
+    try {
+      report = outcome(result, failure);
+    } catch (Throwable e) {
+      report = attempt.failed("plugin_error", "the error of the task cannot be described", true);
+    }
+    receiver.accept(report);
+  }
+
+  private static @Nullable Throwable cause(@Nullable Throwable failure) {
+    return failure instanceof CompletionException && failure.getCause() != null
+        ? failure.getCause()
+        : failure;
+  }
+
+  private Report outcome(@Nullable Object result, @Nullable Throwable failure) {
+    if (failure != null && settings.host().isCausedByStop(failure)) {
+      attempt.log().warn("the task failed while its application stopped: " + failure);
+      return attempt.handedBack("the worker stops");
+    }
+    if (failure != null) {
+      return thrown(failure);
+    }
+    try {
+      return completed(result);
+    } catch (Throwable e) {
+      return thrown(e);
     }
   }
 
@@ -91,6 +145,9 @@ final class Execution {
   }
 
   private Report thrown(Throwable thrown) {
+    if (thrown instanceof TaskException known) {
+      return failed(known);
+    }
     if (!attempt.isCancelled()) {
       StringWriter stack = new StringWriter();
       thrown.printStackTrace(new PrintWriter(stack));

@@ -48,6 +48,10 @@ final class InputType<I> {
                   LocalDate.class,
                   OffsetDateTime.class));
 
+  private static final String VERTX_OBJECT = "io.vertx.core.json.JsonObject";
+  private static final Map<String, Shape> VERTX_SHAPES =
+      Map.of(VERTX_OBJECT, Shape.SHAPE_MAP, "io.vertx.core.json.JsonArray", Shape.SHAPE_LIST);
+
   private final Class<I> type;
   private final List<Parameter> parameters;
   private final List<String> names;
@@ -58,9 +62,10 @@ final class InputType<I> {
    * @param type a record, or {@code JsonMap} for any parameters
    */
   InputType(Class<I> type) {
-    if (!type.isRecord() && !type.equals(JsonMap.class)) {
+    if (!type.isRecord() && !type.equals(JsonMap.class) && !type.getName().equals(VERTX_OBJECT)) {
       throw new IllegalArgumentException(
-          "the input of a task must be a record or JsonMap, not " + type.getName());
+          "the input of a task must be a record, JsonMap or the JsonObject of Vert.x, not "
+              + type.getName());
     }
     this.type = type;
     this.parameters =
@@ -97,7 +102,7 @@ final class InputType<I> {
         return Optional.of(shape.getKey());
       }
     }
-    return Optional.empty();
+    return Optional.ofNullable(VERTX_SHAPES.get(type.getTypeName()));
   }
 
   private static IllegalArgumentException unreadable(RecordComponent component) {

@@ -7,8 +7,8 @@ import io.distric.grpc.v1.Signature;
 import java.lang.reflect.RecordComponent;
 import org.jspecify.annotations.Nullable;
 
-/** A task type that a worker offers. */
-record Offer<I>(InputType<I> input, TaskOptions options, TaskFunction<I> function) {
+/** A task type that a worker offers. If it blocks, each attempt gets a thread. */
+record Offer<I>(InputType<I> input, TaskOptions options, TaskFunction<I> function, boolean blocks) {
 
   Signature signature() {
     Signature.Builder signature = input.signature(options.summary()).toBuilder();

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -100,6 +101,10 @@ final class Session {
         });
   }
 
+  CompletionStage<Void> end() {
+    return ended.thenRun(() -> {});
+  }
+
   void awaitEnd() {
     ended.join();
   }
@@ -113,6 +118,9 @@ final class Session {
     if (System.nanoTime() - heartbeatAt >= HEARTBEAT_NANOS) {
       heartbeat();
     }
+    settings
+        .host()
+        .connected((int) coordinators.links().stream().filter(Link::isConnected).count());
     attempts.check(leaseNanos);
     boolean leaderMayBeElsewhere = coordinators.leaderMayBeElsewhere();
     for (Partition partition : partitions.values()) {
@@ -144,6 +152,10 @@ final class Session {
     WorkerMessage hello =
         WorkerMessage.newBuilder().setHello(slots.hello(false, attempts::stuck)).build();
     coordinators.links().forEach(link -> link.send(hello));
+    hello
+        .getHello()
+        .getTaskTypesList()
+        .forEach(type -> settings.host().load(type.getName(), type.getRunning(), type.getSlots()));
   }
 
   private void received(Link link, CoordinatorMessage message) {
@@ -302,7 +314,9 @@ final class Session {
               + (failure instanceof WorkerException ? failure.getMessage() : failure));
       close();
     } finally {
-      ended.completeExceptionally(failure);
+      if (ended.completeExceptionally(failure)) {
+        settings.host().failed(failure);
+      }
     }
   }
 

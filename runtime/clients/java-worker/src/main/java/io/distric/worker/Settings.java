@@ -1,5 +1,6 @@
 package io.distric.worker;
 
+import io.distric.worker.spi.Host;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -14,4 +15,5 @@ record Settings(
     String zone,
     Duration grace,
     boolean isolationRequired,
-    Secrets secrets) {}
+    Secrets secrets,
+    Host host) {}

@@ -49,7 +49,7 @@ final class StuckAttempts {
   }
 
   private static String warning(Attempt attempt) {
-    return "The task '%s' (%s) still runs %d s after its cancellation or time limit, and keeps its slot until it returns. Give its calls a time-out, and let it end when its thread is interrupted"
+    return "The task '%s' (%s) still runs %d s after its cancellation or time limit, and keeps its slot until it returns. Give its calls a time-out, and let it end when its thread is interrupted, or with context.onCancel"
         .formatted(attempt.assignment().getType(), attempt.taskId(), STUCK_SECONDS);
   }
 }

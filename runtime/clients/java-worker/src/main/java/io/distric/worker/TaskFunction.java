@@ -15,7 +15,8 @@ public interface TaskFunction<I> {
    * interrupted if the attempt is cancelled or reaches its time limit.
    *
    * @return a record, a map, or another value that {@link io.distric.client.json.Json} can write.
-   *     Null is an empty result
+   *     Null is an empty result. A {@code CompletionStage} frees the thread, and gives the outcome
+   *     later
    * @throws TaskException to fail with a code that the workflow can handle
    * @throws Exception to fail with the code {@code plugin_error}, after which a retry is possible
    */

@@ -2,7 +2,11 @@ package io.distric.worker;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,8 +60,33 @@ public final class Worker implements AutoCloseable {
   }
 
   /** Offers a task type with its own settings. */
-  public synchronized <I> Worker task(
+  public <I> Worker task(
       String type, Class<I> input, TaskOptions options, TaskFunction<I> function) {
+    return offer(type, new Offer<>(new InputType<>(input), options, function, true));
+  }
+
+  /** Offers a task type that returns a stage, and needs no thread while it waits. */
+  public <I> Worker asyncTask(String type, Class<I> input, AsyncTaskFunction<I> function) {
+    return asyncTask(type, input, TaskOptions.NONE, function);
+  }
+
+  /** Offers an asynchronous task type with its own settings. */
+  public <I> Worker asyncTask(
+      String type, Class<I> input, TaskOptions options, AsyncTaskFunction<I> function) {
+    TaskFunction<I> start =
+        (parameters, context) ->
+            Objects.requireNonNull(
+                function.start(parameters, context),
+                "the task returned null instead of a CompletionStage");
+    return offer(type, new Offer<>(new InputType<>(input), options, start, false));
+  }
+
+  /** Returns the name under which the coordinators know the worker. */
+  public String name() {
+    return settings.name();
+  }
+
+  private synchronized Worker offer(String type, Offer<?> offer) {
     if (session != null) {
       throw new IllegalStateException(
           "offer the task type '" + type + "' before the worker starts");
@@ -65,7 +94,7 @@ public final class Worker implements AutoCloseable {
     if (!type.matches("\\S+")) {
       throw new IllegalArgumentException("'" + type + "' is not a task type such as shop.tax");
     }
-    if (offers.putIfAbsent(type, new Offer<>(new InputType<>(input), options, function)) != null) {
+    if (offers.putIfAbsent(type, offer) != null) {
       throw new IllegalArgumentException("the worker already offers the task type '" + type + "'");
     }
     return this;
@@ -116,15 +145,20 @@ public final class Worker implements AutoCloseable {
    * @throws WorkerException if the worker has ended earlier because of an error
    */
   public void stop() {
-    Session running;
-    synchronized (this) {
-      stopped = true;
-      running = session;
+    beginStop().ifPresent(Worker::await);
+  }
+
+  /** Does the same as {@link #stop}, but returns at once. The stage completes at the end. */
+  public CompletionStage<Void> stopAsync() {
+    return beginStop().map(Session::end).orElseGet(CompletableFuture::allOf);
+  }
+
+  private synchronized Optional<Session> beginStop() {
+    stopped = true;
+    if (session != null) {
+      session.stop();
     }
-    if (running != null) {
-      running.stop();
-      await(running);
-    }
+    return Optional.ofNullable(session);
   }
 
   /** Does the same as {@link #stop}. */

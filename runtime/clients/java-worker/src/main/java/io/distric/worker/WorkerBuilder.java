@@ -1,5 +1,6 @@
 package io.distric.worker;
 
+import io.distric.worker.spi.Host;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -129,6 +130,11 @@ public final class WorkerBuilder {
    * @throws IllegalArgumentException if a setting is unusable
    */
   public Worker build() {
+    return build(Host.NONE);
+  }
+
+  /** Creates a worker that runs in a framework. */
+  public Worker build(Host host) {
     Credentials credentials =
         new Credentials(
             text("DISTRIC_KEY").orElseGet(this::keyInFile),
@@ -140,7 +146,7 @@ public final class WorkerBuilder {
     return new Worker(
         new Settings(
             addresses(),
-            text("DISTRIC_WORKER_NAME").orElseGet(WorkerBuilder::uniqueName),
+            text("DISTRIC_WORKER_NAME").map(host::name).orElseGet(WorkerBuilder::uniqueName),
             credentials,
             number("DISTRIC_WORKER_SLOTS", 1, SLOTS),
             labels == null ? labelsInVariable() : labels,
@@ -149,7 +155,8 @@ public final class WorkerBuilder {
                 ? Duration.ofSeconds(number("DISTRIC_WORKER_GRACE", 0, GRACE_SECONDS))
                 : grace,
             flag("DISTRIC_WORKER_ISOLATION_REQUIRED"),
-            new Secrets(path("DISTRIC_SECRETS_DIR"), variables)));
+            new Secrets(path("DISTRIC_SECRETS_DIR"), variables),
+            host));
   }
 
   private List<String> addresses() {

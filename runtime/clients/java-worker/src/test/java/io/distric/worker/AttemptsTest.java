@@ -11,6 +11,7 @@ import io.distric.grpc.v1.Assignments;
 import io.distric.grpc.v1.AwaitedEnd;
 import io.distric.grpc.v1.LogLine;
 import io.distric.grpc.v1.Report;
+import io.distric.worker.spi.Host;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,11 +37,13 @@ final class AttemptsTest {
   private final BlockingQueue<Runnable> loop = new LinkedBlockingQueue<>();
   private final List<Report> reports = new ArrayList<>();
   private final Settings settings =
-      new Settings(List.of(), "w", null, 4, Map.of(), "", Duration.ZERO, false, null);
+      new Settings(List.of(), "w", null, 4, Map.of(), "", Duration.ZERO, false, null, Host.NONE);
   private final Slots slots =
       new Slots(
           settings,
-          Map.of("a.b", new Offer<>(new InputType<>(JsonMap.class), TaskOptions.NONE, this::hang)));
+          Map.of(
+              "a.b",
+              new Offer<>(new InputType<>(JsonMap.class), TaskOptions.NONE, this::hang, true)));
   private final Attempts attempts =
       new Attempts(settings, slots, loop::add, (_, report) -> reports.add(report));
 

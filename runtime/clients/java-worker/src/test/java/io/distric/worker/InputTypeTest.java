@@ -60,7 +60,7 @@ final class InputTypeTest {
     TaskOptions options = TaskOptions.NONE.result(Placed.class).slots(2).summary("Places it.");
 
     // when
-    Signature signature = new Offer<>(type, options, (order, context) -> null).signature();
+    Signature signature = new Offer<>(type, options, (order, context) -> null, true).signature();
 
     // then
     assertEquals(

@@ -3,6 +3,7 @@ package io.distric.worker.testing;
 import io.distric.worker.Context;
 import io.distric.worker.TaskLog;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -14,6 +15,7 @@ public final class TestContext implements Context {
   private final String taskId = UUID.randomUUID().toString();
   private final String instanceId = UUID.randomUUID().toString();
   private final List<String> lines = new CopyOnWriteArrayList<>();
+  private final List<Runnable> cancelActions = new ArrayList<>();
   private volatile int attempt = 1;
   private volatile boolean cancelled;
 
@@ -24,13 +26,34 @@ public final class TestContext implements Context {
   public synchronized TestContext nextAttempt() {
     attempt++;
     cancelled = false;
+    cancelActions.clear();
     return this;
   }
 
-  /** Makes {@link #isCancelled} true. It interrupts no thread. */
+  /**
+   * Makes {@link #isCancelled} true, and runs the actions of {@link #onCancel}. It interrupts no
+   * thread.
+   */
   public TestContext cancel() {
-    cancelled = true;
+    List<Runnable> actions;
+    synchronized (this) {
+      cancelled = true;
+      actions = List.copyOf(cancelActions);
+      cancelActions.clear();
+    }
+    actions.forEach(Runnable::run);
     return this;
+  }
+
+  @Override
+  public void onCancel(Runnable action) {
+    synchronized (this) {
+      if (!cancelled) {
+        cancelActions.add(action);
+        return;
+      }
+    }
+    action.run();
   }
 
   /** Returns the texts that the task has logged. */
