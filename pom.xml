@@ -27,6 +27,7 @@
     <module>runtime/clients/python</module>
     <module>runtime/clients/typescript</module>
     <module>runtime/clients/java-worker</module>
+    <module>runtime/clients/vertx</module>
     <module>runtime/clients/conformance</module>
     <module>console</module>
     <module>site</module>

@@ -84,6 +84,20 @@
     <dependency>
       <!-- The tests start a worker with it. -->
       <groupId>io.distric</groupId>
+      <artifactId>distric-vertx</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <!-- The tests start a worker with it. -->
+      <groupId>io.distric</groupId>
       <artifactId>distric-typescript</artifactId>
       <type>pom</type>
       <scope>test</scope>

@@ -22,7 +22,8 @@ final class Programs {
 
   /** The folder of each library, by the name of its program. */
   private static final Map<String, String> LIBRARIES =
-      Map.of("python", "python", "typescript", "typescript", "java", "java-worker");
+      Map.of(
+          "python", "python", "typescript", "typescript", "java", "java-worker", "vertx", "vertx");
 
   /** The names that {@code distric worker} has for variables of the contract. */
   private static final Map<String, String> SETTINGS =
@@ -42,7 +43,7 @@ final class Programs {
   /** Returns the programs that the property {@code distric.workers} names; by default all. */
   static List<WorkerProgram> selected(Path dir) throws IOException {
     List<WorkerProgram> programs = new ArrayList<>();
-    String all = "builtin,python,typescript,java";
+    String all = "builtin,python,typescript,java,vertx";
     for (String name : System.getProperty("distric.workers", all).split(",", -1)) {
       programs.add(name.equals("builtin") ? builtIn(dir) : library(name));
     }
