@@ -120,6 +120,20 @@ GOALS = (
         lambda it: max(it["silent_tasks"].high, it["silent_event"].high) <= 5,
     ),
     Goal(
+        "vertx",
+        "threads of a worker verticle with 10 and 10 000 waiting tasks",
+        "{few_threads:exact} and {many_threads:exact}",
+        "no more with 10 000",
+        lambda it: it["many_threads"].median <= it["few_threads"].median,
+    ),
+    Goal(
+        "vertx",
+        "rate of a worker verticle, compared with the Java library",
+        "{ratio}",
+        "at least 100 %",
+        lambda it: it["ratio"].median >= 100,
+    ),
+    Goal(
         "fleet",
         "rate of tasks while 100 000 wait for a missing host, and 100 000 more for keys",
         "{one_host} and {keys}",
