@@ -130,11 +130,11 @@ public final class WorkerBuilder {
    * @throws IllegalArgumentException if a setting is unusable
    */
   public Worker build() {
-    return build(Host.NONE);
+    return buildIn(Host.NONE);
   }
 
   /** Creates a worker that runs in a framework. */
-  public Worker build(Host host) {
+  public Worker buildIn(Host host) {
     Credentials credentials =
         new Credentials(
             text("DISTRIC_KEY").orElseGet(this::keyInFile),

@@ -30,7 +30,7 @@ final class HostedWorker implements Host {
     context = (ContextInternal) deployed;
     instance = nextInstance(deployed);
     accepted = context.promise();
-    worker = settings.build(this);
+    worker = settings.buildIn(this);
     meters = Meters.of(deployed.owner(), worker.name());
   }
 
