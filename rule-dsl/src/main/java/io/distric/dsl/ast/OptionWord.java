@@ -348,6 +348,20 @@ public enum OptionWord {
     return help;
   }
 
+  /** The texts that the option can have as its value; empty if it has no such choice. */
+  public List<String> texts() {
+    return switch (this) {
+      case ISOLATION -> List.of("process", "wasm", "jvm");
+      case STRICT_VALUES -> List.of(Options.ALL_VALUES);
+      case ON_RUNNING -> List.of("wait", "skip", "replace", StartOptions.POSTPONE);
+      case DETACHED_ON_RUNNING ->
+          Arrays.stream(Step.OnRunning.values()).map(Step.OnRunning::word).toList();
+      case OVERLAP -> List.of("skip", "wait", "replace");
+      case MISSED -> List.of("once", Schedule.EACH);
+      default -> List.of();
+    };
+  }
+
   /** The places in the row of the option. {@link Place#DEFAULTS} implies others. */
   public List<Place> places() {
     return places;

@@ -1,6 +1,7 @@
 package io.distric.dsl.check;
 
 import io.distric.dsl.ast.Expr;
+import io.distric.dsl.ast.OptionWord;
 import io.distric.dsl.ast.Schedule;
 import io.distric.dsl.expand.ScheduledRule;
 import io.distric.dsl.print.ExpressionPrinter;
@@ -16,8 +17,8 @@ import java.util.Optional;
 /** Checks the cron expression, the time zone and the workflow of a schedule. */
 final class ScheduleChecker {
 
-  private static final List<String> OVERLAP = List.of("skip", "wait", "replace");
-  private static final List<String> MISSED = List.of("once", "each");
+  private static final List<String> OVERLAP = OptionWord.OVERLAP.texts();
+  private static final List<String> MISSED = OptionWord.MISSED.texts();
 
   private ScheduleChecker() {}
 

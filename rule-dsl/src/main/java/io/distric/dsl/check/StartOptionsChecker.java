@@ -18,8 +18,7 @@ import java.util.Optional;
 /** Checks the options of {@code run} that decide when an instance starts. */
 record StartOptionsChecker(ExpressionChecker expressions, ItemDiagnostics diagnostics) {
 
-  private static final List<String> ON_RUNNING =
-      List.of("wait", "skip", "replace", StartOptions.POSTPONE);
+  private static final List<String> ON_RUNNING = OptionWord.ON_RUNNING.texts();
   private static final List<String> BATCH_KEYS =
       List.copyOf(OptionWord.words(OptionWord.Place.BATCH));
   private static final BigDecimal COUNT_MAX = BigDecimal.valueOf(1000);

@@ -18,9 +18,6 @@ import java.util.Set;
 record TestChecker(
     Model model, DeclaredNames declared, Set<String> rules, ItemDiagnostics diagnostics) {
 
-  private static final List<String> REQUEST_PARTS =
-      List.of("url", "query", "headers", "body", "form", "bytes");
-
   void check(Test test) {
     RuleScope scope = new RuleScope(declared, Optional.empty());
     ExpressionChecker expressions = new ExpressionChecker(scope, diagnostics);
@@ -163,12 +160,12 @@ record TestChecker(
 
   private void checkParts(Test.Expectation.Request request) {
     for (Expr.Entry entry : request.values()) {
-      if (!REQUEST_PARTS.contains(entry.key())) {
+      if (!RequestPattern.PARTS.contains(entry.key())) {
         diagnostics.error(
             DiagnosticCode.BAD_STORY,
             request.span(),
             "a request has no part '" + entry.key() + "'",
-            Suggestion.hint(entry.key(), REQUEST_PARTS));
+            Suggestion.hint(entry.key(), RequestPattern.PARTS));
       }
     }
   }

@@ -1,6 +1,7 @@
 package io.distric.dsl.task;
 
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -12,6 +13,10 @@ import java.util.regex.Pattern;
  * @param method empty for all methods
  */
 public record RequestPattern(String method, String path) {
+
+  /** The parts of a request that a test can expect. */
+  public static final List<String> PARTS =
+      List.of("url", "query", "headers", "body", "form", "bytes");
 
   private static final Pattern FORM =
       Pattern.compile("(?:(GET|HEAD|OPTIONS|POST|PUT|PATCH|DELETE) )?(/[^?#\\s]*)");

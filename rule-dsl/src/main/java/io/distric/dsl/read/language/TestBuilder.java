@@ -104,10 +104,9 @@ record TestBuilder(ClauseParts parts, ClauseComments comments) {
     if (direct instanceof DistricParser.DirectScheduleContext) {
       return Set.of();
     }
-    Set<String> options = Keys.of("sender", "roles", "refused");
     return direct instanceof DistricParser.DirectSignalContext
-        ? Keys.joined(options, Keys.of("key"))
-        : options;
+        ? Keys.GIVEN_SIGNAL_OPTIONS
+        : Keys.GIVEN_OPTIONS;
   }
 
   private Test.Direct direct(DistricParser.DirectContext tree, CheckedMap with) {
@@ -172,7 +171,7 @@ record TestBuilder(ClauseParts parts, ClauseComments comments) {
             ? new Test.Answer.Value(parts.expr(tree.expr()))
             : new Test.Answer.Fault(parts.name(tree.plainText()));
     Test.Answer answer =
-        endings().delayed(outcome, parts.with(tree.with(), "mock", Set.of("takes")));
+        endings().delayed(outcome, parts.with(tree.with(), "mock", Keys.MOCK_OPTIONS));
     String name = parts.name(tree.qualified());
     if (tree.mocked() == null) {
       return new Test.Mock(name, answer, parts.span(tree));
@@ -254,7 +253,7 @@ record TestBuilder(ClauseParts parts, ClauseComments comments) {
     }
     Optional<Integer> times =
         parts
-            .with(tree.with(), "expect request", Set.of("times"))
+            .with(tree.with(), "expect request", Keys.REQUEST_OPTIONS)
             .get("times")
             .map(node -> parts.context().integer(node, "times", 0, Integer.MAX_VALUE));
     return new Expectation.Request(

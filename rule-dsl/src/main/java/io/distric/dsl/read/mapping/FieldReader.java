@@ -17,7 +17,7 @@ import java.util.Set;
  */
 record FieldReader(ReadContext context, ParameterReader parameters) {
 
-  private static final Set<String> FORMS = Keys.of("type", "fields", "list", "map");
+  private static final Set<String> FORMS = Keys.TYPE_FORMS;
   private static final Set<String> KEYS = Keys.joined(FORMS, Keys.of("default"));
 
   List<Schema.Field> fields(Node node, String key) {

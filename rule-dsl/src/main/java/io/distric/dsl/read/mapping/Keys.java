@@ -30,6 +30,16 @@ public final class Keys {
   /** The options of everything that starts a workflow. */
   public static final Set<String> ANY_OPTIONS = OptionWord.words(Place.RUN, Place.SCHEDULE);
 
+  /** Options of a message or a direct start in a test. */
+  public static final Set<String> GIVEN_OPTIONS = of("sender", "roles", "refused");
+
+  public static final Set<String> GIVEN_SIGNAL_OPTIONS = joined(GIVEN_OPTIONS, of("key"));
+  public static final Set<String> MOCK_OPTIONS = of("takes");
+  public static final Set<String> REQUEST_OPTIONS = of("times");
+
+  /** A type that is written as a map has one of these keys. */
+  public static final Set<String> TYPE_FORMS = of("type", "fields", "list", "map");
+
   /** Keys that the catalog adds to rules and workflows. They are accepted and ignored. */
   private static final Set<String> ADDED_BY_CATALOG =
       of("version", "created_at", "updated_at", "origin", "diagnostics");

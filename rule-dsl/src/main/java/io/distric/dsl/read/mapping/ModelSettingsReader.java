@@ -19,9 +19,11 @@ import java.util.Set;
 /** Reads the keys of a trained model that the rule language has after {@code with}. */
 public record ModelSettingsReader(ReadContext context, List<Expr.Entry> inputs) {
 
-  /** The keys. */
-  public static final Set<String> KEYS =
-      Keys.of("rounds", "missing", "categories", "content", "verify_content");
+  /** The keys that authors write. */
+  public static final Set<String> OPTIONS = Keys.of("rounds", "missing", "categories");
+
+  /** The options, and the keys under which the catalog stores the files. */
+  public static final Set<String> KEYS = Keys.joined(OPTIONS, Keys.of("content", "verify_content"));
 
   /** A number such as 1e999999 is not written out as the name of a category. */
   private static final int SCALE_MAX = 400;
