@@ -16,8 +16,7 @@ record BlockOpener(DocumentScanner scan) {
       case RULE, TEST ->
           switch (block.clause) {
             case "run" -> new OpenBlock(OpenBlock.Kind.PARAMS, workflowId(block), node, null);
-            case "with" -> new OpenBlock(OpenBlock.Kind.OPTIONS, optionsSubject(block), node, null);
-            case "given" -> new OpenBlock(OpenBlock.Kind.MAP, "given " + block.target, node, null);
+            case "with" -> new OpenBlock(OpenBlock.Kind.OPTIONS, "", node, null);
             default -> new OpenBlock(OpenBlock.Kind.MAP, "", node, null);
           };
       case STEPS -> stepBody(block);
@@ -26,10 +25,7 @@ record BlockOpener(DocumentScanner scan) {
         block.fieldOrNode().appendToType("{…}");
         yield new OpenBlock(OpenBlock.Kind.FIELDS, "", block.fieldOrNode(), null);
       }
-      case OPTIONS ->
-          block.clause.equals("labels") || block.subject.equals("test")
-              ? new OpenBlock(OpenBlock.Kind.MAP, "", node, null)
-              : new OpenBlock(OpenBlock.Kind.OPTIONS, block.clause, node, null);
+      case OPTIONS -> new OpenBlock(OpenBlock.Kind.OPTIONS, "", node, null);
       case MAP ->
           new OpenBlock(
               OpenBlock.Kind.MAP,
@@ -43,13 +39,6 @@ record BlockOpener(DocumentScanner scan) {
       case CHAIN, PARAMS, PARENTHESES, MACRO_PARAMETERS, ENUMERATION, BRACKETS, PART ->
           new OpenBlock(OpenBlock.Kind.MAP, "", node, null);
     };
-  }
-
-  private static String optionsSubject(OpenBlock block) {
-    if (Vocabulary.selectsInstances(block.step)) {
-      return block.step;
-    }
-    return block.kind == OpenBlock.Kind.TEST ? "test" : "options";
   }
 
   private OpenBlock declarationBody(OpenBlock block) {
@@ -67,7 +56,7 @@ record BlockOpener(DocumentScanner scan) {
           new OpenBlock(OpenBlock.Kind.SETTINGS, node.kind().word(), node, null);
       case SCHEDULE ->
           block.clause.equals("with")
-              ? new OpenBlock(OpenBlock.Kind.OPTIONS, "options", node, null)
+              ? new OpenBlock(OpenBlock.Kind.OPTIONS, "", node, null)
               : new OpenBlock(OpenBlock.Kind.PARAMS, workflowId(block), node, null);
       case CONSTANT, LIST, TABLE, MACRO, MODEL, FIELD, PARAMETER, LET, INPUT, STEP, ELEMENT ->
           new OpenBlock(OpenBlock.Kind.MAP, "", node, null);
@@ -85,12 +74,7 @@ record BlockOpener(DocumentScanner scan) {
     SymbolBuilder node = block.node;
     return switch (block.clause) {
       case "input" -> new OpenBlock(OpenBlock.Kind.FIELDS, "input", node, null);
-      case "defaults", "with" -> {
-        boolean ofTask = block.clause.equals("with") && block.step.equals("task");
-        String subject = ofTask ? OpenBlock.TASK_OPTIONS + taskType() : "options";
-        yield new OpenBlock(OpenBlock.Kind.OPTIONS, subject, node, null);
-      }
-      case "allow" -> new OpenBlock(OpenBlock.Kind.OPTIONS, "allow", node, null);
+      case "defaults", "with", "allow" -> new OpenBlock(OpenBlock.Kind.OPTIONS, "", node, null);
       case "undo", "on" -> new OpenBlock(OpenBlock.Kind.STEPS, "", node, null);
       case "params" ->
           block.step.equals("workflow")

@@ -1,7 +1,6 @@
 package io.distric.dsl.editor;
 
 import io.distric.dsl.read.Lexeme;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -11,32 +10,23 @@ import java.util.Set;
  * @param kind kind of the innermost {@link OpenBlock}
  * @param clause current clause, key or part of a step, as in {@link OpenBlock#clause}
  * @param subject further description of the block, as in {@link OpenBlock#subject}
- * @param keys keys that the block already has
- * @param step type of the current step of a workflow, such as {@code task}, or empty
- * @param path names before the cursor that are joined by dots; empty if there is no dot before it
  * @param before the previous word; empty at the beginning of the document
  * @param operand whether the previous word ends a value, so that an operator can follow
  * @param word position of the word at the cursor
  * @param prefix the letters of this word before the cursor
- * @param inTextOrComment whether the cursor is in a comment or a text, where only values of the
- *     compared field are proposed
+ * @param inTextOrComment whether the cursor is in a comment or a text
  * @param declaration the declaration around the cursor, with the parts above the cursor
- * @param elements names of the elements of the list expressions around the cursor
  */
 public record CursorContext(
     OpenBlock.Kind kind,
     String clause,
     String subject,
-    List<String> keys,
-    String step,
-    List<String> path,
     String before,
     boolean operand,
     TextRange word,
     String prefix,
     boolean inTextOrComment,
-    Optional<Symbol> declaration,
-    List<String> elements) {
+    Optional<Symbol> declaration) {
 
   /** Words after which a value follows, and not an operator. */
   private static final Set<String> CLAUSE_STARTS =
@@ -45,24 +35,18 @@ public record CursorContext(
   static CursorContext of(DocumentScanner scan, TextRange word, String prefix, boolean comment) {
     OpenBlock block = scan.block();
     Lexeme before = scan.before();
-    ReferenceBuilder open = scan.open();
-    boolean dotted = before != null && before.is(".");
     SymbolBuilder declared =
         block.kind == OpenBlock.Kind.FILE && block.clause.isEmpty() ? null : scan.declaration();
     return new CursorContext(
         block.kind,
         block.clause,
         block.subject,
-        List.copyOf(block.keys),
-        block.step,
-        dotted && open != null ? List.copyOf(open.names()) : List.of(),
         before == null ? "" : before.text(),
         before != null && endsOperand(before),
         word,
         prefix,
         comment || scan.inText(),
-        Optional.ofNullable(declared).map(SymbolBuilder::symbol),
-        scan.elements());
+        Optional.ofNullable(declared).map(SymbolBuilder::symbol));
   }
 
   static boolean endsOperand(Lexeme before) {

@@ -87,16 +87,16 @@ public final class Document {
     int start = begun.map(Lexeme::start).orElse(offset);
     DocumentScanner scan = new DocumentScanner(text, words);
     scan.to(start);
-    // At its end, a line comment still continues, but a block comment does not.
-    boolean comment =
-        lexemes.stream()
-            .anyMatch(
-                l ->
-                    l.kind() == Lexeme.Kind.COMMENT
-                        && l.start() < offset
-                        && (offset < l.end() || !l.text().startsWith("/*")));
+    boolean comment = lexemes.stream().anyMatch(l -> isInComment(l, offset));
     return CursorContext.of(
         scan, new TextRange(start, offset), text.substring(start, offset), comment);
+  }
+
+  /** Whether a word is a comment around an offset. A line comment continues at its end. */
+  public static boolean isInComment(Lexeme lexeme, int offset) {
+    return lexeme.kind() == Lexeme.Kind.COMMENT
+        && lexeme.start() < offset
+        && (offset < lexeme.end() || (offset == lexeme.end() && !lexeme.text().startsWith("/*")));
   }
 
   private static boolean isNameOrNumber(Lexeme lexeme) {

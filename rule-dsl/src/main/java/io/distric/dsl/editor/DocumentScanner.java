@@ -62,11 +62,6 @@ final class DocumentScanner {
     return blocks.element();
   }
 
-  /** The path before the current word, which continues if a dot follows; null if there is none. */
-  @Nullable ReferenceBuilder open() {
-    return open;
-  }
-
   @Nullable Lexeme before() {
     return before;
   }
@@ -219,11 +214,6 @@ final class DocumentScanner {
       }
     }
     return false;
-  }
-
-  /** The names of the elements of the list expressions around the current word. */
-  List<String> elements() {
-    return blocks.stream().map(block -> block.element).filter(name -> !name.isEmpty()).toList();
   }
 
   boolean isFirstOfLine(Lexeme lexeme) {

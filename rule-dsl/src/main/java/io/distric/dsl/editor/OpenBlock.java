@@ -2,8 +2,6 @@ package io.distric.dsl.editor;
 
 import io.distric.dsl.ast.TaskConnection;
 import io.distric.dsl.read.Lexeme;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -39,16 +37,13 @@ public final class OpenBlock {
   }
 
   /** Begins the subject of the block with a task's parameters. The task type follows. */
-  public static final String TASK_PARAMS = "task ";
-
-  /** Begins the subject of the block with a task's options. The task type follows. */
-  public static final String TASK_OPTIONS = "options of ";
+  static final String TASK_PARAMS = "task ";
 
   final Kind kind;
 
   /**
    * Describes the content further: the id of a workflow, the name of a function, or words such as
-   * {@code input}, {@code options} or {@code given order.customer}. Can be empty.
+   * {@code input} or {@code configuration}. Can be empty.
    */
   final String subject;
 
@@ -57,8 +52,6 @@ public final class OpenBlock {
 
   /** The path before the bracket. It may continue after the bracket. */
   final @Nullable ReferenceBuilder before;
-
-  final List<String> keys = new ArrayList<>();
 
   /**
    * The current clause or key; empty if a new one can begin. In a step, it is also the part that

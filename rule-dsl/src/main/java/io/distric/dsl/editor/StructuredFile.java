@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /** The declarations in a YAML or JSON file, and its references to rules and workflows. */
-public record StructuredFile(List<Symbol> symbols, List<Reference> references) {
+public record StructuredFile(List<Symbol> symbols, List<Reference> references, Model model) {
 
   /** Ids that need no quotes in YAML, except for those in {@link #TAKEN}. */
   private static final Pattern PLAIN = Pattern.compile("[A-Za-z_][A-Za-z0-9_-]*");
@@ -30,7 +30,7 @@ public record StructuredFile(List<Symbol> symbols, List<Reference> references) {
         references.add(new Reference(kind, List.of(named.id()), List.of(place), -1));
       }
     }
-    return new StructuredFile(ModelSymbols.of(model, lines), references);
+    return new StructuredFile(ModelSymbols.of(model, lines), references, model);
   }
 
   /**

@@ -27,13 +27,6 @@ public final class Vocabulary {
    */
   public record Word(String text, String doc) {}
 
-  /**
-   * Options that editors do not propose everywhere. The first has no effect, and the others belong
-   * to one task type, whose description lists them.
-   */
-  private static final Set<String> NOT_PROPOSED =
-      Set.of(OptionWord.CAPACITY.word(), OptionWord.SIGN.word(), OptionWord.OK.word());
-
   /** Ends the name of a window's value without the current message. */
   public static final String BEFORE = "_before";
 
@@ -107,14 +100,15 @@ public final class Vocabulary {
       List.of(
           new Word("sender", "In `given`: the client name of the sender."),
           new Word("roles", "In `given`: the roles of the sender."),
-          new Word("key", "In `given signal`: the business key of the instance."),
+          new Word("key", "The business key of the instance."),
           new Word("refused", "In `given`. `true`: the start or the signal must be refused."),
           new Word("takes", "In `mock`: the simulated time until the answer, such as `5m`."),
           new Word("times", "Exact number of instances, runs of a step, or requests."),
           new Word("at", "Time since the beginning of the test, such as `3d`, or a timestamp."),
           new Word("after", "Only runs of the step at this time or later count."),
           new Word("before", "Only runs of the step before this time count."),
-          new Word("labels", "Only runs of the task whose `locality` has these labels count."),
+          new Word(
+              "labels", "Labels in the `locality` of the task, or those that select instances."),
           new Word("during", "Only runs that overlap a run of this `\"WORKFLOW.TASK\"` count."),
           new Word("output", "Some fields of the output of the instance."),
           new Word("state", "Some fields of the state of the instance."),
@@ -142,16 +136,13 @@ public final class Vocabulary {
     return docs.entrySet().stream().map(it -> new Word(it.getKey(), it.getValue())).toList();
   }
 
-  /** The options in a block with a {@link OpenBlock#subject subject}. */
-  public static List<Word> optionsOf(String subject) {
-    if (subject.equals("test")) {
-      return TEST_OPTIONS;
-    }
-    return Stream.of(Place.values())
-        .filter(it -> hasOwnOptions(it) && it.word().equals(subject))
+  /** The documentation of an option in a test. */
+  public static String testOption(String key) {
+    return TEST_OPTIONS.stream()
+        .filter(it -> it.text().equals(key))
+        .map(Word::doc)
         .findFirst()
-        .map(Vocabulary::options)
-        .orElse(OPTIONS);
+        .orElse("");
   }
 
   private static boolean hasOwnOptions(Place place) {
@@ -166,7 +157,7 @@ public final class Vocabulary {
   /**
    * The values that the first option with this word takes; any value if there is no such option.
    */
-  public static Form form(String option) {
+  private static Form form(String option) {
     return Stream.of(OptionWord.values())
         .filter(it -> it.word().equals(option))
         .findFirst()
@@ -176,7 +167,8 @@ public final class Vocabulary {
 
   /** Whether the value of an option is or contains a duration, so that editors propose units. */
   public static boolean takesDuration(String option) {
-    return Set.of(Form.DURATION, Form.DURATION_VALUE, Form.BACKOFF).contains(form(option));
+    return Set.of(Form.DURATION, Form.DURATION_VALUE, Form.BACKOFF).contains(form(option))
+        || Set.of("takes", "at", "after", "before", "until", "start_at").contains(option);
   }
 
   /** The settings of the declaration with a keyword; none if it has no settings. */
@@ -212,10 +204,6 @@ public final class Vocabulary {
         .flatMap(List::stream)
         .filter(word -> word.text().equals(text))
         .findFirst();
-  }
-
-  public static boolean isProposed(Word option) {
-    return !NOT_PROPOSED.contains(option.text());
   }
 
   public static boolean isOperator(String word) {

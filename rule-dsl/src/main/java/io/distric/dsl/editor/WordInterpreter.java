@@ -79,7 +79,6 @@ record WordInterpreter(DocumentScanner scan) {
 
   private void key(OpenBlock block, Lexeme lexeme) {
     block.begin(lexeme.name());
-    block.keys.add(lexeme.name());
     if (block.kind == OpenBlock.Kind.FIELDS) {
       boolean input = block.subject.equals("input");
       Symbol.Kind kind = input ? Symbol.Kind.INPUT : Symbol.Kind.FIELD;
@@ -392,7 +391,6 @@ record WordInterpreter(DocumentScanner scan) {
       declareStep(block, text);
     } else if (block.hasKeys() && scan.ahead(1).is(":")) {
       block.begin(content);
-      block.keys.add(content);
     } else if (block.kind == OpenBlock.Kind.ENUMERATION) {
       block.fieldOrNode().appendToType('"' + content + '"');
     }

@@ -33,7 +33,7 @@ public record Workspace(
           .collect(Collectors.toUnmodifiableSet());
 
   /** Variables of all workflows, with the kind of the names that can follow after a dot. */
-  public static final Map<String, Kind> WORKFLOW_VARIABLES =
+  static final Map<String, Kind> WORKFLOW_VARIABLES =
       Map.of("input", Kind.INPUT, "configuration", Kind.FIELD);
 
   public Workspace {
@@ -138,7 +138,7 @@ public record Workspace(
   }
 
   /** Finds the declaration to which a path leads, such as a field of the message. */
-  public Optional<Definition> walk(
+  private Optional<Definition> walk(
       String uri, Optional<Symbol> owner, Optional<String> schema, List<String> names) {
     String head = names.getFirst();
     boolean inWorkflow = owner.filter(o -> o.kind() == Kind.WORKFLOW).isPresent();

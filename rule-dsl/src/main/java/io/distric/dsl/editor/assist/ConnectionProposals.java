@@ -59,20 +59,9 @@ final class ConnectionProposals {
     return false;
   }
 
-  /** Proposes {@code secret} where a value is expected, if the declaration can have one. */
-  static void addSecret(CursorContext context, ProposalList proposals) {
-    Set<Symbol.Kind> users =
-        Set.of(Symbol.Kind.WORKFLOW, Symbol.Kind.CONNECTION, Symbol.Kind.ENDPOINT);
-    if (context.kind() != OpenBlock.Kind.STEPS
-        && context.declaration().map(Symbol::kind).filter(users::contains).isPresent()) {
-      proposals.add(
-          SECRET.name,
-          Kind.FUNCTION,
-          "secret(name: string)",
-          SECRET.doc,
-          SECRET.name + SECRET.arguments,
-          3);
-    }
+  static Proposal secret() {
+    String call = SECRET.name + SECRET.arguments;
+    return new Proposal(SECRET.name, Kind.FUNCTION, "secret(name: string)", SECRET.doc, call, 3);
   }
 
   /** Explains a function that begins at the cursor. */

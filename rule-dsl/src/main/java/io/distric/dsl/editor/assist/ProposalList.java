@@ -1,5 +1,6 @@
 package io.distric.dsl.editor.assist;
 
+import io.distric.dsl.ast.Clause;
 import io.distric.dsl.editor.CursorContext;
 import io.distric.dsl.editor.Definition;
 import io.distric.dsl.editor.Document;
@@ -13,17 +14,23 @@ import io.distric.dsl.editor.Workspace;
 import io.distric.dsl.editor.assist.Proposal.Kind;
 import io.distric.dsl.task.TaskDescription;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Collects the {@link Proposal}s of a completion. If two have the same label, the first one is
  * kept. Confined to one thread.
  */
 final class ProposalList {
+
+  /** The kinds of proposals that can stand in quotes. */
+  private static final Set<Kind> QUOTABLE =
+      Set.of(Kind.VALUE, Kind.KEY, Kind.SCHEMA, Kind.RULE, Kind.WORKFLOW, Kind.TASK);
 
   private final Workspace workspace;
   private final Document document;
@@ -43,17 +50,6 @@ final class ProposalList {
     return new ArrayList<>(found.values());
   }
 
-  /** Adds the variables that all expressions of a workflow can read. */
-  void workflowVariables() {
-    variable("input", "The parameters of this workflow.", 1);
-    variable("configuration", "The constant values of this workflow.", 2);
-    variable("message", "The message that started this workflow.", 2);
-  }
-
-  private void variable(String name, String description, int rank) {
-    add(name, Kind.VARIABLE, "", description, name, rank);
-  }
-
   void units() {
     String digits = context.prefix().replaceAll("[^0-9].*", "");
     if (Vocabulary.takesDuration(context.clause()) || context.kind() != OpenBlock.Kind.OPTIONS) {
@@ -71,7 +67,11 @@ final class ProposalList {
     }
   }
 
-  void taskTypes() {
+  /** Adds the task types that are known, or that other steps use. */
+  void taskTypes(Phrase typed) {
+    if (!typed.isInName()) {
+      return;
+    }
     Set<String> types = new TreeSet<>(taskTypes);
     workspace.tasks().forEach(task -> types.add(task.type()));
     for (Document each : workspace.documents().values()) {
@@ -79,53 +79,59 @@ final class ProposalList {
         // The task type at the cursor is still being typed.
         boolean whole =
             each != document || !reference.places().getLast().touches(context.word().end());
-        if (reference.kind() == Reference.Kind.TASK && whole) {
+        if (reference.kind() == Reference.Kind.TASK
+            && whole
+            && each.owner(reference).filter(it -> it.kind() == Symbol.Kind.WORKFLOW).isPresent()) {
           types.add(reference.dotted());
         }
       }
     }
-    String before = context.path().isEmpty() ? "" : String.join(".", context.path()) + ".";
-    for (String type : types) {
-      if (type.startsWith(before)) {
-        String rest = type.substring(before.length());
-        String summary = workspace.task(type).map(TaskDescription::summary).orElse("");
-        add(rest, Kind.TASK, type, summary, rest, 0);
-      }
+    types.forEach(type -> dotted(typed, type, Kind.TASK, type, ""));
+  }
+
+  /**
+   * Adds the rest of a name that can contain dots, if the cursor is in the name with which a phrase
+   * begins.
+   *
+   * @param template is inserted after the name
+   */
+  void dotted(Phrase typed, String name, Kind kind, String detail, String template) {
+    if (!typed.isInName()) {
+      return;
+    }
+    String before = typed.cursor() == 0 ? "" : typed.to(typed.cursor()).dotted() + ".";
+    if (name.startsWith(before)) {
+      String rest = name.substring(before.length());
+      boolean isPath =
+          rest.contains(".") && Stream.of(rest.split("\\.", -1)).allMatch(NameQuotes::isPlain);
+      String single = before.isEmpty() ? NameQuotes.declared(rest) : NameQuotes.operand(rest);
+      String doc =
+          kind == Kind.TASK ? workspace.task(name).map(TaskDescription::summary).orElse("") : "";
+      add(rest, kind, detail, doc, (isPath ? rest : single) + template, 0);
     }
   }
 
-  void workflows() {
-    for (Definition workflow : workspace.declared(Set.of(Symbol.Kind.WORKFLOW))) {
-      Symbol symbol = workflow.symbol();
-      StringBuilder insert = new StringBuilder(symbol.name());
-      int tabStop = 1;
-      for (Symbol input : symbol.parts()) {
-        if (input.kind() == Symbol.Kind.INPUT) {
-          insert.append(tabStop == 1 ? " { " : ", ").append(input.name());
-          insert.append(": ${").append(tabStop++).append(":").append(input.name()).append('}');
-        }
-      }
-      insert.append(tabStop == 1 ? "" : " }");
-      add(symbol.name(), Kind.WORKFLOW, symbol.detail(), "", insert.toString(), 0);
+  /** Adds the declarations of a kind, if the cursor is at the beginning of the phrase. */
+  void declared(Phrase phrase, Symbol.Kind wanted, Kind kind) {
+    if (phrase.at(0).isCursor()) {
+      declared(wanted, kind);
     }
   }
 
-  void definitions(Set<Symbol.Kind> kinds, Kind kind, int rank) {
-    for (Definition definition : workspace.declared(kinds)) {
+  void declared(Symbol.Kind wanted, Kind kind) {
+    for (Definition definition : workspace.declared(Set.of(wanted))) {
       Symbol symbol = definition.symbol();
-      String insert =
-          kind == Kind.RULE ? NameQuotes.id(symbol.name()) : NameQuotes.name(symbol.name());
-      add(symbol.name(), kind, symbol.detail(), "", insert, rank);
+      add(symbol.name(), kind, symbol.detail(), "", NameQuotes.id(symbol.name()), 0);
     }
   }
 
-  void parts(Symbol owner, Symbol.Kind wanted, Kind kind, int rank) {
-    for (Symbol part : owner.parts()) {
-      if (part.kind() == wanted) {
-        String insert = kind == Kind.FIELD ? NameQuotes.name(part.name()) : part.name();
-        add(part.name(), kind, part.detail(), "", insert, rank);
-      }
-    }
+  void clause(Clause clause, int rank) {
+    add(clause.keyword(), Kind.KEYWORD, "", clause.help(), clause.keyword(), rank);
+  }
+
+  /** Adds the keywords that a phrase does not have yet. */
+  void missing(Phrase phrase, String... words) {
+    Stream.of(words).filter(word -> !phrase.has(word)).forEach(word -> keywords(0, word));
   }
 
   void words(List<Word> words, Kind kind, int rank) {
@@ -139,9 +145,9 @@ final class ProposalList {
     }
   }
 
-  void texts(String... values) {
+  void texts(Collection<String> values) {
     for (String value : values) {
-      add(value, Kind.VALUE, "", "", '"' + value + '"', 0);
+      add(value, Kind.VALUE, "", "", NameQuotes.text(value), 0);
     }
   }
 
@@ -150,14 +156,15 @@ final class ProposalList {
   }
 
   void add(String label, Kind kind, String detail, String doc, String insert, int rank) {
-    found.putIfAbsent(label, new Proposal(label, kind, detail, doc, insert, rank));
+    boolean inText = context.inTextOrComment();
+    if (!label.isEmpty() && (!inText || QUOTABLE.contains(kind))) {
+      String quoted = NameQuotes.text(label);
+      String written = inText ? quoted.substring(1, quoted.length() - 1) : insert;
+      found.putIfAbsent(label, new Proposal(label, kind, detail, doc, written, rank));
+    }
   }
 
-  void keysOf(Symbol owner, Symbol.Kind kind) {
-    for (Symbol part : owner.parts()) {
-      if (part.kind() == kind && !context.keys().contains(part.name())) {
-        add(part.name(), Kind.KEY, part.detail(), "", part.name() + ": ", 0);
-      }
-    }
+  void add(Proposal it) {
+    add(it.label(), it.kind(), it.detail(), it.doc(), it.insert(), it.rank());
   }
 }

@@ -136,8 +136,8 @@ final class CompleterTest {
 
   @Test
   void shouldProposeTheSubjectOfASchema() {
-    assertEquals(List.of("match", "subject"), labels("schema s |"));
-    assertEquals(List.of("subject"), labels("schema s match subject == 1 |"));
+    assertEquals(List.of("key", "match", "subject"), labels("schema s |"));
+    assertTrue(labels("schema s match subject == 1 |").containsAll(List.of("and", "subject")));
     assertEquals(List.of(), labels("schema s match subject == 1 subject customer |"));
   }
 

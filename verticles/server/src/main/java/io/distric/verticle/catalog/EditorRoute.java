@@ -3,6 +3,7 @@ package io.distric.verticle.catalog;
 import io.distric.catalog.ActiveCatalog;
 import io.distric.catalog.CatalogReference;
 import io.distric.codec.JsonText;
+import io.distric.dsl.ast.Model;
 import io.distric.dsl.editor.Document;
 import io.distric.dsl.editor.ModelSymbols;
 import io.distric.dsl.editor.StructuredFile;
@@ -42,7 +43,8 @@ final class EditorRoute implements Routes {
   private final BlockingReads reads;
 
   /** The names in the active catalog. Collecting them takes time in proportion to its size. */
-  private volatile Declared declared = new Declared(-1, new StructuredFile(List.of(), List.of()));
+  private volatile Declared declared =
+      new Declared(-1, new StructuredFile(List.of(), List.of(), Model.EMPTY));
 
   private record Declared(long version, StructuredFile names) {}
 
@@ -100,7 +102,8 @@ final class EditorRoute implements Routes {
     Declared known = declared;
     if (known.version() != catalog.version()) {
       var symbols = ModelSymbols.of(catalog.model(), new TextLines(""));
-      known = new Declared(catalog.version(), new StructuredFile(symbols, List.of()));
+      known =
+          new Declared(catalog.version(), new StructuredFile(symbols, List.of(), catalog.model()));
       declared = known;
     }
     return known.names();
