@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.dsl.ast.KeyMatch;
 import io.distric.dsl.ast.OptionWord;
+import io.distric.dsl.editor.assist.FunctionDocs;
 import io.distric.dsl.value.Builtin;
 import java.io.IOException;
 import java.nio.file.Files;
