@@ -100,14 +100,7 @@ final class OptionProposalsTest {
   void shouldProposeExactlyTheOptionsThatHaveAnEffect(String text) {
     // given
     Draft draft = new Draft(text);
-    Set<String> accepted = new TreeSet<>();
-    samples()
-        .forEach(
-            (key, values) -> {
-              if (values.stream().anyMatch(value -> hasEffect(draft, key + ": " + value))) {
-                accepted.add(key);
-              }
-            });
+    Set<String> accepted = accepted(draft);
 
     // when
     Set<String> proposed = draft.labels();
@@ -158,6 +151,18 @@ final class OptionProposalsTest {
                 Keys.MOCK_OPTIONS,
                 Keys.REQUEST_OPTIONS)),
         samples().keySet());
+  }
+
+  private static Set<String> accepted(Draft draft) {
+    Set<String> keys = new TreeSet<>();
+    samples()
+        .forEach(
+            (key, values) -> {
+              if (values.stream().anyMatch(value -> hasEffect(draft, key + ": " + value))) {
+                keys.add(key);
+              }
+            });
+    return keys;
   }
 
   private static boolean hasEffect(Draft draft, String inserted) {
