@@ -12,6 +12,7 @@ import time
 import uuid
 from collections.abc import Iterator, Mapping
 from concurrent.futures import ThreadPoolExecutor
+from datetime import datetime, timedelta
 from pathlib import Path
 
 from . import _pipe
@@ -24,6 +25,8 @@ __all__ = ["Node", "context"]
 
 _START_SECONDS_MAX = 120
 _OUTPUT_CHARACTERS_MAX = 4000
+# The node reports its own time-out with the cause, so the request waits longer.
+_ANSWER_MARGIN_SECONDS = 60
 
 
 def context(
@@ -72,7 +75,8 @@ class Node:
         *,
         settings: Mapping[str, str] | None = None,
     ) -> None:
-        command = [*_program(), "dev", "--http-port", "0", "--grpc-port", "0", "--tcp-port", "0"]
+        command = [*_program(), "dev", "--test-clock"]
+        command += ["--http-port", "0", "--grpc-port", "0", "--tcp-port", "0"]
         for name, value in (settings or {}).items():
             command += ["--set", f"{name}={value}"]
         #: A key with all roles.
@@ -116,6 +120,20 @@ class Node:
     def stop(self) -> None:
         """Ends the node, and deletes its data."""
         self._resources.close()
+
+    def advance(self, duration: timedelta | float, *, timeout: float = 20) -> datetime:
+        """Skips a time, given as a timedelta or in seconds. Returns the new time of the node.
+
+        Timers and schedules that become due run in their order, and windows move on. Time is
+        skipped only while no task runs or waits for a worker. Raises a DistricError if the due
+        work is not done after `timeout` seconds of real time.
+        """
+        seconds = duration.total_seconds() if isinstance(duration, timedelta) else duration
+        query = {"by": f"{seconds * 1000:.0f}ms", "timeout": f"{timeout * 1000:.0f}ms"}
+        limit = timeout + _ANSWER_MARGIN_SECONDS
+        with Client(self.url, key=self.key, namespace="", timeout=limit) as client:
+            answer = client.request("POST", "/clock/advance", query=query)
+        return datetime.fromisoformat(answer["time"].replace("Z", "+00:00"))
 
     @contextlib.contextmanager
     def running(self, worker: Worker) -> Iterator[Worker]:

@@ -5,6 +5,7 @@ import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { Client } from "../client/client.js";
+import { Transport } from "../client/transport.js";
 import { DistricError, InvalidRequestError } from "../errors.js";
 import { variable } from "../settings.js";
 import type { WorkerOptions } from "../worker/options.js";
@@ -12,6 +13,7 @@ import type { TaskDefinition } from "../worker/task.js";
 import { Worker } from "../worker/worker.js";
 
 const START_MILLIS_MAX = 120_000;
+const ADVANCE_TIMEOUT_MILLIS = 20_000;
 const OUTPUT_CHARS_MAX = 64 * 1024;
 const PORTS = ["http", "grpc", "tcp", "raft", "gossip"].flatMap((protocol) => [`--${protocol}-port`, "0"]);
 
@@ -39,6 +41,12 @@ export interface TestNode {
   readonly key: string;
   /** Creates a worker for this node. Add tasks and call `run`. It stops with the node. */
   worker(options?: WorkerOptions): Worker;
+  /**
+   * Skips milliseconds, and returns the new time of the node. Timers and schedules that become due run in their order,
+   * and windows move on. Time is skipped only while no task runs or waits for a worker. Fails if the due work is not
+   * done after `timeout` milliseconds of real time; default: 20 000.
+   */
+  advance(duration: number, options?: { timeout?: number | undefined }): Promise<Date>;
   /** The end of the log of the node. */
   output(): string;
   /** Stops the workers and the node, and deletes its folder. */
@@ -72,6 +80,7 @@ async function connect(program: NodeProcess): Promise<TestNode> {
   await program.until(async () => (await fetch(`${url}/health/ready`, { signal: AbortSignal.timeout(5000) })).ok);
   const key = (await readFile(join(program.folder, "key"), "utf8")).trim();
   const workers: Worker[] = [];
+  const transport = new Transport({ url, key, namespace: "" });
   return {
     client: new Client({ url, key, namespace: "" }),
     url,
@@ -83,6 +92,11 @@ async function connect(program: NodeProcess): Promise<TestNode> {
       const worker = new Worker({ ...own, ...options });
       workers.push(worker);
       return worker;
+    },
+    async advance(duration, { timeout: wait = ADVANCE_TIMEOUT_MILLIS } = {}) {
+      const query = { by: `${Math.round(duration)}ms`, timeout: `${Math.round(wait)}ms` };
+      const { time } = await transport.call<{ time: string }>({ method: "POST", path: "/clock/advance", query, wait });
+      return new Date(time);
     },
     output: () => program.output,
     async stop() {
@@ -105,7 +119,8 @@ class NodeProcess {
     { command = variable("DISTRIC_COMMAND") ?? "distric", catalog, settings = {} }: NodeOptions,
   ) {
     const [program = "", ...flags] = command.endsWith(".jar") ? javaCommand(command) : [command];
-    flags.push("dev", "--data", folder, ...PORTS, ...(catalog === undefined ? [] : ["--catalog", resolve(catalog)]));
+    flags.push("dev", "--test-clock", "--data", folder, ...PORTS);
+    if (catalog !== undefined) flags.push("--catalog", resolve(catalog));
     for (const [key, value] of Object.entries(settings)) flags.push("--set", `${key}=${value}`);
     // A node reads DISTRIC_ variables as its configuration, but those of this process are meant for other nodes.
     const env = Object.fromEntries(

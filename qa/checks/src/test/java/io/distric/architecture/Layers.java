@@ -34,6 +34,7 @@ record Layers(String parent, List<Set<String>> layers) {
                 "access",
                 "backup",
                 "bulk",
+                "clock",
                 "console",
                 "ingest",
                 "members",

@@ -71,6 +71,10 @@ final class CatalogWriter {
   private final int partitions;
   private final TaskTypes types;
   private final InstantSource clock;
+
+  /** Gives items their times, after which schedules begin. */
+  private final InstantSource itemClock;
+
   private final FolderMemory memory = new FolderMemory();
   private final ProposalWriter proposals;
 
@@ -94,6 +98,7 @@ final class CatalogWriter {
     this.types = types;
     this.upgrade = upgrade;
     this.clock = clock;
+    this.itemClock = config.scope().clock();
     this.proposals = new ProposalWriter(machine, proposer, config.catalog(), clock);
   }
 
@@ -284,7 +289,7 @@ final class CatalogWriter {
         model,
         language,
         types,
-        clock.millis(),
+        itemClock.millis(),
         memory,
         approvals,
         upgrade.allowsModelSettings());

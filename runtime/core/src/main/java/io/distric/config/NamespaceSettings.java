@@ -1,5 +1,6 @@
 package io.distric.config;
 
+import io.distric.time.NodeClock;
 import java.io.IOException;
 import java.lang.reflect.RecordComponent;
 import java.nio.file.Files;
@@ -43,7 +44,8 @@ public final class NamespaceSettings {
     values.put("secrets.dir", child(node.secrets().dir(), name));
     values.put("catalog.dir", watchedFolder(node, name));
     try {
-      return ConfigLoader.derive(node, values, file(node.namespaces(), name), scope);
+      return ConfigLoader.derive(
+          node, values, file(node.namespaces(), name), scope.with(node.scope().clock()));
     } catch (ConfigException e) {
       throw new IOException(
           "cannot open the namespace '%s', because its %s".formatted(name, e.getMessage()), e);
@@ -56,7 +58,16 @@ public final class NamespaceSettings {
    * @param part returns the part of the memory limits that the other namespaces on the node leave
    */
   public static NodeConfig withMemory(NodeConfig node, DoubleSupplier part) {
-    Scope scope = new Scope(Scope.NODE.name(), "", part, MessageRate.NONE);
+    return withScope(
+        node, new Scope(Scope.NODE.name(), "", part, MessageRate.NONE, node.scope().clock()));
+  }
+
+  /** Returns the configuration of a node whose namespaces have another clock. */
+  public static NodeConfig withClock(NodeConfig node, NodeClock clock) {
+    return withScope(node, node.scope().with(clock));
+  }
+
+  private static NodeConfig withScope(NodeConfig node, Scope scope) {
     try {
       return ConfigLoader.derive(node, values(node, scope), null, scope);
     } catch (ConfigException e) {

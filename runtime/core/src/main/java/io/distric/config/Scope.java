@@ -1,5 +1,6 @@
 package io.distric.config;
 
+import io.distric.time.NodeClock;
 import java.util.function.DoubleSupplier;
 
 /**
@@ -10,11 +11,22 @@ import java.util.function.DoubleSupplier;
  * @param memoryPart returns the current part of the node's memory limits that the namespace has,
  *     from 0 to 1. It is called for each message, and from any thread
  * @param rate limits the messages of the namespace
+ * @param clock the time for rules and workflows, which all namespaces of a node share
  */
-public record Scope(String name, String id, DoubleSupplier memoryPart, MessageRate rate) {
+public record Scope(
+    String name, String id, DoubleSupplier memoryPart, MessageRate rate, NodeClock clock) {
 
   /** The namespace {@code default} on a node without other namespaces. */
   public static final Scope NODE = new Scope("default", "", () -> 1, MessageRate.NONE);
+
+  /** Creates a scope with the wall clock. */
+  public Scope(String name, String id, DoubleSupplier memoryPart, MessageRate rate) {
+    this(name, id, memoryPart, rate, new NodeClock.Wall());
+  }
+
+  Scope with(NodeClock other) {
+    return new Scope(name, id, memoryPart, rate, other);
+  }
 
   /** Returns whether this is the namespace {@code default}. */
   public boolean isDefault() {

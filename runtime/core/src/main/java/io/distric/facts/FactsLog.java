@@ -5,6 +5,7 @@ import io.distric.api.ProblemCode;
 import io.distric.codec.WireWriter;
 import io.distric.replica.ReplicaGroup;
 import io.distric.replica.SupervisedGroup;
+import io.distric.time.NodeClock;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -18,15 +19,19 @@ import java.util.function.Supplier;
  * @param machine the state on this node
  * @param group returns the log, or nothing while this node does not have it
  * @param announced whether this node knows that the cluster has the log, or will create it
+ * @param clock the time for windows and for the expiry of rows
  */
 public record FactsLog(
-    FactsMachine machine, Supplier<Optional<SupervisedGroup>> group, BooleanSupplier announced) {
+    FactsMachine machine,
+    Supplier<Optional<SupervisedGroup>> group,
+    BooleanSupplier announced,
+    NodeClock clock) {
 
   private static final int RETRY_SECONDS = 1;
 
   /** Returns the access of a node that never gets the log. */
   public static FactsLog absent() {
-    return new FactsLog(new FactsMachine(), Optional::empty, () -> false);
+    return new FactsLog(new FactsMachine(), Optional::empty, () -> false, new NodeClock.Wall());
   }
 
   /** Whether this node has the log. */

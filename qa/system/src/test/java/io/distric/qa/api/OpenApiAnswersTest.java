@@ -60,6 +60,7 @@ final class OpenApiAnswersTest {
       200 GET /api/v1/instances/INSTANCE/graph
       404 GET /api/v1/instances/00000000-0000-8000-8000-000000000000
       200 POST /api/v1/cluster/release
+      409 POST /api/v1/clock/advance?by=1d
       200 GET /api/v1/instance-counts
       200 GET /api/v1/instances?needs_attention=true
       200 GET /api/v1/workflow-summaries
@@ -194,8 +195,8 @@ final class OpenApiAnswersTest {
       """;
 
   /**
-   * {@code HangingAttemptsTest} compares the response of the first one, and {@code AccessTest}
-   * those of the others, which need keys.
+   * {@code HangingAttemptsTest} compares the response of the first one, {@code TestClockTest} that
+   * of the last one, and {@code AccessTest} those of the others, which need keys.
    */
   private static final List<String> CHECKED_ELSEWHERE =
       List.of(
@@ -203,7 +204,8 @@ final class OpenApiAnswersTest {
           "get /api/v1/proposals/{id}",
           "post /api/v1/proposals/{id}/reject",
           "post /api/v1/proposals/{id}/withdraw",
-          "post /api/v1/catalog/approval");
+          "post /api/v1/catalog/approval",
+          "post /api/v1/clock/advance");
 
   private static final HttpClient CLIENT = HttpClient.newHttpClient();
 

@@ -24,6 +24,7 @@ import io.distric.verticle.route.Parameters;
 import io.distric.verticle.route.Routes;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -40,6 +41,7 @@ record CatalogItemRoutes(
     BlockingReads reads,
     long bytesMax,
     UploadBudget budget,
+    InstantSource clock,
     BiConsumer<JsonText, String> scheduleState)
     implements Routes {
 
@@ -88,7 +90,7 @@ record CatalogItemRoutes(
         kind.word() + "s",
         items.stream(),
         limit,
-        item -> CatalogJson.item(out, DescriptorItem.brief(item), scheduleState),
+        item -> CatalogJson.item(out, DescriptorItem.brief(item), clock.instant(), scheduleState),
         item -> item.key().id());
   }
 
@@ -147,7 +149,7 @@ record CatalogItemRoutes(
     boolean created =
         !done.changes().isEmpty() && done.changes().getFirst().type() == ChangeType.CREATED;
     CatalogItem item = DescriptorItem.brief(done.stored().orElseGet(() -> find(key)));
-    JsonText body = CatalogJson.stored(item, done);
+    JsonText body = CatalogJson.stored(item, done, clock.instant());
     return call -> {
       if (!done.dryRun()) {
         call.response().putHeader(HttpHeaders.LOCATION, call.pathOf("get" + name(), key.id()));
@@ -169,7 +171,8 @@ record CatalogItemRoutes(
   private void answer(Call call, CatalogItem item) {
     call.response().putHeader(HttpHeaders.ETAG, etag(item));
     JsonText out = new JsonText(item.content().length() + 256);
-    HttpResponses.json(call.request(), 200, CatalogJson.item(out, item, scheduleState));
+    HttpResponses.json(
+        call.request(), 200, CatalogJson.item(out, item, clock.instant(), scheduleState));
   }
 
   private static String etag(CatalogItem item) {

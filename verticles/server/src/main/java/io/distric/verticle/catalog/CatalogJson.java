@@ -31,8 +31,9 @@ final class CatalogJson {
    *
    * @param scheduleState writes further fields of the schedule with an id
    */
-  static JsonText item(JsonText out, CatalogItem item, BiConsumer<JsonText, String> scheduleState) {
-    head(out, item);
+  static JsonText item(
+      JsonText out, CatalogItem item, Instant now, BiConsumer<JsonText, String> scheduleState) {
+    head(out, item, now);
     if (item.key().kind() == ItemKind.SCHEDULE) {
       scheduleState.accept(out, item.key().id());
     }
@@ -40,8 +41,8 @@ final class CatalogJson {
   }
 
   /** Returns the item that a request stored, or would store, with warnings. */
-  static JsonText stored(CatalogItem item, Done done) {
-    JsonText out = head(new JsonText(item.content().length() + 512), item);
+  static JsonText stored(CatalogItem item, Done done, Instant now) {
+    JsonText out = head(new JsonText(item.content().length() + 512), item, now);
     if (done.dryRun()) {
       outcome(out, done);
     } else {
@@ -50,7 +51,7 @@ final class CatalogJson {
     return content(out, item);
   }
 
-  private static JsonText head(JsonText out, CatalogItem item) {
+  private static JsonText head(JsonText out, CatalogItem item, Instant now) {
     out.object().name(item.key().kind().word() + "_id").text(item.key().id());
     out.name("version").number(item.version());
     out.name("origin").text(item.origin());
@@ -60,7 +61,7 @@ final class CatalogJson {
       JsonObject schedule = new JsonObject(item.content());
       CronTimes times = new CronTimes(schedule.getString("cron"), schedule.getString("zone"));
       out.name("next_runs").list();
-      times.after(Instant.now(), NEXT_RUNS).forEach(time -> out.time(time.toEpochMilli()));
+      times.after(now, NEXT_RUNS).forEach(time -> out.time(time.toEpochMilli()));
       out.endList();
     }
     return out;

@@ -38,6 +38,7 @@ import java.util.function.BiConsumer;
 final class CatalogRoutes implements Routes {
 
   private final CatalogService service;
+  private final InstantSource clock;
   private final CatalogWrites writes;
   private final BlockingReads reads;
   private final long bodyBytesMax;
@@ -62,6 +63,7 @@ final class CatalogRoutes implements Routes {
       BiConsumer<JsonText, String> scheduleState) {
     this.scheduleState = scheduleState;
     this.service = service;
+    this.clock = config.scope().clock();
     this.writes = new CatalogWrites(service);
     this.reads = new BlockingReads(config.http().readsInflightMax());
     this.bodyBytesMax = config.http().bodyBytesMax();
@@ -69,7 +71,7 @@ final class CatalogRoutes implements Routes {
     this.budget = new UploadBudget(config.catalog().uploadBytesMax(), registry);
     this.trials =
         new TrialRoute(
-            new MessageTrials(service.reference(), facts, config, InstantSource.system()),
+            new MessageTrials(service.reference(), facts, config, clock),
             config.ingest().messageBytesMax(),
             reads);
   }
@@ -78,7 +80,8 @@ final class CatalogRoutes implements Routes {
   public void bind(Handlers handlers) {
     for (ItemKind kind :
         List.of(ItemKind.RULE, ItemKind.WORKFLOW, ItemKind.SCHEDULE, ItemKind.DESCRIPTOR)) {
-      new CatalogItemRoutes(kind, service, writes, reads, bodyBytesMax, budget, scheduleState)
+      new CatalogItemRoutes(
+              kind, service, writes, reads, bodyBytesMax, budget, clock, scheduleState)
           .bind(handlers);
     }
     handlers.on("applyCatalog", this::apply);

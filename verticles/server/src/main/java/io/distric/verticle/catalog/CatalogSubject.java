@@ -47,7 +47,7 @@ public record CatalogSubject(
 
   /** Returns the task {@code decision.evaluate}. */
   public static HideableTask task(RunningNamespace namespace) {
-    return new DecisionTask(namespace.catalog.reference(), InstantSource.system());
+    return new DecisionTask(namespace.catalog.reference(), namespace.config.scope().clock());
   }
 
   @Override

@@ -25,12 +25,12 @@ import io.distric.protocol.WorkerHello;
 import io.distric.replica.ReplicaGroup;
 import io.distric.task.api.PlacementStrategy;
 import io.distric.tracing.Tracing;
+import io.distric.verticle.node.PendingWork;
 import io.distric.verticle.refusal.StorageLimits;
 import io.distric.verticle.vertx.Delivery;
 import io.distric.verticle.vertx.Drain;
 import io.distric.workflow.outcome.Applied;
 import io.distric.workflow.state.EngineGauges;
-import io.distric.workflow.state.Pauses;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
@@ -39,11 +39,13 @@ import io.vertx.core.eventbus.Message;
 import io.vertx.core.eventbus.ReplyException;
 import java.security.SecureRandom;
 import java.time.InstantSource;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
@@ -79,6 +81,7 @@ public final class CoordinateVerticle extends VerticleBase {
   private final Workers workers;
   private final LiveLogs liveLogs = new LiveLogs();
   private final ScheduledRuns schedules;
+  private EngineClock clock;
   private PartitionLeader leader;
   private LeaderRoute route;
   private boolean draining;
@@ -145,8 +148,9 @@ public final class CoordinateVerticle extends VerticleBase {
   public Future<?> start() {
     EventBus bus = vertx.eventBus();
     CommandQueue queue = new CommandQueue();
-    EngineClock clock =
+    clock =
         new EngineClock(InstantSource.system(), System::nanoTime, new SleepTime(), clockIsWrong);
+    var _ = clock.setSkipped(config.scope().clock().skippedMillis());
     EntryBuilder builder =
         new EntryBuilder(
             config.coordinate(),
@@ -192,12 +196,12 @@ public final class CoordinateVerticle extends VerticleBase {
             config.coordinate().proposalTimeout());
     meters.registerGauges(leader);
     meters.registerGauges(machine, config.coordinate());
-    meters.registerGauges(machine, InstantSource.system());
-    listen(bus, clock);
+    meters.registerGauges(machine, config.scope().clock());
+    listen(bus);
     return Future.succeededFuture();
   }
 
-  private void listen(EventBus bus, EngineClock clock) {
+  private void listen(EventBus bus) {
     bus.localConsumer(Addresses.coordinate(partition), this::onWork).completion();
     bus.<WorkerHello>localConsumer(Addresses.WORKERS, message -> onHeartbeat(message.body()));
     bus.<WorkerHello>localConsumer(
@@ -225,7 +229,8 @@ public final class CoordinateVerticle extends VerticleBase {
           workers.setHeld(isHeld(), System.nanoTime());
           workers.checkPauses(System.nanoTime());
           leader.checkTimeouts();
-          startScheduled(clock);
+          followSkips();
+          startScheduled();
         });
     machine.listen(new ContextListener());
   }
@@ -256,23 +261,58 @@ public final class CoordinateVerticle extends VerticleBase {
   }
 
   /** Starts the workflows of schedules. The first partition runs those of the whole cluster. */
-  private void startScheduled(EngineClock clock) {
+  private void startScheduled() {
     if (partition > 0
         || isHeld()
         || !leader.leads()
         || !EngineFeature.SCHEDULES.isIn(leader.state().level())) {
       return;
     }
-    Pauses pauses = machine.engine().pauses();
     EvaluatedBatch due =
         schedules.due(
             catalogs.get(),
             machine.engine().plannedTimes().all(),
-            id -> pauses.find(Pause.Kind.SCHEDULE, id) != null,
+            this::isPaused,
             clock.scheduleTime());
     if (due != null) {
       onMessages(new Work.Messages(due, System.nanoTime()));
     }
+  }
+
+  private boolean isPaused(String schedule) {
+    return machine.engine().pauses().find(Pause.Kind.SCHEDULE, schedule) != null;
+  }
+
+  /** Starts the work that is due after a test has skipped time, and reports it. Any thread. */
+  public CompletableFuture<PendingWork> catchUp() {
+    return CompletableFuture.supplyAsync(
+        this::startDueWork, task -> context.runOnContext(_ -> task.run()));
+  }
+
+  private PendingWork startDueWork() {
+    followSkips();
+    startScheduled();
+    EngineGauges state = leader.state();
+    if (leader.isIdle() && state.nextTimer() <= clock.now()) {
+      leader.onTimer();
+    }
+    long due = Math.min(state.nextTimer(), schedules.nextTime(this::isPaused));
+    boolean writes = !leader.leads() || !leader.isIdle() || !route.isIdle();
+    return new PendingWork(state, runsTasks(), writes ? 0 : due - clock.now());
+  }
+
+  /** Takes over skipped time only between tasks, so that it ends none of them. */
+  private void followSkips() {
+    long skipped = config.scope().clock().skippedMillis();
+    if (skipped > 0 && leader.isIdle() && !runsTasks() && clock.setSkipped(skipped)) {
+      leader.onTimer();
+    }
+  }
+
+  /** Also counts cancelled attempts that a connected worker has not ended yet. */
+  private boolean runsTasks() {
+    return leader.state().runningTasks() > 0
+        || !Collections.disjoint(leader.state().runningSessions(), workers.connected());
   }
 
   private void onWork(Message<Object> message) {

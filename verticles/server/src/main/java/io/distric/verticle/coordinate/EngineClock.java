@@ -61,6 +61,9 @@ final class EngineClock {
   private long steadySince;
   private boolean running;
 
+  /** The time that a test has skipped. It is not in {@link #micros}, so it counts as no jump. */
+  private long skippedMillis;
+
   /**
    * Creates a clock that shows 0.
    *
@@ -90,14 +93,14 @@ final class EngineClock {
    */
   void restart(long stamp, boolean onlyMember) {
     if (running) {
-      micros = Math.max(now(), stamp) * MICROS_PER_MILLI;
+      micros = Math.max(unskipped(), stamp - skippedMillis) * MICROS_PER_MILLI;
       return;
     }
     running = true;
-    micros = stamp * MICROS_PER_MILLI;
+    micros = (stamp - skippedMillis) * MICROS_PER_MILLI;
     lastNanos = nanos.getAsLong();
     rememberWall();
-    long ahead = wall.millis() - stamp;
+    long ahead = wall.millis() + skippedMillis - stamp;
     long stoppedMax = onlyMember ? STOPPED_MILLIS_MAX : SILENT_MILLIS_MAX;
     boolean wasStopped = ahead > 0 && ahead <= stoppedMax && !wallIsWrong.getAsBoolean();
     if (stamp == 0 || wasStopped) {
@@ -109,6 +112,21 @@ final class EngineClock {
 
   /** Engine time in milliseconds since the epoch. */
   long now() {
+    return unskipped() + skippedMillis;
+  }
+
+  /**
+   * Sets the total time that a test has skipped. No task may be running.
+   *
+   * @return whether engine time has moved
+   */
+  boolean setSkipped(long millis) {
+    boolean moves = millis != skippedMillis;
+    skippedMillis = millis;
+    return moves;
+  }
+
+  private long unskipped() {
     long current = nanos.getAsLong();
     long passed = (current - lastNanos) / NANOS_PER_MICRO;
     lastNanos += passed * NANOS_PER_MICRO;
@@ -134,7 +152,7 @@ final class EngineClock {
       micros += suspended * MICROS_PER_MILLI;
       warnOfSetClock(jump - suspended);
     }
-    long ahead = wall.millis() - now();
+    long ahead = wall.millis() - unskipped();
     if (mayJump && isTrusted(ahead)) {
       LOG.info(
           "The clock for the time limits of workflows was behind the wall clock, and was set to {}."
@@ -151,7 +169,7 @@ final class EngineClock {
    */
   long scheduleTime() {
     long now = now();
-    long ahead = wall.millis() - now;
+    long ahead = wall.millis() + skippedMillis - now;
     return isTrusted(ahead) ? now + ahead : now;
   }
 

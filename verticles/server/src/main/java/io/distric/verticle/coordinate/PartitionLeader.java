@@ -474,7 +474,8 @@ final class PartitionLeader {
     }
   }
 
-  private void onTimer() {
+  /** Writes an entry that runs the due timers. */
+  void onTimer() {
     // If this is too early, checkTimeouts() schedules the timer again.
     if (leads && !awaitsWorkers()) {
       addOwn(ADVANCE);

@@ -148,6 +148,18 @@ public final class ScheduledRuns {
     return messages.isEmpty() ? null : batch(partition, catalog, messages, now);
   }
 
+  /**
+   * Returns the first planned time that was not accepted at the last call of {@link #due}; {@link
+   * Long#MAX_VALUE}: none.
+   */
+  long nextTime(Predicate<String> paused) {
+    return next.entrySet().stream()
+        .filter(it -> !paused.test(it.getKey()))
+        .mapToLong(it -> it.getValue().at())
+        .min()
+        .orElse(Long.MAX_VALUE);
+  }
+
   /** A run that a client has asked for. The coordinator of the first partition takes it. */
   public record Manual(EvaluatedBatch batch) {
 

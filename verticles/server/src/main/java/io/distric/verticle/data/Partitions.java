@@ -55,6 +55,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -112,7 +113,7 @@ public final class Partitions implements AutoCloseable {
     for (int p = 0; p < config.coordinate().partitions(); p++) {
       InstanceDisk disk = partitions.waiting.open(folder.dir(), p, config.coordinate(), registry);
       PartitionEngine engine = new PartitionEngine(p, DefinitionReader::read, engineLevelMax, disk);
-      InstantSource clock = new RetentionClock(() -> engine.gauges().now(), System::nanoTime);
+      InstantSource clock = partitions.retentionClock(() -> engine.gauges().now());
       // If there is a database, expired events are kept until they have been copied to it.
       FileJournal journal =
           config.history().enabled()
@@ -422,7 +423,7 @@ public final class Partitions implements AutoCloseable {
         new HistoryProvider.NodeContext(
             folder.dir().resolve("history"), folder.identity().clusterId(), listScanMax);
     HistoryBackend backend = HistoryPackage.open(config.history(), context.in(config.scope()));
-    InstantSource clock = new RetentionClock(this::engineTime, System::nanoTime);
+    InstantSource clock = retentionClock(this::engineTime);
     DatabaseHistory opened =
         new DatabaseHistory(
             config.history().store(),
@@ -454,6 +455,12 @@ public final class Partitions implements AutoCloseable {
   /** Describes the log {@code facts}, which need not exist yet. */
   public GroupSpec factsLog() {
     return spec(FactsMachine.LOG, facts);
+  }
+
+  /** Leaves out the time that a test has skipped, so that the test can still read its results. */
+  private InstantSource retentionClock(LongSupplier engineTime) {
+    return new RetentionClock(
+        () -> engineTime.getAsLong() - config.scope().clock().skippedMillis(), System::nanoTime);
   }
 
   private GroupSpec spec(String log, LogMachine machine) {

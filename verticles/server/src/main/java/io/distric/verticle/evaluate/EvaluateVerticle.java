@@ -20,7 +20,6 @@ import io.micrometer.core.instrument.Tags;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -245,7 +244,7 @@ public final class EvaluateVerticle extends VerticleBase implements Evaluator {
    */
   private void resume(boolean refused) {
     long timeout = config.coordinate().proposalTimeout().toMillis();
-    long oldest = refused ? Long.MAX_VALUE : InstantSource.system().millis() - timeout;
+    long oldest = refused ? Long.MAX_VALUE : config.scope().clock().millis() - timeout;
     List<Batch> late = new ArrayList<>(match.removeOlder(oldest));
     late.addAll(admit.removeOlder(oldest));
     late.forEach(batch -> outbox.refuse(batch, batch.open().messages(), NO_MEMORY));

@@ -11,6 +11,7 @@ import io.distric.facts.FactsMachine;
 import io.distric.replica.GroupSpec;
 import io.distric.replica.Member;
 import io.distric.replica.Replicas;
+import io.distric.time.NodeClock;
 import io.distric.verticle.data.Partitions;
 import io.distric.verticle.gateway.ClusterTable;
 import io.distric.verticle.running.RunningNamespace;
@@ -85,8 +86,8 @@ final class FactsCreation {
   }
 
   /** Returns the access to the log, which need not exist yet. */
-  FactsLog log() {
-    return new FactsLog(machine, () -> replicas.find(FactsMachine.LOG), this::isAnnounced);
+  FactsLog log(NodeClock clock) {
+    return new FactsLog(machine, () -> replicas.find(FactsMachine.LOG), this::isAnnounced, clock);
   }
 
   private boolean isAnnounced() {

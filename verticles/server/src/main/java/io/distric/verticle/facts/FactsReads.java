@@ -50,6 +50,10 @@ public final class FactsReads {
     this.log = log;
   }
 
+  InstantSource clock() {
+    return log.clock();
+  }
+
   /**
    * Returns the facts that rules would see for a new message.
    *
@@ -158,7 +162,7 @@ public final class FactsReads {
   /** Returns the rows that live tables have now. */
   public LiveRows rows() {
     catchUp();
-    return log.machine().tables().at(InstantSource.system().millis());
+    return log.machine().tables().at(clock().millis());
   }
 
   /** Returns the kept messages, including all that were stored before the call. */

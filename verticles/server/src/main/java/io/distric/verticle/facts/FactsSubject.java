@@ -23,6 +23,7 @@ public final class FactsSubject implements Subject {
   private final RunningNamespace namespace;
   private final FactsLog log;
   private final Tables tables;
+  private final FactsUpkeep upkeep;
 
   public FactsSubject(RunningNamespace namespace) {
     this.namespace = namespace;
@@ -30,12 +31,11 @@ public final class FactsSubject implements Subject {
     IntSupplier level = () -> namespace.partitions.machine(ClusterTable.PARTITION).gauges().level();
     FactsCreation creation =
         new FactsCreation(namespace, () -> EngineFeature.FACTS_LOG.isIn(level.getAsInt()));
-    log = creation.log();
+    log = creation.log(namespace.config.scope().clock());
     tables = new Tables(log, catalogs, namespace.shared.disk());
     FactsSettings settings = new FactsSettings(namespace.config);
     settings.measure(new StoredMeters(namespace.registry, FactsMachine.LOG), log.machine()::gauges);
-    FactsUpkeep upkeep =
-        new FactsUpkeep(log, catalogs, settings, level, namespace.cluster::clockIsWrong);
+    upkeep = new FactsUpkeep(log, catalogs, settings, level, namespace.cluster::clockIsWrong);
     new NodeFacts(log, creation, upkeep, namespace.health, namespace.registry)
         .start(namespace.jobs);
   }
@@ -60,6 +60,11 @@ public final class FactsSubject implements Subject {
   /** Writes a command to the log, and waits until this node has applied it. */
   public void submit(FactsCommand command) throws InterruptedException {
     var _ = FactsWrites.submit(log, command);
+  }
+
+  /** Writes the time that a test has skipped to the log, so that old data expires. Blocks. */
+  public void followClock() throws InterruptedException {
+    upkeep.check();
   }
 
   public FactsReads reads() {

@@ -17,6 +17,8 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +27,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The regular work of the leader of the log {@code facts}: it sets the key for hashes, the level
- * and the limits, and frees removed windows and expired data. Confined to one thread.
+ * and the limits, and frees removed windows and expired data. Thread-safe.
  */
 final class FactsUpkeep {
 
@@ -45,14 +47,16 @@ final class FactsUpkeep {
   private final CatalogReference catalogs;
   private final FactsSettings settings;
   private final SteadyClock clock = new SteadyClock(InstantSource.system(), System::nanoTime);
+  private final Lock checking = new ReentrantLock();
   private final IntSupplier clusterLevel;
   private final BooleanSupplier clockIsWrong;
   private @Nullable FactsLimits sentLimits;
-  private boolean complete;
-  private boolean responsible;
+  private volatile boolean complete;
+  private volatile boolean responsible;
   private long catalogVersion;
   private long hash;
   private long sentAt;
+  private long sentSkipped;
   private long lastTerm = NO_TERM;
 
   /**
@@ -76,7 +80,18 @@ final class FactsUpkeep {
 
   /** Sends a command if one is due, and waits for it. Call it several times a second. */
   void check() throws InterruptedException {
-    long now = clock.now(log.machine().time());
+    checking.lockInterruptibly();
+    try {
+      maintain();
+    } finally {
+      checking.unlock();
+    }
+  }
+
+  private void maintain() throws InterruptedException {
+    long skipped = log.clock().skippedMillis();
+    // The steady clock would take skipped time for a wrong clock.
+    long now = skipped > 0 ? log.clock().millis() : clock.now(log.machine().time());
     long term = ledTerm();
     FactsGauges state = log.machine().gauges();
     // A partition that is still being opened has a lower level than this log.
@@ -99,6 +114,7 @@ final class FactsUpkeep {
     long interval = settings.intervalNanos(expired ? EXPIRED : usual);
     boolean isCurrent =
         limits.equals(sentLimits)
+            && skipped == sentSkipped
             && catalog.version() == catalogVersion
             && level == log.machine().level();
     if (complete && isCurrent && System.nanoTime() - sentAt < interval) {
@@ -110,6 +126,7 @@ final class FactsUpkeep {
       complete = outcome.equals(new FactsOutcome.Maintained(true));
       catalogVersion = catalog.version();
       sentLimits = limits;
+      sentSkipped = skipped;
       if (!limits.equals(state.limits())) {
         state
             .beyond(limits)
@@ -141,7 +158,7 @@ final class FactsUpkeep {
     new SecureRandom().nextBytes(secret);
     List<Long> windows =
         catalog.matcher().windows().shapes().stream().map(WindowShape::id).toList();
-    long wall = clock.wall();
+    long wall = clock.wall() + log.clock().skippedMillis();
     long now = EngineFeature.FACTS_SURVIVE_WRONG_CLOCKS.isIn(level) ? steady : wall;
     return new FactsCommand.Maintain(now, secret, limits, catalog.version(), windows, level, wall);
   }

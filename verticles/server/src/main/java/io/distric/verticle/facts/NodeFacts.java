@@ -15,7 +15,6 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
 import java.time.Duration;
-import java.time.InstantSource;
 
 /** Creates and maintains the log {@code facts}, and reports its state. */
 final class NodeFacts {
@@ -64,7 +63,7 @@ final class NodeFacts {
         .register(registry);
     FunctionCounter.builder(Metrics.WINDOW_IDS_DROPPED, machine, it -> it.gauges().droppedIds())
         .register(registry);
-    Gauge.builder(Metrics.IDS_FORGOTTEN_AGE, machine, NodeFacts::forgottenAgeSeconds)
+    Gauge.builder(Metrics.IDS_FORGOTTEN_AGE, machine, this::forgottenAgeSeconds)
         .tags(Metrics.LIMIT, "facts.idBytesMax", Metrics.GROUP, FactsMachine.LOG)
         .register(registry);
     jobs.start("facts-upkeep", this::check);
@@ -74,8 +73,8 @@ final class NodeFacts {
     return reported ? !upkeep.isUnfinished() : !log.isInUse();
   }
 
-  private static double forgottenAgeSeconds(FactsMachine machine) {
-    return machine.forgottenIds().lastAge(InstantSource.system().millis()).toMillis() / 1e3;
+  private double forgottenAgeSeconds(FactsMachine machine) {
+    return machine.forgottenIds().lastAge(log.clock().millis()).toMillis() / 1e3;
   }
 
   private NextRound check() throws IOException, InterruptedException {
@@ -100,8 +99,7 @@ final class NodeFacts {
 
   /** The node stays ready, because all coordinators have the same windows. */
   private Health.Result memory() {
-    return InstantSource.system().millis() - log.machine().gauges().evictedAt()
-            >= REMEMBERED.toMillis()
+    return log.clock().millis() - log.machine().gauges().evictedAt() >= REMEMBERED.toMillis()
         ? Health.Result.ok()
         : Health.Result.ok(
             "windows have filled facts.windowBytesMax (%d bytes) and dropped keys within the last 10 minutes, so that some counts are too low"

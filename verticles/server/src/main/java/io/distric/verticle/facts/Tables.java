@@ -24,7 +24,6 @@ import io.distric.verticle.refusal.StorageLimits;
 import io.distric.verticle.rows.RowFormat;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -55,7 +54,6 @@ final class Tables {
 
   private static final Duration LEADER_WAIT = Duration.ofSeconds(10);
   private static final long RETRY_MILLIS = 20;
-  private static final InstantSource CLOCK = InstantSource.system();
 
   private final FactsLog log;
   private final CatalogReference catalogs;
@@ -111,7 +109,7 @@ final class Tables {
   List<LiveRow> rows(String table, String after, int limit) {
     LiveTables tables = current();
     requireKnown(table, tables);
-    long now = CLOCK.millis();
+    long now = log.clock().millis();
     return tables.rows(table).after(after).filter(it -> it.isAliveAt(now)).limit(limit).toList();
   }
 
@@ -129,7 +127,7 @@ final class Tables {
    */
   byte[] lookUp(String table, Value key) {
     RowFormat format = format(table);
-    return format.lookUp(current().at(CLOCK.millis()), key);
+    return format.lookUp(current().at(log.clock().millis()), key);
   }
 
   /** Another node can have started a workflow with a catalog that this one does not have yet. */
@@ -139,7 +137,7 @@ final class Tables {
 
   private Optional<LiveRow> find(String table, String key) {
     return Optional.ofNullable(current().rows(table).find(key))
-        .filter(row -> row.isAliveAt(CLOCK.millis()));
+        .filter(row -> row.isAliveAt(log.clock().millis()));
   }
 
   /** Changes a row if it meets a condition. Returns the number of rows in the table. */
@@ -152,7 +150,7 @@ final class Tables {
       awaitLevel();
     }
     if (checksConditions()) {
-      return submit(new TableCommand.ChangeIf(condition, CLOCK.millis(), change));
+      return submit(new TableCommand.ChangeIf(condition, log.clock().millis(), change));
     }
     Change checked =
         () -> {
@@ -206,7 +204,7 @@ final class Tables {
       String table, Value key, Value.Fields cells, Optional<Duration> ttl, RowCondition condition)
       throws InterruptedException {
     RowFormat format = format(table);
-    LiveRow row = format.row(key, cells, RowFormat.expiry(ttl, CLOCK.millis()));
+    LiveRow row = format.row(key, cells, RowFormat.expiry(ttl, log.clock().millis()));
     requireOverlapCheck(format);
     requireDiskSpace();
     var _ = changeIf(condition, new TableCommand.Put(table, row));
@@ -228,7 +226,7 @@ final class Tables {
   int loadPart(String table, String load, List<Value> rows, Optional<Duration> ttl)
       throws InterruptedException {
     RowFormat format = format(table);
-    long expiresAt = RowFormat.expiry(ttl, CLOCK.millis());
+    long expiresAt = RowFormat.expiry(ttl, log.clock().millis());
     List<LiveRow> part = new ArrayList<>(rows.size());
     rows.forEach(row -> part.add(loaded(format, row, expiresAt, "row " + (part.size() + 1))));
     part.forEach(row -> refuseRounded(row.key()));
@@ -238,12 +236,12 @@ final class Tables {
   }
 
   /** Returns a row of a load, which can have its own expiry in place of that of the load. */
-  private static LiveRow loaded(RowFormat format, Value row, long expiresAt, String what) {
+  private LiveRow loaded(RowFormat format, Value row, long expiresAt, String what) {
     if (!(row instanceof Value.Fields all) || !all.fields().containsKey(LiveRow.EXPIRY_FIELD)) {
       return format.row(row, expiresAt, what);
     }
     LinkedHashMap<String, Value> cells = new LinkedHashMap<>(all.fields());
-    Instant latest = CLOCK.instant().plus(RowFormat.TTL_MAX);
+    Instant latest = log.clock().instant().plus(RowFormat.TTL_MAX);
     Optional<Instant> own =
         cells.remove(LiveRow.EXPIRY_FIELD) instanceof Value.Text(String text)
             ? Times.instant(text).filter(it -> it.toEpochMilli() > 0 && !it.isAfter(latest))

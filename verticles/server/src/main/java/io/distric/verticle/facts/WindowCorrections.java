@@ -18,7 +18,6 @@ import io.distric.verticle.gateway.ClusterTable;
 import io.distric.verticle.refusal.RefusedException;
 import io.distric.verticle.refusal.StorageLimits;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -62,7 +61,7 @@ record WindowCorrections(
     ActiveCatalog catalog = catalogs.get();
     var _ = await(catalog, name);
     FactsReads reads = new FactsReads(log);
-    long now = InstantSource.system().millis();
+    long now = log.clock().millis();
     WindowRequest request = reads.lookup(catalog, name, key, now);
     Value count = Paths.field(reads.window(catalog, name, key, now), "count");
     var _ = FactsWrites.submit(log, new WindowCommand.Reset(request.accesses().getFirst()));

@@ -10,7 +10,6 @@ import io.distric.verticle.route.Call;
 import io.distric.verticle.route.Handlers;
 import io.distric.verticle.route.Routes;
 import io.vertx.core.http.HttpServerRequest;
-import java.time.InstantSource;
 import java.util.List;
 
 /** Routes that list time windows, and show the values of a key. Thread-safe. */
@@ -19,7 +18,6 @@ final class WindowRoutes implements Routes {
   private final FactsReads facts;
   private final CatalogReference catalogs;
   private final BlockingReads reads;
-  private final InstantSource clock = InstantSource.system();
 
   WindowRoutes(FactsReads facts, CatalogReference catalogs, BlockingReads reads) {
     this.facts = facts;
@@ -39,7 +37,7 @@ final class WindowRoutes implements Routes {
     JsonText out = new JsonText(256).object().name("windows").list();
     for (String name : FactsReads.windows(catalog)) {
       out.object().name("window").text(name);
-      facts.completeness(catalog, name, clock.millis()).ifPresent(it -> write(out, it));
+      facts.completeness(catalog, name, facts.clock().millis()).ifPresent(it -> write(out, it));
       out.endObject();
     }
     return out.endList().endObject();
@@ -57,7 +55,7 @@ final class WindowRoutes implements Routes {
   }
 
   private JsonText json(String name, List<String> key) {
-    long now = clock.millis();
+    long now = facts.clock().millis();
     ActiveCatalog catalog = catalogs.get();
     Value values = facts.window(catalog, name, key, now);
     JsonText out = new JsonText(256).object();

@@ -22,6 +22,7 @@ import io.vertx.core.eventbus.Message;
 import io.vertx.core.eventbus.MessageConsumer;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -45,6 +46,7 @@ public final class PartitionGateway {
   private final List<PartitionLog> logs;
   private final List<Confirmations> confirmations;
   private final ClusterCursors cursors;
+  private final InstantSource clock;
 
   /**
    * Creates the gateway of a node.
@@ -52,12 +54,17 @@ public final class PartitionGateway {
    * @param logs the log of each partition, in order
    * @param cursors writes the positions for clients
    */
-  public PartitionGateway(EventBus bus, List<? extends PartitionLog> logs, ClusterCursors cursors) {
+  public PartitionGateway(
+      EventBus bus,
+      List<? extends PartitionLog> logs,
+      ClusterCursors cursors,
+      InstantSource clock) {
     this.bus = bus;
     this.logs = List.copyOf(logs);
     this.confirmations =
         logs.stream().map(log -> new Confirmations(log::catchUp, CONFIRMATION_TIMEOUT)).toList();
     this.cursors = cursors;
+    this.clock = clock;
   }
 
   /**
@@ -70,6 +77,11 @@ public final class PartitionGateway {
 
     /** Returns the result, or throws a {@link RefusedException} and has no effect. */
     T run() throws IOException;
+  }
+
+  /** Returns the clock for the times in commands and their previews. */
+  public InstantSource clock() {
+    return clock;
   }
 
   /** Returns the number of partitions. */

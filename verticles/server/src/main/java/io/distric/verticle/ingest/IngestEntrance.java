@@ -71,7 +71,8 @@ public final class IngestEntrance implements Entrance {
                 config.ingest().instances(),
                 replies -> pending.reply(replies, meters)),
             config.evaluate().slice().toNanos(),
-            setup.tracing());
+            setup.tracing(),
+            config.scope().clock());
     ResultWaits waits =
         new ResultWaits(
             context,

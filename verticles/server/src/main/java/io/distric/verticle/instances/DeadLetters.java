@@ -18,7 +18,6 @@ import io.distric.workflow.state.views.DeadLetterFilter;
 import io.distric.workflow.state.views.DeadLetterGroup;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.time.InstantSource;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -47,7 +46,6 @@ public final class DeadLetters {
                   + " request",
               1));
 
-  private final InstantSource clock = InstantSource.system();
   private final PartitionGateway gateway;
   private final InstanceQueries queries;
 
@@ -127,7 +125,10 @@ public final class DeadLetters {
               partition ->
                   doubts.put(
                       id,
-                      queries.previewRepair(partition, retry, clock.millis()).effects().stream()
+                      queries
+                          .previewRepair(partition, retry, gateway.clock().millis())
+                          .effects()
+                          .stream()
                           .filter(it -> it.kind() == MoveEffect.Kind.DOUBT)
                           .toList()));
     }

@@ -34,7 +34,6 @@ import io.distric.workflow.outcome.MoveEffect;
 import io.distric.workflow.outcome.MovePreview;
 import io.distric.workflow.state.instance.InstanceIds;
 import java.io.IOException;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -57,7 +56,6 @@ public final class Instances {
   private final PartitionGateway gateway;
   private final InstanceQueries queries;
   private final Function<String, List<Entry.Definition>> workflows;
-  private final InstantSource clock = InstantSource.system();
 
   /**
    * Creates the service.
@@ -282,7 +280,7 @@ public final class Instances {
         () -> {
           int partition =
               way instanceof Repair ? repairable(id) : retriable(outermost(id, "retry"));
-          return effects(queries.previewRepair(partition, retry, clock.millis()));
+          return effects(queries.previewRepair(partition, retry, gateway.clock().millis()));
         });
   }
 
@@ -389,7 +387,7 @@ public final class Instances {
             false,
             InboundMessage.ALONE,
             false);
-    return gateway.accept(message, clock.millis());
+    return gateway.accept(message, gateway.clock().millis());
   }
 
   Changed<InstanceRecord> started(Receipt receipt) throws IOException {
@@ -422,7 +420,7 @@ public final class Instances {
           Move move = prepare(local(id), to, options, client);
           return effects(
               queries
-                  .previewMoves(move.partition, List.of(move.command), clock.millis())
+                  .previewMoves(move.partition, List.of(move.command), gateway.clock().millis())
                   .getFirst());
         });
   }

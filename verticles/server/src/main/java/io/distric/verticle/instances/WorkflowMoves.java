@@ -22,7 +22,6 @@ import io.distric.workflow.outcome.MoveEffect;
 import io.distric.workflow.outcome.MovePreview;
 import io.distric.workflow.outcome.Outcome;
 import java.io.IOException;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -46,7 +45,6 @@ public final class WorkflowMoves {
   /** Number of moves that are tried while the partition applies no entries. */
   private static final int PREVIEW_STEP = 100;
 
-  private final InstantSource clock = InstantSource.system();
   private final PartitionGateway gateway;
   private final InstanceQueries queries;
   private final Function<String, List<Entry.Definition>> workflows;
@@ -217,7 +215,8 @@ public final class WorkflowMoves {
         (partition, all) -> {
           for (List<MoveInstance> some :
               all.stream().gather(Gatherers.windowFixed(PREVIEW_STEP)).toList()) {
-            List<MovePreview> found = queries.previewMoves(partition, some, clock.millis());
+            List<MovePreview> found =
+                queries.previewMoves(partition, some, gateway.clock().millis());
             for (int i = 0; i < some.size(); i++) {
               previews.put(some.get(i).instance(), found.get(i));
             }

@@ -10,6 +10,8 @@ import io.distric.replica.Replicas;
 import io.distric.telemetry.Health;
 import io.distric.tracing.Tracing;
 import io.distric.verticle.backup.NamespaceBackups;
+import io.distric.verticle.clock.TestClock;
+import io.distric.verticle.clock.TestFolder;
 import io.distric.verticle.cluster.Cluster;
 import io.distric.verticle.cluster.RemovedMember;
 import io.distric.verticle.data.ApiKey;
@@ -70,6 +72,7 @@ public final class Node implements RunningNode {
   private final NodeConfig config;
   private final int engineLevelMax;
   private final Budgets budgets = new Budgets();
+  private final TestClock testClock = new TestClock();
   private final Health health = new Health(PackageFaults::checks);
   private final PrometheusMeterRegistry registry;
   private final CompletableFuture<Optional<String>> ended = new CompletableFuture<>();
@@ -202,7 +205,7 @@ public final class Node implements RunningNode {
     NamespaceMetrics metrics =
         new NamespaceMetrics(identity.nodeId(), budgets::namespaces, System::nanoTime);
     NamespaceSubject namespaces = new NamespaceSubject(home, budgets, metrics);
-    Subjects subjects = new Subjects(home, namespaces, backups, metrics);
+    Subjects subjects = new Subjects(home, namespaces, backups, metrics, testClock);
     budgets.follow(identity.nodeId(), () -> home.clients.service().state().namespaces());
     disk.start(jobs, health);
     watch(home.replicas);
@@ -215,7 +218,11 @@ public final class Node implements RunningNode {
         folder.dir(),
         ports,
         (other, entrances, wanted) ->
-            serve(new Subjects(other, namespaces, backups, metrics), opened, entrances, wanted),
+            serve(
+                new Subjects(other, namespaces, backups, metrics, testClock),
+                opened,
+                entrances,
+                wanted),
         () -> handsOver);
     subjects.backup.schedule();
 
@@ -249,6 +256,7 @@ public final class Node implements RunningNode {
   private DiskWatch openFolder() throws IOException, InterruptedException {
     folder = DataFolder.open(config.node().data());
     resources.add("data folder", folder);
+    TestFolder.claim(folder, config);
     StoredData.check(folder, config, engineLevelMax);
     DiskWatch disk = new DiskWatch(folder.dir(), config.replica().freeSpaceMin());
     NamespaceFolders namespaces = new NamespaceFolders(folder.dir());

@@ -8,6 +8,7 @@ import io.distric.verticle.backup.BackupSubject;
 import io.distric.verticle.backup.NamespaceBackups;
 import io.distric.verticle.bulk.BulkSubject;
 import io.distric.verticle.catalog.CatalogSubject;
+import io.distric.verticle.clock.TestClock;
 import io.distric.verticle.doctor.DoctorSubject;
 import io.distric.verticle.entrance.Entrance;
 import io.distric.verticle.erasure.ErasureSubject;
@@ -72,7 +73,8 @@ final class Subjects {
       RunningNamespace namespace,
       Subject ofCluster,
       NamespaceBackups backups,
-      NamespaceMetrics metrics)
+      NamespaceMetrics metrics,
+      TestClock testClock)
       throws IOException, InterruptedException {
     this.namespace = namespace;
     NodeConfig config = namespace.config;
@@ -83,7 +85,7 @@ final class Subjects {
     Verticles verticles = new Verticles(namespace);
     evaluators = verticles.deployEvaluators(facts.log(), unmatched);
     overloads = new OverloadReport(config.scope(), namespace.registry);
-    verticles.deployPartitions();
+    Subject clock = testClock.add(namespace, facts, verticles.deployPartitions());
     workers = new WorkerSubject(namespace);
     verticles.deployWorkers(facts, workers);
     instances = new InstanceSubject(namespace, workers.connected());
@@ -117,6 +119,7 @@ final class Subjects {
             new MessageSubject(namespace, facts.reads(), unmatched),
             new DoctorSubject(
                 namespace, monitoring, members, secrets, workers, pauses, backup.oldCopies()),
+            clock,
             ofCluster);
     api = router(all, catalog.gate());
   }

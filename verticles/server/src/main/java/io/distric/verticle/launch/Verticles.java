@@ -86,7 +86,8 @@ final class Verticles {
     return evaluators;
   }
 
-  void deployPartitions() throws IOException, InterruptedException {
+  List<CoordinateVerticle> deployPartitions() throws IOException, InterruptedException {
+    List<CoordinateVerticle> coordinators = new ArrayList<>();
     for (int p = 0; p < partitions.size(); p++) {
       ReplicaGroup log = namespace.replicas.group(Partitions.group(p));
       CoordinateVerticle coordinator =
@@ -106,7 +107,9 @@ final class Verticles {
       deploy("coordinate", coordinator);
       namespace.cluster.addPartition(coordinator::pausedWorkers);
       namespace.health.register("partition-" + p, GroupHealth.ofPartition(coordinator, log));
+      coordinators.add(coordinator);
     }
+    return coordinators;
   }
 
   /**

@@ -25,7 +25,6 @@ import io.distric.verticle.route.Parameters;
 import io.distric.verticle.route.Routes;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -163,7 +162,7 @@ final class MessageRoutes implements Routes {
   /** Returns the values of windows and the reply of a message. */
   private Optional<KeptMessage> decision(Event.MessageAccepted accepted) {
     long receivedAt = body(accepted).receivedAt();
-    return InstantSource.system().millis() - accepted.time() < KEPT_WITHIN_MILLIS
+    return config.scope().clock().millis() - accepted.time() < KEPT_WITHIN_MILLIS
         ? facts.await(accepted.messageId(), accepted.client(), time -> time == receivedAt)
         : facts.find(accepted.messageId(), accepted.client(), time -> time == receivedAt);
   }

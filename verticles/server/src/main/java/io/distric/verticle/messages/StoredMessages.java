@@ -18,7 +18,6 @@ import io.distric.verticle.gateway.PartitionGateway;
 import io.distric.verticle.refusal.RefusedException;
 import java.io.IOException;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -55,7 +54,7 @@ final class StoredMessages {
   private final List<EventJournal> journals;
   private final FactsReads facts;
   private final NodeConfig config;
-  private final InstantSource clock = InstantSource.system();
+
   private final SearchLimit searches = new SearchLimit();
 
   StoredMessages(
@@ -93,7 +92,9 @@ final class StoredMessages {
   /** Returns a page of the messages that were received at or after a time. */
   JsonText page(long since, @Nullable String cursor) throws IOException {
     Page page =
-        new Page(since, cursor == null ? new Cursor(clock.millis(), 0, 0) : Cursor.parse(cursor));
+        new Page(
+            since,
+            cursor == null ? new Cursor(gateway.clock().millis(), 0, 0) : Cursor.parse(cursor));
     catchUp();
     if (cursor == null) {
       page.notes.addAll(unstored());
@@ -291,7 +292,7 @@ final class StoredMessages {
 
     /** A page has all messages of a millisecond, so that a time can be the cursor. */
     private @Nullable Cursor kept() {
-      long wait = start.until() + KEPT_WITHIN_MILLIS - clock.millis();
+      long wait = start.until() + KEPT_WITHIN_MILLIS - gateway.clock().millis();
       LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(Math.min(wait, KEPT_WITHIN_MILLIS)));
       KeptMessages kept = facts.kept();
       long from = Math.max(since, start.at());

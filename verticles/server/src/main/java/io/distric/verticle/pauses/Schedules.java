@@ -14,7 +14,6 @@ import io.distric.verticle.refusal.RefusedException;
 import io.distric.workflow.InstanceQueries;
 import io.distric.workflow.state.messages.PlannedTimes;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +23,6 @@ final class Schedules {
   private final PartitionGateway gateway;
   private final InstanceQueries queries;
   private final Supplier<ActiveCatalog> catalog;
-  private final InstantSource clock = InstantSource.system();
 
   /** Creates the service. */
   Schedules(PartitionGateway gateway, InstanceQueries queries, Supplier<ActiveCatalog> catalog) {
@@ -44,7 +42,7 @@ final class Schedules {
    * @param past the planned time of the run; null: the current time
    */
   Receipt run(String id, Client client, String messageId, @Nullable Instant past) {
-    if (past != null && (past.isAfter(clock.instant()) || past.isBefore(Instant.EPOCH))) {
+    if (past != null && (past.isAfter(gateway.clock().instant()) || past.isBefore(Instant.EPOCH))) {
       throw RefusedException.badParameter(
           "schedule '%s' cannot run for %s; planned_at must be between 1970 and the current time"
               .formatted(id, past),
@@ -62,7 +60,7 @@ final class Schedules {
     try {
       ScheduledRuns.Manual run =
           ScheduledRuns.manual(
-              active, schedule, client.requester(), messageId, past, clock.millis());
+              active, schedule, client.requester(), messageId, past, gateway.clock().millis());
       return gateway.accept(Addresses.coordinate(0), run::withReplyTo);
     } catch (MalformedMessage | InvalidStartException e) {
       throw new RefusedException(

@@ -124,7 +124,9 @@ public final class RunningNamespace {
 
     queries = partitions.queries();
     cursors = partitions.cursors(identity.clusterId());
-    gateway = new PartitionGateway(loops.vertx().eventBus(), partitionLogs(), cursors);
+    gateway =
+        new PartitionGateway(
+            loops.vertx().eventBus(), partitionLogs(), cursors, config.scope().clock());
     table = new ClusterTable(partitions, replicas, gateway);
     upgrade = cluster.upgrade(replicas, partitions);
     sweep = new Sweep(folder, replicas, partitions, config);

@@ -44,7 +44,7 @@ public final class WorkerSubject implements Subject {
     roster = new RosterKeeper(namespace, connected, InstantSource.system());
     limits = new Limits(namespace.gateway, namespace.queries);
     MissingLabels missing = new MissingLabels(connected, namespace.registry);
-    TaskGauges tasks = new TaskGauges(namespace.registry, InstantSource.system());
+    TaskGauges tasks = new TaskGauges(namespace.registry, namespace.config.scope().clock());
     var _ = namespace.jobs.start("task-gauges", () -> updateGauges(missing, tasks));
     watchReconnects(namespace);
   }

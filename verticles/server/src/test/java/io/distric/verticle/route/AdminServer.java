@@ -57,6 +57,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -110,7 +111,8 @@ public final class AdminServer implements AutoCloseable {
         new PartitionGateway(
             vertx.eventBus(),
             journals.stream().map(this::log).toList(),
-            new ClusterCursors("c1", () -> engineLevel));
+            new ClusterCursors("c1", () -> engineLevel),
+            InstantSource.system());
     vertx.eventBus().registerCodec(new ByReference());
     ApiRouter routes = api(config(limits, http), others);
     HttpVerticle verticle = new HttpVerticle(routes, parametersRead, limits.frameBytesMax());
@@ -284,7 +286,8 @@ public final class AdminServer implements AutoCloseable {
 
   /** Returns the gateway of a node without partitions, which confirms each miss. */
   public static PartitionGateway gateway(Vertx vertx) {
-    return new PartitionGateway(vertx.eventBus(), List.of(), new ClusterCursors("c1", () -> 0));
+    return new PartitionGateway(
+        vertx.eventBus(), List.of(), new ClusterCursors("c1", () -> 0), InstantSource.system());
   }
 
   /** The operations that a test does not need answer with status 404. */

@@ -17,6 +17,8 @@ final class AuditedParametersTest {
   /** Numbers, flags, times, positions, and names from the catalog or the cluster. */
   private static final Set<String> IMPERSONAL =
       Set.of(
+          "by",
+          "timeout",
           "accept_unrecorded_effects",
           "confirm",
           "cursor",

@@ -245,6 +245,7 @@ final class OpenApiTest {
                     "finishFill",
                     "assistEditor",
                     "runSchedule",
+                    "advanceClock",
                     "getActivity",
                     "listFindings",
                     "getChecklist")

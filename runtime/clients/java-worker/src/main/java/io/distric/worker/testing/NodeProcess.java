@@ -40,7 +40,7 @@ final class NodeProcess {
       throw new UncheckedIOException("cannot create a folder for the test node", e);
     }
     List<String> command = new ArrayList<>(program());
-    command.addAll(List.of("dev", "--data", folder.resolve("data").toString()));
+    command.addAll(List.of("dev", "--test-clock", "--data", folder.resolve("data").toString()));
     command.addAll(List.of("--http-port", "0", "--grpc-port", "0", "--tcp-port", "0"));
     command.addAll(arguments);
     ProcessBuilder builder =

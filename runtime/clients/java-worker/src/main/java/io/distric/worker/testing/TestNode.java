@@ -2,12 +2,18 @@ package io.distric.worker.testing;
 
 import io.distric.client.Client;
 import io.distric.client.Definition;
+import io.distric.client.json.Json;
 import io.distric.client.json.JsonMap;
 import io.distric.worker.Worker;
 import io.distric.worker.WorkerBuilder;
 import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +28,13 @@ import java.util.stream.Stream;
  */
 public final class TestNode implements AutoCloseable {
 
+  private static final Duration ADVANCE_TIMEOUT = Duration.ofSeconds(20);
+
+  /** The node reports its own time-out with the cause, so the request waits longer. */
+  private static final Duration ANSWER_MARGIN = Duration.ofMinutes(1);
+
+  private final HttpClient http =
+      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
   private final NodeProcess process;
   private final String url;
   private final String coordinators;
@@ -85,6 +98,45 @@ public final class TestNode implements AutoCloseable {
   /** Returns the settings for a worker of this node, which stops without a grace time. */
   public WorkerBuilder worker() {
     return Worker.builder(environment()).grace(Duration.ZERO);
+  }
+
+  /**
+   * Skips time. Timers and schedules that become due run in their order, and windows move on.
+   *
+   * <p>Time is skipped only while no task runs or waits for a worker. The call blocks until all due
+   * work is done, so do not make it in a task or on an event loop.
+   *
+   * @return the new time of the node
+   * @throws IllegalArgumentException if the duration is negative or too long
+   * @throws IllegalStateException if the work is not done after 20 seconds of real time
+   */
+  public Instant advance(Duration duration) {
+    return advance(duration, ADVANCE_TIMEOUT);
+  }
+
+  /** Like {@link #advance(Duration)}, with another limit in real time. */
+  public Instant advance(Duration duration, Duration timeout) {
+    String query = "?by=" + duration.toMillis() + "ms&timeout=" + timeout.toMillis() + "ms";
+    HttpRequest request =
+        HttpRequest.newBuilder(URI.create(url + "/api/v1/clock/advance" + query))
+            .header("X-API-Key", key)
+            .timeout(timeout.plus(ANSWER_MARGIN))
+            .POST(HttpRequest.BodyPublishers.noBody())
+            .build();
+    try {
+      HttpResponse<String> answer = http.send(request, HttpResponse.BodyHandlers.ofString());
+      JsonMap body = Json.parseObject(answer.body());
+      return switch (answer.statusCode()) {
+        case 200 -> Instant.parse(body.text("time"));
+        case 400 -> throw new IllegalArgumentException(body.text("detail"));
+        default -> throw new IllegalStateException(body.text("detail"));
+      };
+    } catch (IOException e) {
+      throw new IllegalStateException("the test node did not answer advance\n" + log(), e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IllegalStateException("the wait for advance was interrupted", e);
+    }
   }
 
   /** Returns the variables with which clients and workers in other processes reach this node. */

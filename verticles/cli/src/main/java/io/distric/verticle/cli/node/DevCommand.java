@@ -1,7 +1,9 @@
 package io.distric.verticle.cli.node;
 
 import io.distric.client.Messages;
+import io.distric.config.NamespaceSettings;
 import io.distric.config.NodeConfig;
+import io.distric.time.NodeClock;
 import io.distric.verticle.cli.session.CliCommand;
 import io.distric.verticle.cli.session.Session;
 import io.distric.verticle.cli.session.Terminal;
@@ -18,6 +20,7 @@ import java.util.HashMap;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /** {@code distric dev}. */
 @Command(
@@ -33,10 +36,17 @@ public final class DevCommand implements CliCommand {
 
   @Mixin private final NodeFlags flags = new NodeFlags();
 
+  @Option(
+      names = "--test-clock",
+      description = "Let tests skip time. Needs a new data folder, which no node can use again.")
+  boolean testClock;
+
   @Override
   public int run(Session session) throws Exception {
     Terminal terminal = session.terminal();
-    NodeConfig config = flags.load(defaults(terminal)).config();
+    NodeConfig loaded = flags.load(defaults(terminal)).config();
+    NodeConfig config =
+        testClock ? NamespaceSettings.withClock(loaded, new NodeClock.Skipping()) : loaded;
     NodeLauncher launcher = session.launcher().reporting(node -> waiting(terminal, node));
     Session reporting =
         new Session(terminal, launcher, session.members(), session.workers(), session.erasures());

@@ -40,7 +40,7 @@ public final class MessageBatcher {
   private final String address;
   private final PendingTable pending;
   private final ClientQueues queues;
-  private final InstantSource clock = InstantSource.system();
+  private final InstantSource clock;
   private final Evaluators evaluators;
   private final long turnNanosMax;
   private final Tracing tracing;
@@ -62,7 +62,7 @@ public final class MessageBatcher {
 
   private int bytes;
 
-  /** Beginning of this turn by the wall clock, and by {@link System#nanoTime}. */
+  /** Beginning of this turn by the node's clock, and by {@link System#nanoTime}. */
   private long stamp;
 
   private long nanos;
@@ -82,7 +82,8 @@ public final class MessageBatcher {
       ClientQueues queues,
       Evaluators evaluators,
       long turnNanosMax,
-      Tracing tracing) {
+      Tracing tracing,
+      InstantSource clock) {
     this.context = context;
 
     this.address = address;
@@ -91,6 +92,7 @@ public final class MessageBatcher {
     this.evaluators = evaluators;
     this.turnNanosMax = turnNanosMax;
     this.tracing = tracing;
+    this.clock = clock;
     pending.afterReplies(this::advance);
   }
 

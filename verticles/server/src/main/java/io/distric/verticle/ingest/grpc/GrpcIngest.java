@@ -109,7 +109,8 @@ public final class GrpcIngest {
             new Evaluators(
                 vertx.eventBus(), evaluators, 1, replies -> pending.reply(replies, meters)),
             config.evaluate().slice().toNanos(),
-            tracing);
+            tracing,
+            config.scope().clock());
     pending.listen(vertx, address, meters, config.coordinate().proposalTimeout());
   }
 

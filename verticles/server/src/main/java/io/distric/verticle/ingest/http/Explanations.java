@@ -48,7 +48,7 @@ public final class Explanations {
   private final IngestConfig config;
   private final Dialects dialects;
   private final Context context;
-  private final InstantSource clock = InstantSource.system();
+  private final InstantSource clock;
   private final Semaphore room = new Semaphore(INFLIGHT_MAX);
 
   /** Held while the explainer is used, because it is not thread-safe. */
@@ -67,6 +67,7 @@ public final class Explanations {
       CatalogReference catalogs, FactsReads facts, NodeConfig config, Context context) {
     this.catalogs = catalogs;
     this.facts = facts;
+    this.clock = config.scope().clock();
     this.config = config.ingest();
     this.dialects = new Dialects(config.catalog().mvel());
     this.context = context;

@@ -24,7 +24,6 @@ import io.distric.verticle.vertx.Delivery;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -185,7 +184,7 @@ public final class SourceIngest extends VerticleBase {
   }
 
   private void evaluate(List<InboundMessage> messages, int evaluator) {
-    MessageBatch batch = new MessageBatch(address, InstantSource.system().millis(), messages);
+    MessageBatch batch = new MessageBatch(address, config.scope().clock().millis(), messages);
 
     vertx.eventBus().send(Addresses.evaluator(evaluator), batch, Delivery.LOCAL);
   }

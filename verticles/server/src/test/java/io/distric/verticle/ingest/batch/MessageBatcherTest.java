@@ -22,6 +22,7 @@ import io.vertx.core.Vertx;
 import io.vertx.junit5.VertxExtension;
 import io.vertx.junit5.VertxTestContext;
 import java.nio.charset.StandardCharsets;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -63,7 +64,8 @@ final class MessageBatcherTest {
         new ClientQueues(config, pending, new IngestMeters(registry), report),
         evaluators,
         TURN_NANOS,
-        Tracing.OFF);
+        Tracing.OFF,
+        InstantSource.system());
   }
 
   /**
