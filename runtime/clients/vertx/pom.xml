@@ -96,6 +96,12 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
+        <configuration>
+          <ignoredDependencies>
+            <!-- Only tests name it, but the worker needs it at run time. -->
+            <ignoredDependency>io.distric:distric-client</ignoredDependency>
+          </ignoredDependencies>
+        </configuration>
         <executions>
           <execution>
             <!-- For the script conformance-worker, which runs without the optional libraries. -->
