@@ -254,6 +254,21 @@ final class TestClockTest {
     assertTrue(refused.toString().contains("was used with --test-clock"), refused::toString);
   }
 
+  @Test
+  void shouldRefuseToJoinACluster(@TempDir Path other) {
+    // given
+    String address = "127.0.0.1:" + node.node().httpPort();
+
+    // when
+    IOException refused =
+        assertThrows(
+            IOException.class,
+            () -> LocalNode.withTestClock(other, NO_RULES, "cluster.coordinators", address));
+
+    // then
+    assertTrue(refused.toString().contains("needs a single node"), refused::toString);
+  }
+
   private static InstanceHandle run(String workflow) {
     return client.run(workflow, Map.of());
   }
