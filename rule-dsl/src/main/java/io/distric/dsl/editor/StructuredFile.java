@@ -5,15 +5,9 @@ import io.distric.dsl.read.NamedIds;
 import io.distric.dsl.source.SourceText;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Pattern;
 
 /** The declarations in a YAML or JSON file, and its references to rules and workflows. */
 public record StructuredFile(List<Symbol> symbols, List<Reference> references, Model model) {
-
-  /** Ids that need no quotes in YAML, except for those in {@link #TAKEN}. */
-  private static final Pattern PLAIN = Pattern.compile("[A-Za-z_][A-Za-z0-9_-]*");
-
-  private static final Pattern TAKEN = Pattern.compile("(?i)true|false|null");
 
   public StructuredFile {
     symbols = List.copyOf(symbols);
@@ -35,7 +29,7 @@ public record StructuredFile(List<Symbol> symbols, List<Reference> references, M
 
   /**
    * Whether the text at a place is the id, possibly in quotes. Other forms, such as block scalars
-   * in YAML, cannot be renamed.
+   * in YAML, are left out.
    */
   private static boolean isWritten(String text, TextRange place, String id) {
     String written = text.substring(place.start(), place.end());
@@ -43,13 +37,5 @@ public record StructuredFile(List<Symbol> symbols, List<Reference> references, M
         || written.length() > 1
             && "\"'".indexOf(written.charAt(0)) >= 0
             && written.charAt(0) == written.charAt(written.length() - 1);
-  }
-
-  /** Writes a new id. Uses quotes if the old id had quotes, or if the new id needs them. */
-  static String written(String id, TextRange before, String idBefore) {
-    boolean quoted = before.end() - before.start() != idBefore.length();
-    return quoted || !PLAIN.matcher(id).matches() || TAKEN.matcher(id).matches()
-        ? '"' + id.replace("\\", "\\\\").replace("\"", "\\\"") + '"'
-        : id;
   }
 }

@@ -1,7 +1,7 @@
 /**
- * Functions for editors of rule files: definitions, references and renaming. Works on the words of
- * a document instead of a syntax tree, because a document is rarely valid while its author is
- * typing. The package does no I/O.
+ * Functions for editors of rule files: declarations and references. Works on the words of a
+ * document instead of a syntax tree, because a document is rarely valid while its author is typing.
+ * The package does no I/O.
  */
 @NullMarked
 package io.distric.dsl.editor;

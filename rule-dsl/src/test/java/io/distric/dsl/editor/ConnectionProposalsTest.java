@@ -1,6 +1,5 @@
 package io.distric.dsl.editor;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.dsl.editor.assist.Completer;
@@ -9,7 +8,6 @@ import io.distric.dsl.editor.assist.Proposal;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -43,34 +41,6 @@ final class ConnectionProposalsTest {
         Completer.complete(workspace(text), URI, text.length(), Set.of()).proposals();
 
     assertTrue(found.stream().anyMatch(it -> it.label().equals(label)), found::toString);
-  }
-
-  @Test
-  void shouldRenameAConnectionInExpectedRequests() {
-    String text =
-        """
-        connection bank { url "https://b.example" }
-        test "t" {
-          given { a: 1 } with { roles: ["finance"] }
-          mock secret("token") => "t"
-          mock bank "POST /a" => {}
-          expect request bank "/a" { body: 1 } with { times: 1 }
-          expect no request bank "/b"
-        }
-        """;
-
-    Renames.Rename rename = Renames.rename(workspace(text), URI, text.lastIndexOf("bank"), "pay");
-
-    assertEquals(text.replace("bank", "pay"), WorkspaceTest.applied(text, rename, URI));
-  }
-
-  @Test
-  void shouldRenameAConnectionInTasksAndMocks() {
-    Renames.Rename rename = Renames.rename(workspace(TEXT), URI, TEXT.indexOf("bank\","), "pay");
-
-    assertEquals(
-        TEXT.replace("bank", "pay").replace("== \"pay\"", "== \"bank\""),
-        WorkspaceTest.applied(TEXT, rename, URI));
   }
 
   @ParameterizedTest

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -54,15 +53,6 @@ final class DecisionProposalsTest {
     assertEquals(
         labels,
         found.proposals().stream().map(Proposal::label).sorted().collect(Collectors.joining(" ")));
-  }
-
-  @Test
-  void shouldRenameADecisionButNotItsFile() {
-    Renames.Rename rename = Renames.rename(workspace(TEXT), URI, TEXT.lastIndexOf("fee"), "cost");
-
-    assertEquals(
-        TEXT.replace("fee", "cost").replace("cost.csv", "fee.csv"),
-        WorkspaceTest.applied(TEXT, rename, URI));
   }
 
   private static Workspace workspace(String text) {

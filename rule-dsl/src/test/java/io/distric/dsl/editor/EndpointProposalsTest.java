@@ -47,15 +47,6 @@ final class EndpointProposalsTest {
   }
 
   @Test
-  void shouldRenameAnEndpointInRulesAndTests() {
-    Renames.Rename rename = Renames.rename(workspace(TEXT), URI, TEXT.indexOf("shop\")"), "store");
-
-    assertEquals(
-        TEXT.replace("shop", "store").replace("== \"store\"", "== \"shop\""),
-        WorkspaceTest.applied(TEXT, rename, URI));
-  }
-
-  @Test
   void shouldExplainAScheme() {
     String text = Hovers.at(workspace(TEXT), URI, TEXT.indexOf("tripe")).orElseThrow().markdown();
 

@@ -1,6 +1,5 @@
 package io.distric.dsl.editor;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.dsl.editor.assist.Completer;
@@ -8,7 +7,6 @@ import io.distric.dsl.editor.assist.Proposal;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -51,28 +49,6 @@ final class TestWordsTest {
 
     // then
     assertTrue(found.stream().anyMatch(it -> it.label().equals(label)), found::toString);
-  }
-
-  @Test
-  void shouldRenameAWorkflowInStories() {
-    // given
-    String text =
-        TEXT
-            + """
-            test "t" {
-              given workflow order { id: "a" } with { sender: "ann" }
-              given signal order.paid with { key: "a" }
-              expect no run order
-              expect no workflow order failed
-              expect task order.ship with { times: 1 }
-            }
-            """;
-
-    // when
-    Renames.Rename rename = Renames.rename(workspace(text), URI, text.lastIndexOf("order"), "sale");
-
-    // then
-    assertEquals(text.replace("order", "sale"), WorkspaceTest.applied(text, rename, URI));
   }
 
   private static Workspace workspace(String text) {

@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the support of editors for windows and live tables. */
@@ -37,24 +36,6 @@ final class WindowNamesTest {
     assertEquals(
         List.of("count", "spent", "count_before", "now", "spent_before"),
         proposals.stream().map(Proposal::label).toList());
-  }
-
-  @ParameterizedTest
-  @CsvSource({"per_card {, 6", "spent:, 4", "blocked key, 3", "amount:, 2"})
-  void shouldRenameEveryUse(String declaration, int places) {
-    String text =
-        DECLARED
-            + """
-            rule r { on Pay  when per_card.spent > per_card[card].spent or blocked[card] is present }
-            rule u { when per_card.spent_before > 1  uncount per_card  stop }
-            test "t" {
-              rows blocked [{ card: "1" }]
-              expect per_card.count == 1
-            }
-            """;
-    assertEquals(
-        places,
-        Renames.rename(workspace(text), URI, text.indexOf(declaration), "other").changes().size());
   }
 
   @Test

@@ -63,128 +63,11 @@ final class WorkspaceTest {
   }
 
   @Test
-  void shouldRenameAcrossDocuments() {
-    // given
-    Workspace workspace =
-        workspace(
-            "workflow review { input { id: string } }",
-            "rule r { run review { id: 1 } }\n"
-                + "test \"t\" { expect run review  expect signal review.go with { key: 1 } }");
+  void shouldExplainAValueOfTheConfiguration() {
+    String text = "workflow w { configuration { team: 1 } output { a: configuration.team } }";
 
-    // when
-    Renames.Rename rename = Renames.rename(workspace, B, 14, "inspect");
-
-    // then
-    assertEquals("", rename.refusal());
-    assertEquals("workflow inspect { input { id: string } }", applied(workspace, rename, A));
-    assertEquals(
-        "rule r { run inspect { id: 1 } }\n"
-            + "test \"t\" { expect run inspect  expect signal inspect.go with { key: 1 } }",
-        applied(workspace, rename, B));
-  }
-
-  @Test
-  void shouldRenameASchemaInTests() {
-    // given
-    String schema = "schema Payment { amount: decimal }";
-    String test =
-        """
-        rule r { on Payment when amount > 1 emit "x" }
-        test "t" {
-          given Payment { amount: 2 }
-          expect match r
-        }
-        test "u" { given Payment { amount: 2 } expect match r }
-        """;
-    Workspace workspace =
-        new Workspace(Map.of(A, new Document(schema), B, new Document(test)), Map.of(), List.of());
-
-    // when
-    Renames.Rename rename = Renames.rename(workspace, A, 8, "Order");
-
-    // then
-    assertEquals("", rename.refusal());
-    assertEquals(test.replace("Payment", "Order"), applied(workspace, rename, B));
-  }
-
-  @Test
-  void shouldRenameAFieldInEveryRuleOfItsSchema() {
-    // given
-    Workspace workspace =
-        workspace(
-            "schema P { user: { id: string } }\nschema Q { user: { id: string } }",
-            "rule a { on P when user.id == \"1\" emit \"${user.id}\" }\n"
-                + "rule b { on Q when user.id == \"1\" }");
-
-    // when
-    Renames.Rename rename = Renames.rename(workspace, A, 20, "number");
-
-    // then
-    assertEquals(
-        "rule a { on P when user.number == \"1\" emit \"${user.number}\" }\n"
-            + "rule b { on Q when user.id == \"1\" }",
-        applied(workspace, rename, B));
-  }
-
-  @Test
-  void shouldExplainAndRenameAValueOfTheConfiguration() {
-    // given
-    String text =
-        "workflow w { configuration { team: \"a\" } output { team: \"${configuration.team}\" } }";
-    Workspace workspace = workspace(text, text);
-
-    // when
-    Renames.Rename rename = Renames.rename(workspace, A, text.lastIndexOf("team"), "group");
-
-    // then
-    assertEquals(
-        "workflow w { configuration { group: \"a\" } output { team: \"${configuration.group}\" } }",
-        applied(workspace, rename, A));
-    assertEquals(text, applied(workspace, rename, B));
-    assertTrue(hover(workspace, text.lastIndexOf("team")).contains("field of workflow `w`"));
-  }
-
-  @Test
-  void shouldRenameThroughTheElementsOfAListExpression() {
-    // given
-    String text =
-        "const i = 1 "
-            + "schema P { items: list<{ price: int }> } "
-            + "rule a { on P when any(items, i => i.price > 1) and i > 0 }";
-    Workspace workspace = workspace(text, "");
-
-    // then
-    for (String name : List.of("items", "price")) {
-      assertEquals(
-          text.replace(name, "x"),
-          applied(workspace, Renames.rename(workspace, A, text.indexOf(name), "x"), A));
-    }
-    assertEquals(
-        text.replace("const i", "const x").replace("and i", "and x"),
-        applied(workspace, Renames.rename(workspace, A, 6, "x"), A));
-  }
-
-  @Test
-  void shouldRefuseANameThatIsTaken() {
-    Workspace workspace = workspace("rule a { }\nrule b { }", "");
-    assertTrue(Renames.rename(workspace, A, 6, "b").refusal().contains("already"));
-    assertTrue(Renames.rename(workspace, A, 6, " ").refusal().contains("at least one"));
-    assertEquals("\"b-1\"", Renames.rename(workspace, A, 6, "b-1").changes().getFirst().written());
-  }
-
-  @Test
-  void shouldRefuseTheNameOfAnotherConstantOrList() {
-    Workspace workspace =
-        workspace("const HIGH = 1\nlist RISKY = [1]\nmacro big(x) = x > HIGH", "");
-    assertEquals(
-        "the list 'RISKY' already exists; choose another name",
-        Renames.rename(workspace, A, 7, "RISKY").refusal());
-    assertEquals(
-        "the constant 'HIGH' already exists; choose another name",
-        Renames.rename(workspace, A, 21, "HIGH").refusal());
-    assertEquals(
-        "the function 'abs' already exists; choose another name",
-        Renames.rename(workspace, A, 39, "abs").refusal());
+    assertTrue(
+        hover(workspace(text, ""), text.lastIndexOf("team")).contains("field of workflow `w`"));
   }
 
   @Test
@@ -259,18 +142,5 @@ final class WorkspaceTest {
 
   private static Workspace workspace(String a, String b) {
     return new Workspace(Map.of(A, new Document(a), B, new Document(b)), Map.of(), List.of());
-  }
-
-  private static String applied(Workspace workspace, Renames.Rename rename, String uri) {
-    return applied(workspace.documents().get(uri).text(), rename, uri);
-  }
-
-  static String applied(String before, Renames.Rename rename, String uri) {
-    StringBuilder text = new StringBuilder(before);
-    rename.changes().stream()
-        .filter(change -> change.at().uri().equals(uri))
-        .sorted((x, y) -> Integer.compare(y.at().place().start(), x.at().place().start()))
-        .forEach(c -> text.replace(c.at().place().start(), c.at().place().end(), c.written()));
-    return text.toString();
   }
 }

@@ -1,20 +1,17 @@
 package io.distric.verticle.cli.lsp;
 
-import io.distric.dsl.editor.Definition;
 import io.distric.dsl.editor.Folds;
 import io.distric.dsl.editor.QuickFixes;
-import io.distric.dsl.editor.Renames;
 import io.distric.dsl.editor.TextLines;
 import io.distric.dsl.editor.TextRange;
-import io.distric.dsl.editor.Workspace;
 import io.distric.dsl.editor.assist.Completer;
 import io.distric.dsl.editor.assist.Hovers;
 import io.distric.dsl.task.TaskDescription;
 import io.distric.dsl.task.TaskDescriptions;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
@@ -55,11 +52,8 @@ import org.eclipse.lsp4j.SymbolInformation;
 import org.eclipse.lsp4j.TextDocumentPositionParams;
 import org.eclipse.lsp4j.TextEdit;
 import org.eclipse.lsp4j.WorkspaceEdit;
-import org.eclipse.lsp4j.jsonrpc.ResponseErrorException;
 import org.eclipse.lsp4j.jsonrpc.messages.Either;
 import org.eclipse.lsp4j.jsonrpc.messages.Either3;
-import org.eclipse.lsp4j.jsonrpc.messages.ResponseError;
-import org.eclipse.lsp4j.jsonrpc.messages.ResponseErrorCode;
 import org.eclipse.lsp4j.services.TextDocumentService;
 
 /** Answers requests about one document. Called on LSP4J's thread. */
@@ -134,85 +128,52 @@ final class DocumentRequests implements TextDocumentService {
   @Override
   public CompletableFuture<Either<List<? extends Location>, List<? extends LocationLink>>>
       definition(DefinitionParams params) {
-    return documents.ask(
-        () -> {
-          At at = at(params);
-          return Either.forLeft(
-              documents.workspace(at.uri).at(at.uri, at.offset).map(this::location).stream()
-                  .toList());
-        });
-  }
-
-  private Location location(Definition definition) {
-    return documents.location(definition.uri(), definition.symbol().nameRange());
+    return documents.ask(() -> Either.forLeft(name(params).definitions()));
   }
 
   @Override
   public CompletableFuture<List<? extends Location>> references(ReferenceParams params) {
-    return documents.ask(
-        () ->
-            occurrences(at(params), params.getContext().isIncludeDeclaration()).stream()
-                .map(o -> documents.location(o.uri(), o.place()))
-                .toList());
+    return documents.ask(() -> name(params).references(params.getContext().isIncludeDeclaration()));
   }
 
   @Override
   public CompletableFuture<List<? extends DocumentHighlight>> documentHighlight(
       DocumentHighlightParams params) {
     return documents.ask(
-        () -> {
-          At at = at(params);
-          return occurrences(at, true).stream()
-              .filter(o -> o.uri().equals(at.uri))
-              .map(o -> new DocumentHighlight(ProtocolTypes.range(at.lines, o.place())))
-              .toList();
-        });
-  }
-
-  private List<Workspace.Occurrence> occurrences(At at, boolean withDeclaration) {
-    Workspace workspace = documents.workspace(at.uri);
-    return workspace
-        .at(at.uri, at.offset)
-        .map(definition -> workspace.occurrences(definition, withDeclaration))
-        .orElse(List.of());
+        () ->
+            name(params).highlights().stream()
+                .map(it -> new DocumentHighlight(it.getRange()))
+                .toList());
   }
 
   @Override
   public CompletableFuture<Either3<Range, PrepareRenameResult, PrepareRenameDefaultBehavior>>
       prepareRename(PrepareRenameParams params) {
+    // Another server can be responsible for the YAML and JSON files of other tools.
     return documents.ask(
-        () -> {
-          At at = at(params);
-          return Renames.target(documents.workspace(at.uri), at.uri, at.offset)
-              .map(
-                  place ->
-                      Either3.<Range, PrepareRenameResult, PrepareRenameDefaultBehavior>forFirst(
-                          ProtocolTypes.range(at.lines, place)))
-              .orElse(null);
-        });
+        () ->
+            Optional.of(name(params))
+                .filter(NameRequests::isInProject)
+                .map(
+                    it ->
+                        Either3.<Range, PrepareRenameResult, PrepareRenameDefaultBehavior>forFirst(
+                            it.prepareRename()))
+                .orElse(null));
   }
 
   @Override
   public CompletableFuture<WorkspaceEdit> rename(RenameParams params) {
     return documents.ask(
-        () -> {
-          At at = at(params);
-          Renames.Rename rename =
-              Renames.rename(documents.workspace(at.uri), at.uri, at.offset, params.getNewName());
-          if (!rename.refusal().isEmpty()) {
-            throw new ResponseErrorException(
-                new ResponseError(ResponseErrorCode.InvalidParams, rename.refusal(), null));
-          }
-          Map<String, List<TextEdit>> edits = new HashMap<>();
-          for (Renames.Change change : rename.changes()) {
-            String uri = change.at().uri();
-            Range range = ProtocolTypes.range(documents.lines(uri), change.at().place());
-            edits
-                .computeIfAbsent(uri, _ -> new ArrayList<>())
-                .add(new TextEdit(range, change.written()));
-          }
-          return new WorkspaceEdit(edits);
-        });
+        () ->
+            Optional.of(name(params))
+                .filter(NameRequests::isInProject)
+                .map(it -> it.rename(params.getNewName()))
+                .orElse(null));
+  }
+
+  private NameRequests name(TextDocumentPositionParams params) {
+    At at = at(params);
+    return new NameRequests(documents, at.uri, at.offset);
   }
 
   @Override

@@ -8,6 +8,7 @@ import io.distric.dsl.editor.Symbol;
 import io.distric.dsl.editor.TextLines;
 import io.distric.dsl.editor.TextRange;
 import io.distric.dsl.editor.Workspace;
+import io.distric.dsl.editor.names.ProjectNames;
 import io.distric.dsl.print.LanguagePrinter;
 import io.distric.dsl.read.ReadResult;
 import io.distric.dsl.read.SourceReader;
@@ -62,7 +63,7 @@ final class OpenDocuments {
   private final Map<String, Document> documents = new HashMap<>();
 
   /** Documents of all formats, read for checks and tests. */
-  private final Map<String, ReadResult> read = new HashMap<>();
+  private final Map<String, ProjectNames.File> read = new HashMap<>();
 
   /** Diagnostics of the last check, by the URIs of their documents. */
   private final Map<String, List<Diagnostic>> found = new TreeMap<>();
@@ -71,6 +72,7 @@ final class OpenDocuments {
   private final Map<Path, String> uris = new HashMap<>();
 
   private final Map<String, StructuredFile> structured = new HashMap<>();
+  private final Map<Project, ProjectNames> names = new HashMap<>();
   private final SearchedFolders folders = new SearchedFolders();
 
   private List<TaskDescription> tasks = List.of();
@@ -125,10 +127,18 @@ final class OpenDocuments {
    * @return the files and folders that were left out, each with the reason
    */
   Map<Path, String> reload(String uri) {
-    read.clear();
-    return DistricLanguageServer.path(projectOf(uri).root())
-        .map(root -> load(root).unread())
-        .orElse(Map.of());
+    Project project = projectOf(uri);
+    for (String file : project.files()) {
+      if (!file(file).source().equals(source(file))) {
+        read.remove(file);
+        names.clear();
+      }
+    }
+    Map<Path, String> unread = new TreeMap<>();
+    DistricLanguageServer.path(project.root())
+        .ifPresent(root -> unread.putAll(load(root).unread()));
+    unread.keySet().removeAll(uris.keySet());
+    return unread;
   }
 
   /** Replaces the descriptions of the task types of users. */
@@ -179,6 +189,7 @@ final class OpenDocuments {
     if (DATA_FILE.matcher(uri).find()) {
       read.clear();
       structured.clear();
+      names.clear();
       checkSoon();
     }
     DistricLanguageServer.path(uri).ifPresent(this::load);
@@ -196,6 +207,7 @@ final class OpenDocuments {
     documents.remove(uri);
     structured.remove(uri);
     read.remove(uri);
+    names.clear();
     projects = null;
     checkSoon();
   }
@@ -266,6 +278,15 @@ final class OpenDocuments {
     return new Workspace(language, others, tasks);
   }
 
+  /** Returns the names in the project of a document, with their uses. */
+  ProjectNames names(String uri) {
+    return names.computeIfAbsent(
+        projectOf(uri),
+        project ->
+            new ProjectNames(
+                project.files().stream().collect(Collectors.toMap(it -> it, this::file))));
+  }
+
   /** Returns the declarations of a document in any format. */
   List<Symbol> symbols(String uri) {
     Text known = texts.get(uri);
@@ -334,7 +355,11 @@ final class OpenDocuments {
   }
 
   private ReadResult read(String uri) {
-    return read.computeIfAbsent(uri, _ -> reader.read(source(uri)));
+    return file(uri).read();
+  }
+
+  private ProjectNames.File file(String uri) {
+    return read.computeIfAbsent(uri, _ -> ProjectNames.File.of(source(uri)));
   }
 
   /** Returns a document with the files of its table rows. */

@@ -2,10 +2,15 @@ package io.distric.verticle.cli.lsp;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.eclipse.lsp4j.TextDocumentContentChangeEvent;
+import org.eclipse.lsp4j.TextEdit;
+import org.eclipse.lsp4j.jsonrpc.ResponseErrorException;
 
 /** The documents of an editor that has opened some folders, with their thread. */
 final class OpenFolder implements AutoCloseable {
@@ -25,8 +30,23 @@ final class OpenFolder implements AutoCloseable {
     documents.execute(() -> change.accept(documents));
   }
 
-  DocumentRequests requests() {
-    return new DocumentRequests(documents);
+  /** Returns the edits of a rename by the URIs of their documents, or throws its refusal. */
+  Map<String, List<TextEdit>> rename(String uri, int offset, String name) {
+    try {
+      return ask(it -> new NameRequests(it, uri, offset).rename(name)).getChanges();
+    } catch (CompletionException failed) {
+      throw failed.getCause() instanceof ResponseErrorException refusal ? refusal : failed;
+    }
+  }
+
+  static String edited(String before, List<TextEdit> edits) {
+    String text = before;
+    for (TextEdit edit : edits.reversed()) {
+      text =
+          OpenDocuments.changed(
+              text, new TextDocumentContentChangeEvent(edit.getRange(), edit.getNewText()));
+    }
+    return text;
   }
 
   @Override
