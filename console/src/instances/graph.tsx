@@ -5,7 +5,7 @@ import { Icon, type IconName } from '../ui/icon.tsx';
 import { lookOf } from '../ui/status.tsx';
 import './instances.css';
 import { layOut, NODE_HEIGHT, type Layout, type Slot } from './layout.ts';
-import { runsNested, withInnerSteps, type Step } from './model.ts';
+import { runsNested, withInnerSteps, type Step } from './steps.ts';
 
 export interface StepsProps {
   steps: readonly Step[];

@@ -1,37 +1,18 @@
 // An instance with everything that its page shows.
 import { api, type Schema } from '../shell/api.ts';
+import type { Step } from './steps.ts';
+
+export { runsNested, withInnerSteps, type Step } from './steps.ts';
 
 export type Instance = Schema<'Instance'>;
 export type Task = Schema<'Task'>;
 type GraphStep = Schema<'GraphStep'>;
-
-export interface Step {
-  readonly id: string;
-  readonly type: string;
-  /** The status of its task, or `waiting`. Empty for a switch, which has no task. */
-  readonly status: string;
-  readonly part: GraphStep['part'];
-  readonly after: readonly string[];
-  /** When the step runs. Each text continues the words "it runs". */
-  readonly conditions: readonly string[];
-  readonly task: Task | undefined;
-  readonly pastAttempts: readonly Schema<'PastAttempt'>[];
-  /** The elements, rounds or child workflows of the step. */
-  readonly nested: readonly Instance[];
-  /** The progress of a loop, such as `37 of 800`. */
-  readonly progress: string;
-  /** The steps that the graph draws inside of this one. */
-  readonly body?: readonly Step[];
-  /** The instance of the `while` block that has the step, if the page shows the instance around it. */
-  readonly block?: Instance;
-}
 
 export interface Nested {
   readonly instances: readonly Instance[];
   readonly complete: boolean;
 }
 
-const NESTING_TYPES = ['foreach', 'repeat', 'while', 'workflow'];
 const NESTED_REQUESTS_MAX = 2;
 
 export function isOpen({ status }: Instance): boolean {
@@ -46,15 +27,6 @@ export function isDeadLetter({ status, reason, parent_instance_id }: Instance): 
 /** Returns whether the workflow has a newer version than the instance. */
 export function isOutdated({ workflow_version, latest_workflow_version = 0 }: Instance): boolean {
   return latest_workflow_version > workflow_version;
-}
-
-export function runsNested(type: string): boolean {
-  return NESTING_TYPES.includes(type);
-}
-
-/** Returns the steps, each followed by those inside of it. */
-export function withInnerSteps(steps: readonly Step[]): Step[] {
-  return steps.flatMap((step) => [step, ...withInnerSteps(step.body ?? [])]);
 }
 
 /** Returns whether the instance is an element or a round of a loop, or the block of a wait. */

@@ -2,7 +2,7 @@
 import { useMemo } from 'preact/hooks';
 import { describeType, inputTypes } from '../instances/fields.tsx';
 import { Conditions, Graph } from '../instances/graph.tsx';
-import { withInnerSteps, type Step } from '../instances/model.ts';
+import { plannedSteps, withInnerSteps } from '../instances/steps.ts';
 import { api, type Schema } from '../shell/api.ts';
 import { stringify } from '../shell/json.ts';
 import { useLoad } from '../shell/load.ts';
@@ -13,23 +13,6 @@ import { Facts } from '../ui/page.tsx';
 type WorkflowGraph = Schema<'WorkflowGraph'>;
 
 const WHEN_RUN = { main: '', undo: 'to undo a step', on_failure: 'after a failure' };
-
-function plannedSteps(level: readonly Schema<'GraphStep'>[], bodies: WorkflowGraph['bodies']): Step[] {
-  const undone = new Map(level.map((step) => [step.undo, step.task_definition_id]));
-  return level.map(({ task_definition_id: id, task_type: type, part, after, conditions = [] }) => ({
-    id,
-    type,
-    part,
-    after: after.length > 0 ? after : [undone.get(id) ?? []].flat(),
-    conditions,
-    body: Object.hasOwn(bodies, id) ? plannedSteps(bodies[id] ?? [], bodies) : undefined,
-    status: '',
-    task: undefined,
-    pastAttempts: [],
-    nested: [],
-    progress: part === 'main' ? '' : part.replace('_', ' '),
-  }));
-}
 
 export function Outline({ id, version }: { id: string; version: number }) {
   const request = () => api('get', '/api/v1/workflows/{id}/graph', { path: { id }, verbatim: true });
