@@ -46,6 +46,10 @@ final class DistricLanguageServer implements LanguageServer {
     this.workspace = new WorkspaceRequests(open, this::show);
   }
 
+  ViewRequests views() {
+    return new EditorViews(open);
+  }
+
   void connect(LanguageClient editor) {
     client = editor;
   }

@@ -75,7 +75,8 @@ public final class LspCommand implements CliCommand {
       DistricLanguageServer server = new DistricLanguageServer(thread);
       Launcher<LanguageClient> launcher =
           new Launcher.Builder<LanguageClient>()
-              .setLocalService(server)
+              .setLocalServices(List.of(server, server.views()))
+              .setClassLoader(LanguageClient.class.getClassLoader())
               .setRemoteInterface(LanguageClient.class)
               .setInput(in)
               .setOutput(out)

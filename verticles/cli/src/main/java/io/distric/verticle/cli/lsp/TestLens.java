@@ -1,25 +1,11 @@
 package io.distric.verticle.cli.lsp;
 
-import io.distric.dsl.ast.Dialects;
-import io.distric.dsl.ast.Model;
-import io.distric.dsl.ast.Test;
-import io.distric.dsl.compile.MatcherCompiler;
 import io.distric.dsl.editor.Symbol;
 import io.distric.dsl.editor.TextLines;
-import io.distric.dsl.match.DecoderLimits;
-import io.distric.dsl.read.ReadResult;
-import io.distric.dsl.source.Diagnostic;
-import io.distric.dsl.source.Severity;
-import io.distric.dsl.testing.Failure;
-import io.distric.dsl.testing.TestOutcome;
-import io.distric.dsl.testing.TestRunner;
-import io.distric.verticle.authoring.CatalogCheck;
-import io.distric.verticle.authoring.EngineTrials;
-import java.time.Instant;
+import io.distric.verticle.cli.lsp.ViewRequests.TestFailure;
+import io.distric.verticle.cli.lsp.ViewRequests.TestResult;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import org.eclipse.lsp4j.CodeLens;
 import org.eclipse.lsp4j.Command;
 
@@ -55,56 +41,20 @@ final class TestLens {
         .toList();
   }
 
-  /** Runs a test of a catalog. */
-  static Result run(Map<String, ReadResult> catalog, String uri, String name) {
-    Optional<Diagnostic> error =
-        CatalogCheck.of(catalog).values().stream()
-            .flatMap(List::stream)
-            .filter(found -> found.severity() == Severity.ERROR)
-            .findFirst();
-    if (error.isPresent()) {
-      Diagnostic found = error.get();
-      String place = fileOf(found.file()) + ":" + found.span().line();
-      return new Result(
-          name,
-          false,
-          "test '%s' was not run because of an error: %s: %s %s"
-              .formatted(name, place, found.code(), found.message()));
+  /** Runs a test for an editor without a test view. */
+  static Result run(DocumentTests tests, String name) {
+    TestResult result = tests.run(List.of(name)).getFirst();
+    if (result.status().equals(DocumentTests.ERRORED)) {
+      return new Result(name, false, result.failures().getFirst().message());
     }
-    ReadResult document = catalog.get(uri);
-    Optional<Test> test =
-        document == null
-            ? Optional.empty()
-            : document.model().tests().stream().filter(t -> t.name().equals(name)).findFirst();
-    if (test.isEmpty()) {
-      return new Result(name, false, "there is no test '" + name + "'");
-    }
-    Model model =
-        Model.join(catalog.values().stream().map(ReadResult::model).toList()).withSchemasByName();
-    TestRunner runner =
-        new TestRunner(
-            model,
-            new MatcherCompiler(DecoderLimits.STANDARD, Dialects.NONE),
-            Dialects.NONE,
-            new EngineTrials(model),
-            false);
-    return result(runner.run(test.get(), Instant.now()));
-  }
-
-  private static Result result(TestOutcome outcome) {
-    String name = outcome.test().name();
     List<String> lines = new ArrayList<>();
-    lines.add("test '" + name + (outcome.passed() ? "' passed" : "' failed"));
-    outcome.warnings().forEach(warning -> lines.add("warning: " + warning));
-    for (Failure failure : outcome.failures()) {
-      lines.add("line " + failure.span().line() + ": " + failure.sentence());
-      failure.details().forEach(detail -> lines.add("  " + detail));
+    lines.add("test '" + name + "' " + result.status());
+    result.warnings().forEach(warning -> lines.add("warning: " + warning));
+    for (TestFailure failure : result.failures()) {
+      int line = failure.range().getStart().getLine() + 1;
+      ("line " + line + ": " + failure.message()).lines().forEach(lines::add);
     }
     List<String> shown = lines.subList(0, Math.min(LINES_MAX, lines.size()));
-    return new Result(name, outcome.passed(), String.join("\n", shown));
-  }
-
-  private static String fileOf(String uri) {
-    return uri.substring(uri.lastIndexOf('/') + 1);
+    return new Result(name, result.failures().isEmpty(), String.join("\n", shown));
   }
 }

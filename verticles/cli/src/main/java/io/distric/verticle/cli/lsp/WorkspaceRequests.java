@@ -74,8 +74,8 @@ final class WorkspaceRequests implements WorkspaceService {
       return CompletableFuture.failedFuture(new ResponseErrorException(error));
     }
     return documents
-        .ask(() -> documents.catalogOf(given.getFirst()))
-        .thenApplyAsync(catalog -> TestLens.run(catalog, given.getFirst(), given.getLast()))
+        .ask(() -> DocumentTests.of(documents, given.getFirst()))
+        .thenApplyAsync(tests -> TestLens.run(tests, given.getLast()))
         .thenApply(
             result -> {
               resultViewer.accept(result);

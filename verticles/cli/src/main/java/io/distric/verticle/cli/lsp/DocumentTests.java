@@ -1,0 +1,105 @@
+package io.distric.verticle.cli.lsp;
+
+import io.distric.dsl.ast.Dialects;
+import io.distric.dsl.ast.Model;
+import io.distric.dsl.ast.Test;
+import io.distric.dsl.compile.MatcherCompiler;
+import io.distric.dsl.editor.TextLines;
+import io.distric.dsl.match.DecoderLimits;
+import io.distric.dsl.read.ReadResult;
+import io.distric.dsl.source.Diagnostic;
+import io.distric.dsl.source.Severity;
+import io.distric.dsl.source.Span;
+import io.distric.dsl.testing.Failure;
+import io.distric.dsl.testing.TestOutcome;
+import io.distric.dsl.testing.TestRunner;
+import io.distric.verticle.authoring.CatalogCheck;
+import io.distric.verticle.authoring.EngineTrials;
+import io.distric.verticle.cli.lsp.ViewRequests.TestFailure;
+import io.distric.verticle.cli.lsp.ViewRequests.TestResult;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+/** Runs tests of one document with a copy of its project. Immutable. */
+record DocumentTests(String uri, Map<String, ReadResult> catalog, Map<String, TextLines> lines) {
+
+  static final String PASSED = "passed";
+  static final String FAILED = "failed";
+  static final String ERRORED = "errored";
+
+  /** Must be called on the thread of the documents. */
+  static DocumentTests of(OpenDocuments documents, String uri) {
+    Map<String, ReadResult> catalog = documents.catalogOf(uri);
+    Map<String, TextLines> lines = new HashMap<>();
+    catalog.keySet().forEach(file -> lines.put(file, documents.lines(file)));
+    return new DocumentTests(documents.known(uri), catalog, lines);
+  }
+
+  List<TestResult> run(List<String> names) {
+    for (Map.Entry<String, List<Diagnostic>> file : CatalogCheck.of(catalog).entrySet()) {
+      for (Diagnostic found : file.getValue()) {
+        if (found.severity() == Severity.ERROR) {
+          return names.stream().map(name -> notRun(name, file.getKey(), found)).toList();
+        }
+      }
+    }
+    Map<String, Test> tests = new HashMap<>();
+    ReadResult document = catalog.get(uri);
+    if (document != null) {
+      document.model().tests().forEach(test -> tests.putIfAbsent(test.name(), test));
+    }
+    TestRunner runner = runner();
+    List<TestResult> results = new ArrayList<>();
+    for (String name : names) {
+      Test test = tests.get(name);
+      results.add(
+          test == null
+              ? errored(name, failure(uri, Span.NONE, "there is no test '" + name + "'"))
+              : result(runner, test));
+    }
+    return results;
+  }
+
+  private TestRunner runner() {
+    Model model =
+        Model.join(catalog.values().stream().map(ReadResult::model).toList()).withSchemasByName();
+    MatcherCompiler compiler = new MatcherCompiler(DecoderLimits.STANDARD, Dialects.NONE);
+    return new TestRunner(model, compiler, Dialects.NONE, new EngineTrials(model), false);
+  }
+
+  private TestResult result(TestRunner runner, Test test) {
+    long start = System.nanoTime();
+    TestOutcome outcome = runner.run(test, Instant.now());
+    long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start);
+    List<TestFailure> failures = new ArrayList<>();
+    for (Failure failure : outcome.failures()) {
+      StringBuilder message = new StringBuilder(failure.sentence());
+      failure.details().forEach(detail -> message.append("\n  ").append(detail));
+      Span span = failure.span().line() > 0 ? failure.span() : test.span();
+      failures.add(failure(uri, span, message.toString()));
+    }
+    return new TestResult(
+        test.name(), outcome.passed() ? PASSED : FAILED, millis, failures, outcome.warnings());
+  }
+
+  private TestResult notRun(String name, String file, Diagnostic error) {
+    String place = file.substring(file.lastIndexOf('/') + 1) + ":" + error.span().line();
+    String message =
+        "test '%s' was not run because of an error: %s: %s %s"
+            .formatted(name, place, error.code(), error.message());
+    return errored(name, failure(file, error.span(), message));
+  }
+
+  private static TestResult errored(String name, TestFailure reason) {
+    return new TestResult(name, ERRORED, 0, List.of(reason), List.of());
+  }
+
+  private TestFailure failure(String file, Span span, String message) {
+    TextLines text = lines.getOrDefault(file, new TextLines(""));
+    return new TestFailure(file, ProtocolTypes.range(text, text.shown(span)), message);
+  }
+}

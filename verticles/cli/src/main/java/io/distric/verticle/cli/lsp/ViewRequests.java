@@ -1,0 +1,72 @@
+package io.distric.verticle.cli.lsp;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.eclipse.lsp4j.Range;
+import org.eclipse.lsp4j.TextDocumentIdentifier;
+import org.eclipse.lsp4j.TextDocumentPositionParams;
+import org.eclipse.lsp4j.jsonrpc.services.JsonRequest;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Requests beyond the language server protocol, for the test view and the graph of an editor. The
+ * extension declares the same types in {@code protocol.ts}. Public for the reflection of LSP4J.
+ */
+public interface ViewRequests {
+
+  /** Lists the tests of all projects. */
+  @JsonRequest("distric/tests")
+  CompletableFuture<List<Declaration>> tests();
+
+  /** Returns a result for each name, in the same order. */
+  @JsonRequest("distric/runTests")
+  CompletableFuture<List<TestResult>> runTests(TestSelection selection);
+
+  /** Lists the workflows of a document. */
+  @JsonRequest("distric/workflows")
+  CompletableFuture<List<Declaration>> workflows(TextDocumentIdentifier document);
+
+  /** Returns the workflow at or above a position, or else the first one. */
+  @JsonRequest("distric/graph")
+  CompletableFuture<WorkflowGraph> graph(TextDocumentPositionParams at);
+
+  /** A test or a workflow, with its whole range. */
+  record Declaration(String uri, String name, Range range) {}
+
+  /** Tests of one document. */
+  record TestSelection(String uri, List<String> names) {}
+
+  /**
+   * The result of a test.
+   *
+   * @param status {@code passed}, {@code failed}, or {@code errored} if the test could not run
+   */
+  record TestResult(
+      String name, String status, long millis, List<TestFailure> failures, List<String> warnings) {}
+
+  /** An expectation that was not met, or the error that kept a test from running. */
+  record TestFailure(String uri, Range range, String message) {}
+
+  /**
+   * The steps of a workflow at all depths.
+   *
+   * @param workflow its name is empty if no workflow was found
+   * @param problem the error because of which there are no steps
+   */
+  record WorkflowGraph(Declaration workflow, List<GraphNode> steps, @Nullable String problem) {}
+
+  /**
+   * A {@link io.distric.workflow.GraphStep} with its place in the source.
+   *
+   * @param parent the step that contains this one
+   */
+  record GraphNode(
+      String id,
+      String type,
+      String part,
+      List<String> after,
+      List<String> conditions,
+      @Nullable String undo,
+      @Nullable String parent,
+      Range range) {}
+}
