@@ -31,6 +31,14 @@ test("a line that opens a brace indents the next", () => {
   assert.match("  }", new RegExp(decreaseIndentPattern));
 });
 
+test("only an unfinished condition indents the next line", () => {
+  const rules = json("language-configuration.json").onEnterRules.filter((rule) => rule.action.indent === "indent");
+  const indents = (line) => rules.some((rule) => new RegExp(rule.beforeText).test(line));
+  const unfinished = ["  when", "  when a > 1 and", "  except a or "];
+  const finished = ["  when a > 1", "  when a == color", "  except a // this and", "  whenever"];
+  assert.deepEqual([...unfinished, ...finished].filter(indents), unfinished);
+});
+
 test("every snippet expands to balanced braces and has a description", () => {
   for (const [name, snippet] of Object.entries(json("snippets/distric.json"))) {
     const body = [snippet.body].flat().join("\n");

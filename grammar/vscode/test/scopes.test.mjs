@@ -10,7 +10,7 @@ const require = createRequire(import.meta.url);
 const oniguruma = require("vscode-oniguruma");
 const textmate = require("vscode-textmate");
 const here = dirname(fileURLToPath(import.meta.url));
-const root = process.env.DISTRIC_ROOT ?? join(here, "../../..");
+const root = join(here, "../../..");
 
 await oniguruma.loadWASM(readFileSync(require.resolve("vscode-oniguruma/release/onig.wasm")));
 const path = join(here, "../syntaxes/distric.tmLanguage.json");
@@ -80,6 +80,13 @@ const expectations = [
   ["test \"t\" { given schedule nightly  expect no workflow pay open }", { schedule: KEYWORD, nightly: "entity.name.function.run.distric", open: "constant.language.ending.distric" }],
   ["test \"t\" { mock ml.score => { value: 1 } expect no match }", { "\"t\"": "entity.name.section.test.distric", "ml.score": "entity.name.function.run.distric", "=>": "keyword.operator.mock.distric", match: KEYWORD }],
   ["rule r { set x = a ? b : c }", { "?": "keyword.operator.conditional.distric", ":": "keyword.operator.conditional.distric", b: "variable.other.distric" }],
+  ["window w {\n  on P\n  key card\n  where a\n    and b\n  over 1h\n  sum spent: amount\n}", { w: "entity.name.type.distric", P: "entity.name.type.schema.distric", card: "variable.other.distric", where: KEYWORD, and: "keyword.operator.word.distric", over: KEYWORD, sum: KEYWORD }],
+  ["window w { key card where a in b over day }", { card: "variable.other.distric", where: KEYWORD, a: "variable.other.distric", b: "variable.other.distric", over: KEYWORD, day: "variable.other.distric" }],
+  ["connection c \"Title\" { url \"u\" auth bearer(secret(\"s\")) }", { url: KEYWORD, auth: KEYWORD, bearer: "entity.name.function.distric" }],
+  ["endpoint e {\n  verify stripe(secret(\"s\"))\n}", { verify: KEYWORD }],
+  ["decision d {\n  then { a: int }\n  hit first\n  row < 1 => 2\n}", { then: KEYWORD, hit: KEYWORD, row: KEYWORD }],
+  ["model m from \"m.txt\" verify \"m.csv\" { a: a }", { verify: KEYWORD }],
+  ["endpoint e { }\nrule r {\n  when url == over and auth == verify\n}", { url: "variable.other.distric", over: "variable.other.distric", auth: "variable.other.distric", verify: "variable.other.distric" }],
   ["rule größe { when straße == 1 }", { größe: "entity.name.type.distric", straße: "variable.other.distric" }],
 ];
 for (const [text, scopes] of expectations) {
