@@ -17,31 +17,26 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
 /**
- * Tests and packs the extension for VS Code: {@code java Package.java SOURCE TARGET LICENSE} writes
- * {@code TARGET/distric.vsix}, a zip file with two manifests. npm installs the language client and
- * the tools for the tests. If npm is missing or cannot install them, this program prints a message
- * and does not create the file.
+ * Packs the extension for VS Code: {@code java Package.java SOURCE TARGET LICENSE} writes {@code
+ * TARGET/distric.vsix}, a zip file with two manifests. npm installs the libraries and the tools. If
+ * npm is missing or cannot install them, this program prints a message and does not create the
+ * file.
  */
 final class Package {
 
   private static final FileTime STAMP = FileTime.from(Instant.parse("2026-01-01T00:00:00Z"));
-  private static final List<String> SOURCES =
-      List.of("package.json", "package-lock.json", "language-configuration.json", "README.md");
-  private static final List<String> FOLDERS =
-      List.of("syntaxes", "snippets", "images", "src", "test");
   private static final List<String> PACKED =
       List.of("package.json", "language-configuration.json", "README.md");
-  private static final List<String> PACKED_FOLDERS =
-      List.of("syntaxes", "snippets", "images", "dist");
+  private static final List<String> PACKED_FOLDERS = List.of("syntaxes", "snippets", "images");
 
   private final Path source;
-  private final Path work;
+  private final Path bundles;
   private final Path vsix;
   private final Path license;
 
   private Package(Path source, Path target, Path license) {
     this.source = source;
-    this.work = target.resolve("vscode");
+    this.bundles = target.resolve("vscode").toAbsolutePath();
     this.vsix = target.resolve("distric.vsix");
     this.license = license;
   }
@@ -54,18 +49,21 @@ final class Package {
     Files.deleteIfExists(vsix);
     Optional<String> npm = npm();
     if (npm.isEmpty()) {
-      System.out.println(
-          "npm is not on the PATH: the VS Code extension is neither tested nor packed");
+      System.out.println("npm is not on the PATH: the VS Code extension is not packed");
       return;
     }
-    copySources();
-    if (!installed() && call(npm.get(), "ci", "--ignore-scripts", "--no-audit", "--no-fund") != 0) {
-      System.out.println("npm ci failed: the VS Code extension is neither tested nor packed");
+    if (!installed()
+        && call(npm.get(), "ci", "--ignore-scripts", "--no-audit", "--no-fund", "--loglevel=error")
+            != 0) {
+      System.out.println("npm ci failed: the VS Code extension is not packed");
       return;
     }
-    Files.copy(work.resolve("package-lock.json"), stamp(), StandardCopyOption.REPLACE_EXISTING);
-    demand(call(npm.get(), "test", "--silent"), "the tests of the VS Code extension");
-    demand(call(npm.get(), "run", "--silent", "bundle"), "bundling the VS Code extension");
+    Files.copy(source.resolve("package-lock.json"), stamp(), StandardCopyOption.REPLACE_EXISTING);
+    deleteTree(bundles);
+    if (call(npm.get(), "run", "--silent", "bundle", "--", "--outdir=" + bundles) != 0) {
+      System.err.println("bundling the VS Code extension failed");
+      System.exit(1);
+    }
     pack();
   }
 
@@ -82,58 +80,30 @@ final class Package {
   /** Whether the packages of the current lock file are installed. Then npm needs no network. */
   private boolean installed() throws IOException {
     return Files.exists(stamp())
-        && Files.mismatch(stamp(), work.resolve("package-lock.json")) == -1;
+        && Files.mismatch(stamp(), source.resolve("package-lock.json")) == -1;
   }
 
   private Path stamp() {
-    return work.resolve("node_modules/installed-lock.json");
-  }
-
-  private void copySources() throws IOException {
-    for (String folder : FOLDERS) {
-      deleteTree(work.resolve(folder));
-    }
-    Files.createDirectories(work);
-    for (String name : SOURCES) {
-      Files.copy(source.resolve(name), work.resolve(name), StandardCopyOption.REPLACE_EXISTING);
-    }
-    for (String folder : FOLDERS) {
-      for (Path file : files(source.resolve(folder))) {
-        Path copy = work.resolve(source.relativize(file).toString());
-        Files.createDirectories(copy.getParent());
-        Files.copy(file, copy, StandardCopyOption.REPLACE_EXISTING);
-      }
-    }
+    return source.resolve("node_modules/installed-lock.json");
   }
 
   private int call(String... command) throws IOException, InterruptedException {
-    ProcessBuilder builder = new ProcessBuilder(command).directory(work.toFile());
-    builder.environment().put("DISTRIC_ROOT", source.resolve("../..").toRealPath().toString());
-    Path log = work.resolve("npm.log");
-    int result = builder.redirectErrorStream(true).redirectOutput(log.toFile()).start().waitFor();
-    if (result != 0) {
-      System.out.println(Files.readString(log));
-    }
-    return result;
-  }
-
-  private static void demand(int result, String what) {
-    if (result != 0) {
-      System.err.println(what + " failed");
-      System.exit(1);
-    }
+    return new ProcessBuilder(command).directory(source.toFile()).inheritIO().start().waitFor();
   }
 
   private void pack() throws IOException {
     Map<String, byte[]> entries = new TreeMap<>();
     for (String name : PACKED) {
-      entries.put("extension/" + name, Files.readAllBytes(work.resolve(name)));
+      entries.put("extension/" + name, Files.readAllBytes(source.resolve(name)));
     }
     for (String folder : PACKED_FOLDERS) {
-      for (Path file : files(work.resolve(folder))) {
-        String name = work.relativize(file).toString().replace('\\', '/');
+      for (Path file : files(source.resolve(folder))) {
+        String name = source.relativize(file).toString().replace('\\', '/');
         entries.put("extension/" + name, Files.readAllBytes(file));
       }
+    }
+    for (Path file : files(bundles)) {
+      entries.put("extension/dist/" + file.getFileName(), Files.readAllBytes(file));
     }
     entries.put("extension/LICENSE.txt", Files.readAllBytes(license));
     entries.put(
@@ -158,7 +128,7 @@ final class Package {
   }
 
   private String manifest() throws IOException {
-    String json = Files.readString(work.resolve("package.json"));
+    String json = Files.readString(source.resolve("package.json"));
     return """
     <?xml version="1.0" encoding="utf-8"?>
     <PackageManifest Version="2.0.0" xmlns="http://schemas.microsoft.com/developer/vsx-schema/2011">
@@ -167,7 +137,7 @@ final class Package {
         <DisplayName>%s</DisplayName>
         <Description xml:space="preserve">%s</Description>
         <Tags>distric,rules,workflow,__ext_distric</Tags>
-        <Categories>Programming Languages,Snippets,Linters,Formatters</Categories>
+        <Categories>Programming Languages,Snippets,Linters,Formatters,Testing</Categories>
         <GalleryFlags>Public</GalleryFlags>
         <License>extension/LICENSE.txt</License>
         <Icon>extension/images/icon.png</Icon>
@@ -208,6 +178,7 @@ final class Package {
           switch (extension) {
             case ".json" -> "application/json";
             case ".js" -> "application/javascript";
+            case ".css" -> "text/css";
             case ".png" -> "image/png";
             case ".svg" -> "image/svg+xml";
             case ".md" -> "text/markdown";
@@ -227,7 +198,7 @@ final class Package {
   /** The licences of all packages in the bundle. */
   private String notices() throws IOException {
     StringBuilder text = new StringBuilder();
-    String lock = Files.readString(work.resolve("package-lock.json"));
+    String lock = Files.readString(source.resolve("package-lock.json"));
     Matcher packages =
         Pattern.compile("\"node_modules/([^\"]+)\": \\{(.*?)\\n    }", Pattern.DOTALL)
             .matcher(lock);
@@ -237,7 +208,7 @@ final class Package {
       }
       text.append("== ").append(packages.group(1)).append(' ');
       text.append(value(packages.group(2), "version")).append("\n\n");
-      for (Path file : files(work.resolve("node_modules").resolve(packages.group(1)))) {
+      for (Path file : files(source.resolve("node_modules").resolve(packages.group(1)))) {
         String name = file.getFileName().toString().toLowerCase(java.util.Locale.ROOT);
         if (name.startsWith("license")) {
           text.append(Files.readString(file).strip()).append("\n\n");

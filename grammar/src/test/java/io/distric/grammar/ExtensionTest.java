@@ -31,7 +31,7 @@ final class ExtensionTest {
     // when
     while (named.find()) {
       // The build bundles src/ into dist/.
-      String name = named.group(1).replace("dist/", "src/");
+      String name = named.group(1).replaceFirst("dist/(.*)\\.js$", "src/$1.ts");
       count++;
       if (!Files.exists(SOURCE.resolve(name))) {
         missing.add(name);

@@ -1,0 +1,16 @@
+// Tells YAML and JSON files of DistriC from those of other tools, whose projects must not start a JVM.
+
+const outermost = (key: string) => new RegExp(`^\\uFEFF?(?:${key}|[{ \\t]{0,4}"${key}") *:`, 'm');
+const anywhere = (keys: string) => new RegExp(`[\\s{,"](?:${keys})"? *:`);
+
+const SHAPES = [
+  [outermost('rules'), anywhere('id'), anywhere('conditions|actions|when')],
+  [outermost('workflows'), anywhere('id'), anywhere('tasks')],
+  [outermost('schemas'), anywhere('name'), anywhere('fields')],
+  [outermost('tests'), anywhere('given'), anywhere('expect')],
+  [outermost('id'), outermost('(?:conditions|actions|when|tasks)')],
+];
+
+export function looksLikeRules(text: string): boolean {
+  return SHAPES.some((keys) => keys.every((key) => key.test(text)));
+}

@@ -1,0 +1,41 @@
+// Draws a workflow in the webview, with the graph of the console.
+import '../../../../console/src/ui/tokens.css';
+import '../../../../console/src/ui/ui.css';
+import { render } from 'preact';
+import { Conditions, Graph } from '../../../../console/src/instances/graph.tsx';
+import { plannedSteps, withInnerSteps, type Step } from '../../../../console/src/instances/steps.ts';
+import type { GraphNode, Picture, WebviewMessage } from '../protocol.ts';
+import './graph.css';
+
+declare function acquireVsCodeApi(): { postMessage(message: WebviewMessage): void };
+
+const editor = acquireVsCodeApi();
+
+function stepsOf(nodes: readonly GraphNode[]): Step[] {
+  const steps = nodes.map((node) => ({ ...node, task_definition_id: node.id, task_type: node.type }));
+  const byParent = Map.groupBy(steps, (step) => step.parent ?? '');
+  return plannedSteps(byParent.get('') ?? [], Object.fromEntries(byParent));
+}
+
+function Page({ picture }: { picture: Picture }) {
+  const steps = stepsOf(picture.steps);
+  const selected = withInnerSteps(steps).find((step) => step.id === picture.selected) ?? steps[0];
+  const select = (step: Step) =>
+    editor.postMessage({ kind: 'select', step: step.id, byKeyboard: document.querySelector(':focus-visible') !== null });
+  return (
+    <main>
+      {selected && <Graph steps={steps} selected={selected} onSelect={select} />}
+      <footer>
+        {selected && <Conditions of={selected} />}
+        {picture.notice && (
+          <p class="callout warn" role="status">
+            {picture.notice}
+          </p>
+        )}
+      </footer>
+    </main>
+  );
+}
+
+addEventListener('message', ({ data }: MessageEvent<Picture>) => render(<Page picture={data} />, document.body));
+editor.postMessage({ kind: 'ready' });
