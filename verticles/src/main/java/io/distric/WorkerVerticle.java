@@ -4,6 +4,7 @@ import io.distric.config.LoadedConfig;
 import io.distric.task.api.TaskPlugin;
 import io.distric.verticle.launch.WorkerNode;
 import io.distric.verticle.process.ProcessSettings;
+import io.distric.verticle.vertx.Contexts;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import java.util.List;
@@ -17,7 +18,8 @@ import java.util.List;
  * loop of its own, and does not use the event bus of the application.
  *
  * <p>The deployment completes when a coordinator has accepted the worker. When the verticle is
- * undeployed, its running tasks start again on other workers.
+ * undeployed, its running tasks start again on other workers. So do tasks of the application that
+ * fail while Vert.x closes.
  */
 public final class WorkerVerticle extends VerticleBase {
 
@@ -50,7 +52,7 @@ public final class WorkerVerticle extends VerticleBase {
         context,
         () -> {
           ProcessSettings.applyToOwnProcess(loaded.config().telemetry());
-          return WorkerNode.start(loaded, tasks);
+          return WorkerNode.start(loaded, tasks, () -> Contexts.isClosing(vertx));
         },
         WorkerNode::stop);
   }

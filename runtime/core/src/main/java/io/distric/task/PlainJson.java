@@ -147,7 +147,8 @@ public final class PlainJson {
       case byte[] bytes -> generator.writeBinary(bytes);
       case Boolean bool -> generator.writeBoolean(bool);
       case Number number -> writeNumber(generator, number);
-      case Map<?, ?> map -> writeMap(generator, map);
+      case Map<?, ?> map -> writeMap(generator, map.entrySet());
+      case Iterable<?> fields when isJsonObject(fields.getClass()) -> writeMap(generator, fields);
       case Iterable<?> elements -> writeList(generator, elements);
       default ->
           throw new IllegalArgumentException(
@@ -166,9 +167,17 @@ public final class PlainJson {
     }
   }
 
-  private static void writeMap(JsonGenerator generator, Map<?, ?> map) throws IOException {
+  /** Compares names, because a plugin can have its own copy of Vert.x. */
+  private static boolean isJsonObject(@Nullable Class<?> type) {
+    return type != null
+        && (type.getName().equals("io.vertx.core.json.JsonObject")
+            || isJsonObject(type.getSuperclass()));
+  }
+
+  private static void writeMap(JsonGenerator generator, Iterable<?> entries) throws IOException {
     generator.writeStartObject();
-    for (Map.Entry<?, ?> field : map.entrySet()) {
+    for (Object entry : entries) {
+      Map.Entry<?, ?> field = (Map.Entry<?, ?>) entry;
       generator.writeFieldName(String.valueOf(field.getKey()));
       write(generator, field.getValue());
     }

@@ -37,6 +37,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -81,6 +82,7 @@ public final class ExecuteVerticle extends VerticleBase {
   private final Map<String, Timer> timers = new HashMap<>();
   private ReportSender reports;
   private LiveLogSender liveLogs;
+  private Predicate<String> closing = _ -> false;
   private boolean draining;
   private boolean watchesTimeLimits;
 
@@ -122,6 +124,16 @@ public final class ExecuteVerticle extends VerticleBase {
     this.retries = meters.counter(Metrics.TASK_RETRIES);
   }
 
+  /**
+   * Returns failed tasks to their coordinators while the resources that they use are closing. Call
+   * it before the deployment.
+   *
+   * @param typeIsClosing tests the name of a task type
+   */
+  public void giveBackFailuresIf(Predicate<String> typeIsClosing) {
+    closing = typeIsClosing;
+  }
+
   @Override
   public Future<?> start() {
     long timeout = 2 * config.coordinate().proposalTimeout().toMillis();
@@ -154,8 +166,10 @@ public final class ExecuteVerticle extends VerticleBase {
 
   /** Takes no more tasks. Those that are running continue. */
   private void drain() {
-    draining = true;
-    sendHeartbeat();
+    if (!draining) {
+      draining = true;
+      sendHeartbeat();
+    }
   }
 
   /** Changes how many tasks run at once. Running tasks continue, unless no instance is left. */
@@ -391,7 +405,12 @@ public final class ExecuteVerticle extends VerticleBase {
 
   private void onReturned(RunningAttempts.Attempt attempt, Command report) {
     if (attempts.remove(attempt)) {
-      finish(attempt, report);
+      if (report instanceof Command.FailTask && closing.test(attempt.assignment().type())) {
+        drain();
+        giveBack(attempt.assignment(), "the worker stops");
+      } else {
+        finish(attempt, report);
+      }
     }
     if (attempt.isAwaited()) {
       Assignment assignment = attempt.assignment();

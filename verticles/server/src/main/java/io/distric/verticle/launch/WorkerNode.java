@@ -47,6 +47,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -76,10 +78,23 @@ public final class WorkerNode implements RunningMember {
    */
   public static WorkerNode start(LoadedConfig loaded, List<TaskPlugin> more)
       throws ConfigException, IOException, InterruptedException {
+    return start(loaded, more, () -> false);
+  }
+
+  /**
+   * Starts a worker in an application that can close the resources of its tasks before the worker.
+   *
+   * @param closing whether it has begun to do so. Its tasks that fail then start again elsewhere
+   */
+  public static WorkerNode start(
+      LoadedConfig loaded, List<TaskPlugin> more, BooleanSupplier closing)
+      throws ConfigException, IOException, InterruptedException {
     requireValid(loaded);
     WorkerNode worker = new WorkerNode(loaded.config().tracing());
     try {
-      worker.run(loaded, TaskRegistry.load(loaded.config(), more));
+      TaskRegistry tasks = TaskRegistry.load(loaded.config(), more);
+      List<String> types = more.stream().map(TaskPlugin::name).toList();
+      worker.run(loaded, tasks, type -> closing.getAsBoolean() && types.contains(type));
       return worker;
     } catch (IOException | InterruptedException | RuntimeException | Error failed) {
       worker.stop();
@@ -137,7 +152,7 @@ public final class WorkerNode implements RunningMember {
     return new ConfigException.Fault(key, sentence, Origin.DEFAULT.toString());
   }
 
-  private void run(LoadedConfig loaded, TaskRegistry tasks)
+  private void run(LoadedConfig loaded, TaskRegistry tasks, Predicate<String> closing)
       throws IOException, InterruptedException {
     NodeConfig config = loaded.config();
     long startedAt = System.currentTimeMillis();
@@ -171,6 +186,7 @@ public final class WorkerNode implements RunningMember {
     resources.add("connections to the coordinators", loops.deploy(link));
     ExecuteVerticle execute =
         new ExecuteVerticle(config, id, session, tasks, registry, InstantSource.system(), tracing);
+    execute.giveBackFailuresIf(closing);
     resources.add("task execution", loops.deploy(execute));
     awaitConnection(link);
     LOG.info("Worker {} is ready", id);

@@ -37,6 +37,11 @@ public final class Contexts {
             .schedule(() -> internal.dispatch(action), 0, TimeUnit.NANOSECONDS);
   }
 
+  /** Whether Vert.x has begun to close. It closes its clients before it undeploys its verticles. */
+  public static boolean isClosing(Vertx vertx) {
+    return ((VertxInternal) vertx).closeFuture().isClosed();
+  }
+
   /** Runs a hook when the verticle of a context is undeployed, also if it has not started. */
   public static void onClose(Context context, Closeable hook) {
     ((ContextInternal) context).closeFuture().add(hook);
