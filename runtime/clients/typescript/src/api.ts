@@ -3984,6 +3984,8 @@ export interface components {
             worker: string;
             /** @description name of its machine, or else the address from which it has connected */
             host_name?: string;
+            /** @description version of DistriC or of its library, as the worker reports it; empty if it reports none */
+            version?: string;
             /** @description null if the worker cannot be scaled */
             instances: number | null;
             /** @description tasks of each type that the worker runs at once */

@@ -7,6 +7,7 @@ import io.distric.config.ConfigLoader;
 import io.distric.config.NodeConfig;
 import io.distric.qa.fixtures.LocalNode;
 import io.distric.verticle.cli.session.JavaCommand;
+import io.distric.verticle.node.ProductVersion;
 import io.vertx.core.json.JsonObject;
 import java.io.File;
 import java.io.IOException;
@@ -63,7 +64,8 @@ final class LaunchersGuideTest {
         for (String command : commands) {
           String output = distric(command);
           int instances = command.contains("scale") ? 3 : command.contains("remove") ? 0 : 1;
-          String row = "shop-1 +%d +%d ".formatted(instances, 4096 * instances);
+          String row =
+              "shop-1 +%d +%d .* %s".formatted(instances, 4096 * instances, ProductVersion.text());
           assertTrue(Pattern.compile(row).matcher(output).find(), command + "\n" + output);
         }
         assertEquals("completed", node.result("{}").getString("status"));

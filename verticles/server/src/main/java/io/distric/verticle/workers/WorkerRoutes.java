@@ -7,6 +7,7 @@ import io.distric.placement.SilentWorkers;
 import io.distric.protocol.Addresses;
 import io.distric.protocol.WorkerHello;
 import io.distric.verticle.http.HttpResponses;
+import io.distric.verticle.node.ProductVersion;
 import io.distric.verticle.refusal.RefusedException;
 import io.distric.verticle.route.Call;
 import io.distric.verticle.route.Handlers;
@@ -118,6 +119,8 @@ record WorkerRoutes(ConnectedWorkers workers) implements Routes {
     out.object();
     out.name("worker").text(worker.worker());
     out.name("host_name").text(worker.hostName());
+    boolean inThisProcess = worker.origin().equals(WorkerHello.Origin.UNKNOWN);
+    out.name("version").text(inThisProcess ? ProductVersion.text() : worker.origin().version());
     out.name("instances");
     if (worker.instances() == null) {
       out.nothing();

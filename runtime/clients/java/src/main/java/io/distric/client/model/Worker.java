@@ -23,6 +23,11 @@ public record Worker(JsonMap json) implements View {
     return json.findText("host_name").filter(name -> !name.isEmpty());
   }
 
+  /** The version of DistriC or of the worker's library; empty if it reports none. */
+  public Optional<String> version() {
+    return json.findText("version").filter(version -> !version.isEmpty());
+  }
+
   /** The number of instances; empty if the worker cannot be scaled. */
   public OptionalLong instances() {
     return json.findNumber("instances");
