@@ -67,6 +67,7 @@
     <bouncycastle.version>1.84</bouncycastle.version>
     <error-prone.version>2.52.0</error-prone.version>
     <google-java-format.version>1.37.0</google-java-format.version>
+    <!-- Another minor version cannot join the running processes of an event bus. -->
     <hazelcast.version>5.3.8</hazelcast.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <hikaricp.version>7.1.0</hikaricp.version>
@@ -75,7 +76,8 @@
     <json-schema-validator.version>2.0.7</json-schema-validator.version>
     <prometheus.version>1.3.10</prometheus.version>
     <protobuf.version>4.37.1</protobuf.version>
-    <protoc.version>4.36.2</protoc.version>
+    <!-- Generated classes refuse an older runtime, and applications choose the runtime. -->
+    <protoc.version>3.25.8</protoc.version>
     <opentelemetry.version>1.68.0</opentelemetry.version>
     <opentelemetry-proto.version>1.5.0-alpha</opentelemetry-proto.version>
     <openapi-generator.version>7.27.0</openapi-generator.version>
@@ -974,6 +976,9 @@
                     <ignoredUsedUndeclaredDependency>org.junit.jupiter:*</ignoredUsedUndeclaredDependency>
                     <!-- Has a copy of the annotations of JSpecify. -->
                     <ignoredUsedUndeclaredDependency>org.apache.ratis:ratis-thirdparty-misc</ignoredUsedUndeclaredDependency>
+                    <!-- They must have the version of the API and SDK that bring them, also in an application. -->
+                    <ignoredUsedUndeclaredDependency>io.opentelemetry:opentelemetry-context</ignoredUsedUndeclaredDependency>
+                    <ignoredUsedUndeclaredDependency>io.opentelemetry:opentelemetry-sdk-common</ignoredUsedUndeclaredDependency>
                   </ignoredUsedUndeclaredDependencies>
                 </configuration>
               </execution>

@@ -137,6 +137,20 @@
       <artifactId>jspecify</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <!-- Tests build applications with its jar. -->
+      <groupId>io.distric</groupId>
+      <artifactId>distric-vertx</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
   </dependencies>
 
   <profiles>

@@ -28,6 +28,7 @@
     <dependency>
       <groupId>com.google.protobuf</groupId>
       <artifactId>protobuf-java</artifactId>
+      <version>${protoc.version}</version>
     </dependency>
   </dependencies>
 
@@ -47,6 +48,8 @@
         </configuration>
         <executions>
           <execution>
+            <!-- Each id has its own cache, so that sources of another protoc are generated again. -->
+            <id>protoc-${protoc.version}</id>
             <goals>
               <goal>generate</goal>
             </goals>

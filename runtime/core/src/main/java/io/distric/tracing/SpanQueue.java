@@ -4,10 +4,7 @@ import io.distric.config.TracingConfig;
 import io.distric.telemetry.Metrics;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
-import io.opentelemetry.api.metrics.MeterProvider;
 import io.opentelemetry.context.Context;
-import io.opentelemetry.exporter.otlp.http.trace.OtlpHttpSpanExporter;
-import io.opentelemetry.exporter.otlp.http.trace.OtlpHttpSpanExporterBuilder;
 import io.opentelemetry.sdk.common.CompletableResultCode;
 import io.opentelemetry.sdk.trace.ReadWriteSpan;
 import io.opentelemetry.sdk.trace.ReadableSpan;
@@ -19,8 +16,6 @@ import java.util.Collection;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.logging.Level;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,13 +26,6 @@ import org.slf4j.LoggerFactory;
 final class SpanQueue implements SpanProcessor {
 
   private static final Logger LOG = LoggerFactory.getLogger(SpanQueue.class);
-
-  /**
-   * Switched off, because the library would print its errors to standard error. The field prevents
-   * the garbage collection of the logger, which would reset its level.
-   */
-  private static final java.util.logging.Logger LIBRARY =
-      java.util.logging.Logger.getLogger("io.opentelemetry");
 
   private static final long WARNING_NANOS = TimeUnit.MINUTES.toNanos(1);
 
@@ -54,7 +42,7 @@ final class SpanQueue implements SpanProcessor {
   private final AtomicLong warnedAt = new AtomicLong(System.nanoTime() - WARNING_NANOS);
   private final BatchSpanProcessor batches;
 
-  private SpanQueue(String url, TracingConfig config, Counter dropped, SpanExporter collector) {
+  private SpanQueue(String url, TracingConfig config, Counter dropped, CollectorClient collector) {
     this.url = url;
     this.spansMax = config.spansMax();
     this.dropped = dropped;
@@ -66,12 +54,9 @@ final class SpanQueue implements SpanProcessor {
   }
 
   static SpanQueue open(TracingConfig config, MeterRegistry registry) {
-    LIBRARY.setLevel(Level.OFF);
     String url = config.endpoint().replaceFirst("/+$", "") + "/v1/traces";
-    OtlpHttpSpanExporterBuilder collector =
-        OtlpHttpSpanExporter.builder().setEndpoint(url).setMeterProvider(MeterProvider.noop());
-    config.headerMap().forEach(collector::addHeader);
-    return new SpanQueue(url, config, registry.counter(Metrics.SPANS_DROPPED), collector.build());
+    CollectorClient collector = new CollectorClient(url, config.headerMap());
+    return new SpanQueue(url, config, registry.counter(Metrics.SPANS_DROPPED), collector);
   }
 
   @Override
@@ -102,11 +87,7 @@ final class SpanQueue implements SpanProcessor {
     return batches.shutdown();
   }
 
-  private void sent(int spans, CompletableResultCode result) {
-    waiting.addAndGet(-spans);
-    if (result.isSuccess()) {
-      return;
-    }
+  private void lost(int spans, String reason) {
     dropped.increment(spans);
     long now = System.nanoTime();
     long last = warnedAt.get();
@@ -115,43 +96,42 @@ final class SpanQueue implements SpanProcessor {
           "The collector at {} did not accept traces, so that {} spans were lost: {}",
           url,
           spans,
-          explain(result.getFailureThrowable()));
+          reason);
     }
-  }
-
-  /** Returns the cause with a next step for the operator. The failure has no message of its own. */
-  static String explain(@Nullable Throwable failure) {
-    Throwable cause = failure == null ? null : failure.getCause();
-    return cause == null
-        ? "it answered with an HTTP error. Check its log, the path in tracing.endpoint, and the"
-            + " login in tracing.headers"
-        : "the connection failed (%s). Check that the collector runs, and tracing.endpoint"
-            .formatted(cause);
   }
 
   /** Sends batches to the collector. */
   private final class Sender implements SpanExporter {
-    private final SpanExporter collector;
+    private final CollectorClient collector;
 
-    Sender(SpanExporter collector) {
+    Sender(CollectorClient collector) {
       this.collector = collector;
     }
 
     @Override
     public CompletableResultCode export(Collection<SpanData> batch) {
       int spans = batch.size();
-      CompletableResultCode result = collector.export(batch);
-      return result.whenComplete(() -> sent(spans, result));
+      try {
+        collector.send(batch).ifPresent(reason -> lost(spans, reason));
+      } catch (InterruptedException e) {
+        dropped.increment(spans);
+        Thread.currentThread().interrupt();
+      } finally {
+        waiting.addAndGet(-spans);
+      }
+      // This class reports losses itself.
+      return CompletableResultCode.ofSuccess();
     }
 
     @Override
     public CompletableResultCode flush() {
-      return collector.flush();
+      return CompletableResultCode.ofSuccess();
     }
 
     @Override
     public CompletableResultCode shutdown() {
-      return collector.shutdown();
+      collector.close();
+      return CompletableResultCode.ofSuccess();
     }
   }
 }

@@ -8,7 +8,6 @@ import io.distric.config.ConfigLoader;
 import io.distric.telemetry.Metrics;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
-import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.time.Duration;
@@ -61,16 +60,6 @@ final class TracingTest {
       assertFalse(none.receive("no reference").isRecording());
       assertTrue(all.receive("no reference").isRecording());
     }
-  }
-
-  @Test
-  void shouldTellHttpErrorsFromFailedConnections() {
-    // given
-    Exception refused = new IOException(new ConnectException());
-
-    // then
-    assertTrue(SpanQueue.explain(refused).startsWith("the connection failed"));
-    assertTrue(SpanQueue.explain(new IOException()).startsWith("it answered with an HTTP error"));
   }
 
   private Tracing open(String ratio) {

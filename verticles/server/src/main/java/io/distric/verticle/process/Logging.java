@@ -27,6 +27,10 @@ public final class Logging {
       java.util.logging.Logger.getLogger(
           "org.apache.ratis.thirdparty.io.grpc.netty.NettyServerHandler");
 
+  /** Would print to standard error, past the queue. */
+  private static final java.util.logging.Logger TRACING =
+      java.util.logging.Logger.getLogger("io.opentelemetry");
+
   private static volatile LogQueue queue = STANDARD_ERROR;
 
   private Logging() {}
@@ -53,6 +57,7 @@ public final class Logging {
             : new LogQueue(new LogFile(Path.of(config.logFile())), QUEUE_BYTES_MAX);
     LogbackSettings.apply(config, queue);
     GRPC_OF_RATIS.setLevel(java.util.logging.Level.WARNING);
+    TRACING.setLevel(java.util.logging.Level.OFF);
     RAFT_PORT.setLevel(java.util.logging.Level.SEVERE);
   }
 

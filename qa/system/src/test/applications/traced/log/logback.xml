@@ -1,0 +1,11 @@
+<?xml version="1.0" ?>
+<configuration>
+  <appender name="out" class="ch.qos.logback.core.ConsoleAppender">
+    <encoder>
+      <pattern>own log: %level %msg%n</pattern>
+    </encoder>
+  </appender>
+  <root level="INFO">
+    <appender-ref ref="out"/>
+  </root>
+</configuration>
