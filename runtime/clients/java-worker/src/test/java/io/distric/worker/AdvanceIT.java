@@ -57,7 +57,7 @@ final class AdvanceIT {
       InstanceHandle trial = node.client().run("trial", Map.of());
 
       // when
-      Instant now = node.advance(Duration.ofDays(3));
+      Instant now = node.advance(Duration.ofDays(3), PATIENCE);
 
       // then
       assertEquals(2, limits.size());
