@@ -90,6 +90,24 @@ final class ShopOperator {
     };
   }
 
+  Command withOptionsOfLevel9(Command command) {
+    return switch (command) {
+      case Command.RetryInstance retry ->
+          new Command.RetryInstance(retry.instance(), retry.requester(), retry.way(), true);
+      case Command.SendSignal signal ->
+          new Command.SendSignal(
+              signal.instance(),
+              signal.name(),
+              signal.payload(),
+              signal.sender(),
+              signal.key(),
+              signal.businessKey(),
+              signal.roles(),
+              true);
+      default -> command;
+    };
+  }
+
   private Command move(InstanceRecord instance, boolean retry) {
     long version = random.nextInt(ShopWorkflows.VERSIONS) + 1L;
     return new Command.MoveInstance(

@@ -2,11 +2,14 @@ package io.distric.workflow.pinned;
 
 import io.distric.api.InstanceRecord;
 import io.distric.api.Status;
+import io.distric.api.TaskDemand;
 import io.distric.command.Command;
 import io.distric.command.Entry;
 import io.distric.command.EntryCodec;
 import io.distric.command.LogLines;
+import io.distric.dsl.ast.Locality;
 import io.distric.protocol.Assignment;
+import io.distric.protocol.AttemptId;
 import io.distric.task.api.TaskLog.Level;
 import io.distric.workflow.EngineRig;
 import io.distric.workflow.Fingerprint;
@@ -15,10 +18,12 @@ import io.distric.workflow.outcome.Applied;
 import io.distric.workflow.outcome.MoveEffect;
 import io.distric.workflow.outcome.MovePreview;
 import io.distric.workflow.outcome.Outcome;
+import io.distric.workflow.state.KeyOrigin;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
@@ -27,6 +32,7 @@ import java.util.TreeSet;
 final class ShopStory {
   private static final List<String> ERRORS = List.of("timeout", "http_503", "declined");
   private static final int ENTRIES_PER_SNAPSHOT = 50;
+  private static final long LEASE_MILLIS = 12_000;
 
   final Fingerprint fingerprint = new Fingerprint();
 
@@ -40,6 +46,8 @@ final class ShopStory {
   private final List<Assignment> running = new ArrayList<>();
   private final List<InstanceRecord> failed = new ArrayList<>();
   private final List<InstanceRecord> undone = new ArrayList<>();
+  private final List<AttemptId> awaited = new ArrayList<>();
+  private boolean hasLevel9;
   private long now = EngineRig.START;
   private long index;
 
@@ -54,9 +62,10 @@ final class ShopStory {
   /** Raises the engine level, and then applies some entries. */
   void tell(int level, int entries) {
     apply(new Command.RaiseLevel(level));
+    hasLevel9 = level >= 9;
     for (int i = 1; i <= entries; i++) {
       now += random.nextInt(700);
-      Command command = next();
+      Command command = hasLevel9 ? nextAtLevel9() : next();
       preview(command);
       apply(command);
       if (i % ENTRIES_PER_SNAPSHOT == 0) {
@@ -64,6 +73,26 @@ final class ShopStory {
         fingerprint.add(EngineRig.open(engine));
       }
     }
+  }
+
+  private Command nextAtLevel9() {
+    int chance = random.nextInt(100);
+    LogLines log = new LogLines.Builder().add(now, Level.INFO, "still running").build();
+    if (chance < 5 && !awaited.isEmpty()) {
+      AttemptId ended = awaited.remove(random.nextInt(awaited.size()));
+      return new Command.ConfirmEnd(ended.task(), ended.attempt(), log);
+    }
+    if (chance < 7 && !running.isEmpty()) {
+      Assignment task = messages.any(running);
+      return new Command.KeepLog(task.task(), task.attempt(), log);
+    }
+    if (chance < 11) {
+      return new Command.LoseWorkers(List.of("s" + random.nextInt(2)), LEASE_MILLIS);
+    }
+    if (chance < 12) {
+      return messages.any(List.of(KeyOrigin.MESSAGE, KeyOrigin.INSTANCE)).toCommand();
+    }
+    return chance < 40 ? operator.withOptionsOfLevel9(next()) : next();
   }
 
   private Command next() {
@@ -130,8 +159,8 @@ final class ShopStory {
             .flatMap(it -> ShopWorkflows.definitions(it, 1).stream())
             .filter(it -> !engine.hasDefinition(it.workflow(), 1))
             .toList();
-    var slots = new Entry.SlotReservation("w", "s" + index % 2, List.of(), random.nextInt(4));
-    Entry entry = new Entry(now, random.nextLong(), List.of(slots), definitions, List.of(command));
+    List<Entry.SlotReservation> slots = reserve();
+    Entry entry = new Entry(now, random.nextLong(), slots, definitions, List.of(command));
     byte[] bytes = EntryCodec.encode(entry, EntryCodec.FORMAT_2);
     Applied applied = engine.apply(++index, EntryCodec.decode(ByteBuffer.wrap(bytes)));
     fingerprint.add(bytes);
@@ -139,11 +168,25 @@ final class ShopStory {
     if (!(applied.outcomes().getFirst() instanceof Outcome.Rejection)) {
       accepted.add(command.getClass().getSimpleName());
     }
+    applied.awaited().forEach(it -> awaited.add(it.attempt()));
     running.addAll(applied.assignments());
     for (InstanceRecord ended : applied.finished()) {
       if (ended.parent() == null && ended.status() != Status.COMPLETED) {
         (ended.status() == Status.FAILED ? failed : undone).add(ended);
       }
     }
+  }
+
+  /** At level 9, one of the two sessions confirms ends, and takes tasks with labels. */
+  private List<Entry.SlotReservation> reserve() {
+    var slots = new Entry.SlotReservation("w", "s" + index % 2, List.of(), random.nextInt(4));
+    if (!hasLevel9 || index % 2 == 1) {
+      return List.of(slots);
+    }
+    Locality host = new Locality(true, Map.of("host", messages.customer()));
+    List<String> labelled = List.of(new TaskDemand("post.label", host).key());
+    return List.of(
+        slots.withLease(LEASE_MILLIS),
+        new Entry.SlotReservation("w", slots.session(), labelled, 1, LEASE_MILLIS));
   }
 }

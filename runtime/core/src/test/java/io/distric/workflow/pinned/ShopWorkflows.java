@@ -31,7 +31,8 @@ final class ShopWorkflows implements WorkflowLanguage {
           undo { task refund: bank.refund { id: charge.result.n, fee: FEE } }
         $STEP
         foreach lines: line in [1, 2, input.n] after charge with { parallel: 2 } {
-          task pick: stock.pick { line: line } undo { task back: stock.back { line: line } }
+          task pick: stock.pick { line: line }<<
+            with { concurrency: { key: input.id, max: 1 }, fair: input.id, timeout: 10s }>> undo { task back: stock.back { line: line } }
         }
         workflow parcel: ship { id: input.id } after lines
         switch kind: input.n after parcel {
@@ -43,7 +44,8 @@ final class ShopWorkflows implements WorkflowLanguage {
       }
       workflow ship {
         on failure { compensate }
-        task label: post.label { id: input.id } with { retry: { attempts: 2, backoff: fixed(1s) } }
+        task label: post.label { id: input.id } with { <<start_timeout: 4s,
+          locality: require(host: input.id), >>retry: { attempts: 2, backoff: fixed(1s) } }
           undo { task void: post.void { id: input.id } }
         wait handed: signal("closed") after label with { timeout: 30s, optional: true }
       }
@@ -53,22 +55,30 @@ final class ShopWorkflows implements WorkflowLanguage {
         wait ok: signal("approved") after score with { roles: [$ROLE], separate: true, timeout: 2m }
         fail refused: "refused" after ok if ok.result.n == 0
         task pay: bank.pay { n: input.n, fee: FEE } after refused with { at_most_once: true }
-        workflow trail: audit { id: input.id } after pay with { detached: true }
+        workflow trail: audit { id: input.id } after pay with { detached: true<<, on_running: "skip">> }
       }
-      workflow audit {
+      workflow audit {<<
+        key input.id
+        wait seen: signal("closed") with { timeout: 2m, optional: true }>>
         task note: log.note { id: input.id }
       }
       workflow loan {
         key input.id
         labels { customer: input.id }
-        repeat rounds: until rounds.round == 4 with { every: 1s, max: 3 } {
+        repeat rounds: until rounds.round == 4 with { every: 1s, max: 3 } {<<
+          carry sum: input.n then rounds.sum + payment.result.n
+          carry seen: [] then flatten([rounds.seen, chunk([rounds.round, FEE], 1)])
+          task thanks: mail.send { large: payment.result.none > 1 } after payment with { optional: true }>>
           wait payment: signal("paid") with { payload: { n: "int" }, timeout: 1m }
           task book: bank.book { n: payment.result.n, fee: FEE } after payment
           finish early: { rounds: rounds.round } after book if payment.result.n == 2
         }
-        state { round: rounds.round }
+        state { round: rounds.round<<, sum: rounds.sum, seen: rounds.seen>> }
       }
-      workflow trip {
+      workflow trip {<<
+        defaults { strict_values: "all" }
+        task bill: mail.send { n: hotels.result.n * 2 } after hotels
+        task hotels: hotel.list {}>>
         $COMPENSATE
         wait plans: signal("abort") with { undo_on: ["abort"], ends_with_steps: true } while {
           task hotel: hotel.book { fee: FEE } undo { task free: hotel.free { fee: FEE } }
@@ -86,11 +96,15 @@ final class ShopWorkflows implements WorkflowLanguage {
   private static final String OF_LEVEL_8 =
       "(?m)^.*(detached: |finish |state [{]).*$|at: clock[(][)]";
 
+  /** The parts in double angle brackets need engine level 9. */
+  private static final String OF_LEVEL_9 = "(?s)<<(.*?)>>";
+
   private final List<List<Workflow>> versions;
 
   /** Creates the workflows that a catalog accepts at an engine level. */
   ShopWorkflows(int level) {
-    String text = level < 8 ? TEXT.replaceAll(OF_LEVEL_8, "") : TEXT;
+    String plain = TEXT.replaceAll(OF_LEVEL_9, level < 9 ? "" : "$1");
+    String text = level < 8 ? plain.replaceAll(OF_LEVEL_8, "") : plain;
     this.versions =
         List.of(
             version(text, "1", "", "\"finance\"", ""),
