@@ -40,7 +40,11 @@ def runnable(source: str, tests: str) -> str:
 
     def echo(task: re.Match[str]) -> str:
         mock = re.search(rf"mock {re.escape(task[2])} => (?=\{{)", tests)
-        result = literal(tests[mock.end() :])[0] if mock else {}
+        try:
+            result = literal(tests[mock.end() :])[0] if mock else {}
+        except ValueError:
+            print(f"  left out, because it has an expression: mock {task[2]}")
+            result = {}
         parameters = task.string[task.end() :].split("\n  task ")[0] if task[3] else ""
         fields = [
             f"{name}: {json.dumps(value)}"

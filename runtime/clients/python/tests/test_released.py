@@ -8,7 +8,7 @@ import signatures
 RELEASED = Path(__file__).parents[4] / "qa/released"
 
 
-@pytest.mark.parametrize("release", ["d3f4183e", "a4f23fec", "c7aca5c92"])
+@pytest.mark.parametrize("release", ["d3f4183e", "a4f23fec", "c7aca5c92", "23f26993e"])
 def test_keeps_the_signatures_of_a_release(release):
     released = (RELEASED / release / "python.txt").read_text().splitlines()
 

@@ -9,7 +9,7 @@ import { breaks, ofModules, ofPackage } from "./signatures.js";
 test("the package keeps the signatures of the releases", () => {
   const current = ofPackage(join(PACKAGE, "dist"));
 
-  for (const release of ["d3f4183e", "a4f23fec", "c7aca5c92"]) {
+  for (const release of ["d3f4183e", "a4f23fec", "c7aca5c92", "23f26993e"]) {
     const released = readFileSync(join(REPOSITORY, "qa/released", release, "typescript.txt"), "utf8");
     assert.deepEqual(breaks(released.trim().split("\n"), current), [], release);
   }

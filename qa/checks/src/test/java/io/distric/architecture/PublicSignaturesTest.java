@@ -26,7 +26,8 @@ final class PublicSignaturesTest {
         "f94d094a/signatures.txt",
         "d3f4183e/signatures.txt",
         "a4f23fec/signatures.txt",
-        "c7aca5c92/signatures.txt"
+        "c7aca5c92/signatures.txt",
+        "23f26993e/signatures.txt"
       })
   void shouldKeepTheSignaturesOfARelease(String file) throws Exception {
     // given

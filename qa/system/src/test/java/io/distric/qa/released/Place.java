@@ -37,6 +37,7 @@ record Place(String request, String pointer) {
       any(
           "/(root|audit_hash|audit_previous|secret|bytes|\\w+_(bytes|millis|micros|millicores))$",
           "/(cluster/\\w+|workers|namespaces) .*/(address|version|cores|incarnation|current_load)$",
+          "/host_name$|/host_names/",
           "/(commit|applied|term|used|newest|sequence)$");
 
   private static final Pattern GROWING =

@@ -59,7 +59,9 @@ final class ReleasedLanguageTest {
         "a4f23fec/rules",
         "a4f23fec/rules-of-namespaces",
         "c7aca5c92/rules",
-        "c7aca5c92/rules-of-namespaces"
+        "c7aca5c92/rules-of-namespaces",
+        "23f26993e/rules",
+        "23f26993e/rules-of-namespaces"
       })
   void shouldAcceptTheCatalogOfARelease(String folder) {
     // when

@@ -52,7 +52,14 @@ final class ReleasedLimitsTest {
   @TempDir private Path dir;
 
   @ParameterizedTest
-  @CsvSource({"'', 0", "f94d094a/, 0", "d3f4183e/, 0", "a4f23fec/, 2", "c7aca5c92/, 2"})
+  @CsvSource({
+    "'', 0",
+    "f94d094a/, 0",
+    "d3f4183e/, 0",
+    "a4f23fec/, 2",
+    "c7aca5c92/, 2",
+    "23f26993e/, 1"
+  })
   void shouldOpenAllData(String release, int namespaces) throws Exception {
     // given
     Map<String, Double> whole = open(release, namespaces, LARGE);

@@ -24,7 +24,7 @@ final class ReleasedRequestsTest {
 
   private static final Path RELEASED = Path.of("../released");
   private static final List<String> RELEASES =
-      List.of("6c95112", "f94d094a", "d3f4183e", "a4f23fec", "c7aca5c92");
+      List.of("6c95112", "f94d094a", "d3f4183e", "a4f23fec", "c7aca5c92", "23f26993e");
   private static final Map<String, Future<List<String>>> DIFFERENCES = new HashMap<>();
 
   /** The nodes run side by side, because each one often waits for its disk or a timer. */

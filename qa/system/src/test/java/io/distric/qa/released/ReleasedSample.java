@@ -70,7 +70,7 @@ record ReleasedSample(Path folder, JsonObject expected) {
             .map(rule -> ((JsonObject) rule).getString("rule_id"))
             .sorted()
             .toList());
-    JsonObject statuses = expected.getJsonObject("open_at_kill");
+    JsonObject statuses = expected.getJsonObject("open_at_kill", new JsonObject());
     for (String id : statuses.fieldNames()) {
       awaitStatus(node, id, statuses.getString(id));
     }
@@ -101,6 +101,13 @@ record ReleasedSample(Path folder, JsonObject expected) {
       awaitStatus(node, id, end.getString("status"));
       assertEquals(end.getValue("output"), instance(node, id).getValue("output"), id);
     }
+  }
+
+  void assertAuditContinues(LocalNode node) {
+    String hash = expected.getString("audit_hash");
+    String url = node.node().url();
+    String[] verify = {"audit", "verify", "--known", hash, "--url", url, "--key", nodeKey()};
+    assertEquals(0, Main.run(verify));
   }
 
   /** Returns null if the node of the sample needs no key. */

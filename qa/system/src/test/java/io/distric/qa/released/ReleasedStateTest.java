@@ -9,7 +9,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
@@ -22,6 +25,15 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Continues with the windows, tables, keys, signals, workflows and namespaces of a release. */
 final class ReleasedStateTest {
+
+  private static final String SECRET = "DISTRIC_SECRET_";
+  private static final Map<String, String> KEYS =
+      Map.of(
+          "DISTRIC_COORDINATE_PARTITIONS", "coordinate.partitions",
+          "DISTRIC_COORDINATE_DEDUP_WINDOW", "coordinate.dedupWindow",
+          "DISTRIC_JOURNAL_RETENTION", "journal.retention",
+          "DISTRIC_CONSOLE_LOGIN_DURATION", "console.loginDuration",
+          "DISTRIC_EXECUTE_LABELS", "execute.labels");
 
   @TempDir private Path dir;
   private SampleServer server;
@@ -68,7 +80,7 @@ final class ReleasedStateTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = "c7aca5c92")
+  @ValueSource(strings = {"c7aca5c92", "23f26993e"})
   @Tag("all")
   void shouldContinueWithTheBackupTargetAndApplyItsLaterErasure(String release) throws Exception {
     // given
@@ -85,28 +97,26 @@ final class ReleasedStateTest {
   }
 
   static List<String> releases() {
-    return List.of("d3f4183e", "a4f23fec", "c7aca5c92");
+    return List.of("d3f4183e", "a4f23fec", "c7aca5c92", "23f26993e");
   }
 
   private LocalNode start(ReleasedSample sample) throws Exception {
     JsonObject settings = sample.expected().getJsonObject("settings");
     Path secrets = Files.createDirectories(dir.resolve("secrets"));
-    Files.writeString(
-        secrets.resolve("sample_hook"), settings.getString("DISTRIC_SECRET_SAMPLE_HOOK"));
-    Files.writeString(
-        secrets.resolve("sample_token"), settings.getString("DISTRIC_SECRET_SAMPLE_TOKEN"));
     Files.writeString(secrets.resolve("sample_url"), server.url());
+    List<String> keys = new ArrayList<>(List.of("secrets.dir", secrets.toString()));
+    keys.addAll(List.of("http.insecure", "false", "http.key", sample.nodeKey()));
+    for (String variable : settings.fieldNames()) {
+      String value = settings.getString(variable);
+      if (variable.startsWith(SECRET)) {
+        String name = variable.substring(SECRET.length()).toLowerCase(Locale.ROOT);
+        Files.writeString(secrets.resolve(name), value);
+      } else {
+        keys.addAll(List.of(KEYS.get(variable), value));
+      }
+    }
     sample.copyRuleFolder(dir);
-    String[] keys = {
-      "http.insecure", "false",
-      "http.key", sample.expected().getString("node_key"),
-      "secrets.dir", secrets.toString(),
-      "coordinate.partitions", settings.getString("DISTRIC_COORDINATE_PARTITIONS"),
-      "coordinate.dedupWindow", settings.getString("DISTRIC_COORDINATE_DEDUP_WINDOW"),
-      "journal.retention", settings.getString("DISTRIC_JOURNAL_RETENTION"),
-      "console.loginDuration", settings.getString("DISTRIC_CONSOLE_LOGIN_DURATION")
-    };
-    return LocalNode.start(dir, "rules: []", keys);
+    return LocalNode.start(dir, "rules: []", keys.toArray(String[]::new));
   }
 
   private void assertContinues(ReleasedSample sample, LocalNode node, String file)
@@ -129,5 +139,9 @@ final class ReleasedStateTest {
             .collect(Collectors.toSet()),
         server.requests());
     assertEquals(List.of(), SampleLedger.of(sample.expected()).differences(server.ledger()));
+    assertEquals(List.of(), server.overlapping());
+    if (sample.expected().containsKey("audit_hash")) {
+      sample.assertAuditContinues(node);
+    }
   }
 }

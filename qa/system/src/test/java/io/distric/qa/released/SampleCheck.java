@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.qa.fixtures.LocalCluster;
 import io.distric.qa.fixtures.LocalNode;
+import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.math.BigDecimal;
@@ -103,7 +104,9 @@ record SampleCheck(ReleasedSample sample, JsonObject check) {
   private boolean fits(HttpResponse<String> answer) {
     int status = answer.statusCode();
     return (check.containsKey("status") ? status == check.getInteger("status") : status / 100 == 2)
-        && (!check.containsKey("has") || contains(LocalNode.object(answer), check.getValue("has")));
+        && !(check.containsKey("lacks") && answer.body().contains(check.getString("lacks")))
+        && (!check.containsKey("has")
+            || contains(Json.decodeValue(answer.body()), check.getValue("has")));
   }
 
   /** Objects can have further fields. Lists must have the same length, except for {@code $some}. */
@@ -135,7 +138,7 @@ record SampleCheck(ReleasedSample sample, JsonObject check) {
 
   private HttpResponse<String> send(LocalNode node, String path) throws Exception {
     JsonObject more = check.getJsonObject("headers", new JsonObject()).copy();
-    String body = check.containsKey("body") ? check.getJsonObject("body").encode() : "";
+    String body = check.containsKey("body") ? Json.encode(check.getValue("body")) : "";
     if (check.containsKey("sign")) {
       more.put("Stripe-Signature", signature(body));
     }

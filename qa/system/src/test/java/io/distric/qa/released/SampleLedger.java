@@ -17,6 +17,11 @@ import java.util.stream.Collectors;
 record SampleLedger(List<Request> expected, Set<String> usedKeys) {
 
   /**
+   * Customers take turns here, and either can begin. So a sample lists only parts of the bodies.
+   */
+  static final String SLOW_PATH = "/ledger/slow";
+
+  /**
    * A request below {@code /ledger}.
    *
    * @param key the idempotency key; null in an expected request means a new key
@@ -24,7 +29,10 @@ record SampleLedger(List<Request> expected, Set<String> usedKeys) {
   record Request(String path, JsonObject body, String key) {
 
     private boolean hasContentOf(Request other) {
-      return path.equals(other.path) && body.equals(other.body);
+      return path.equals(other.path)
+          && (path.equals(SLOW_PATH)
+              ? SampleCheck.contains(body, other.body)
+              : body.equals(other.body));
     }
   }
 

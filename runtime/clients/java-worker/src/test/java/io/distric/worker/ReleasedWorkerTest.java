@@ -20,7 +20,7 @@ final class ReleasedWorkerTest {
   private static final String INVENTED = "worker/Worker has invented()V";
 
   @ParameterizedTest
-  @ValueSource(strings = {"d3f4183e", "a4f23fec", "c7aca5c92"})
+  @ValueSource(strings = {"d3f4183e", "a4f23fec", "c7aca5c92", "23f26993e"})
   void shouldKeepAllSignaturesExceptAnInventedOne(String release, @TempDir Path dir)
       throws Exception {
     // given
