@@ -196,6 +196,38 @@ final class LauncherScriptTest {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "Library/Java/JavaVirtualMachines/temurin-25.jdk/Contents/Home",
+    "brew/opt/openjdk@25/libexec/openjdk.jdk/Contents/Home"
+  })
+  void shouldFindAJdkOfAMacIfTheOneOnThePathIsTooOld(String place) throws Exception {
+    // given
+    Path user = dir.resolve("a user");
+    Path wanted = jdk(user.resolve(place), "25.0.1");
+    Path old = jdk(dir.resolve("old"), "21.0.4");
+    ProcessBuilder search =
+        new ProcessBuilder(script().resolveSibling("config/tools/find-jdk").toString());
+    search.environment().clear();
+    search.environment().put("PATH", old.getParent() + ":" + System.getenv("PATH"));
+    search.environment().put("HOME", user.toString());
+    search.environment().put("HOMEBREW_PREFIX", user.resolve("brew").toString());
+
+    // when
+    List<String> output = search.redirectErrorStream(true).start().inputReader().lines().toList();
+
+    // then
+    assertEquals(List.of(wanted.toString()), output);
+  }
+
+  /** Creates a fake JDK, and returns its java. */
+  private static Path jdk(Path home, String version) throws IOException {
+    executable(home.resolve("bin/java"), "");
+    executable(home.resolve("bin/javac"), "");
+    Files.writeString(home.resolve("release"), "JAVA_VERSION=\"" + version + "\"\n");
+    return home.resolve("bin/java");
+  }
+
   /** Returns the lines of a launcher that tell short commands from long ones. */
   private static List<String> choice(Path launcher) throws IOException {
     List<String> lines =
@@ -221,7 +253,7 @@ final class LauncherScriptTest {
 
   /** Creates a copy of the project with a shell command instead of java. */
   private Path home(String command) throws IOException {
-    Path home = Files.createDirectories(dir.resolve("a clone"));
+    Path home = Files.createDirectories(dir.resolve("a clone")).toRealPath();
     Files.copy(script(), home.resolve("distric"), StandardCopyOption.COPY_ATTRIBUTES);
     Files.writeString(home.resolve("pom.xml"), "");
     Files.createDirectories(home.resolve("config"));
