@@ -76,6 +76,20 @@ final class TidyRulesTest {
   }
 
   @Test
+  void shouldAskForTheTagOfATestThatNeedsLinux() {
+    // given
+    String text = "class ATest { String host = \"127.0.0.12\"; }";
+
+    // when
+    List<Finding> findings = OtherPrograms.check("ATest.java", text);
+
+    // then
+    assertEquals(1, findings.size(), findings::toString);
+    assertEquals(List.of(), OtherPrograms.check("ATest.java", "@Tag(\"linux\") " + text));
+    assertEquals(List.of(), OtherPrograms.check("ATest.java", text.replace("12\"", "1\"")));
+  }
+
+  @Test
   void shouldBanSynchronizedMethodsInVerticles() {
     // given
     String text = "class A { synchronized void run() {} }";

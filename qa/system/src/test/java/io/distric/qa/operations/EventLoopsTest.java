@@ -13,6 +13,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.dns.AddressResolverOptions;
 import io.vertx.core.net.NetClient;
+import io.vertx.core.net.NetClientOptions;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -52,7 +53,8 @@ final class EventLoopsTest {
               .listen(0, "127.0.0.1")
               .await()
               .actualPort();
-      NetClient client = vertx.createNetClient();
+      // macOS does not refuse connections to the first address, but leaves them unanswered.
+      NetClient client = vertx.createNetClient(new NetClientOptions().setConnectTimeout(2000));
       assertFalse(connects(client, port));
 
       // when: the file is replaced at once, so that it always has the name

@@ -25,10 +25,12 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs a plugin in a jar on a worker, with and without the options for isolation. */
+@Tag("linux") // other systems cannot isolate tasks
 final class IsolatedTasksTest {
 
   private static final String PLUGIN =

@@ -28,6 +28,9 @@ public final class Scripts {
       wait
       """;
 
+  /** Like {@link #FAMILY}, but all stay in the process group, where macOS also finds them. */
+  public static final String GROUP = FAMILY.replace("setsid ", "");
+
   private static final int FAMILY_SIZE = 4;
 
   /** A condition that reads files. */

@@ -71,6 +71,7 @@ final class SupervisorTest {
   }
 
   @Test
+  @Tag("linux") // needs setsid and /proc
   void shouldEndCommandsThroughAWatchdogThatWasReplaced() throws Exception {
     try (Supervisor supervisor = Supervisor.find(Map.of()).orElseThrow()) {
       // given
@@ -92,6 +93,7 @@ final class SupervisorTest {
   }
 
   @Test
+  @Tag("linux") // needs /proc
   void shouldSpareAProcessWithAReusedIdOrASimilarMark() throws Exception {
     try (Supervisor supervisor = Supervisor.find(Map.of()).orElseThrow()) {
       // given

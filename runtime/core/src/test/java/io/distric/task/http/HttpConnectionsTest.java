@@ -22,22 +22,21 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.TrustManagerFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The resolver of this test has another address for localhost than that of the system. */
 final class HttpConnectionsTest {
-
-  private static final InetSocketAddress LOCAL =
-      new InetSocketAddress(InetAddress.ofLiteral("127.0.0.2"), 0);
 
   private final List<String> lookups = new ArrayList<>();
 
   @Test
+  @Tag("linux") // needs a second loopback address
   void shouldConnectToTheAddressThatWasChecked() throws Exception {
-    // given
-    HttpConnections connections = new HttpConnections(this::resolve, null);
-    HttpServer server = HttpServer.create(LOCAL, 0);
+    // given: the resolver has another address for localhost than the system
+    InetAddress address = InetAddress.ofLiteral("127.0.0.2");
+    HttpConnections connections = new HttpConnections(name -> resolve(name, address), null);
+    HttpServer server = HttpServer.create(new InetSocketAddress(address, 0), 0);
     String host = "localhost:" + start(server);
     try {
       // then
@@ -51,9 +50,10 @@ final class HttpConnectionsTest {
   @Test
   void shouldCheckTheCertificateAgainstTheHostName(@TempDir Path folder) throws Exception {
     // given
-    SSLContext tls = tls(folder, "dns:localhost,ip:127.0.0.2");
-    HttpConnections connections = new HttpConnections(this::resolve, tls);
-    HttpsServer server = HttpsServer.create(LOCAL, 0);
+    InetAddress address = InetAddress.ofLiteral("127.0.0.1");
+    SSLContext tls = tls(folder, "dns:localhost,ip:127.0.0.1");
+    HttpConnections connections = new HttpConnections(name -> resolve(name, address), tls);
+    HttpsServer server = HttpsServer.create(new InetSocketAddress(address, 0), 0);
     server.setHttpsConfigurator(new HttpsConfigurator(tls));
     int port = start(server);
     try {
@@ -66,9 +66,9 @@ final class HttpConnectionsTest {
     }
   }
 
-  private Optional<InetAddress> resolve(String host) {
+  private Optional<InetAddress> resolve(String host, InetAddress address) {
     lookups.add(host);
-    return Optional.of(LOCAL.getAddress());
+    return Optional.of(address);
   }
 
   /** Starts a server that answers with the header Host. Returns its port. */

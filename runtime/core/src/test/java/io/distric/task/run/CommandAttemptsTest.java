@@ -29,6 +29,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -231,6 +232,7 @@ final class CommandAttemptsTest {
   }
 
   @Test
+  @Tag("linux") // needs setsid
   void shouldLeaveADaemonThatIsDetachedAsTheManualSays() throws IOException {
     // when
     var _ =
@@ -248,8 +250,18 @@ final class CommandAttemptsTest {
 
   @Test
   void shouldReturnFromAnInterruptOnlyWhenAllProcessesHaveEnded() throws Exception {
+    assertInterruptEnds(Scripts.GROUP);
+  }
+
+  @Test
+  @Tag("linux") // needs setsid and /proc
+  void shouldAlsoEndProcessesThatHaveLeftTheSession() throws Exception {
+    assertInterruptEnds(Scripts.FAMILY);
+  }
+
+  private void assertInterruptEnds(String script) throws Exception {
     // given
-    Scripts.write(dir, "host.run", "#!/bin/sh\n" + Scripts.FAMILY);
+    Scripts.write(dir, "host.run", "#!/bin/sh\n" + script);
     TaskRunner runner = runner();
     Command[] report = new Command[1];
     Thread attempt =

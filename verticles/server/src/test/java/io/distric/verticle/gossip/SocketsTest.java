@@ -13,10 +13,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests ports that are free for UDP but used for TCP. */
+@Tag("linux") // needs a loopback address of its own, and ports that are assigned at random
 final class SocketsTest {
 
   private static final String HOST = "127.0.0.77";
