@@ -197,7 +197,11 @@ export class Server implements vscode.Disposable {
     const { client } = this;
     if (!client?.hasStarted || !client.isRunning() || this.knows(document)) return;
     const filter = { scheme: 'file', pattern: document.fileName };
-    const registerOptions: lsp.TextDocumentChangeRegistrationOptions = { documentSelector: [filter], syncKind: lsp.TextDocumentSyncKind.Incremental };
+    const registerOptions: lsp.TextDocumentChangeRegistrationOptions & lsp.RenameOptions = {
+      documentSelector: [filter],
+      syncKind: lsp.TextDocumentSyncKind.Incremental,
+      prepareProvider: true,
+    };
     this.selector.push(filter);
     for (const feature of [
       client.getFeature(lsp.DidOpenTextDocumentNotification.method),
@@ -206,6 +210,10 @@ export class Server implements vscode.Disposable {
       client.getFeature(lsp.CodeActionRequest.method),
       client.getFeature(lsp.CodeLensRequest.method),
       client.getFeature(lsp.DocumentSymbolRequest.method),
+      client.getFeature(lsp.DefinitionRequest.method),
+      client.getFeature(lsp.ReferencesRequest.method),
+      client.getFeature(lsp.DocumentHighlightRequest.method),
+      client.getFeature(lsp.RenameRequest.method),
     ]) {
       feature.register({ id: document.fileName, registerOptions });
     }

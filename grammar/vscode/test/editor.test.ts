@@ -101,9 +101,7 @@ async function complete(ui: Workbench): Promise<void> {
 
 async function rename(ui: Workbench): Promise<void> {
   await ui.goTo('order.distric', 3, 8);
-  await ui.page.keyboard.press('F2');
-  await (await ui.see('.rename-box input')).fill('costly');
-  await ui.page.keyboard.press('Enter');
+  await ui.rename('costly');
 
   await ui.see('.view-line', /rule\scostly/);
   const stories = join(ui.folder, 'tests/stories.distric');
@@ -158,5 +156,12 @@ test('a project with only YAML, which names its own program', async (t) => {
     await ui.goTo('large.yaml', 4, 47);
     await ui.page.keyboard.type('x');
     await ui.see('.markers-panel .marker-message-details-container', 'greater_thenx');
+  });
+  await t.test('a rename can begin in YAML', async () => {
+    await ui.page.keyboard.press('Control+Backspace');
+    await ui.page.keyboard.type('greater_than');
+    await ui.goTo('large.yaml', 2, 10);
+    await ui.rename('costly');
+    await ui.see('.view-line', /id:\scostly/);
   });
 });

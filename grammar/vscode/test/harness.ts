@@ -144,6 +144,12 @@ export class Workbench {
     await this.see('.statusbar-item', `Ln ${line},`);
   }
 
+  async rename(name: string): Promise<void> {
+    await this.page.keyboard.press('F2');
+    await (await this.see('.rename-box input')).fill(name);
+    await this.page.keyboard.press('Enter');
+  }
+
   graph(): Locator {
     return this.page.frameLocator('iframe.webview').frameLocator('#active-frame').locator('body');
   }
