@@ -135,7 +135,8 @@ final class ClosingApplicationTest {
   }
 
   private LocalNode node(String option) throws Exception {
-    return LocalNode.start(dir, CATALOG.replace("OPTION", option), "execute.capacity", "0");
+    return LocalNode.start(
+        dir, CATALOG.replace("OPTION", option), "ports.grpc", "0", "execute.capacity", "0");
   }
 
   private String start(LocalNode node) throws Exception {

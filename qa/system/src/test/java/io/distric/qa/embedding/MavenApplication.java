@@ -3,7 +3,6 @@ package io.distric.qa.embedding;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.distric.qa.fixtures.HeldCalls;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -13,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.jar.JarFile;
 import java.util.stream.Stream;
@@ -98,12 +98,11 @@ final class MavenApplication implements AutoCloseable {
 
   /** Waits for a condition, and fails at once if the last process ends. */
   void await(BooleanSupplier condition) {
-    HeldCalls.await(
-        this::output,
-        () -> {
-          assertTrue(processes.getLast().isAlive(), this::output);
-          return condition.getAsBoolean();
-        });
+    long deadline = System.nanoTime() + TimeUnit.MINUTES.toNanos(4);
+    while (!condition.getAsBoolean()) {
+      assertTrue(processes.getLast().isAlive() && System.nanoTime() - deadline < 0, this::output);
+      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(200));
+    }
   }
 
   /** Sends SIGTERM to the last process, and waits for its end. */
