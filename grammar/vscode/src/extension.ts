@@ -16,7 +16,7 @@ let active: Server | undefined;
 export async function activate(context: ExtensionContext): Promise<void> {
   const server: Server = new Server((uri, name) => tests.runNamed(uri, name));
   const tests = new TestView(server);
-  const notice = (document: TextDocument) => isRuleFile(document) && server.need(document);
+  const notice = (document: TextDocument) => isRuleFile(document, server.needed) && server.need(document);
   const search = async () => {
     workspace.textDocuments.forEach(notice);
     if (!server.needed && (await hasRules())) server.need();

@@ -11,6 +11,15 @@ const SHAPES = [
   [outermost('id'), outermost('(?:conditions|actions|when|tasks)')],
 ];
 
+const SECTIONS =
+  '(?:schemas|constants|lists|tables|macros|endpoints|connections|windows|decisions|models|rules|chains|workflows|schedules|tests)';
+const SECTION = outermost(SECTIONS);
+
+/** Whether a running server needs the text. The server decides whether the file belongs to a project. */
+export function mayContainRules(text: string): boolean {
+  return SECTION.test(text) || looksLikeRules(text);
+}
+
 export function looksLikeRules(text: string): boolean {
   return SHAPES.some((keys) => keys.every((key) => key.test(text)));
 }

@@ -5,7 +5,7 @@ import * as vscode from 'vscode';
 import * as lsp from 'vscode-languageclient/node';
 import { findProgram, type Program } from './program.ts';
 import type { Requests } from './protocol.ts';
-import { looksLikeRules } from './recognize.ts';
+import { looksLikeRules, mayContainRules } from './recognize.ts';
 
 const LANGUAGE = ['file', 'untitled'].map((scheme) => ({ scheme, language: 'distric' }));
 const RULE_FOLDERS = { scheme: 'file', pattern: '**/{rules,workflows}/**/*.{yaml,yml,json}' };
@@ -15,10 +15,11 @@ const ERROR_CHARACTERS_MAX = 600;
 
 const settings = () => vscode.workspace.getConfiguration('distric');
 
-export function isRuleFile(document: vscode.TextDocument): boolean {
+/** A server that has started gets more files than those that start one. */
+export function isRuleFile(document: vscode.TextDocument, started: boolean): boolean {
   if (vscode.languages.match(LANGUAGE, document)) return true;
   const structured = document.uri.scheme === 'file' && /\.(ya?ml|json)$/.test(document.fileName);
-  return structured && settings().get('yaml', true) && looksLikeRules(document.getText());
+  return structured && settings().get('yaml', true) && (started ? mayContainRules : looksLikeRules)(document.getText());
 }
 
 export function rangeOf({ start, end }: lsp.Range): vscode.Range {
@@ -156,6 +157,13 @@ export class Server implements vscode.Disposable {
       middleware: {
         executeCommand: async (command, args, next): Promise<unknown> =>
           (command === 'distric.runTest' && (await this.runTest(String(args[0]), String(args[1])))) || next(command, args),
+        provideRenameEdits: async (document, position, name, token, next) => {
+          const edit = await next(document, position, name, token);
+          // The server has computed the positions in such a file from the disk.
+          const unsaved = vscode.workspace.textDocuments.find((it) => it.isDirty && edit?.has(it.uri) && !this.knows(it));
+          if (!unsaved) return edit;
+          throw new Error(`'${vscode.workspace.asRelativePath(unsaved.uri)}' has unsaved changes. Save it, and rename again.`);
+        },
         sendNotification: async (type, next, params) => {
           await next(type, params);
           const method = typeof type === 'string' ? type : type.method;
@@ -189,7 +197,7 @@ export class Server implements vscode.Disposable {
   }
 
   private includeOpenFiles(): void {
-    vscode.workspace.textDocuments.filter(isRuleFile).forEach((document) => this.include(document));
+    vscode.workspace.textDocuments.filter((it) => isRuleFile(it, true)).forEach((document) => this.include(document));
   }
 
   /** Adds a single file. A pattern for all YAML and JSON files would replace their folding and formatting. */

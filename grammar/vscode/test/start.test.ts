@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join, relative } from 'node:path';
 import { after, test } from 'node:test';
 import { findProgram, type Search } from '../src/program.ts';
-import { looksLikeRules } from '../src/recognize.ts';
+import { looksLikeRules, mayContainRules } from '../src/recognize.ts';
 import { ROOT, write } from './harness.ts';
 
 const home = mkdtempSync(join(tmpdir(), 'distric-programs-'));
@@ -44,6 +44,17 @@ test('rules in YAML and JSON are recognized', () => {
   for (const file of files) assert.ok(looksLikeRules(readFileSync(join(examples, file), 'utf8')), file);
   assert.ok(looksLikeRules('\uFEFFid: a\r\nconditions: []\r\n'));
   for (const indent of [0, 2, 4]) assert.ok(looksLikeRules(JSON.stringify({ rules: [{ id: 'a', actions: [] }] }, null, indent)));
+});
+
+test('a running server gets the files with any section', () => {
+  const source = readFileSync(join(ROOT, 'rule-dsl/src/main/java/io/distric/dsl/ast/DeclarationKind.java'), 'utf8');
+  const sections = [...source.matchAll(/(?<=^ {2})[A-Z]+(?=\()/gm)].map(([kind]) => `${kind.toLowerCase()}s`);
+  assert.ok(sections.includes('schedules'));
+  for (const section of sections) {
+    assert.ok(mayContainRules(`${section}:\n`), section);
+    assert.ok(mayContainRules(JSON.stringify({ [section]: [] }, null, 2)), section);
+  }
+  assert.ok(!mayContainRules('kind: Ingress\nspec:\n  rules: []\n'));
 });
 
 test('files of other tools start no server', () => {
