@@ -94,6 +94,34 @@ public final class Rename {
     return changes;
   }
 
+  /**
+   * Checks a project that may be loaded together with this one.
+   *
+   * @throws RenameRefusedException if it mentions the name without declaring it
+   */
+  public void checkUnusedIn(ProjectNames other) throws RenameRefusedException {
+    if (other.isDeclared(name)) {
+      return;
+    }
+    String reason =
+        "mentions it, but is in a separate project; remove the names that the folders both"
+            + " declare, or rename it by hand";
+    for (Map.Entry<String, ProjectNames.File> file : other.files().entrySet()) {
+      String uri = file.getKey();
+      for (Word word : other.words(uri).all()) {
+        if (mentions(word) && word.meanings().stream().noneMatch(other::isDeclared)) {
+          throw refused(uri, word.line(), reason);
+        }
+      }
+      // A syntax error hides words.
+      String text = other.source(uri).text();
+      int start = text.indexOf(name.text());
+      if (start >= 0 && file.getValue().read().hasErrors()) {
+        throw refused(uri, (int) text.substring(0, start + 1).lines().count(), reason);
+      }
+    }
+  }
+
   private void checkUses() throws RenameRefusedException {
     boolean inTexts =
         project.files().keySet().stream().anyMatch(uri -> project.words(uri).escapesAsText(name));

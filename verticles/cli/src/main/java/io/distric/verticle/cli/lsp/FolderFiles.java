@@ -1,6 +1,5 @@
 package io.distric.verticle.cli.lsp;
 
-import io.distric.dsl.ast.DeclarationKind;
 import io.distric.dsl.print.FileFormat;
 import io.distric.dsl.source.SourceText;
 import io.distric.dsl.source.TextFiles;
@@ -18,8 +17,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /** The files with rules that one search of a folder has found. Confined to one thread. */
 final class FolderFiles {
@@ -39,43 +36,23 @@ final class FolderFiles {
   private static final Set<String> FOLDERS_SKIPPED =
       Set.of("node_modules", "target", "build", "dist");
 
-  private static final String SECTIONS =
-      DeclarationKind.ALL.stream()
-          .map(DeclarationKind::section)
-          .collect(Collectors.joining("|", "(?:", ")"));
-
-  private static final Pattern SECTION = Pattern.compile("(?m)^\"?" + SECTIONS + "\"?\\s*:");
-
-  /** A section in a file whose outermost keys are indented, as in JSON. */
-  private static final Pattern INDENTED_SECTION =
-      Pattern.compile("(?m)^\\s{1,2}\"?" + SECTIONS + "\"?\\s*:");
-
-  private static final Pattern UNINDENTED_KEY = Pattern.compile("(?m)^\"?\\w+\"?\\s*:");
-
-  /** Keys of a file that contains a single rule or workflow, without a section. */
-  private static final Pattern ITEM =
-      Pattern.compile("(?m)^\\s{0,2}\"?(?:conditions|actions|when|tasks|on_failure)\"?\\s*:");
-
-  private static final Pattern ID = Pattern.compile("(?m)^\\s{0,2}\"?id\"?\\s*:");
-
-  /** JSON in any layout that begins with a section. */
-  private static final Pattern FIRST_SECTION =
-      Pattern.compile(
-          "\\s*\\{\\s*(?:\"(?:\\$schema|package|version)\"[^,]*,\\s*){0,3}\""
-              + SECTIONS
-              + "\"\\s*:");
-
+  private final SearchedFolders folders;
   private final Map<Path, String> texts = new TreeMap<>();
   private final Map<Path, String> unread = new TreeMap<>();
 
-  private FolderFiles() {}
+  private FolderFiles(SearchedFolders folders) {
+    this.folders = folders;
+  }
 
-  /** Reads a file, or the files of a folder, as far as their paths are wanted. */
-  static FolderFiles under(Path start, Predicate<Path> wanted) {
-    FolderFiles found = new FolderFiles();
+  /** Reads a file, or the files of a folder, as far as the search covers them. */
+  static FolderFiles under(Path start, SearchedFolders folders) {
+    FolderFiles found = new FolderFiles(folders);
     try {
       Files.walkFileTree(
-          start, Set.of(FileVisitOption.FOLLOW_LINKS), DEPTH_MAX, found.visitor(start, wanted));
+          start,
+          Set.of(FileVisitOption.FOLLOW_LINKS),
+          DEPTH_MAX,
+          found.visitor(start, folders::covers));
     } catch (IOException unreadable) {
       found.unread.put(start, "cannot be read");
     }
@@ -105,13 +82,10 @@ final class FolderFiles {
     return false;
   }
 
-  /** Returns true if a text in YAML or JSON seems to contain rules or workflows. */
-  static boolean mayContainRules(String text) {
-    // Files of other tools have keys such as 'endpoints' below their own keys.
-    Pattern section = UNINDENTED_KEY.matcher(text).find() ? SECTION : INDENTED_SECTION;
-    return section.matcher(text).find()
-        || FIRST_SECTION.matcher(text).lookingAt()
-        || (ID.matcher(text).find() && ITEM.matcher(text).find());
+  /** Whether the text of a YAML or JSON file belongs to a project. */
+  static boolean hasRules(Path file, String text, SearchedFolders folders) {
+    return RuleShapes.mayContainRules(text)
+        && (folders.isInPart(file) || RuleShapes.hasUsualKeys(text));
   }
 
   private void read(Path file, long bytes) {
@@ -120,14 +94,16 @@ final class FolderFiles {
       byte[] content = in.readNBytes((int) FILE_BYTES_MAX);
       if (bytes <= FILE_BYTES_MAX) {
         String text = new SourceText("file", TextFiles.decode(content, file.toString())).text();
-        if (language || mayContainRules(text)) {
+        if (language || hasRules(file, text, folders)) {
           texts.put(file, text);
         }
-      } else if (language || mayContainRules(new String(content, StandardCharsets.UTF_8))) {
+      } else if (language || hasRules(file, new String(content, StandardCharsets.UTF_8), folders)) {
         unread.put(file, "is larger than " + (FILE_BYTES_MAX >> 20) + " MB");
       }
     } catch (IOException unreadable) {
-      unread.put(file, "cannot be read (" + unreadable.getMessage() + ")");
+      if (language || folders.isInPart(file)) {
+        unread.put(file, "cannot be read (" + unreadable.getMessage() + ")");
+      }
     }
   }
 

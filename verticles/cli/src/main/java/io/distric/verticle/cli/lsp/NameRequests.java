@@ -113,7 +113,11 @@ record NameRequests(OpenDocuments documents, String uri, int offset) {
           "a rename could miss uses, because '%s' %s; correct this, or rename by hand"
               .formatted(unread.get().getKey(), unread.get().getValue()));
     }
-    return Rename.at(documents.names(uri), uri, offset);
+    Rename rename = Rename.at(documents.names(uri), uri, offset);
+    for (String other : documents.setApart(uri)) {
+      rename.checkUnusedIn(documents.names(other));
+    }
+    return rename;
   }
 
   /** With symbolic links, a changed file can be outside of the project, or also in another one. */

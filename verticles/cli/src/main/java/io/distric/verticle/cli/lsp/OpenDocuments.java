@@ -22,6 +22,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -69,7 +70,10 @@ final class OpenDocuments {
   private final Map<String, List<Diagnostic>> found = new TreeMap<>();
 
   /** The URI of each file in {@link #texts}. Editors escape other characters than Java does. */
-  private final Map<Path, String> uris = new HashMap<>();
+  private final NavigableMap<Path, String> uris = new TreeMap<>();
+
+  /** Files that tables, decisions and models have read. They can be in skipped folders. */
+  private final Set<Path> dataFiles = new HashSet<>();
 
   private final Map<String, StructuredFile> structured = new HashMap<>();
   private final Map<Project, ProjectNames> names = new HashMap<>();
@@ -102,9 +106,14 @@ final class OpenDocuments {
 
   /** Reads a file or folder from disk. Open documents keep their texts. */
   private FolderFiles load(Path start) {
-    FolderFiles onDisk = FolderFiles.under(start, folders::covers);
+    FolderFiles onDisk = FolderFiles.under(start, folders);
     Set<Path> files = new HashSet<>(onDisk.texts().keySet());
-    uris.keySet().stream().filter(file -> file.startsWith(start)).forEach(files::add);
+    // Paths sort by their texts, which ignore case on Windows.
+    String prefix = start.toString();
+    uris.tailMap(start).keySet().stream()
+        .takeWhile(file -> file.toString().regionMatches(true, 0, prefix, 0, prefix.length()))
+        .filter(file -> file.startsWith(start))
+        .forEach(files::add);
     for (Path file : files) {
       String uri = uris.getOrDefault(file, file.toUri().toString());
       Text known = texts.get(uri);
@@ -150,10 +159,12 @@ final class OpenDocuments {
   }
 
   void open(String uri, String text) {
+    Optional<Path> around =
+        DistricLanguageServer.path(uri)
+            .filter(_ -> isRuleLanguage(uri) || RuleShapes.mayContainRules(text))
+            .flatMap(folders::addAround);
     put(uri, text, true);
-    if (hasRules(uri, text)) {
-      DistricLanguageServer.path(uri).flatMap(folders::addAround).ifPresent(this::load);
-    }
+    around.ifPresent(this::load);
   }
 
   void change(String uri, List<TextDocumentContentChangeEvent> changes) {
@@ -180,19 +191,23 @@ final class OpenDocuments {
   void close(String uri) {
     remove(uri);
     DistricLanguageServer.path(uri)
-        .map(file -> FolderFiles.under(file, folders::covers).texts().get(file))
+        .map(file -> FolderFiles.under(file, folders).texts().get(file))
         .ifPresent(text -> put(uri, text, false));
   }
 
   /** Handles a created, changed or deleted file or folder. */
   void fileChanged(String uri) {
+    Path file = DistricLanguageServer.path(uri).orElse(null);
+    if (file == null || (folders.skips(file) && !dataFiles.contains(file))) {
+      return;
+    }
     if (DATA_FILE.matcher(uri).find()) {
       read.clear();
       structured.clear();
       names.clear();
       checkSoon();
     }
-    DistricLanguageServer.path(uri).ifPresent(this::load);
+    load(file);
   }
 
   private void put(String uri, String text, boolean open) {
@@ -240,12 +255,8 @@ final class OpenDocuments {
             divided.put(uri, new Project(uri, List.of(uri)));
           }
         });
-    List<Path> files =
-        uris.keySet().stream()
-            .filter(file -> divided.containsKey(uriOf(file)) && folders.covers(file))
-            .toList();
-    new ProjectLayout(folders::isTop, this::declaredNames)
-        .divide(files)
+    layout()
+        .divide(ruleFiles())
         .forEach(
             (root, members) -> {
               List<String> sorted = members.stream().map(this::uriOf).sorted().toList();
@@ -254,6 +265,26 @@ final class OpenDocuments {
             });
     projects = divided;
     return divided;
+  }
+
+  /** Returns one document of each project that was set apart from that of a document. */
+  List<String> setApart(String uri) {
+    return DistricLanguageServer.path(uri).stream()
+        .flatMap(file -> layout().setApart(ruleFiles(), file).stream())
+        .map(this::uriOf)
+        .toList();
+  }
+
+  private ProjectLayout layout() {
+    Map<Path, Boolean> tops = new HashMap<>();
+    return new ProjectLayout(it -> tops.computeIfAbsent(it, folders::isTop), this::declaredNames);
+  }
+
+  private List<Path> ruleFiles() {
+    return uris.keySet().stream()
+        .filter(file -> Objects.requireNonNull(texts.get(uriOf(file))).hasRules())
+        .filter(folders::covers)
+        .toList();
   }
 
   private String uriOf(Path file) {
@@ -341,8 +372,11 @@ final class OpenDocuments {
     return results;
   }
 
-  private static boolean hasRules(String uri, String text) {
-    return isRuleLanguage(uri) || FolderFiles.mayContainRules(text);
+  private boolean hasRules(String uri, String text) {
+    return isRuleLanguage(uri)
+        || DistricLanguageServer.path(uri)
+            .map(file -> FolderFiles.hasRules(file, text, folders))
+            .orElseGet(() -> RuleShapes.mayContainRules(text));
   }
 
   /** Returns the diagnostics of the last check. */
@@ -371,8 +405,9 @@ final class OpenDocuments {
     }
     Path root = folders.top(file);
     try {
-      return new SourceText(
-          nameOf(uri), text, TableFiles.beside(file, text, root, FolderFiles.TABLE_BYTES_MAX));
+      Map<String, String> beside = TableFiles.beside(file, text, root, FolderFiles.TABLE_BYTES_MAX);
+      beside.keySet().forEach(name -> dataFiles.add(file.resolveSibling(name).normalize()));
+      return new SourceText(nameOf(uri), text, beside);
     } catch (IOException unreadable) {
       return new SourceText(nameOf(uri), text);
     }

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The folders in which the server looks for rule files. Confined to the thread of the documents.
@@ -53,8 +54,27 @@ final class SearchedFolders {
         || partly.stream().anyMatch(top -> reaches(top, path) && isOwn(top, path));
   }
 
+  /** Whether a path is hidden, the output of a build, or outside of all folders. */
+  boolean skips(Path path) {
+    return Stream.concat(whole.stream(), partly.stream()).noneMatch(top -> reaches(top, path));
+  }
+
+  /** Whether a file is below a part of its project. */
+  boolean isInPart(Path file) {
+    for (Path at = ProjectLayout.parent(file); !isTop(at); at = ProjectLayout.parent(at)) {
+      if (ProjectLayout.isPart(at)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   /** Whether no project extends from a folder to its parent. */
   boolean isTop(Path folder) {
+    return isOutermost(folder) || isRepository(folder);
+  }
+
+  private boolean isOutermost(Path folder) {
     return whole.stream().noneMatch(top -> !top.equals(folder) && reaches(top, folder))
         && partly.stream()
             .noneMatch(top -> !top.equals(folder) && reaches(top, folder) && isOwn(top, folder));
@@ -63,7 +83,7 @@ final class SearchedFolders {
   /** Returns the outermost searched folder around a file. */
   Path top(Path file) {
     Path folder = ProjectLayout.parent(file);
-    while (folder.getParent() != null && !isTop(folder)) {
+    while (folder.getParent() != null && !isOutermost(folder)) {
       folder = ProjectLayout.parent(folder);
     }
     return folder;

@@ -67,6 +67,46 @@ final class NameRequestsTest {
     assertRefused(link.toUri().toString(), "a link shares");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"schema Order { x: int }", "schema A {x: int}", WORKFLOW})
+  void shouldRefuseIfARepeatedNameSetsAUseApart(String declaration) throws IOException {
+    write("billing/r.distric", "rule r { on Order when x > 1 run order }");
+    write("orders/r.distric", "rule r { when y > 1 }");
+
+    assertRefused(write("shared.distric", declaration), "billing/r.distric:1 mentions it");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {RULE, "rule r { run order { a: "})
+  void shouldRefuseIfTheProjectAroundUsesTheName(String rule) throws IOException {
+    write("rules/r.distric", rule);
+
+    assertRefused(write("rules/x/workflows/w.distric", WORKFLOW), "rules/r.distric:1 mentions it");
+  }
+
+  @Test
+  void shouldRenameBesideACopy() throws IOException {
+    write("backup/w.distric", WORKFLOW + "\n" + RULE);
+    String workflow = write("w.distric", WORKFLOW);
+    try (OpenFolder editor = new OpenFolder(folder)) {
+      assertEquals(Set.of(workflow), editor.rename(workflow, 10, "sale").keySet());
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"catalog/a.json", "a.distric"})
+  void shouldRefuseOnlyIfAnUnreadableFileCanHaveRules(String name) throws IOException {
+    String workflow = write("catalog/w.distric", WORKFLOW);
+    Path other = Files.write(folder.resolve("a.json"), new byte[] {'"', (byte) 0xe4, '"'});
+    try (OpenFolder editor = new OpenFolder(folder)) {
+      assertEquals(Set.of(workflow), editor.rename(workflow, 10, "sale").keySet());
+    }
+
+    Files.move(other, folder.resolve(name));
+
+    assertRefused(workflow, "cannot be read");
+  }
+
   @Test
   void shouldRefuseIfAFileIsTooLarge() throws IOException {
     write("r.distric", RULE + " ".repeat((int) FolderFiles.FILE_BYTES_MAX));

@@ -1,7 +1,10 @@
 package io.distric.verticle.cli.lsp;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotSame;
+import static org.junit.jupiter.api.Assertions.assertSame;
 
+import io.distric.dsl.editor.names.ProjectNames;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,6 +33,11 @@ final class ProjectLayoutTest {
         "a billing/b billing/old/c",
         "rules/a shared/b | backup/a",
         "rules/a tests/a",
+        "rules/x/a rules/x/rules/b rules/x/tests/c | rules/y/rules/b rules/y/workflows/d",
+        "rules/catalog/a rules/orders tests/b",
+        "orders/a orders/tests/b schemas/c",
+        "rules/a rules/orders/b rules/orders/tests/c",
+        "catalog/a | monitoring/tests/b",
         "catalog/a tests/b | tests/x/catalog/c",
         "rules/a rules/build/b | x/rules/c x/tests/d"
       })
@@ -74,12 +82,75 @@ final class ProjectLayoutTest {
   void shouldSkipOtherFilesAlsoWhenTheyChange() throws IOException {
     write("a .b ~c node_modules/x/d target/e");
     Files.writeString(folder.resolve("f.yaml"), "jobs: {}");
-    Files.writeString(folder.resolve("g.yaml"), "\uFEFFrules: []");
+    Files.writeString(folder.resolve("g.yaml"), "\uFEFFrules: [{id: a, actions: []}]");
     Files.write(folder.resolve("h.yaml"), new byte[] {(byte) 0xff, (byte) 0xfe});
     try (OpenFolder editor = new OpenFolder(folder)) {
       editor.change(it -> it.fileChanged(folder.toUri() + "target/e.distric"));
 
       assertEquals("a g.yaml", projects(editor));
+    }
+  }
+
+  @Test
+  void shouldSeparateRepositoriesInAPart() throws IOException {
+    write("rules/x/a rules/x/.git/c rules/y/b rules/y/.git/c");
+    try (OpenFolder editor = new OpenFolder(folder)) {
+      assertEquals("rules/x/a | rules/y/b", projects(editor));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "kind: Role\nrules:\n  - verbs: [get]",
+        "tests:\n  - name: down\n    promql_expr_test: [{expr: up}]",
+        "version: 2\nmodels:\n  - name: orders\n    columns: [{name: id, tests: [unique]}]",
+        "schedules:\n  - cron: 0 0 * * *\n    branches: {include: [main]}"
+      })
+  void shouldReadAnUnusualSectionOnlyInAPart(String text) throws IOException {
+    write("catalog/deep/a");
+    Files.writeString(folder.resolve("catalog/deep/b.yaml"), text);
+    Path other = Files.createDirectory(folder.resolve("tool")).resolve("c.yaml");
+    Files.writeString(other, text);
+    try (OpenFolder editor = new OpenFolder(folder)) {
+      assertEquals("catalog/deep/a catalog/deep/b.yaml", projects(editor));
+
+      editor.change(it -> it.open(other.toUri().toString(), text));
+
+      assertEquals("catalog/deep/a catalog/deep/b.yaml", projects(editor));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "constants: {limit: 1}",
+        "macros:\r\n  - name: large\r\n    expr: amount > 1",
+        "windows: [{name: recent, key: card, over: 1h}]",
+        "{\"schedules\":[{\"id\":\"a\",\"cron\":\"0 0 * * *\",\"workflow\":\"w\"}]}",
+        "id: a\nconditions: []"
+      })
+  void shouldReadAUsualSectionAnywhere(String text) throws IOException {
+    Files.writeString(folder.resolve("a.yaml"), text);
+    try (OpenFolder editor = new OpenFolder(folder)) {
+      assertEquals("a.yaml", projects(editor));
+    }
+  }
+
+  @Test
+  void shouldReadAgainForASkippedFileOnlyIfItHasRows() throws IOException {
+    Files.writeString(Files.createDirectory(folder.resolve("target")).resolve("t.csv"), "k\n1\n");
+    Files.writeString(folder.resolve("a.distric"), "table t from \"target/t.csv\" key k");
+    String uri = folder.toUri() + "a.distric";
+    try (OpenFolder editor = new OpenFolder(folder)) {
+      ProjectNames before = editor.ask(it -> it.names(uri));
+
+      editor.change(it -> it.fileChanged(folder.toUri() + "target/report.json"));
+      editor.change(it -> it.fileChanged(folder.toUri() + ".venv/names.txt"));
+      assertSame(before, editor.ask(it -> it.names(uri)));
+
+      editor.change(it -> it.fileChanged(folder.toUri() + "target/t.csv"));
+      assertNotSame(before, editor.ask(it -> it.names(uri)));
     }
   }
 

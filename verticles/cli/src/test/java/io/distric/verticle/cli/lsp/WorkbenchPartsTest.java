@@ -35,28 +35,28 @@ final class WorkbenchPartsTest {
 
   @Test
   void shouldRecognizeFilesWithRules() {
-    assertTrue(FolderFiles.mayContainRules("rules:\n  - id: a\n"));
-    assertTrue(FolderFiles.mayContainRules("{\n  \"workflows\": []\n}"));
-    assertTrue(FolderFiles.mayContainRules("{\"rules\":[]}"));
-    assertTrue(FolderFiles.mayContainRules("{\n    \"version\": 1,\n    \"rules\": []}"));
-    assertTrue(FolderFiles.mayContainRules("id: a\nconditions: []\n"));
+    assertTrue(RuleShapes.mayContainRules("rules:\n  - id: a\n"));
+    assertTrue(RuleShapes.mayContainRules("{\n  \"workflows\": []\n}"));
+    assertTrue(RuleShapes.mayContainRules("{\"rules\":[]}"));
+    assertTrue(RuleShapes.mayContainRules("{\n    \"version\": 1,\n    \"rules\": []}"));
+    assertTrue(RuleShapes.mayContainRules("id: a\nconditions: []\n"));
     assertFalse(
-        FolderFiles.mayContainRules("name: build\non: [push]\njobs:\n  test:\n    steps: []\n"));
-    assertFalse(FolderFiles.mayContainRules("services:\n  db:\n    image: postgres\n"));
-    assertFalse(FolderFiles.mayContainRules("{\"name\": \"x\", \"version\": \"1\"}"));
+        RuleShapes.mayContainRules("name: build\non: [push]\njobs:\n  test:\n    steps: []\n"));
+    assertFalse(RuleShapes.mayContainRules("services:\n  db:\n    image: postgres\n"));
+    assertFalse(RuleShapes.mayContainRules("{\"name\": \"x\", \"version\": \"1\"}"));
   }
 
   @Test
   void shouldRecognizeAFileWithAnySingleSection() {
     for (String section : SECTIONS) {
-      assertTrue(FolderFiles.mayContainRules(section + ":\n  - {name: a}\n"), section);
-      assertTrue(FolderFiles.mayContainRules("{\n  \"" + section + "\": []\n}"), section);
+      assertTrue(RuleShapes.mayContainRules(section + ":\n  - {name: a}\n"), section);
+      assertTrue(RuleShapes.mayContainRules("{\n  \"" + section + "\": []\n}"), section);
     }
   }
 
   @Test
   void shouldIgnoreTheNameOfASectionBelowAnotherKey() {
-    assertFalse(FolderFiles.mayContainRules("kind: ServiceMonitor\nspec:\n  endpoints: []\n"));
-    assertFalse(FolderFiles.mayContainRules("kind: Ingress\nspec:\n  rules: []\n"));
+    assertFalse(RuleShapes.mayContainRules("kind: ServiceMonitor\nspec:\n  endpoints: []\n"));
+    assertFalse(RuleShapes.mayContainRules("kind: Ingress\nspec:\n  rules: []\n"));
   }
 }
