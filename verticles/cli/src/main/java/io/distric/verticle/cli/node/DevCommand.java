@@ -5,6 +5,7 @@ import io.distric.config.NamespaceSettings;
 import io.distric.config.NodeConfig;
 import io.distric.time.NodeClock;
 import io.distric.verticle.cli.session.CliCommand;
+import io.distric.verticle.cli.session.CliException;
 import io.distric.verticle.cli.session.Session;
 import io.distric.verticle.cli.session.Terminal;
 import io.distric.verticle.node.NodeLauncher;
@@ -43,6 +44,10 @@ public final class DevCommand implements CliCommand {
 
   @Override
   public int run(Session session) throws Exception {
+    if (testClock && flags.data == null) {
+      throw CliException.usage(
+          "--test-clock needs --data with a new folder, because no node can use that folder again");
+    }
     Terminal terminal = session.terminal();
     NodeConfig loaded = flags.load(defaults(terminal)).config();
     NodeConfig config =

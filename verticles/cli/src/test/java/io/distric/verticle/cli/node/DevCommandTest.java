@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.verticle.cli.Console;
+import io.distric.verticle.cli.session.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +14,19 @@ import org.junit.jupiter.api.io.TempDir;
 final class DevCommandTest {
 
   @TempDir private Path dir;
+
+  @Test
+  void shouldRefuseATestClockInTheDefaultFolder() {
+    // given
+    Console console = new Console();
+
+    // when
+    int code = console.run("dev --test-clock");
+
+    // then
+    assertEquals(ExitCode.USAGE, code, console::err);
+    assertTrue(console.err().contains("--test-clock needs --data"), console::err);
+  }
 
   @Test
   void shouldSuggestAMessageThatMatchesTheRulesOfInit() throws IOException {
