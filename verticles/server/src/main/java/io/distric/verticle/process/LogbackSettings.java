@@ -92,6 +92,18 @@ public final class LogbackSettings extends ContextAwareBase implements Configura
     quietLibraries(context);
   }
 
+  static void hidePasswords() {
+    hidePasswords((LoggerContext) LoggerFactory.getILoggerFactory());
+  }
+
+  private static void hidePasswords(LoggerContext context) {
+    // The source reports the errors of this client, whose debug output contains passwords.
+    ch.qos.logback.classic.Logger mqtt = context.getLogger("io.vertx.mqtt");
+    if (mqtt.getLevel() == null) {
+      mqtt.setLevel(Level.OFF);
+    }
+  }
+
   private static void quietLibraries(LoggerContext context) {
     // The INFO lines of these libraries do not help users of this product.
     context.getLogger("org.apache.ratis").setLevel(Level.WARN);
@@ -113,8 +125,7 @@ public final class LogbackSettings extends ContextAwareBase implements Configura
     context.getLogger("io.vertx").setLevel(Level.WARN);
     // Warns "Connection evicted" when a client closes during a handshake.
     context.getLogger("io.vertx.core.http.impl.HttpClientConnection").setLevel(Level.ERROR);
-    // The source reports the errors of this client, whose debug output contains passwords.
-    context.getLogger("io.vertx.mqtt").setLevel(Level.OFF);
+    hidePasswords(context);
     // Repeats the same warning several times a second while a broker does not answer.
     context.getLogger("org.apache.kafka").setLevel(Level.ERROR);
   }

@@ -27,10 +27,6 @@ public final class Logging {
       java.util.logging.Logger.getLogger(
           "org.apache.ratis.thirdparty.io.grpc.netty.NettyServerHandler");
 
-  /** Would print to standard error, past the queue. */
-  private static final java.util.logging.Logger TRACING =
-      java.util.logging.Logger.getLogger("io.opentelemetry");
-
   private static volatile LogQueue queue = STANDARD_ERROR;
 
   private Logging() {}
@@ -42,11 +38,21 @@ public final class Logging {
 
   /** Whether SLF4J uses Logback, and the application has not configured it. */
   static boolean hasDefaults() {
+    return usesLogback() && LogbackSettings.hasDefaults();
+  }
+
+  /** Keeps passwords out of a log that the application has configured. */
+  static void hidePasswords() {
+    if (usesLogback()) {
+      LogbackSettings.hidePasswords();
+    }
+  }
+
+  private static boolean usesLogback() {
     return LoggerFactory.getILoggerFactory()
-            .getClass()
-            .getName()
-            .equals("ch.qos.logback.classic.LoggerContext")
-        && LogbackSettings.hasDefaults();
+        .getClass()
+        .getName()
+        .equals("ch.qos.logback.classic.LoggerContext");
   }
 
   /** Replaces the configuration of all loggers. */
@@ -57,7 +63,6 @@ public final class Logging {
             : new LogQueue(new LogFile(Path.of(config.logFile())), QUEUE_BYTES_MAX);
     LogbackSettings.apply(config, queue);
     GRPC_OF_RATIS.setLevel(java.util.logging.Level.WARNING);
-    TRACING.setLevel(java.util.logging.Level.OFF);
     RAFT_PORT.setLevel(java.util.logging.Level.SEVERE);
   }
 

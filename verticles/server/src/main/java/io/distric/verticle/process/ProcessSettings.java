@@ -23,6 +23,7 @@ public final class ProcessSettings {
     if (!logOfApplication) {
       Logging.apply(new TelemetryConfig("info", "text", ""));
     }
+    Logging.hidePasswords();
   }
 
   public static void apply(TelemetryConfig config) {
@@ -43,5 +44,6 @@ public final class ProcessSettings {
     } else if (Logging.hasDefaults()) {
       Logging.apply(config);
     }
+    Logging.hidePasswords();
   }
 }

@@ -3,8 +3,11 @@ package io.distric.verticle.launch;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.LoggerContext;
 import io.distric.config.TelemetryConfig;
 import io.distric.verticle.process.Logging;
+import io.distric.verticle.process.ProcessSettings;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,6 +26,38 @@ final class LoggingTest {
   @AfterEach
   void restore() {
     Logging.warningsOnly();
+  }
+
+  @Test
+  void shouldTurnTheMqttClientOffUnlessItHasALevel() {
+    // given
+    LoggerContext context = (LoggerContext) LoggerFactory.getILoggerFactory();
+    TelemetryConfig config = new TelemetryConfig("info", "text", "");
+    context.reset();
+    context.getLogger(Logger.ROOT_LOGGER_NAME).setLevel(Level.DEBUG);
+
+    // when
+    ProcessSettings.applyToOwnProcess(config);
+
+    // then
+    assertTrue(context.getLogger("shop").isDebugEnabled());
+    assertEquals(Level.OFF, context.getLogger("io.vertx.mqtt.impl").getEffectiveLevel());
+    context.getLogger("io.vertx.mqtt").setLevel(Level.INFO);
+    ProcessSettings.applyToOwnProcess(config);
+    assertEquals(Level.INFO, context.getLogger("io.vertx.mqtt.impl").getEffectiveLevel());
+  }
+
+  @Test
+  void shouldKeepTheWarningsOfOpenTelemetry() {
+    // given
+    java.util.logging.Logger exporter =
+        java.util.logging.Logger.getLogger("io.opentelemetry.exporter");
+
+    // when
+    Logging.warningsOnly();
+
+    // then
+    assertTrue(exporter.isLoggable(java.util.logging.Level.WARNING));
   }
 
   @Test
