@@ -19,7 +19,7 @@ import java.util.List;
  *
  * <p>The deployment completes when a coordinator has accepted the worker. When the verticle is
  * undeployed, its running tasks start again on other workers. So do tasks of the application that
- * fail while Vert.x closes.
+ * throw or have a retryable failure while Vert.x closes.
  */
 public final class WorkerVerticle extends VerticleBase {
 

@@ -53,6 +53,14 @@ final class ClosingApplicationTest {
     }
   }
 
+  private record Decline(String name, Call bank) implements TaskPlugin {
+    @Override
+    public TaskOutcome execute(TaskContext task) {
+      bank.execute(task);
+      return TaskOutcome.rejected("card_declined", "the bank has declined the card");
+    }
+  }
+
   @AfterEach
   void close() {
     Future.join(first.close(), second.close()).await();
@@ -131,6 +139,26 @@ final class ClosingApplicationTest {
       // then
       HeldCalls.await(() -> node.count("completed") == 1);
       assertEquals(0, calls.broken());
+    }
+  }
+
+  @Test
+  void shouldReportARejectionWhileVertxCloses() throws Exception {
+    try (LocalNode node = node("at_most_once: true")) {
+      // given
+      Call bank = new Call("shop.call", second.createHttpClient(), calls.url());
+      first
+          .deployVerticle(new WorkerVerticle(List.of(new Decline(bank.name(), bank))), options())
+          .await();
+      String instance = start(node);
+
+      // when
+      Future<Void> closed = first.close();
+      calls.answer();
+      closed.await();
+
+      // then
+      assertEquals("card_declined", error(node, instance));
     }
   }
 

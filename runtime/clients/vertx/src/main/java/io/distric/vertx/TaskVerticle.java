@@ -106,7 +106,9 @@ public abstract class TaskVerticle implements Deployable {
         .compose(
             created -> {
               worker = created;
-              return Futures.call("start()", this::start).compose(started -> connect());
+              return Futures.call("start()", this::start)
+                  .onFailure(failure -> Objects.requireNonNull(created).release())
+                  .compose(started -> connect());
             });
   }
 

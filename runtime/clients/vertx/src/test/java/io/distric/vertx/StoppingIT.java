@@ -14,6 +14,7 @@ import io.vertx.core.Deployable;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import io.vertx.core.VerticleBase;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.client.WebClient;
@@ -25,6 +26,8 @@ import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class StoppingIT {
 
@@ -41,8 +44,9 @@ final class StoppingIT {
     Future.join(vertx.close(), other.close()).await();
   }
 
-  @Test
-  void shouldLetTasksEndWithinTheGraceTime() throws InterruptedException {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void shouldLetTasksEndWithinTheGraceTime(boolean closes) throws InterruptedException {
     // given
     TaskHandler<JsonObject> slow =
         (input, _) ->
@@ -52,29 +56,73 @@ final class StoppingIT {
                         switch (input.getString("end")) {
                           case "code" ->
                               Future.failedFuture(new TaskException("sold_out", "none left"));
+                          case "busy" ->
+                              Future.failedFuture(new TaskException("busy", "later").retryable());
                           case "error" -> Future.failedFuture(new IOException("closed"));
                           default -> succeededFuture("first");
                         });
     String id =
         vertx
-            .deployVerticle(NODE.verticle("app.slow", JsonObject.class, slow), patient("slow"))
+            .deployVerticle(
+                NODE.verticle("app.slow", JsonObject.class, slow), patient("slow-" + closes))
             .await();
     InstanceHandle result = NODE.run("app.slow { end: \"result\" }");
     InstanceHandle code = NODE.run("app.slow { end: \"code\" }");
     InstanceHandle error = NODE.run("app.slow { end: \"error\" }");
-    started.acquire(3);
+    InstanceHandle busy = NODE.run("app.slow { end: \"busy\" }");
+    started.acquire(4);
 
     // when
-    Future<Void> undeployed = vertx.undeploy(id);
+    Future<Void> undeployed = closes ? vertx.close() : vertx.undeploy(id);
 
     // then
-    awaitDraining("slow");
+    awaitDraining("slow-" + closes);
     assertFalse(undeployed.isComplete());
     outcome.complete();
     undeployed.await();
     assertEquals(Map.of("r", "first"), result.result(PATIENCE));
     assertEquals("sold_out", errorCode(code));
-    assertHandedBack("app.slow", List.of(error));
+    assertHandedBack("app.slow", List.of(error, busy));
+  }
+
+  @Test
+  void shouldHandBackTasksWhileASlowChildStops() throws InterruptedException {
+    // given
+    Promise<Void> childEnd = Promise.promise();
+    Deployable child =
+        new VerticleBase() {
+          @Override
+          public Future<?> stop() {
+            return childEnd.future();
+          }
+        };
+    TaskVerticle parent =
+        new TaskVerticle() {
+          @Override
+          public Future<?> start() {
+            task(
+                "app.parent",
+                JsonObject.class,
+                (_, _) -> pending().compose(_ -> vertx.eventBus().request("gone", "")));
+            return vertx.deployVerticle(child);
+          }
+        };
+    vertx.deployVerticle(parent.connectTo(NODE.get().worker()), patient("parent")).await();
+    InstanceHandle instance = NODE.run("app.parent {}");
+    started.acquire();
+
+    // when
+    Future<Void> undeployed = vertx.undeploy(parent.deploymentID());
+
+    // then
+    try {
+      awaitDraining("parent");
+      outcome.complete();
+      assertHandedBack("app.parent", List.of(instance));
+    } finally {
+      childEnd.complete();
+    }
+    undeployed.await();
   }
 
   @Test
@@ -131,7 +179,9 @@ final class StoppingIT {
                 .recover(
                     error ->
                         Future.failedFuture(
-                            input.isEmpty() ? error : new TaskException("down", "no answer")));
+                            input.isEmpty()
+                                ? error
+                                : new TaskException("down", "no answer").initCause(error)));
     vertx
         .deployVerticle(NODE.verticle("app.call", JsonObject.class, call), patient("call"))
         .await();

@@ -13,6 +13,7 @@ import io.distric.client.Definition;
 import io.distric.client.InstanceHandle;
 import io.distric.client.json.Json;
 import io.vertx.core.DeploymentOptions;
+import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.ThreadingModel;
 import io.vertx.core.Vertx;
@@ -38,6 +39,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 final class TaskVerticleIT {
 
   record Cart(JsonObject customer, JsonArray items) {}
+
+  record Blobs(List<byte[]> all) {}
 
   @RegisterExtension static final SharedNode NODE = new SharedNode();
 
@@ -73,6 +76,53 @@ final class TaskVerticleIT {
   }
 
   @Test
+  void shouldReadBothAlphabetsAndWriteThatOfTheContainer() {
+    // given
+    TaskHandler<Blobs> swap =
+        (blobs, _) ->
+            succeededFuture(
+                List.of(JsonObject.of("a", blobs.all().getFirst()), blobs.all().getLast()));
+    vertx.deployVerticle(NODE.verticle("app.swap", Blobs.class, swap)).await();
+
+    // when
+    Object result = NODE.run("app.swap { all: [\"+/8=\", \"-_8\"] }").result(PATIENCE);
+
+    // then
+    assertEquals(Map.of("r", List.of(Map.of("a", "-_8"), "+/8=")), result);
+  }
+
+  @Test
+  void shouldGiveEachVerticleTheLowestFreeName() {
+    // given
+    TaskVerticle broken =
+        new TaskVerticle() {
+          @Override
+          public Future<?> start() {
+            return Future.failedFuture("no database");
+          }
+        };
+    assertThrows(
+        Exception.class,
+        vertx.deployVerticle(broken.connectTo(NODE.get().worker()), with("name", "same"))::await);
+    String first = deployAsSame("app.first");
+    deployAsSame("app.second");
+
+    // when
+    vertx.undeploy(first).await();
+    deployAsSame("app.third");
+
+    // then
+    until(
+        () ->
+            NODE.get().client().workers().list().stream()
+                .filter(worker -> worker.name().startsWith("same") && worker.slots() > 0)
+                .map(worker -> worker.name())
+                .sorted()
+                .toList()
+                .equals(List.of("same", "same-2")));
+  }
+
+  @Test
   void shouldTakeAndGiveTheJsonOfVertxInRecords() {
     // given
     TaskHandler<Cart> fill =
@@ -92,7 +142,7 @@ final class TaskVerticleIT {
     assertEquals(
         Json.parse(
             """
-            {"r": {"customer": {"a": {"bytes": "aGk="}}, "items": [12345678901234567.89, {}, []]}}
+            {"r": {"customer": {"a": {"bytes": "aGk"}}, "items": [12345678901234567.89, {}, []]}}
             """),
         result);
   }
@@ -256,6 +306,11 @@ final class TaskVerticleIT {
           Map.of("count", 3L),
           NODE.get().client().run("availability", JsonObject.of("sku", "tea")).result(PATIENCE));
     }
+  }
+
+  private String deployAsSame(String type) {
+    TaskVerticle verticle = NODE.verticle(type, JsonObject.class, (_, _) -> succeededFuture());
+    return vertx.deployVerticle(verticle, with("name", "same")).await();
   }
 
   private static String block(String label) throws IOException {

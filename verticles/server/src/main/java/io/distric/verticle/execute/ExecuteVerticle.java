@@ -39,6 +39,8 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Runs the tasks that coordinators assign to this node, reports their results and sends heartbeats.
@@ -48,6 +50,8 @@ import java.util.stream.Stream;
  * wait for a slow server do not keep tasks of other types from starting.
  */
 public final class ExecuteVerticle extends VerticleBase {
+
+  private static final Logger LOG = LoggerFactory.getLogger(ExecuteVerticle.class);
 
   private static final long TIME_LIMIT_CHECK_MILLIS = 100;
 
@@ -125,8 +129,8 @@ public final class ExecuteVerticle extends VerticleBase {
   }
 
   /**
-   * Returns failed tasks to their coordinators while the resources that they use are closing. Call
-   * it before the deployment.
+   * Returns tasks with a retryable failure to their coordinators while the resources that they use
+   * are closing. Call it before the deployment.
    *
    * @param typeIsClosing tests the name of a task type
    */
@@ -405,7 +409,14 @@ public final class ExecuteVerticle extends VerticleBase {
 
   private void onReturned(RunningAttempts.Attempt attempt, Command report) {
     if (attempts.remove(attempt)) {
-      if (report instanceof Command.FailTask && closing.test(attempt.assignment().type())) {
+      if (report instanceof Command.FailTask failed
+          && failed.retryable()
+          && closing.test(attempt.assignment().type())) {
+        LOG.warn(
+            "Task {} failed while its application stopped: {}: {}",
+            failed.task(),
+            failed.code(),
+            failed.message());
         drain();
         giveBack(attempt.assignment(), "the worker stops");
       } else {

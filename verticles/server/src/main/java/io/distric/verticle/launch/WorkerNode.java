@@ -84,7 +84,7 @@ public final class WorkerNode implements RunningMember {
   /**
    * Starts a worker in an application that can close the resources of its tasks before the worker.
    *
-   * @param closing whether it has begun to do so. Its tasks that fail then start again elsewhere
+   * @param closing whether it has begun to do so. Retryable failures then hand their tasks back
    */
   public static WorkerNode start(
       LoadedConfig loaded, List<TaskPlugin> more, BooleanSupplier closing)

@@ -44,9 +44,14 @@ final class JsonBinding {
           LocalDate.class, LocalDate::parse,
           OffsetDateTime.class, OffsetDateTime::parse,
           UUID.class, UUID::fromString,
-          byte[].class, Base64.getDecoder()::decode);
+          byte[].class, JsonBinding::bytes);
 
   private JsonBinding() {}
+
+  /** Also accepts the URL alphabet, which Vert.x writes. */
+  private static byte[] bytes(String base64) {
+    return Base64.getDecoder().decode(base64.replace('-', '+').replace('_', '/'));
+  }
 
   /**
    * Converts a value.
