@@ -15,6 +15,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Creates projects with {@code distric init --lang}, and runs the commands that it prints. */
 @Timeout(value = 15, unit = TimeUnit.MINUTES) // may download tools and libraries
@@ -93,8 +95,9 @@ final class InitProjectsIT {
     assertTrue(output.matches("(?s).* pass [1-9].*"), output);
   }
 
-  @Test
-  void shouldCreateAProjectInJavaWhoseTestsPass() throws Exception {
+  @ParameterizedTest
+  @ValueSource(strings = {"java", "vertx"})
+  void shouldCreateAMavenProjectWhoseTestsPass(String language) throws Exception {
     // given: the libraries stay out of the user's repository, where other builds would find them
     String tools =
         """
@@ -102,7 +105,7 @@ final class InitProjectsIT {
         """;
 
     // when
-    String output = run(tools + nextCommands("java"));
+    String output = run(tools + nextCommands(language));
 
     // then
     assertTrue(output.matches("(?s).*Tests run: [1-9], Failures: 0, Errors: 0.*"), output);

@@ -35,16 +35,16 @@ record Installation(Path classes) {
   Path library(ProjectLanguage language) throws IOException, CliException {
     Optional<Path> checkout = checkout();
     if (checkout.isPresent()) {
-      String folder = language == ProjectLanguage.JAVA ? BUILT : "runtime/clients";
-      return checkout.get().resolve(folder).resolve(language.word());
+      String folder = language.usesMaven() ? BUILT : "runtime/clients";
+      return checkout.get().resolve(folder).resolve(language.libraryFolder());
     }
     Path folder =
         Stream.of(near("libraries"), near("../libraries"))
-            .map(libraries -> libraries.resolve(language.word()))
+            .map(libraries -> libraries.resolve(language.libraryFolder()))
             .filter(Files::isDirectory)
             .findFirst()
             .orElseThrow(() -> missing(language));
-    if (language == ProjectLanguage.JAVA) {
+    if (language.usesMaven()) {
       return folder;
     }
     try (Stream<Path> files = Files.list(folder)) {
@@ -56,14 +56,13 @@ record Installation(Path classes) {
     return CliException.usage(
         ("--lang %s needs the library in %s; no file was written. Unpack"
                 + " distric-VERSION-libraries.tar.gz of this release beside the jar")
-            .formatted(language.word(), near("libraries").resolve(language.word())));
+            .formatted(language.word(), near("libraries").resolve(language.libraryFolder())));
   }
 
-  /** Returns the command that builds the Maven repository of a checkout, if it is missing. */
+  /** Returns the command that builds the Maven repository of a checkout, if it is incomplete. */
   Optional<List<String>> javaBuild() {
     return checkout()
-        .filter(
-            root -> !Files.exists(root.resolve(BUILT).resolve("java/io/distric/distric-worker")))
+        .filter(root -> !Files.exists(root.resolve(BUILT).resolve("java/io/distric/distric-vertx")))
         .map(
             root ->
                 List.of(

@@ -11,6 +11,7 @@ enum ProjectLanguage {
   PYTHON,
   TYPESCRIPT,
   JAVA,
+  VERTX,
   C,
   SHELL;
 
@@ -36,6 +37,15 @@ enum ProjectLanguage {
     return this != C && this != SHELL;
   }
 
+  boolean usesMaven() {
+    return this == JAVA || this == VERTX;
+  }
+
+  /** Returns the name of the folder with the library. Maven projects share one repository. */
+  String libraryFolder() {
+    return usesMaven() ? JAVA.word() : word();
+  }
+
   /** Returns the value of {@code --lang}, which is also the name of the template's folder. */
   String word() {
     return name().toLowerCase(Locale.ROOT);
@@ -48,7 +58,7 @@ enum ProjectLanguage {
     return switch (this) {
       case PYTHON, C, SHELL -> library.toString().replace("'", "'\\''");
       case TYPESCRIPT -> library.toString().replace("\\", "\\\\").replace("\"", "\\\"");
-      case JAVA -> library.toUri().getRawPath().replace("&", "&amp;");
+      case JAVA, VERTX -> library.toUri().getRawPath().replace("&", "&amp;");
     };
   }
 

@@ -57,7 +57,7 @@ record ProjectTemplate(ProjectLanguage language, Installation installation, Path
    */
   List<String> commands(String readme, String searchPath) {
     List<String> commands = new ArrayList<>();
-    if (language == ProjectLanguage.JAVA) {
+    if (language.usesMaven()) {
       installation
           .javaBuild()
           .ifPresent(

@@ -93,18 +93,20 @@ final class InitCommandTest {
 
     // then
     assertEquals(2, exit);
-    assertTrue(console.err().contains("'go' is not one of [python, typescript, java, c, shell]"));
+    assertTrue(
+        console.err().contains("'go' is not one of [python, typescript, java, vertx, c, shell]"));
   }
 
-  @Test
-  void shouldUseTheLibrariesOfAPackage() throws Exception {
+  @ParameterizedTest
+  @EnumSource(names = {"JAVA", "VERTX"})
+  void shouldUseTheLibrariesOfAPackage(ProjectLanguage language) throws Exception {
     // given
     Path home = dir.resolve("opt/R&D tools");
     create(home.resolve("bin/distric"));
     create(home.resolve("libraries/java/io/a.jar"));
     Path wheel = create(home.resolve("libraries/python/distric-2-py3-none-any.whl"));
     Installation installed = new Installation(home.resolve("lib/distric.jar"));
-    ProjectTemplate java = new ProjectTemplate(ProjectLanguage.JAVA, installed, Path.of("."));
+    ProjectTemplate java = new ProjectTemplate(language, installed, Path.of("."));
 
     // when
     Map<String, String> files = java.files();
@@ -117,15 +119,16 @@ final class InitCommandTest {
         java.commands("```sh\nmvn test\n```\nmore", dir.toString()));
   }
 
-  @Test
-  void shouldBuildTheJavaLibraryOfACheckoutFirst() throws Exception {
+  @ParameterizedTest
+  @EnumSource(names = {"JAVA", "VERTX"})
+  void shouldBuildTheJavaLibraryOfACheckoutFirst(ProjectLanguage language) throws Exception {
     // given
     create(dir.resolve("verticles/pom.xml"));
     Installation checkout = new Installation(dir.resolve("verticles/target/distric.jar"));
 
     // when
     List<String> commands =
-        new ProjectTemplate(ProjectLanguage.JAVA, checkout, Path.of("shop")).commands("", "/none");
+        new ProjectTemplate(language, checkout, Path.of("shop")).commands("", "/none");
 
     // then
     assertEquals(
