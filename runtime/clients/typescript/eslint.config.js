@@ -9,7 +9,12 @@ export default defineConfig(
   {
     languageOptions: {
       parserOptions: {
-        project: ["tsconfig.json", "test/tsconfig.json", "test/users/tsconfig.json"],
+        project: [
+          "tsconfig.json",
+          "test/tsconfig.json",
+          "test/users/tsconfig.json",
+          "../../../examples/vertx/jsconfig.json",
+        ],
         tsconfigRootDir: import.meta.dirname,
       },
     },
