@@ -95,6 +95,7 @@ final class ClusterFaultsIT {
   }
 
   @Test
+  @Tag("chosen-faults")
   void shouldLoseNothingAndRepeatNothingDespiteFaults() throws Exception {
     run(
         ClusterShape.ofProperties(),

@@ -11,13 +11,9 @@ import io.distric.qa.random.Seed;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
-import java.net.URI;
 import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -188,28 +184,13 @@ final class MemberFaultsIT {
     post(cluster, path, "application/json", json);
   }
 
-  /** Repeats the request while a log has no leader, or a coordinator is not connected yet. */
   private static void post(ClusterProcesses cluster, String path, String type, String body) {
-    HttpRequest request =
-        request(cluster, 0, path.startsWith("namespaces") ? "default" : "fraud", path)
-            .header("Content-Type", type)
-            .POST(BodyPublishers.ofString(body))
-            .build();
-    LocalCluster.await(
-        path,
-        () -> {
-          HttpResponse<String> answer = cluster.client().send(request, BodyHandlers.ofString());
-          if (answer.statusCode() / 100 != 2) {
-            throw new IOException(answer.body());
-          }
-          return true;
-        });
+    String namespace = path.startsWith("namespaces") ? "default" : "fraud";
+    new ClusterRequests(cluster, namespace).post(path, type, body);
   }
 
   private static HttpRequest.Builder request(
       ClusterProcesses cluster, int at, String namespace, String path) {
-    return HttpRequest.newBuilder(URI.create(cluster.url(at) + "/api/v1/" + path))
-        .header("Namespace", namespace)
-        .timeout(Duration.ofMinutes(1));
+    return new ClusterRequests(cluster, namespace).request(at, path);
   }
 }

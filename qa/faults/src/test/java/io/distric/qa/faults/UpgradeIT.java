@@ -1,0 +1,99 @@
+package io.distric.qa.faults;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+
+import io.distric.qa.fixtures.ClusterLoad;
+import io.distric.qa.fixtures.EventLog;
+import io.distric.qa.fixtures.LocalCluster;
+import io.distric.qa.fixtures.ProcessedOnce;
+import io.vertx.core.json.JsonObject;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Upgrades a cluster of the previous release under load, with TLS and a namespace. */
+@Tag("all")
+final class UpgradeIT {
+
+  private static final int MESSAGES_PER_SECOND = 25;
+  private static final int CLIENTS = 4;
+  private static final String JSON = "application/json";
+  private static final ClusterShape SHAPE = new ClusterShape(3, 1, 0, false);
+
+  /** The certificates switch TLS on. */
+  private static final List<ClusterFault> FAULTS =
+      List.of(ClusterFault.UPGRADE, ClusterFault.CERTIFICATES);
+
+  private static final String RULES =
+      """
+      {"rules": [{"id": "all", "when": {"expr": "true"}, "actions": [{"workflow": "pay"}]}],
+       "workflows": [{"id": "pay", "tasks": [{"id": "book", "task": "core.echo"}]}]}
+      """;
+  private static final String RULES_OF_NAMESPACE =
+      """
+      rule paid { when event_type == "go"  run pay }
+      rule ordered { when event_type == "ordered"  run order }
+      rule shipped { when event_type == "shipped"  signal order.shipped { n: 2 } with { key: "o1" } }
+      workflow pay { task book: core.sleep { duration: 200ms } }
+      workflow order {
+        key "o1"
+        task charge: core.echo { n: 40 }
+        wait shipping: signal("shipped") after charge
+        output { n: charge.result.n + shipping.result.n }
+      }
+      """;
+
+  @TempDir private Path dir;
+
+  @Test
+  void shouldLoseNothingAndContinueWaitingInstances() throws Exception {
+    assertNotNull(System.getProperty("distric.fault.jar"), "run scripts/check upgrade");
+    try (ClusterProcesses cluster = ClusterProcesses.start(dir, RULES, SHAPE, FAULTS);
+        ClusterLoad homeLoad = new ClusterLoad(cluster.urls());
+        ClusterLoad shopLoad = new ClusterLoad(cluster.urls(), "shop")) {
+      // given
+      new ClusterRequests(cluster, "default").post("namespaces", JSON, "{\"name\": \"shop\"}");
+      ClusterRequests shop = new ClusterRequests(cluster, "shop");
+      shop.post("catalog", "text/x-distric", RULES_OF_NAMESPACE);
+      String order = "instances/" + send(shop, "ordered").getJsonArray("instances").getString(0);
+      List<ClusterLoad> loads = List.of(homeLoad, shopLoad);
+      loads.forEach(load -> load.start(MESSAGES_PER_SECOND, CLIENTS));
+      awaitMore(loads);
+
+      // when
+      for (int i = 0; i < cluster.size(); i++) {
+        cluster.upgrade(i);
+        cluster.awaitNamespaces(i);
+        awaitMore(loads);
+      }
+      cluster.finishUpgrade();
+      awaitMore(loads);
+
+      // then
+      homeLoad.stop();
+      shopLoad.stop();
+      for (String url : cluster.urls()) {
+        EventLog.readIn("default", url, new ProcessedOnce(homeLoad.receipts())::isLast);
+        EventLog.readIn("shop", url, new ProcessedOnce(shopLoad.receipts())::isLast);
+      }
+      send(shop, "shipped");
+      LocalCluster.await(order, () -> shop.get(order).getString("status").equals("completed"));
+      assertEquals(JsonObject.of("n", 42), shop.get(order).getJsonObject("output"));
+    }
+  }
+
+  private static JsonObject send(ClusterRequests requests, String type) {
+    String message = JsonObject.of("message_id", type, "event_type", type).encode();
+    return new JsonObject(requests.post("messages", JSON, message));
+  }
+
+  private static void awaitMore(List<ClusterLoad> loads) {
+    for (ClusterLoad load : loads) {
+      int wanted = load.receipts().size() + 3 * MESSAGES_PER_SECOND;
+      LocalCluster.await(wanted + " receipts", () -> load.receipts().size() >= wanted);
+    }
+  }
+}
