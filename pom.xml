@@ -24,13 +24,9 @@
     <module>verticles/server</module>
     <module>verticles/cli</module>
     <module>verticles</module>
-    <module>runtime/clients/python</module>
-    <module>runtime/clients/typescript</module>
     <module>runtime/clients/java-worker</module>
     <module>runtime/clients/vertx</module>
     <module>runtime/clients/conformance</module>
-    <module>console</module>
-    <module>site</module>
     <module>examples</module>
     <module>qa</module>
     <module>qa/random</module>
@@ -38,20 +34,9 @@
   </modules>
 
   <properties>
-    <!--
-      The tests of each module belong to one of three lanes, see scripts/lane. A module that does not set skipTests
-      belongs to the lane "system".
-    -->
-    <clients.skip>false</clients.skip>
-    <system.skip>false</system.skip>
-    <faults.skip>false</faults.skip>
-    <skipTests>${system.skip}</skipTests>
+    <skipTests>false</skipTests>
     <skipITs>${skipTests}</skipITs>
 
-    <checks.skip>false</checks.skip>
-    <analyze.skip>${checks.skip}</analyze.skip>
-    <jacoco.skip.check>false</jacoco.skip.check>
-    <tests.required>false</tests.required>
     <vscode.skip>true</vscode.skip>
     <build.folder>target</build.folder>
 
@@ -59,7 +44,6 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.reporting.outputEncoding>UTF-8</project.reporting.outputEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
-    <jacoco.line.minimum>0.80</jacoco.line.minimum>
 
     <antlr.version>4.13.2</antlr.version>
     <archunit.version>1.5.0</archunit.version>
@@ -72,6 +56,7 @@
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <hikaricp.version>7.1.0</hikaricp.version>
     <jackson.version>2.23.0</jackson.version>
+    <jacoco.version>0.8.15</jacoco.version>
     <jose4j.version>0.9.6</jose4j.version>
     <json-schema-validator.version>2.0.7</json-schema-validator.version>
     <prometheus.version>1.3.10</prometheus.version>
@@ -121,13 +106,12 @@
     <!-- What hangs is ended, with a thread dump: each method, and as a last resort each module's tests (seconds). -->
     <test.timeout>5 m</test.timeout>
     <test.fork.timeout>2400</test.fork.timeout>
-    <!-- JUnit tags of tests that do not run. The profiles "all" and "long" run those with their names. -->
-    <test.excluded>all,long</test.excluded>
+    <!-- JUnit tags of tests that do not run. Shards of scripts/check run them. -->
+    <test.excluded>all,linux,long</test.excluded>
     <!-- Whether random tests run all their cases, or only a few. -->
     <test.all>false</test.all>
-    <!-- The seed of random tests. If it is empty, they use a fixed one. The time of the build serves as a new one. -->
+    <!-- The seed of random tests. If it is empty, they use a fixed one. -->
     <test.seed/>
-    <maven.build.timestamp.format>yyyyMMddHHmmssSSS</maven.build.timestamp.format>
     <!-- Whether each test class gets a line. -->
     <test.progress>false</test.progress>
     <!-- Whether the output of the tests goes to target/*-reports instead of the terminal. -->
@@ -227,12 +211,6 @@
       </dependency>
       <dependency>
         <groupId>io.distric</groupId>
-        <artifactId>distric-typescript</artifactId>
-        <version>${project.version}</version>
-        <type>pom</type>
-      </dependency>
-      <dependency>
-        <groupId>io.distric</groupId>
         <artifactId>distric-qa-random</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -244,12 +222,6 @@
       <dependency>
         <groupId>io.distric</groupId>
         <artifactId>distric-qa-system</artifactId>
-        <version>${project.version}</version>
-        <type>pom</type>
-      </dependency>
-      <dependency>
-        <groupId>io.distric</groupId>
-        <artifactId>distric-qa-faults</artifactId>
         <version>${project.version}</version>
         <type>pom</type>
       </dependency>
@@ -562,7 +534,6 @@
             <argLine>@{argLine} ${test.jvm.args} ${test.jit}</argLine>
             <forkCount>${test.forks}</forkCount>
             <reuseForks>true</reuseForks>
-            <failIfNoTests>${tests.required}</failIfNoTests>
             <systemPropertyVariables>
               <distric.all>${test.all}</distric.all>
               <distric.seed>${test.seed}</distric.seed>
@@ -678,7 +649,7 @@
         <plugin>
           <groupId>org.jacoco</groupId>
           <artifactId>jacoco-maven-plugin</artifactId>
-          <version>0.8.15</version>
+          <version>${jacoco.version}</version>
         </plugin>
       </plugins>
     </pluginManagement>
@@ -725,32 +696,6 @@
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-clean-plugin</artifactId>
-        <executions>
-          <execution>
-            <!-- The list of the slowest tests and the coverage must not count earlier builds. -->
-            <id>earlier-results</id>
-            <phase>initialize</phase>
-            <goals>
-              <goal>clean</goal>
-            </goals>
-            <configuration>
-              <excludeDefaultDirectories>true</excludeDefaultDirectories>
-              <filesets>
-                <fileset>
-                  <directory>${project.build.directory}</directory>
-                  <includes>
-                    <include>*-reports/*</include>
-                    <include>jacoco*.exec</include>
-                  </includes>
-                </fileset>
-              </filesets>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
         <executions>
           <execution>
@@ -780,18 +725,9 @@
       </modules>
     </profile>
     <profile>
-      <!-- -Pall: all static checks, coverage, and the tests that are slow or need other programs. -->
-      <id>all</id>
+      <!-- -Pchecks: the static checks of the Java code and its dependencies. -->
+      <id>checks</id>
       <properties>
-        <!-- Without any test, a module has no coverage data, and JaCoCo would skip it silently. -->
-        <tests.required>true</tests.required>
-        <jacoco.skip>${skipTests}</jacoco.skip>
-        <vscode.skip>${clients.skip}</vscode.skip>
-        <test.excluded>long</test.excluded>
-        <!-- A fault test restarts a dozen JVMs beside other tests. On two cores, this can take more than 5 minutes. -->
-        <test.timeout>15 m</test.timeout>
-        <test.all>true</test.all>
-        <test.seed>${maven.build.timestamp}</test.seed>
         <!--
           Off: ArrayRecordComponent, because batches carry bytes as they came and are never compared;
           OperatorPrecedence, because "and" before "or" needs no brackets; and NullAway in tests,
@@ -799,7 +735,6 @@
         -->
         <error-prone.main>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-(test-)?sources/.* -Xep:ArrayRecordComponent:OFF -Xep:OperatorPrecedence:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true</error-prone.main>
         <error-prone.test>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-(test-)?sources/.* -Xep:ArrayRecordComponent:OFF -Xep:OperatorPrecedence:OFF -Xep:NullAway:OFF -XepOpt:NullAway:OnlyNullMarked=true</error-prone.test>
-        <javac.doclint>all/protected,-missing</javac.doclint>
       </properties>
       <build>
         <plugins>
@@ -813,7 +748,6 @@
                   <goal>enforce</goal>
                 </goals>
                 <configuration>
-                  <skip>${checks.skip}</skip>
                   <rules>
                     <banDuplicatePomDependencyVersions/>
                     <dependencyConvergence/>
@@ -834,7 +768,6 @@
                   <goal>clean</goal>
                 </goals>
                 <configuration>
-                  <skip>${checks.skip}</skip>
                   <excludeDefaultDirectories>true</excludeDefaultDirectories>
                   <filesets>
                     <fileset>
@@ -849,103 +782,6 @@
             </executions>
           </plugin>
           <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>exec-maven-plugin</artifactId>
-            <inherited>false</inherited>
-            <executions>
-              <execution>
-                <id>check-format</id>
-                <phase>process-sources</phase>
-                <goals>
-                  <goal>exec</goal>
-                </goals>
-                <configuration>
-                  <skip>${checks.skip}</skip>
-                  <executable>${project.basedir}/config/tools/format</executable>
-                  <arguments>
-                    <argument>--check</argument>
-                  </arguments>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <groupId>org.jacoco</groupId>
-            <artifactId>jacoco-maven-plugin</artifactId>
-            <configuration>
-              <includes>
-                <!-- Instrumenting libraries would only slow the start of each JVM. -->
-                <include>io/distric/**</include>
-              </includes>
-            </configuration>
-            <executions>
-              <execution>
-                <id>agent</id>
-                <goals>
-                  <goal>prepare-agent</goal>
-                </goals>
-              </execution>
-              <execution>
-                <id>agent-integration</id>
-                <goals>
-                  <goal>prepare-agent-integration</goal>
-                </goals>
-              </execution>
-              <execution>
-                <id>merge</id>
-                <phase>verify</phase>
-                <goals>
-                  <goal>merge</goal>
-                </goals>
-                <configuration>
-                  <fileSets>
-                    <fileSet>
-                      <directory>${project.build.directory}</directory>
-                      <includes>
-                        <include>jacoco.exec</include>
-                        <include>jacoco-it.exec</include>
-                      </includes>
-                    </fileSet>
-                  </fileSets>
-                  <destFile>${project.build.directory}/jacoco-all.exec</destFile>
-                </configuration>
-              </execution>
-              <execution>
-                <id>report</id>
-                <phase>verify</phase>
-                <goals>
-                  <goal>report</goal>
-                </goals>
-                <configuration>
-                  <dataFile>${project.build.directory}/jacoco-all.exec</dataFile>
-                </configuration>
-              </execution>
-              <execution>
-                <id>check</id>
-                <phase>verify</phase>
-                <goals>
-                  <goal>check</goal>
-                </goals>
-                <configuration>
-                  <skip>${jacoco.skip.check}</skip>
-                  <dataFile>${project.build.directory}/jacoco-all.exec</dataFile>
-                  <rules>
-                    <rule>
-                      <element>BUNDLE</element>
-                      <limits>
-                        <limit>
-                          <counter>LINE</counter>
-                          <value>COVEREDRATIO</value>
-                          <minimum>${jacoco.line.minimum}</minimum>
-                        </limit>
-                      </limits>
-                    </rule>
-                  </rules>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-dependency-plugin</artifactId>
             <executions>
@@ -955,7 +791,6 @@
                   <goal>analyze-only</goal>
                 </goals>
                 <configuration>
-                  <skip>${analyze.skip}</skip>
                   <failOnWarning>true</failOnWarning>
                   <ignoreUnusedRuntime>true</ignoreUnusedRuntime>
                   <ignoredUnusedDeclaredDependencies>
@@ -1022,7 +857,7 @@
                   <compilerArgs combine.children="append">
                     <arg>${error-prone.main}</arg>
                     <!-- The checks of the tool javadoc, without the time that it needs to write pages. -->
-                    <arg>-Xdoclint:${javac.doclint}</arg>
+                    <arg>-Xdoclint:all/protected,-missing</arg>
                     <arg>-Xdoclint/package:-io.distric.grammar,-io.distric.grpc.*</arg>
                   </compilerArgs>
                 </configuration>
@@ -1041,27 +876,79 @@
       </build>
     </profile>
     <profile>
-      <!-- -Pall -Dchecks.skip=true: no static checks. -->
-      <id>without-checks</id>
-      <activation>
-        <property>
-          <name>checks.skip</name>
-          <value>true</value>
-        </property>
-      </activation>
+      <!-- -Pbuilt: tests the classes and jars of the last build. So scripts/check builds once for all its shards. -->
+      <id>built</id>
       <properties>
-        <error-prone.main/>
-        <error-prone.test/>
-        <javac.doclint>none</javac.doclint>
+        <maven.clean.skip>true</maven.clean.skip>
+        <maven.main.skip>true</maven.main.skip>
+        <assembly.skipAssembly>true</assembly.skipAssembly>
+        <protobuf.skip>true</protobuf.skip>
+        <test.progress>true</test.progress>
       </properties>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-resources-plugin</artifactId>
+              <configuration>
+                <skip>true</skip>
+              </configuration>
+            </plugin>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-compiler-plugin</artifactId>
+              <configuration>
+                <skip>true</skip>
+              </configuration>
+            </plugin>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-shade-plugin</artifactId>
+              <configuration>
+                <skip>true</skip>
+              </configuration>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+      </build>
     </profile>
     <profile>
-      <!-- -Pall,long: every short form of a long test at its full length; it takes hours. -->
+      <!-- Records the lines that the tests run, for config/tools/check-coverage. -->
+      <id>coverage</id>
+      <activation>
+        <property>
+          <name>jacoco.destFile</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.jacoco</groupId>
+            <artifactId>jacoco-maven-plugin</artifactId>
+            <configuration>
+              <includes>
+                <!-- Instrumenting libraries would only slow the start of each JVM. -->
+                <include>io/distric/**</include>
+              </includes>
+            </configuration>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>prepare-agent</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- -Plong: every short form of a long test at its full length; it takes hours. -->
       <id>long</id>
       <properties>
         <test.excluded/>
         <test.all>true</test.all>
-        <test.seed>${maven.build.timestamp}</test.seed>
         <test.jit/>
         <test.timeout>120 m</test.timeout>
         <test.fork.timeout>18000</test.fork.timeout>
@@ -1174,13 +1061,6 @@
           </plugin>
         </plugins>
       </build>
-    </profile>
-    <profile>
-      <!-- -Ppackages: builds all packages, and runs them outside of this folder. -->
-      <id>packages</id>
-      <modules>
-        <module>deploy</module>
-      </modules>
     </profile>
     <profile>
       <!-- -Ppeers: other engines beside this one, see scripts/benchmark. -->

@@ -16,7 +16,6 @@
   <description>Examples of rules and task plugins, with tests.</description>
 
   <properties>
-    <skipTests>${clients.skip}</skipTests>
     <maven.deploy.skip>true</maven.deploy.skip>
     <test.forks.integration>2</test.forks.integration>
   </properties>
@@ -35,19 +34,6 @@
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
       <scope>test</scope>
-    </dependency>
-    <dependency>
-      <!-- The tests start a worker with it. -->
-      <groupId>io.distric</groupId>
-      <artifactId>distric-typescript</artifactId>
-      <type>pom</type>
-      <scope>test</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
     </dependency>
     <dependency>
       <!-- The shop uses its package for SQL. -->

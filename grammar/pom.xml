@@ -16,9 +16,7 @@
   <description>The lexer and parser of the rule language.</description>
 
   <properties>
-    <skipTests>${clients.skip}</skipTests>
     <!-- All Java code of this module is generated. -->
-    <jacoco.skip.check>true</jacoco.skip.check>
     <maven.javadoc.skip>true</maven.javadoc.skip>
   </properties>
 

@@ -19,9 +19,6 @@
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>
-    <!-- These modules have no code of the product. -->
-    <jacoco.skip.check>true</jacoco.skip.check>
-    <exec.skip>${skipTests}</exec.skip>
   </properties>
 
   <build>

@@ -15,12 +15,6 @@
   <name>DistriC verticles</name>
   <description>The verticles for applications, the main class, and the jar with all of DistriC.</description>
 
-  <properties>
-    <!-- The tests of this module are in qa. -->
-    <tests.required>false</tests.required>
-    <jacoco.skip.check>true</jacoco.skip.check>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.distric</groupId>
@@ -164,34 +158,4 @@
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <profile>
-      <id>all</id>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>exec-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <!-- The tests of this profile start the jar several hundred times. -->
-                <id>start-up-cache</id>
-                <phase>pre-integration-test</phase>
-                <goals>
-                  <goal>exec</goal>
-                </goals>
-                <configuration>
-                  <executable>${maven.multiModuleProjectDirectory}/qa/create-cache</executable>
-                  <arguments>
-                    <argument>${distric.jar}</argument>
-                  </arguments>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-  </profiles>
 </project>

@@ -1,4 +1,4 @@
-# Runs the four lanes side by side, and builds the site and the packages. CONTRIBUTING.md describes the lanes.
+# Runs the lanes of scripts/checks/table.py side by side, and keeps the site and the packages that they build.
 name: Build
 
 on:
@@ -16,6 +16,7 @@ concurrency:
 
 env:
   LANG: C.UTF-8
+  XDG_CACHE_HOME: /tmp/cache
 
 jobs:
   lane:
@@ -24,58 +25,38 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        lane: [quick, clients, system, faults]
+        lane: [lint, quick, clients, system, faults, packages, finds]
     steps:
       - uses: actions/checkout@v6
         with:
           persist-credentials: false
+          # The test of the upgrade builds the previous release.
+          fetch-depth: 0
       - uses: ./.github/actions/tools
       - run: scripts/lane ${{ matrix.lane }}
-        if: matrix.lane != 'faults'
-      - name: Run the lane faults as root, who can create the test hosts
-        run: sudo --preserve-env env "PATH=$PATH" scripts/lane faults
-        if: matrix.lane == 'faults'
-      - name: Keep the log, the times and the reports of the tests
+        if: ${{ !contains('faults packages finds', matrix.lane) }}
+      - name: Run the lane as root, who can create disks and test hosts
+        if: ${{ contains('faults packages finds', matrix.lane) }}
+        run: |
+          # bubblewrap runs the container image in a user namespace.
+          sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
+          sudo --preserve-env env "PATH=$PATH" scripts/lane ${{ matrix.lane }}
+      - name: Keep the logs, the times and the reports of failed tests
         if: ${{ !cancelled() }}
         uses: actions/upload-artifact@v6
         with:
           name: lane-${{ matrix.lane }}
           retention-days: 14
-          path: |
-            target/lanes
-            **/target/*-reports
-
-  site:
-    runs-on: ubuntu-24.04
-    timeout-minutes: 10
-    steps:
-      - uses: actions/checkout@v6
-        with:
-          persist-credentials: false
-      - uses: actions/setup-node@v6
-        with:
-          node-version: '20'
-      - run: scripts/site
+          path: /tmp/cache/distric/check
       - uses: actions/upload-artifact@v6
+        if: matrix.lane == 'lint'
         with:
           name: site
           path: target/site
           include-hidden-files: true
           if-no-files-found: error
-
-  packages:
-    runs-on: ubuntu-24.04
-    timeout-minutes: 45
-    steps:
-      - uses: actions/checkout@v6
-        with:
-          persist-credentials: false
-      - uses: ./.github/actions/tools
-      - name: Allow user namespaces, in which bubblewrap runs the container image
-        run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
-      - run: scripts/release
-      - run: scripts/package-test
       - uses: actions/upload-artifact@v6
+        if: matrix.lane == 'packages'
         with:
           name: packages
           retention-days: 14

@@ -13,10 +13,12 @@
 
   <artifactId>distric-qa-checks</artifactId>
   <name>DistriC checks</name>
-  <description>Checks the architecture, the sources, the links, the public signatures and the coverage.</description>
+  <description>Checks the architecture, the sources, the links and the public signatures.</description>
 
   <properties>
     <test.forks>2</test.forks>
+    <!-- The planted violations use libraries on purpose. -->
+    <mdep.analyze.skip>true</mdep.analyze.skip>
   </properties>
 
   <dependencies>
@@ -64,63 +66,4 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
-
-  <profiles>
-    <profile>
-      <id>all</id>
-      <properties>
-        <!-- The planted violations use libraries on purpose. -->
-        <analyze.skip>true</analyze.skip>
-      </properties>
-      <dependencies>
-        <dependency>
-          <!-- Its tests count for the coverage of the verticles. -->
-          <groupId>io.distric</groupId>
-          <artifactId>distric-qa-system</artifactId>
-          <type>pom</type>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>io.distric</groupId>
-          <artifactId>distric-qa-faults</artifactId>
-          <type>pom</type>
-          <scope>test</scope>
-        </dependency>
-      </dependencies>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.jacoco</groupId>
-            <artifactId>jacoco-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>verticles</id>
-                <phase>post-integration-test</phase>
-                <goals>
-                  <goal>report-aggregate</goal>
-                </goals>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>exec-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>coverage</id>
-                <phase>verify</phase>
-                <goals>
-                  <goal>exec</goal>
-                </goals>
-                <configuration>
-                  <executable>${maven.multiModuleProjectDirectory}/config/tools/check-coverage</executable>
-                  <commandlineArgs>${jacoco.line.minimum} ${project.build.directory}/site/jacoco-aggregate/jacoco.csv</commandlineArgs>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-  </profiles>
 </project>

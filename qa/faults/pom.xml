@@ -16,7 +16,6 @@
   <description>Kills, pauses and floods processes, and checks that nothing is lost. Tests alerts, chart and installation.</description>
 
   <properties>
-    <skipTests>${faults.skip}</skipTests>
     <test.forks.integration>2</test.forks.integration>
     <test.progress>true</test.progress>
   </properties>
@@ -103,58 +102,4 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
-
-  <profiles>
-    <profile>
-      <id>all</id>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>exec-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>alerts</id>
-                <phase>integration-test</phase>
-                <goals>
-                  <goal>exec</goal>
-                </goals>
-                <configuration>
-                  <executable>${maven.multiModuleProjectDirectory}/scripts/check-monitoring</executable>
-                  <workingDirectory>${maven.multiModuleProjectDirectory}</workingDirectory>
-                </configuration>
-              </execution>
-              <execution>
-                <id>chart</id>
-                <phase>integration-test</phase>
-                <goals>
-                  <goal>exec</goal>
-                </goals>
-                <configuration>
-                  <executable>${maven.multiModuleProjectDirectory}/scripts/chart-test</executable>
-                  <workingDirectory>${maven.multiModuleProjectDirectory}</workingDirectory>
-                </configuration>
-              </execution>
-              <execution>
-                <!-- It measures times, so it runs after the other tests. It needs root. -->
-                <id>hosts</id>
-                <phase>post-integration-test</phase>
-                <goals>
-                  <goal>exec</goal>
-                </goals>
-                <configuration>
-                  <executable>${maven.multiModuleProjectDirectory}/scripts/hosts-test</executable>
-                  <workingDirectory>${maven.multiModuleProjectDirectory}</workingDirectory>
-                  <arguments>
-                    <argument>--jar</argument>
-                    <argument>${distric.jar}</argument>
-                  </arguments>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-  </profiles>
 </project>

@@ -14,8 +14,4 @@
   <artifactId>distric-qa-random</artifactId>
   <name>DistriC random tests</name>
   <description>The seed and the number of cases of random tests.</description>
-
-  <properties>
-    <tests.required>false</tests.required>
-  </properties>
 </project>

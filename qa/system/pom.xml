@@ -20,8 +20,6 @@
     <test.forks>4</test.forks>
     <test.forks.integration>2</test.forks.integration>
     <test.progress>true</test.progress>
-    <!-- True: -Pall does not repeat tests with several event loops. -->
-    <several-loops.skip>false</several-loops.skip>
   </properties>
 
   <dependencies>
@@ -155,44 +153,9 @@
 
   <profiles>
     <profile>
-      <id>all</id>
+      <id>built</id>
       <build>
         <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <executions>
-              <execution>
-                <!-- Two cores give a node one event loop. With more, its messages cross threads. -->
-                <id>several-loops</id>
-                <goals>
-                  <goal>test</goal>
-                </goals>
-                <configuration>
-                  <skip>${several-loops.skip}</skip>
-                  <reportNameSuffix>several-loops</reportNameSuffix>
-                  <systemPropertyVariables>
-                    <distric.severalLoops>true</distric.severalLoops>
-                  </systemPropertyVariables>
-                  <includes>
-                    <include>io/distric/qa/decisions/*Test.java</include>
-                    <include>io/distric/qa/api/BinaryMessagesTest.java</include>
-                    <include>io/distric/qa/api/GrpcClientsTest.java</include>
-                    <include>io/distric/qa/api/MessageFormatsTest.java</include>
-                    <include>io/distric/qa/api/MessageSocketTest.java</include>
-                    <include>io/distric/qa/api/MessagesTest.java</include>
-                    <include>io/distric/qa/api/TcpMessagesTest.java</include>
-                    <include>io/distric/qa/api/ValidationTest.java</include>
-                    <include>io/distric/qa/access/EndpointsTest.java</include>
-                    <include>io/distric/qa/workflows/BusinessKeyNodeTest.java</include>
-                    <include>io/distric/qa/workflows/MessageSendTest.java</include>
-                    <include>io/distric/qa/workflows/RetryOrderTest.java</include>
-                    <include>io/distric/qa/workflows/RuleSignalsNodeTest.java</include>
-                  </includes>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-dependency-plugin</artifactId>
@@ -205,7 +168,6 @@
                   <goal>copy</goal>
                 </goals>
                 <configuration>
-                  <skip>${exec.skip}</skip>
                   <stripVersion>true</stripVersion>
                   <outputDirectory>${project.build.directory}/client</outputDirectory>
                   <artifactItems>

@@ -15,11 +15,6 @@
   <name>DistriC peers</name>
   <description>Other engines on the same rules and messages. Built under the profile peers; never shipped.</description>
 
-  <properties>
-    <!-- Benchmarks without tests. -->
-    <tests.required>false</tests.required>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.distric</groupId>

@@ -19,8 +19,6 @@
     <!-- The worker library runs on Java 17. -->
     <maven.compiler.release>17</maven.compiler.release>
     <!-- All of its Java is generated. -->
-    <jacoco.skip.check>true</jacoco.skip.check>
-    <tests.required>false</tests.required>
     <maven.javadoc.skip>true</maven.javadoc.skip>
   </properties>
 

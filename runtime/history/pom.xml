@@ -16,7 +16,6 @@
   <description>Optional packages for databases: a history, and the task sql.query.</description>
 
   <properties>
-    <skipTests>${faults.skip}</skipTests>
     <test.forks>2</test.forks>
   </properties>
 

@@ -15,12 +15,6 @@
   <name>DistriC S3</name>
   <description>Optional client of S3, to which clusters write their backups.</description>
 
-  <properties>
-    <skipTests>${faults.skip}</skipTests>
-    <!-- All tests need a server, so the quick lane has none. -->
-    <tests.required>false</tests.required>
-  </properties>
-
   <dependencyManagement>
     <dependencies>
       <dependency>

@@ -16,7 +16,6 @@
   <description>Optional clients of brokers, from which nodes read messages.</description>
 
   <properties>
-    <skipTests>${faults.skip}</skipTests>
     <test.forks>2</test.forks>
   </properties>
 

@@ -16,8 +16,6 @@
   <description>The commands of distric, among them the language server.</description>
 
   <properties>
-    <!-- qa/checks checks the coverage, because the system tests count too. -->
-    <jacoco.skip.check>true</jacoco.skip.check>
     <test.forks>2</test.forks>
   </properties>
 

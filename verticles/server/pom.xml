@@ -16,8 +16,6 @@
   <description>Threads, sockets and time for the parts of a node.</description>
 
   <properties>
-    <!-- qa/checks checks the coverage, because the system tests count too. -->
-    <jacoco.skip.check>true</jacoco.skip.check>
     <!-- Many tests mostly wait, so there are more JVMs than cores. -->
     <test.forks>3</test.forks>
   </properties>

@@ -16,7 +16,6 @@
   <description>Checks that a worker follows the protocol. The jar of a node has all libraries that it needs.</description>
 
   <properties>
-    <skipTests>${clients.skip}</skipTests>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
 
@@ -86,19 +85,6 @@
       <groupId>io.distric</groupId>
       <artifactId>distric-vertx</artifactId>
       <version>${project.version}</version>
-      <type>pom</type>
-      <scope>test</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
-    <dependency>
-      <!-- The tests start a worker with it. -->
-      <groupId>io.distric</groupId>
-      <artifactId>distric-typescript</artifactId>
       <type>pom</type>
       <scope>test</scope>
       <exclusions>

@@ -16,7 +16,6 @@
   <description>Runs tasks in a Java application, and starts a node for its tests. It needs Java 17.</description>
 
   <properties>
-    <skipTests>${clients.skip}</skipTests>
     <maven.compiler.release>17</maven.compiler.release>
     <maven.compiler.testRelease>25</maven.compiler.testRelease>
     <grpc.version>1.85.1</grpc.version>

@@ -16,7 +16,6 @@
   <description>Client for the HTTP API. It needs Java 17, and no other library.</description>
 
   <properties>
-    <skipTests>${clients.skip}</skipTests>
     <maven.compiler.release>17</maven.compiler.release>
     <maven.compiler.testRelease>25</maven.compiler.testRelease>
   </properties>

@@ -16,7 +16,6 @@
   <description>Runs tasks in a verticle. It needs Java 17 and Vert.x 5.</description>
 
   <properties>
-    <skipTests>${clients.skip}</skipTests>
     <maven.compiler.release>17</maven.compiler.release>
     <maven.compiler.testRelease>25</maven.compiler.testRelease>
   </properties>

@@ -3,8 +3,8 @@ package io.distric.qa.random;
 import java.util.SplittableRandom;
 
 /**
- * The seed of all random tests. It is fixed, so that one commit always gives the same result. The
- * long builds set a new one with {@code -Ddistric.seed}.
+ * The seed of all random tests. It is fixed, so that one commit always gives the same result.
+ * {@code scripts/check --explore} sets a new one with {@code -Ddistric.seed}.
  */
 public final class Seed {
 

@@ -1,0 +1,116 @@
+"""Runs shards, and records their results."""
+
+from __future__ import annotations
+
+import time
+from pathlib import Path
+
+from checks import process, records, reports
+from checks.records import Records, Result
+from checks.shard import OPTIONAL_LANE, Shard, Table
+from checks.tree import TEST_FOLDER, Tree
+
+MINUTES_MAX = 40
+OPTIONAL_MINUTES_MAX = 12 * 60
+SHOWN_LINES = 80
+
+
+class Runner:
+    """Tests the tree as it is when the runner is created."""
+
+    def __init__(self, table: Table) -> None:
+        self._table = table
+        self._tree = Tree(table.root)
+        self._met: dict[str, bool] = {}
+        self._changed: set[str] = set()
+        self.records = Records(table, self._tree)
+        self.not_run: dict[str, str] = {}
+        """Why shards have no result from this call."""
+
+    def run(self, shard: Shard) -> reports.Report | None:
+        """Returns the report, or None if the shard has no result."""
+        if obstacle := self._obstacle(shard):
+            self.not_run[shard.name] = obstacle
+            return None
+        root, folder = self._table.root, self.records.begin(shard)
+        print(f"{shard.name} runs; its output is in {folder / 'log'}", flush=True)
+        classes = self._tree.test_classes(shard)
+        reports.forget(root, classes)
+        earlier = [str(self.records.runs(other)[-1]) for other in self.records.before(shard)]
+        began = time.monotonic()
+        succeeded = process.run(
+            [shard.command, shard.name, *earlier],
+            root,
+            folder / "log",
+            _variables(shard, classes, folder),
+            OPTIONAL_MINUTES_MAX if shard.lane == OPTIONAL_LANE else MINUTES_MAX,
+        )
+        seconds = round(time.monotonic() - began)
+        report = reports.collect(root, classes, folder)
+        if shard.tests and not report.tests:
+            report.problems.append("no test has run")
+        passed = succeeded and not report.problems and not report.failed_classes
+        if not passed:
+            _print_failure(folder, report)
+        elif shard.gives:
+            self._met[shard.gives] = True
+        if change := self._change(shard):
+            self.not_run[shard.name] = change
+            return None
+        commit = self._tree.commit()
+        records.write(folder, Result(passed, commit, shard.seed, seconds, report.tests))
+        return report
+
+    def recheck(self, shards: list[Shard]) -> None:
+        """Counts shards as not run if their files have changed while other shards ran."""
+        now = Records(self._table, Tree(self._table.root))
+        for shard in shards:
+            if now.key(shard) != self.records.key(shard):
+                self.not_run.setdefault(shard.name, "its files have changed during this call")
+
+    def _obstacle(self, shard: Shard) -> str:
+        for other in self.records.before(shard):
+            if other.name in self.not_run or not self.records.has_passed(other):
+                return f"{other.name} has not passed"
+        for need in shard.needs.split():
+            if not self._meet(need):
+                return f"it needs {need}"
+        return self._change(shard)
+
+    def _meet(self, need: str) -> bool:
+        if need not in self._met:
+            root = self._table.root
+            log = root / f"target/check/{need}.log"
+            log.write_text("")
+            print(f"preparing {need}", flush=True)
+            self._met[need] = process.run([self._table.needs[need]], root, log, {}, MINUTES_MAX)
+            if not self._met[need]:
+                print(f"`{self._table.needs[need]}` has failed.", process.tail(log, 30), sep="\n")
+        return self._met[need]
+
+    def _change(self, shard: Shard) -> str:
+        """Names a changed input. One that was changed back counts too: the build may have it."""
+        now = Tree(self._table.root)
+        self._changed |= {path for path, _ in now.files.items() ^ self._tree.files.items()}
+        inputs = {*now.select(shard.inputs), *self._tree.select(shard.inputs)}
+        changed = sorted(self._changed & inputs)
+        return f"{changed[0]} has changed during this call" if changed else ""
+
+
+def _variables(shard: Shard, classes: list[str], folder: Path) -> dict[str, str]:
+    parts = [source.split(TEST_FOLDER) for source in classes]
+    return {
+        "SEED": str(shard.seed),
+        "OUT": str(folder),
+        "MODULES": ",".join(sorted({module for module, _ in parts})),
+        "UNIT": ",".join(name for _, name in parts if name.endswith("Test.java")) or "none",
+        "INTEGRATION": ",".join(name for _, name in parts if name.endswith("IT.java")) or "none",
+    }
+
+
+def _print_failure(folder: Path, report: reports.Report) -> None:
+    for output in sorted(folder.glob("*-output.txt")):
+        print(f"== {output}", process.tail(output, SHOWN_LINES // 4), sep="\n")
+    lines = (folder / "log").read_text("utf-8", "replace").splitlines()
+    shown = [line[:500] for line in lines if "[INFO]" not in line][-SHOWN_LINES:]
+    print(f"== {folder / 'log'}", *shown, *report.problems, sep="\n", flush=True)

@@ -1,0 +1,218 @@
+"""All tests of the project, in the order in which they run. test_table.py finds missing ones."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+from checks.shard import Shard, Table
+
+PREVIOUS_RELEASE = "23f26993e"
+
+NEEDS = {
+    # Maven would keep the copies of deleted resources.
+    "build": "find . -name node_modules -prune -o -type f ! -name '*.class'"
+    " '(' -path '*/target/classes/*' -o -path '*/target/test-classes/*' ')' -exec rm {} +"
+    " && mvn -B package -DskipTests",
+    # The tests start the jar several hundred times.
+    "start-up-cache": 'qa/create-cache "$PWD/verticles/target/distric.jar"',
+    "typescript": "runtime/clients/typescript/scripts/verify build",
+    "vsix": "scripts/extension",
+    "previous-release": f"config/tools/find-release {PREVIOUS_RELEASE}",
+    "linux": '[ "$(uname)" = Linux ]',
+    "root": '[ "$(id -u)" = 0 ]',
+    "loop-disks": "losetup --find && command -v mkfs.ext4 && command -v fsfreeze",
+    **{name: f"command -v {name}" for name in ("npm", "openssl", "dpkg-deb")},
+    **{
+        file.name.removeprefix("find-"): f"config/tools/{file.name}"
+        for file in (Path(__file__).resolve().parents[2] / "config/tools").glob("find-*")
+    },
+}
+
+WITHOUT_SHARD = {
+    "scripts/dmn-tck": "needs the cases of the DMN TCK, which belong to another project",
+    "scripts/model-check": "needs XGBoost, LightGBM and a data set",
+    "scripts/benchmark": "measures speed, which depends on the machine",
+    "scripts/conformance": "ConformanceIT runs this suite for each library",
+    "scripts/crash-test": "runs CrashIT with a chosen number of rounds",
+    "scripts/fault-test": "runs the tests of the lane faults with chosen rounds and rates",
+}
+
+# Inputs. Many tests run the examples of the manual, and so depend on it.
+BUILD = "pom.xml .mvn config qa/pom.xml qa/random"
+LANGUAGE = f"{BUILD} grammar/pom.xml grammar/src/main rule-dsl/pom.xml rule-dsl/src/main"
+ENGINE = f"{LANGUAGE} runtime/pom.xml runtime/task-api runtime/core/pom.xml runtime/core/src/main"
+JAR = (
+    f"{ENGINE} runtime/grpc-api runtime/clients/java/pom.xml runtime/clients/java/src/main"
+    " verticles/*pom.xml verticles/*src/main examples/payments distric qa/create-cache"
+)
+NO_CONSOLE = "!verticles/server/src/main/resources/io/distric/verticle/console"
+NODE = f"{JAR} qa/fixtures {NO_CONSOLE}"
+MANUAL = "README.md CHANGELOG.md docs examples deploy"
+LIBRARIES = "runtime/clients scripts/libraries scripts/conformance qa/released qa/checks LICENSE"
+OF_LANGUAGE = f"{LANGUAGE} {MANUAL} grammar console/src/rules qa/released */openapi.json"
+OF_ENGINE = f"{ENGINE} {MANUAL} qa/released"
+OF_SERVER = f"{JAR} {MANUAL} {LIBRARIES}"
+OF_SYSTEM = f"{OF_SERVER} verticles qa/fixtures rule-dsl/src/test/resources"
+OF_EXTENSION = "grammar console/src config/tools scripts/extension LICENSE"
+OF_CLIENTS = f"{JAR} {MANUAL} {LIBRARIES} {NO_CONSOLE}"
+
+# Java tests.
+CORE = "runtime/task-api runtime/core"
+OPTIONAL_PACKAGES = "runtime/history runtime/sources runtime/s3"
+JAVA_LIBRARIES = "runtime/clients !runtime/clients/conformance"
+CLUSTERS = "qa/system/*/cluster qa/system/*/namespaces qa/system/*/hosts qa/system/*/released"
+PROCESSES = "qa/faults/*/GrowthIT.java qa/faults/*/MemberFaultsIT.java qa/faults/*/RecoveryIT.java"
+CLUSTER_FAULTS = "qa/faults/*/ClusterFaultsIT.java"
+UPGRADE = "qa/faults/*/UpgradeIT.java"
+PROXY = "qa/faults/*/WorkersBehindNginxTest.java"
+# Two cores give a node one event loop. With more, the messages of these tests cross threads.
+MESSAGES = "qa/system/*/decisions " + " ".join(
+    f"qa/system/*/{name}Test.java"
+    for name in (
+        *("BinaryMessages", "GrpcClients", "MessageFormats", "MessageSocket", "Messages"),
+        *("TcpMessages", "Validation", "Endpoints", "BusinessKeyNode", "MessageSend"),
+        *("RetryOrder", "RuleSignalsNode"),
+    )
+)
+
+# Options of Maven. Without them, a shard runs its part of a plain `mvn verify`.
+FULL = "-Dtest.excluded=long -Dtest.all=true '-Dtest.timeout=15 m'"
+TAGGED = f"{FULL} -Dgroups=all"
+LINUX = "-Dtest.excluded=all,long -Dgroups=linux"
+LONG = "-Plong"
+COVERED = '"-Djacoco.destFile=$OUT/jacoco.exec"'
+
+
+def java(
+    name: str, lane: str, tests: str, options: str, inputs: str, needs: str = "", marker: str = ""
+) -> Shard:
+    """A shard of Java tests. It also depends on their modules."""
+    command = (
+        'mvn -B verify -Pbuilt --fail-at-end -pl "$MODULES" -am "-Dtest.seed=$SEED"'
+        ' "-Dtest=$UNIT" -Dsurefire.failIfNoSpecifiedTests=false'
+        f' "-Dit.test=$INTEGRATION" -Dfailsafe.failIfNoSpecifiedTests=false {options}'
+    )
+    modules = sorted({path.split("/*")[0] for path in tests.split() if not path.startswith("!")})
+    cache = "start-up-cache" if JAR in inputs else ""
+    inputs = " ".join([inputs, *modules])
+    return Shard(name, lane, command, inputs, f"{needs} build {cache}", tests=tests, marker=marker)
+
+
+def faults(name: str, kinds: str, needs: str = "", options: str = "") -> Shard:
+    """Causes each of some kinds of ClusterFault once, under load."""
+    options = f"{FULL} -Dgroups=chosen-faults -Ddistric.faults={kinds} {options}"
+    return java(name, "faults", CLUSTER_FAULTS, options, NODE, f"linux {needs}")
+
+
+def coverage(lane: str, after: str, modules: str) -> Shard:
+    command = f'config/tools/check-coverage "{modules}" "$@"'
+    return Shard(f"{lane}-coverage", lane, command, "config/tools", "build", after=after)
+
+
+def without(tests: str) -> str:
+    return " ".join("!" + path for path in tests.split())
+
+
+PYTHON = "runtime/clients/python/tools/check"
+TYPESCRIPT = "runtime/clients/typescript/scripts/verify"
+
+# fmt: off
+SHARDS = [
+    # These need no build, so they fail early.
+    Shard("links", "lint", "scripts/site", ".", "npm"),
+    Shard("console-lint", "lint", "console/verify lint", f"console grammar {JAR}", "npm"),
+    Shard("python-lint", "lint", f"{PYTHON} lint", f"{OF_CLIENTS} scripts", "python"),
+    Shard("typescript-lint", "lint", f"{TYPESCRIPT} lint", OF_CLIENTS, "npm typescript"),
+    Shard("extension-lint", "lint", "grammar/vscode/verify lint", OF_EXTENSION, "npm"),
+    Shard("format", "lint", "config/tools/format --check", "*.java pom.xml config/tools", "jdk"),
+    Shard("scripts", "lint", f"{PYTHON} scripts", ".", "python"),
+
+    Shard("static", "quick", "mvn -B verify -Pchecks -DskipTests",
+          "*.java *.g4 *.proto *pom.xml .mvn", "jdk", gives="build"),
+    java("sources", "quick", "qa/checks", FULL, ".", "python"),
+    java("language", "quick", "grammar rule-dsl", "", OF_LANGUAGE),
+    java("engine", "quick", CORE, "", OF_ENGINE),
+    java("server", "quick", "verticles", "", OF_SERVER),
+    java("nodes", "quick", f"qa/system qa/faults {OPTIONAL_PACKAGES}", COVERED, OF_SYSTEM),
+    java("linux", "quick", "runtime verticles qa/system qa/faults", LINUX,
+         f"{OF_SYSTEM} {NO_CONSOLE}", "linux", '@Tag("linux")'),
+
+    java("java-libraries", "clients", JAVA_LIBRARIES, f"{FULL} {COVERED}", OF_CLIENTS),
+    Shard("python", "clients", f"{PYTHON} test", OF_CLIENTS, "python build"),
+    Shard("typescript", "clients", f"{TYPESCRIPT} test", OF_CLIENTS, "npm typescript build"),
+    java("conformance", "clients", "runtime/clients/conformance", f"{FULL} {COVERED}",
+         f"{NODE} {LIBRARIES}", "npm python typescript"),
+    java("examples", "clients", "examples", f"{FULL} {COVERED}", f"{OF_CLIENTS} runtime/history",
+         "npm python typescript postgresql alertmanager"),
+    Shard("console", "clients", "console/verify test", f"{JAR} console docs examples qa/system",
+          "npm chromium build"),
+    java("extension-package", "clients", "grammar", TAGGED, f"{LANGUAGE} {OF_EXTENSION}",
+         "npm vsix"),
+    Shard("editor", "clients", "grammar/vscode/verify test",
+          f"{JAR} {OF_EXTENSION} examples", "npm chromium code-server build"),
+    Shard("site", "clients", "site/verify", ".", "npm chromium"),
+    coverage("clients", "java-libraries conformance examples",
+             "runtime/clients/java runtime/clients/java-worker runtime/clients/vertx"
+             " runtime/clients/conformance examples"),
+
+    java("language-full", "system", "rule-dsl", f"{FULL} {COVERED}", OF_LANGUAGE),
+    java("engine-full", "system", CORE, f"{FULL} {COVERED}", OF_ENGINE, "linux cc"),
+    java("server-full", "system", "verticles", f"{FULL} {COVERED}", OF_SERVER, "linux cc make"),
+    java("nodes-full", "system", f"qa/system {without(CLUSTERS)}", f"{TAGGED} {COVERED}",
+         OF_SYSTEM, "linux npm openssl python cc make"),
+    java("clusters", "system", CLUSTERS, f"{TAGGED} {COVERED}", f"{OF_SYSTEM} {NO_CONSOLE}",
+         "linux openssl python"),
+    java("nodes-random", "system", "qa/system", "-Dtest.all=true", f"{NODE} verticles",
+         marker="Cases.of("),
+    java("several-loops", "system", MESSAGES, f"{FULL} -Ddistric.severalLoops=true",
+         f"{OF_SYSTEM} {NO_CONSOLE}", "npm"),
+    coverage("system", "nodes language-full engine-full server-full nodes-full clusters",
+             f"rule-dsl {CORE} verticles,verticles/server,verticles/cli"),
+
+    java("crashes", "faults",
+         "qa/faults " + without(f"{PROCESSES} {CLUSTER_FAULTS} {UPGRADE} {PROXY}"), FULL, NODE,
+         "linux"),
+    java("members", "faults", PROCESSES, FULL, NODE, "linux"),
+    java("mistakes", "faults", CLUSTER_FAULTS, FULL, NODE, "linux"),
+    faults("network", "SILENCE,DEAFNESS,PACKET_LOSS,CERTIFICATES"),
+    faults("clocks", "CLOCK_AHEAD,CLOCK_BEHIND", "faketime"),
+    faults("disks", "FULL_DISK,HANGING_DISK,POWER_FAILURE,FULL_DISK_RESTART", "root loop-disks"),
+    faults("two-of-five", "KILL_TWO", options="-Ddistric.fault.coordinators=5"),
+    java("upgrade", "faults", UPGRADE,
+         f'{FULL} "-Ddistric.fault.jar=$({NEEDS["previous-release"]})"', NODE,
+         "linux previous-release"),
+    java("proxy", "faults", PROXY, FULL, f"{NODE} docs/connect docs/reference", "nginx"),
+    java("other-servers", "faults", OPTIONAL_PACKAGES, f"{FULL} {COVERED} -T1", NODE,
+         "postgresql mosquitto seaweedfs"),
+    coverage("faults", "other-servers", OPTIONAL_PACKAGES),
+
+    Shard("alerts", "packages", "scripts/check-monitoring",
+          "deploy/monitoring scripts/check-monitoring config/tools", "promtool"),
+    Shard("chart", "packages", "scripts/chart-test",
+          "pom.xml config deploy docs/operate scripts/chart-test", "openssl kubernetes"),
+    Shard("release", "packages", "scripts/release && scripts/package-test",
+          f"{OF_SERVER} runtime grammar console scripts !scripts/checks",
+          "linux npm openssl dpkg-deb python bwrap"),
+    Shard("hosts", "packages", "scripts/hosts-test --jar verticles/target/distric.jar",
+          f"{OF_CLIENTS} scripts/hosts scripts/hosts-test",
+          "linux root dpkg-deb host-programs python build"),
+
+    # Optional: tests at full length. Some take hours.
+    java("language-long", "long", "rule-dsl", LONG, OF_LANGUAGE),
+    java("engine-long", "long", CORE, LONG, OF_ENGINE, "linux cc"),
+    java("nodes-long", "long", "verticles qa/system", LONG, OF_SYSTEM,
+         "linux npm openssl python cc make"),
+    java("conformance-long", "long", "runtime/clients/conformance", LONG, f"{NODE} {LIBRARIES}",
+         "npm python typescript"),
+    java("faults-long", "long", f"qa/faults !{UPGRADE} !{PROXY}", LONG, NODE, "linux"),
+    Shard("outage", "long", "scripts/outage-test", f"{NODE} runtime/history scripts/outage-test",
+          "linux postgresql build"),
+    Shard("gossip", "long",
+          'for test in kill pause loss; do scripts/gossip-test $test --seed "$SEED"; done',
+          f"{NODE} scripts/gossip-test", "linux build"),
+    Shard("defects", "long", "DISTRIC_SEED=$SEED scripts/defect-test",
+          f"{NODE} qa/faults scripts/defect-test scripts/fault-test", "linux build"),
+]
+# fmt: on
+
+TABLE = Table(Path(__file__).resolve().parents[2], SHARDS, NEEDS)

@@ -1,0 +1,192 @@
+"""Runs the command with small tables, in a repository of its own."""
+
+import os
+import re
+import subprocess
+import sys
+from pathlib import Path
+
+import pytest
+
+from checks.shard import Shard
+
+
+class Project:
+    def __init__(self, folder):
+        self.root = folder / "project"
+        self.shards = []
+        self.needs = {}
+        self.variables = {
+            **os.environ,
+            "XDG_CACHE_HOME": str(folder / "cache"),
+            "PYTHONPATH": str(Path(__file__).parents[1]),
+        }
+        for path in ("a/file", "ab/file", "qa/finds.txt", "target/ran"):
+            self.write(path, "")
+        self.write(".gitignore", "target\n")
+        subprocess.run(["git", "init", "-q"], cwd=self.root, check=True)
+        self.commit()
+
+    def write(self, path, text):
+        (self.root / path).parent.mkdir(parents=True, exist_ok=True)
+        (self.root / path).write_text(text)
+
+    def commit(self):
+        git = "git -c user.name=test -c user.email=test@example.com -c commit.gpgsign=false"
+        subprocess.run(f"git add -A && {git} commit -qm x", shell=True, cwd=self.root, check=True)
+
+    def add(self, name, command="true", inputs="a", lane="quick", **more):
+        self.shards.append(Shard(name, lane, f"echo $0 >>target/ran; {command}", inputs, **more))
+
+    def start(self, *arguments):
+        self.write("target/ran", "")
+        program = (
+            "from checks.command import main; from checks.shard import *;"
+            f"raise SystemExit(main(Table(Path.cwd(), {self.shards}, {self.needs})))"
+        )
+        return subprocess.Popen(
+            [sys.executable, "-B", "-c", program, *arguments],
+            cwd=self.root,
+            env=self.variables,
+            stdout=subprocess.PIPE,
+            stderr=subprocess.STDOUT,
+            text=True,
+        )
+
+    def check(self, *arguments):
+        """Returns the exit code, and the names of the shards that have run."""
+        process = self.start(*arguments)
+        self.output = process.communicate(timeout=120)[0]
+        assert "Traceback" not in self.output
+        self.states = dict(
+            re.findall(r"(?m)^\w+ +(\S+) +(passed|failed|flaky|not run)", self.output)
+        )
+        return process.returncode, " ".join((self.root / "target/ran").read_text().split())
+
+
+@pytest.fixture
+def project(tmp_path):
+    return Project(tmp_path)
+
+
+@pytest.mark.parametrize(
+    "change", ["echo x >a/file", "touch 'a/ü x'", "rm a/file", "chmod +x a/file", "ln -s file a/l"]
+)
+def test_runs_only_shards_whose_folders_have_changed(project, change):
+    project.add("one")
+    project.add("two", inputs=". !a")
+    assert project.check() == (0, "one two")
+    subprocess.run(change, shell=True, cwd=project.root, check=True)
+    assert project.check() == (0, "one")
+    project.commit()
+    assert project.check() == (0, "")
+
+
+def test_goes_on_after_a_failure_and_shows_a_later_pass_as_flaky(project):
+    project.add("one", "test -e target/mended")
+    project.add("two")
+    assert project.check() == (1, "one two")
+    assert project.check("--status") == (1, "")
+    assert project.states == {"one": "failed", "two": "passed"}
+    project.write("target/mended", "")
+    assert project.check() == (1, "one")
+    assert project.states == {"one": "flaky", "two": "passed"}
+    assert project.check("--again") == (0, "one two")
+
+
+def test_counts_a_shard_without_its_program_as_not_run(project):
+    project.needs = {"tool": "test ! -e target/missing"}
+    project.add("one", needs="tool")
+    assert project.check() == (0, "one")
+    project.write("target/missing", "")
+    assert project.check("--again") == (1, "")
+    assert "not run it needs tool" in project.output
+
+
+def test_builds_once(project):
+    project.needs = {"build": "echo build >>target/ran"}
+    project.add("static", gives="build")
+    project.add("one", needs="build")
+    project.add("two", needs="build")
+    assert project.check() == (0, "static one two")
+    assert project.check("--again", "one", "two") == (0, "build one two")
+
+
+def test_begins_no_shard_when_the_time_is_over_and_optional_ones_only_by_name(project):
+    project.add("one")
+    project.add("hours", lane="long")
+    assert project.check("--for", "0s") == (1, "")
+    assert project.check("--for", "30m") == (0, "one")
+    assert project.check("long") == (0, "hours")
+    assert project.check("unknown") == (2, "")
+
+
+def test_loses_one_shard_and_leaves_no_process_after_a_kill(project):
+    os.mkfifo(project.root / "target/pipe")
+    project.add("one")
+    project.add("two", "test -e target/second || { sleep 100; echo survived; } >target/pipe")
+    with project.start() as first, (project.root / "target/pipe").open() as pipe:
+        assert project.check() == (1, "")
+        assert "already runs" in project.output
+        first.kill()
+        assert pipe.read() == ""
+    project.write("target/second", "")
+    assert project.check() == (0, "two")
+
+
+def test_remembers_nothing_if_an_input_changes_meanwhile(project):
+    project.add("one", "echo x >a/file")
+    project.add("two", inputs="ab")
+    assert project.check() == (1, "one two")
+    project.write("a/file", "")
+    project.check("--status")
+    assert project.states == {"one": "not run", "two": "passed"}
+
+
+def test_fails_if_the_files_of_a_passed_shard_change_during_the_call(project):
+    project.add("one")
+    project.add("two", "echo x >a/file", inputs="ab")
+    assert project.check() == (1, "one two")
+    assert project.states == {"one": "not run", "two": "passed"}
+
+
+def test_lets_no_variable_replace_the_jar(project):
+    project.variables["DISTRIC_JAR"] = "old.jar"
+    project.add("one", 'test -z "$DISTRIC_JAR"')
+    assert project.check() == (0, "one")
+
+
+def test_gives_a_shard_the_remembered_files_of_earlier_ones(project):
+    project.add("one", 'cp a/file "$OUT"')
+    project.add("sum", 'test ! -s "$1/file" && test -f "$1/file"', inputs="ab", after="one")
+    assert project.check("one") == (0, "one")
+    assert project.check() == (0, "sum")
+    project.write("a/file", "x")
+    assert project.check("sum") == (1, "one sum")
+
+
+def test_turns_a_find_into_a_shard(project):
+    project.add("one", 'test "$SEED" = 1')
+    assert project.check() == (0, "one")
+    assert project.check("--explore") == (1, "one")
+    (seed,) = re.findall(r"The seed is (\d+)", project.output)
+    assert project.check() == (1, f"one-{seed}")
+    assert project.states == {"one": "passed", f"one-{seed}": "failed"}
+
+
+@pytest.mark.parametrize("line", ["3 passed, 1 skipped in 0.2s", "# skipped 1", "# todo 2"])
+def test_fails_a_shard_with_a_skipped_test(project, line):
+    project.add("one", f"echo '{line}'")
+    assert project.check() == (1, "one")
+
+
+@pytest.mark.parametrize(
+    ("report", "code"), [("<testcase />", 0), ("<testcase ><skipped/>", 1), (None, 1)]
+)
+def test_judges_java_tests_by_the_reports_of_this_run(project, report, code):
+    file = "a/target/surefire-reports/TEST-io.distric.ATest.xml"
+    project.write("a/src/test/java/io/distric/ATest.java", "")
+    project.write(file, "<testcase />")
+    write = f"echo '{report}' >{file}" if report else "true"
+    project.add("one", f'test "$MODULES $UNIT" = "a io/distric/ATest.java"; {write}', tests="a")
+    assert project.check() == (code, "one")
