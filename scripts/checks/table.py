@@ -61,6 +61,9 @@ CORE = "runtime/task-api runtime/core"
 OPTIONAL_PACKAGES = "runtime/history runtime/sources runtime/s3"
 JAVA_LIBRARIES = "runtime/clients !runtime/clients/conformance"
 CLUSTERS = "qa/system/*/cluster qa/system/*/namespaces qa/system/*/hosts qa/system/*/released"
+APPLICATIONS = " ".join(
+    f"qa/system/*/{name}IT.java" for name in ("Applications", "InitProjects", "VertxTutorial")
+)
 PROCESSES = "qa/faults/*/GrowthIT.java qa/faults/*/MemberFaultsIT.java qa/faults/*/RecoveryIT.java"
 CLUSTER_FAULTS = "qa/faults/*/ClusterFaultsIT.java"
 UPGRADE = "qa/faults/*/UpgradeIT.java"
@@ -158,10 +161,12 @@ SHARDS = [
     java("language-full", "system", "rule-dsl", f"{FULL} {COVERED}", OF_LANGUAGE),
     java("engine-full", "system", CORE, f"{FULL} {COVERED}", OF_ENGINE, "linux cc"),
     java("server-full", "system", "verticles", f"{FULL} {COVERED}", OF_SERVER, "linux cc make"),
-    java("nodes-full", "system", f"qa/system {without(CLUSTERS)}", f"{TAGGED} {COVERED}",
-         OF_SYSTEM, "linux npm openssl python cc make"),
+    java("nodes-full", "system", f"qa/system {without(CLUSTERS)} {without(APPLICATIONS)}",
+         f"{TAGGED} {COVERED}", OF_SYSTEM, "linux npm openssl python cc make"),
     java("clusters", "system", CLUSTERS, f"{TAGGED} {COVERED}", f"{OF_SYSTEM} {NO_CONSOLE}",
          "linux openssl python"),
+    java("applications", "system", APPLICATIONS, FULL, f"{OF_SYSTEM} {NO_CONSOLE}",
+         "npm python chromium cc make"),
     java("nodes-random", "system", "qa/system", "-Dtest.all=true", f"{NODE} verticles",
          marker="Cases.of("),
     java("several-loops", "system", MESSAGES, f"{FULL} -Ddistric.severalLoops=true",
@@ -201,7 +206,7 @@ SHARDS = [
     java("language-long", "long", "rule-dsl", LONG, OF_LANGUAGE),
     java("engine-long", "long", CORE, LONG, OF_ENGINE, "linux cc"),
     java("nodes-long", "long", "verticles qa/system", LONG, OF_SYSTEM,
-         "linux npm openssl python cc make"),
+         "linux npm openssl python chromium cc make"),
     java("conformance-long", "long", "runtime/clients/conformance", LONG, f"{NODE} {LIBRARIES}",
          "npm python typescript"),
     java("faults-long", "long", f"qa/faults !{UPGRADE} !{PROXY}", LONG, NODE, "linux"),
