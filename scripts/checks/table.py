@@ -9,10 +9,7 @@ from checks.shard import Shard, Table
 PREVIOUS_RELEASE = "23f26993e"
 
 NEEDS = {
-    # Maven would keep the copies of deleted resources.
-    "build": "find . -name node_modules -prune -o -type f ! -name '*.class'"
-    " '(' -path '*/target/classes/*' -o -path '*/target/test-classes/*' ')' -exec rm {} +"
-    " && mvn -B package -DskipTests",
+    "build": "config/tools/build",
     # The tests start the jar several hundred times.
     "start-up-cache": 'qa/create-cache "$PWD/verticles/target/distric.jar"',
     "typescript": "runtime/clients/typescript/scripts/verify build",
