@@ -1,6 +1,7 @@
 package io.distric.dsl.read.language;
 
 import io.distric.dsl.ast.Clause;
+import io.distric.dsl.ast.DeclarationKind;
 import io.distric.dsl.read.expression.ParserLimits;
 import io.distric.dsl.read.expression.SyntaxErrors;
 import io.distric.dsl.read.expression.TokenTypes;
@@ -151,6 +152,8 @@ final class DeclarationParser {
         switch (token.getText()) {
           case "}" -> "remove it";
           case "/" -> "comments begin with //";
+          case String word when DeclarationKind.ofKeyword(word).isPresent() ->
+              "to begin a new declaration, add its name and its body";
           default -> "remove the bracket above that closes the body too early";
         });
   }
