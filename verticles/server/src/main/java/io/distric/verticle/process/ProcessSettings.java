@@ -21,6 +21,10 @@ public final class ProcessSettings {
   public static void logForVerticle() {
     logOfApplication = !Logging.hasDefaults();
     if (!logOfApplication) {
+      // The worker library logs through the JDK, whose default format has two lines.
+      System.getProperties()
+          .putIfAbsent(
+              "java.util.logging.SimpleFormatter.format", "%1$tT.%1$tL %4$-5s %3$s: %5$s%6$s%n");
       Logging.apply(new TelemetryConfig("info", "text", ""));
     }
     Logging.hidePasswords();
