@@ -1,6 +1,7 @@
 """Runs each shard that has not passed with the present content of its folders.
 
-scripts/checks/table.py lists the shards. The results and logs are in ~/.cache/distric/check.
+scripts/checks/table.py lists the shards. The results and logs are in distric/check, below
+$XDG_CACHE_HOME or ~/.cache. Programs are installed beside them, and by root in /var/cache/distric.
 The exit code is 0 if all selected shards have passed, and 1 if one has failed, is flaky or has not
 run. With --again, only the results of this call decide.
 """
@@ -105,6 +106,7 @@ def _run_alone(
         end = time.monotonic() + options.seconds
         for shard in shards:
             if runner.records.has_passed(shard) and not options.again:
+                print(f"{shard.name} has already passed with these files")
                 continue
             if time.monotonic() >= end:
                 if options.again or not runner.records.runs(shard):

@@ -205,7 +205,7 @@ final class VertxTutorialIT {
     assertShows(shown, tab.text());
   }
 
-  /** Returns at the deadline too, so that the caller can report what it has found. */
+  /** Does not fail at the deadline, so that the caller can report the actual state. */
   private static void await(Callable<Boolean> condition) throws Exception {
     long deadline = System.nanoTime() + WAIT_MAX.toNanos();
     while (!condition.call() && System.nanoTime() - deadline < 0) {

@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  */
 final class ProposalList {
 
-  /** The kinds of proposals that can stand in quotes. */
+  /** The kinds of proposals that are valid inside quotes. */
   private static final Set<Kind> QUOTABLE =
       Set.of(Kind.VALUE, Kind.KEY, Kind.SCHEMA, Kind.RULE, Kind.WORKFLOW, Kind.TASK);
 

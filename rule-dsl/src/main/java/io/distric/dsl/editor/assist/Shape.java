@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * What the completion knows about a value that is read or expected.
+ * The known structure of a value that is read or expected.
  *
  * @param fields the known fields; for a list, those of its elements. They are computed on demand,
  *     because the workflows of a draft can refer to each other in a cycle

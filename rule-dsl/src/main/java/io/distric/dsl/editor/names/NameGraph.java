@@ -13,7 +13,7 @@ import java.util.Set;
  */
 final class NameGraph {
 
-  /** The key of the member that stands for all keys of a map. */
+  /** The key of the member that represents all keys of a map. */
   static final String ANY_KEY = "";
 
   /**
