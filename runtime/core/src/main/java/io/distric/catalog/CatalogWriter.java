@@ -98,7 +98,7 @@ final class CatalogWriter {
     this.types = types;
     this.upgrade = upgrade;
     this.clock = clock;
-    this.itemClock = config.scope().clock();
+    this.itemClock = () -> clock.instant().plusMillis(config.scope().clock().skippedMillis());
     this.proposals = new ProposalWriter(machine, proposer, config.catalog(), clock);
   }
 

@@ -288,7 +288,7 @@ public final class CatalogFolder implements AutoCloseable {
     service.reference().setUsableFrom(done.catalogVersion());
     if (!done.changes().isEmpty()) {
       LOG.info(
-          "Folder '{}' was applied: {} of its items changed, and catalog version {} is" + " active",
+          "Folder '{}' was applied: {} of its items changed, and catalog version {} is active",
           folder,
           done.changes().size(),
           done.catalogVersion());
