@@ -3,6 +3,7 @@ package io.distric.workflow.ledger;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.EnumSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -10,6 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Tests that the stories have the results at engine level 8 that commit c7aca5c92 has computed. The
  * generator must therefore tell the same stories up to this level.
  */
+@Tag("all")
 final class LedgerLevel8Test {
 
   @ParameterizedTest

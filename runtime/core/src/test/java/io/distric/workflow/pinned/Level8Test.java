@@ -3,11 +3,13 @@ package io.distric.workflow.pinned;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests that logs up to engine level 8 have the results that commit c7aca5c92 has computed. */
+@Tag("all")
 final class Level8Test {
 
   private static final int LEVEL = 8;
