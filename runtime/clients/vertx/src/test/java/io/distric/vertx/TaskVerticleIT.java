@@ -76,7 +76,7 @@ final class TaskVerticleIT {
   }
 
   @Test
-  void shouldReadBothAlphabetsAndWriteThatOfTheContainer() {
+  void shouldReadBothAlphabetsAndWriteTheStandardOne() {
     // given
     TaskHandler<Blobs> swap =
         (blobs, _) ->
@@ -88,7 +88,7 @@ final class TaskVerticleIT {
     Object result = NODE.run("app.swap { all: [\"+/8=\", \"-_8\"] }").result(PATIENCE);
 
     // then
-    assertEquals(Map.of("r", List.of(Map.of("a", "-_8"), "+/8=")), result);
+    assertEquals(Map.of("r", List.of(Map.of("a", "+/8="), "+/8=")), result);
   }
 
   @Test
@@ -142,7 +142,7 @@ final class TaskVerticleIT {
     assertEquals(
         Json.parse(
             """
-            {"r": {"customer": {"a": {"bytes": "aGk"}}, "items": [12345678901234567.89, {}, []]}}
+            {"r": {"customer": {"a": {"bytes": "aGk="}}, "items": [12345678901234567.89, {}, []]}}
             """),
         result);
   }

@@ -28,14 +28,7 @@ final class JsonPrinter {
   /** The names and indexes that lead to the current value, for error messages. */
   private final List<Object> place = new ArrayList<>();
 
-  private Base64.Encoder base64 = Base64.getEncoder();
-
   void value(@Nullable Object given, int depth) {
-    Base64.Encoder outer = base64;
-    if (VertxJson.isContainer(given)) {
-      // Their method getBinary reads only this alphabet.
-      base64 = Base64.getUrlEncoder().withoutPadding();
-    }
     Object value = VertxJson.unwrap(given);
     if (depth > Json.DEPTH_MAX) {
       throw unwritable("contains itself, or has more than " + Json.DEPTH_MAX + " levels");
@@ -49,7 +42,7 @@ final class JsonPrinter {
     } else if (value instanceof Enum<?> constant) {
       text(constant.name());
     } else if (value instanceof byte[] bytes) {
-      text(base64.encodeToString(bytes));
+      text(Base64.getEncoder().encodeToString(bytes));
     } else if (isText(value)) {
       text(value.toString());
     } else if (value instanceof Optional<?> optional) {
@@ -61,7 +54,6 @@ final class JsonPrinter {
     } else {
       array(items(value), depth);
     }
-    base64 = outer;
   }
 
   private static boolean isText(Object value) {

@@ -18,11 +18,6 @@ final class VertxJson {
 
   private VertxJson() {}
 
-  static boolean isContainer(@Nullable Object value) {
-    String type = value == null ? "" : value.getClass().getName();
-    return type.equals(OBJECT) || type.equals(ARRAY);
-  }
-
   /** Returns the map, list or bytes in a value of Vert.x, and any other value unchanged. */
   static @Nullable Object unwrap(@Nullable Object value) {
     String getter = value == null ? null : GETTERS.get(value.getClass().getName());
