@@ -35,7 +35,7 @@ const GUIDES = {
   'task queue routing': 'workflows/fleet',
   'non-retryable error': 'workflows/running-tasks',
   'signal with start': 'workflows/signals',
-  'time skipping test': 'rules/stories',
+  'time skipping test': 'reference/test-nodes',
   'with-items concurrency': 'workflows/loops',
   'key value store': 'rules/live-tables',
   'interval timer trigger': 'workflows/schedules',
