@@ -609,13 +609,31 @@ public enum EngineFeature {
   ERASED_IDS(9),
 
   /** The free texts in audit records and bulk actions are erased with their customer. */
-  ERASED_REASONS(9);
+  ERASED_REASONS(9),
+
+  /** A signal can name its wait, and workflows can use {@code approval}. */
+  NAMED_WAITS(10),
+
+  /** The {@code signal} of a rule can have the option {@code start}. */
+  STARTING_SIGNALS(10),
+
+  /** A round that is cut short can count, and its instance names the effects that do not. */
+  CUT_ROUNDS(10),
+
+  /** After a restart, a repeated signal does not repeat an effect that stands. */
+  WITHHELD_SIGNALS(10),
+
+  /** A round can reply to its signal. */
+  ROUND_REPLIES(10),
+
+  /** Expressions can build lists and maps, and a round with a task needs no pause. */
+  COLLECTION_FUNCTIONS(10);
 
   /** The level of a new partition, before its first leader raises it. */
   public static final int LEVEL_MIN = 1;
 
   /** The highest level that this release supports. */
-  public static final int LEVEL_MAX = 9;
+  public static final int LEVEL_MAX = 10;
 
   private final int level;
 
