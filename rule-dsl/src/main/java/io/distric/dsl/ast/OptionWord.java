@@ -133,7 +133,7 @@ public enum OptionWord {
       Place.FOREACH),
   EVERY(
       Form.DURATION,
-      "Pause between the repetitions of a `repeat`: `10s`. Not needed if its rounds wait.",
+      "Pause between the rounds of a `repeat`: `10s` or `0s`. Not needed if its rounds wait.",
       Place.REPEAT),
   MAX(Form.COUNT, "Maximum number of repetitions of a `repeat`.", Place.REPEAT),
   OPTIONAL(

@@ -192,10 +192,18 @@ public sealed interface Step {
       Optional<Expr> condition,
       Span span)
       implements Step {
+    /** The {@code every} of a loop with {@code every: 0s}. Zero means that it has no literal. */
+    public static final Duration NO_PAUSE = Duration.ofNanos(-1);
+
     public Repeat {
       carries = List.copyOf(carries);
       steps = List.copyOf(steps);
       after = List.copyOf(after);
+    }
+
+    /** Returns the literal pause between two rounds, or zero. */
+    public Duration pause() {
+      return every.equals(NO_PAUSE) ? Duration.ZERO : every;
     }
 
     /** Creates a step that carries no values. */

@@ -41,6 +41,24 @@ final class ArithmeticKinds {
     };
   }
 
+  /** Names the functions that replace an operator for lists and maps. */
+  static Optional<String> functionHint(BinaryOperator operator, Kind left, Kind right) {
+    boolean lists = left == Kind.LIST || right == Kind.LIST;
+    if (!lists && left != Kind.MAP && right != Kind.MAP) {
+      return Optional.empty();
+    }
+    return switch (operator) {
+      case ADD ->
+          Optional.of(
+              lists
+                  ? "write append(list, x) to add an element, or concat(a, b) to join lists"
+                  : "write put(map, key, value) to add a field, or merge(a, b) to join maps");
+      case SUBTRACT ->
+          Optional.of(lists ? "write filter(list, it => it != x)" : "write remove(map, key)");
+      default -> Optional.empty();
+    };
+  }
+
   private static Kind withoutTemporal(Kind kind) {
     return kind == Kind.TEMPORAL ? Kind.ANY : kind;
   }

@@ -42,7 +42,7 @@ final class ElementTypes {
   private Optional<Schema.Type> elementOf(Expr list) {
     if (list instanceof Expr.Call call
         && ListExpression.isOne(call)
-        && call.function().equals("filter")) {
+        && (call.function().equals("filter") || call.function().equals("sort"))) {
       return elementOf(call.arguments().getFirst());
     }
     Optional<Schema.Type> type = list instanceof Expr.Path path ? scope.type(path) : type(list);

@@ -24,6 +24,9 @@ import java.util.Set;
  */
 final class ExpressionChecker {
 
+  private static final String OTHER_TYPES =
+      "use values of other types, because this result would always be missing";
+
   /** Operators that authors sometimes write as functions, as in other languages. */
   private static final Set<String> OPERATORS =
       Set.of("contains", "startsWith", "starts_with", "endsWith", "ends_with", "matches");
@@ -238,10 +241,14 @@ final class ExpressionChecker {
     Kind right = operand(binary.right());
     Optional<Kind> result = ArithmeticKinds.result(binary.operator(), left, right);
     if (result.isEmpty()) {
-      noSuchOperation(
-          binary,
+      diagnostics.error(
+          DiagnosticCode.NO_SUCH_OPERATION,
+          binary.span(),
           "'%s' cannot combine %s and %s"
-              .formatted(binary.operator().word(), left.words(), right.words()));
+              .formatted(binary.operator().word(), left.words(), right.words()),
+          ArithmeticKinds.functionHint(binary.operator(), left, right)
+              .filter(_ -> !isAnyElement(binary.left()) || right == Kind.LIST)
+              .orElse(OTHER_TYPES));
     }
     return result.orElse(Kind.ANY);
   }
@@ -324,6 +331,10 @@ final class ExpressionChecker {
     elements.enter(lambda.name(), list);
     Kind body = operand(lambda.body());
     elements.leave();
+    if (function == Builtin.SORT) {
+      functions.requireOrder(lambda.body(), body);
+      return Kind.LIST;
+    }
     if (function.needsLambda() && function != Builtin.MAP) {
       requireCondition(lambda.body(), body);
     } else if ((function == Builtin.SUM || function == Builtin.AVG)
@@ -340,16 +351,12 @@ final class ExpressionChecker {
         lambda.span(),
         "'%s => …' can only follow the list in a call of a list function".formatted(lambda.name()),
         "to compare values, write >=; the list functions are any, all, count, filter, map, sum,"
-            + " avg, min and max, unless a macro has their name");
+            + " avg, min, max and sort, unless a macro has their name");
     return Kind.ANY;
   }
 
   private void noSuchOperation(Expr expr, String message) {
-    diagnostics.error(
-        DiagnosticCode.NO_SUCH_OPERATION,
-        expr.span(),
-        message,
-        "use values of other types, because this result would always be missing");
+    diagnostics.error(DiagnosticCode.NO_SUCH_OPERATION, expr.span(), message, OTHER_TYPES);
   }
 
   private static Kind common(Kind left, Kind right) {

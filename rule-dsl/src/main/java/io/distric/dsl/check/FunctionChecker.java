@@ -40,6 +40,11 @@ record FunctionChecker(ItemDiagnostics diagnostics) {
     if (arguments.size() > 1) {
       checkSecond(function, arguments.get(1));
     }
+    if ((function == Builtin.PUT || function == Builtin.REMOVE)
+        && arguments.size() > 1
+        && kinds.get(1) != Kind.NUMBER) {
+      require(call, arguments.get(1), kinds.get(1), Kind.TEXT);
+    }
     if (function == Builtin.ADD_MONTHS && arguments.size() > 2) {
       checkZone(arguments.get(2));
     }
@@ -80,9 +85,32 @@ record FunctionChecker(ItemDiagnostics diagnostics) {
                 expected.words(),
                 ExpressionPrinter.shown(argument),
                 found.words()),
-        expected == Kind.TIME && found == Kind.NUMBER
-            ? "convert it with from_epoch_seconds() or from_epoch_millis()"
-            : "");
+        hint(call, found, expected));
+  }
+
+  private static String hint(Expr.Call call, Kind found, Kind expected) {
+    if (expected == Kind.TIME && found == Kind.NUMBER) {
+      return "convert it with from_epoch_seconds() or from_epoch_millis()";
+    }
+    return switch (call.function()) {
+      case "merge" -> "to join lists, write concat(a, b)";
+      case "concat" -> "to add one element, write append(list, x); to join texts, write a + b";
+      case "slice" -> expected == Kind.LIST ? "for a text, write substring(text, from, to)" : "";
+      case "remove" -> expected == Kind.MAP ? "for a list, write filter(list, it => it != x)" : "";
+      default -> "";
+    };
+  }
+
+  /** Reports a key of {@code sort} whose type has no order. */
+  void requireOrder(Expr key, Kind found) {
+    if (!found.canOrder(found)) {
+      diagnostics.error(
+          DiagnosticCode.NO_SUCH_OPERATION,
+          key.span(),
+          "sort() cannot order by %s, which is %s"
+              .formatted(ExpressionPrinter.shown(key), found.words()),
+          "order by a number, a text or a time; for two keys, sort by the second one first");
+    }
   }
 
   private void checkSecond(Builtin function, Expr argument) {

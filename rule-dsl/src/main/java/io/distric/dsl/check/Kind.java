@@ -62,7 +62,8 @@ enum Kind {
   static Kind of(Builtin function) {
     return switch (function) {
       case IS_VALID, FROM_ENDPOINT, FROM_ROLE, FROM_WORKFLOW, ANY, ALL, IN_NETWORK -> BOOLEAN;
-      case FILTER, MAP, SPLIT, CHUNK, FLATTEN -> LIST;
+      case FILTER, MAP, SPLIT, CHUNK, FLATTEN, APPEND, CONCAT, SLICE, SORT, REVERSE -> LIST;
+      case MERGE, PUT, REMOVE -> MAP;
       case SUBSTRING, REPLACE, JOIN, NORMALIZE, DATE, ROW_KEY -> TEXT;
       case COUNT, HOUR, MINUTE, WEEKDAY, EPOCH_SECONDS, EPOCH_MILLIS, DISTANCE -> NUMBER;
       case FROM_EPOCH_SECONDS, FROM_EPOCH_MILLIS -> TIME;
@@ -85,8 +86,11 @@ enum Kind {
       case HOUR, MINUTE, WEEKDAY, DATE, EPOCH_SECONDS, EPOCH_MILLIS -> position == 0 ? TIME : TEXT;
       case ADD_MONTHS -> position == 0 ? TIME : afterTime(position);
       case CLOCK -> ANY;
-      case AVG, FLATTEN -> LIST;
-      case CHUNK -> position == 0 ? LIST : NUMBER;
+      case AVG, FLATTEN, CONCAT, SORT, REVERSE -> LIST;
+      case APPEND -> position == 0 ? LIST : ANY;
+      case MERGE -> MAP;
+      case PUT, REMOVE -> position == 0 ? MAP : ANY;
+      case CHUNK, SLICE -> position == 0 ? LIST : NUMBER;
       case ANY, ALL, COUNT, FILTER, MAP, ROW_KEY -> ANY;
       case LOWER, UPPER, TRIM -> TEXT;
       case FROM_ENDPOINT, FROM_ROLE, FROM_WORKFLOW -> ANY;

@@ -135,15 +135,41 @@ record LoopChecker(
   }
 
   private void checkPause(Step.Repeat loop) {
-    if (loop.every().isZero()
-        && loop.computedEvery().isEmpty()
-        && Step.all(loop.steps()).stream().noneMatch(Step.Wait.class::isInstance)) {
+    if (!loop.pause().isZero()
+        || loop.computedEvery().isPresent()
+        || Step.all(loop.steps()).stream().anyMatch(Step.Wait.class::isInstance)) {
+      return;
+    }
+    if (loop.every().isZero()) {
       diagnostics.error(
           DiagnosticCode.MISSING_KEY,
           loop.span(),
           "'%s' needs a pause, because its rounds have no 'wait'".formatted(loop.id()),
-          "add every: 10s beside max");
+          "add every: 10s beside max"
+              + (runsTask(loop.steps()) ? ", or every: 0s for no pause" : ""));
+    } else if (!runsTask(loop.steps())) {
+      diagnostics.error(
+          DiagnosticCode.BAD_VALUE,
+          loop.span(),
+          "'%s' has every: 0s, but a round can end without a task of its own".formatted(loop.id()),
+          "add a task without 'if', or write a pause such as every: 1ms");
     }
+  }
+
+  /** Whether each way through some steps has a task. */
+  private static boolean runsTask(List<Step> steps) {
+    return steps.stream()
+        .filter(step -> step.condition().isEmpty())
+        .anyMatch(
+            step ->
+                switch (step) {
+                  case Step.Task _ -> true;
+                  case Step.Repeat inner -> runsTask(inner.steps());
+                  case Step.Switch choice ->
+                      runsTask(choice.otherwise())
+                          && choice.cases().stream().allMatch(it -> runsTask(it.steps()));
+                  default -> false;
+                });
   }
 
   private void checkElementName(Step.Foreach loop) {

@@ -190,8 +190,8 @@ final class ShapeInference {
     boolean tests = function.needsLambda() && function != Builtin.MAP;
     ValueShape body = tests ? condition(lambda.body()) : of(lambda.body());
     elements.put(lambda.name(), hidden == null ? ValueShape.Unknown.ANY : hidden);
-    if (function == Builtin.MAP || function == Builtin.FILTER) {
-      return new ValueShape.Items(tests ? element : body, false);
+    if (function == Builtin.MAP || function == Builtin.FILTER || function == Builtin.SORT) {
+      return new ValueShape.Items(function == Builtin.MAP ? body : element, false);
     }
     return function == Builtin.COUNT ? ValueShape.Range.COUNT : ValueShape.of(Kind.of(function));
   }

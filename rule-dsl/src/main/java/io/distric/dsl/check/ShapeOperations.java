@@ -82,8 +82,10 @@ record ShapeOperations(ShapeWarnings warnings) {
                         binary.operator().word(),
                         left.asOperand().described(),
                         right.asOperand().described()),
-                "use other values, or convert them with number(), text(), timestamp() or"
-                    + " duration()"));
+                ArithmeticKinds.functionHint(binary.operator(), left.kind(), right.kind())
+                    .orElse(
+                        "use other values, or convert them with number(), text(), timestamp() or"
+                            + " duration()")));
   }
 
   private static boolean dividesByZero(Expr.BinaryOperator operator, Shaped right) {
@@ -155,10 +157,13 @@ record ShapeOperations(ShapeWarnings warnings) {
         return warnings.missing(call, reason, argumentHint(function, expected, argument));
       }
     }
-    if (function == Builtin.CHUNK) {
-      return chunks(call, arguments.getFirst(), arguments.getLast());
-    }
-    return function == Builtin.FLATTEN ? flattened(arguments.getFirst().shape()) : result;
+    return switch (function) {
+      case CHUNK -> chunks(call, arguments.getFirst(), arguments.getLast());
+      case FLATTEN -> flattened(arguments.getFirst().shape());
+      case SLICE, SORT, REVERSE ->
+          new ValueShape.Items(arguments.getFirst().shape().elements(), false);
+      default -> result;
+    };
   }
 
   private ValueShape chunks(Expr.Call call, Shaped list, Shaped size) {
@@ -190,6 +195,9 @@ record ShapeOperations(ShapeWarnings warnings) {
   }
 
   private static String argumentHint(Builtin function, Kind expected, Shaped found) {
+    if (function == Builtin.SORT && found.kind() == Kind.LIST) {
+      return "name the key, as in sort(items, item => item.price)";
+    }
     if (function == Builtin.DURATION) {
       return found.shape() instanceof ValueShape.Constant(Value.Text(var text))
               && IsoDurations.hasMonths(text)

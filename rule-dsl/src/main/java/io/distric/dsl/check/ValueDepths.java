@@ -5,6 +5,7 @@ import io.distric.dsl.expand.SubExpressions;
 import io.distric.dsl.source.DiagnosticCode;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Limits the depth of lists and maps that are built from each other through names, as in {@code
@@ -13,6 +14,7 @@ import java.util.Map;
 final class ValueDepths {
 
   private static final int DEPTH_MAX = 1_000;
+  private static final Set<String> NESTING = Set.of("chunk", "append", "put");
 
   private final Map<String, Integer> depths = new HashMap<>();
 
@@ -42,7 +44,7 @@ final class ValueDepths {
     boolean nests =
         expr instanceof Expr.ListOf
             || expr instanceof Expr.MapOf
-            || (expr instanceof Expr.Call call && call.function().equals("chunk"));
+            || (expr instanceof Expr.Call call && NESTING.contains(call.function()));
     return nests ? inner + 1 : inner;
   }
 }

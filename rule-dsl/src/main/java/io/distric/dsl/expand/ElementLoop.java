@@ -31,6 +31,11 @@ record ElementLoop(Builtin function, ElementCode.Part list, ElementCode.Part bod
       return selected(run, elements);
     }
     Value mapped = mapped(run, elements);
+    if (function == Builtin.SORT) {
+      return Functions.sort(new Value.Items(elements), mapped) instanceof Value.Items sorted
+          ? ValueBudget.selected(sorted)
+          : MISSING;
+    }
     return function == Builtin.MAP ? mapped : function.apply(MISSING, new Value[] {mapped});
   }
 

@@ -37,6 +37,10 @@ public final class TimeRewriter {
           "from_epoch_millis");
 
   private static final Set<String> AGGREGATES = Set.of("min", "max", "sum", "avg");
+  private static final Set<String> REGROUPING =
+      Set.of(
+          "chunk", "flatten", "append", "concat", "slice", "sort", "reverse", "merge", "put",
+          "remove");
 
   private final Function<Expr.Path, TimeType> paths;
 
@@ -243,7 +247,7 @@ public final class TimeRewriter {
     if (ListExpression.isOne(call)) {
       return listExpression(call, (Expr.Lambda) call.arguments().getLast());
     }
-    if (call.function().equals("chunk") || call.function().equals("flatten")) {
+    if (REGROUPING.contains(call.function()) && !call.arguments().isEmpty()) {
       return regrouped(call);
     }
     if (!AGGREGATES.contains(call.function())) {
@@ -262,16 +266,35 @@ public final class TimeRewriter {
     return new Typed(with(call, arguments), type);
   }
 
-  /** The elements keep their types in the lists of {@code chunk} and {@code flatten}. */
+  /** Elements and fields keep their types in the lists and maps that functions build. */
   private Typed regrouped(Expr.Call call) {
     List<Typed> arguments = call.arguments().stream().map(this::typed).toList();
-    TimeType type = arguments.isEmpty() ? NONE : arguments.getFirst().type();
-    if (call.function().equals("chunk")) {
-      type = TimeType.listOf(type);
-    } else if (type.anyPart() instanceof TimeType.Items inner) {
-      type = inner;
+    List<Expr> parts = arguments.stream().map(Typed::expr).toList();
+    List<TimeType> types = arguments.stream().map(Typed::type).toList();
+    TimeType first = types.getFirst();
+    if (call.function().equals("sort") && first.equals(TimeType.listOf(TIME))) {
+      // Only the keys are converted, so that the elements keep their offsets and units.
+      Expr element = new Expr.Element("it", call.span());
+      Expr key = new Expr.Lambda("it", inserted(element), call.span());
+      return new Typed(new Expr.Call("sort", List.of(parts.getFirst(), key), call.span()), first);
     }
-    return new Typed(with(call, arguments.stream().map(Typed::expr).toList()), type);
+    TimeType type =
+        switch (call.function()) {
+          case "chunk" -> TimeType.listOf(first);
+          case "flatten" -> first.anyPart() instanceof TimeType.Items inner ? inner : first;
+          case "append" -> first.or(TimeType.listOf(TimeType.anyOf(types.stream().skip(1))));
+          case "concat", "merge" -> TimeType.anyOf(types.stream());
+          case "put" -> first.or(added(parts, types.getLast()));
+          default -> first;
+        };
+    return new Typed(with(call, parts), type);
+  }
+
+  /** Returns the type of a map with only the field that {@code put} adds. */
+  private static TimeType added(List<Expr> arguments, TimeType value) {
+    return arguments.size() > 1 && arguments.get(1) instanceof Expr.Literal(Value.Text(var key), _)
+        ? TimeType.mapOf(Map.of(key, value))
+        : TimeType.mapOf(Map.of(), value);
   }
 
   private Typed listExpression(Expr.Call call, Expr.Lambda lambda) {
@@ -280,11 +303,12 @@ public final class TimeRewriter {
     Typed body = typed(lambda.body());
     elements.put(lambda.name(), hidden == null ? NONE : hidden);
     boolean aggregates = AGGREGATES.contains(call.function());
-    Expr function = with(lambda, List.of(aggregates ? converted(body) : body.expr()));
+    boolean compares = aggregates || call.function().equals("sort");
+    Expr function = with(lambda, List.of(compares ? converted(body) : body.expr()));
     TimeType type =
         switch (call.function()) {
           case "map" -> TimeType.listOf(body.type());
-          case "filter" -> list.type();
+          case "filter", "sort" -> list.type();
           default -> aggregates ? body.type() : NONE;
         };
     return new Typed(with(call, List.of(list.expr(), function)), type, aggregates);

@@ -52,7 +52,7 @@ public sealed interface TimeType {
     return mapOf(fields, Scalar.NONE);
   }
 
-  private static TimeType mapOf(Map<String, TimeType> fields, TimeType others) {
+  static TimeType mapOf(Map<String, TimeType> fields, TimeType others) {
     SortedMap<String, TimeType> known = new TreeMap<>(fields);
     known.values().removeIf(type -> type == Scalar.NONE);
     long size = 1L + others.size() + known.values().stream().mapToLong(TimeType::size).sum();

@@ -117,7 +117,7 @@ record WorkflowPrinter(OptionsPrinter options) {
   private static Optional<Value> every(Step.Repeat loop) {
     return loop.every().isZero()
         ? loop.computedEvery().map(Parameters::computed)
-        : Optional.of(OptionsPrinter.duration(loop.every()));
+        : Optional.of(OptionsPrinter.duration(loop.pause()));
   }
 
   private static Value.Fields carries(Step.Repeat loop) {

@@ -156,7 +156,7 @@ record WorkflowText(LanguageLines lines) {
   private static Optional<String> every(Step.Repeat loop) {
     return loop.every().isZero()
         ? loop.computedEvery().map(it -> "every: " + ExpressionPrinter.print(it))
-        : Optional.of("every: " + Times.spell(loop.every()));
+        : Optional.of("every: " + Times.spell(loop.pause()));
   }
 
   private void pause(String head, Step.Wait pause, String place) {

@@ -7,7 +7,8 @@ import java.util.List;
  * The result of a test.
  *
  * @param failures expectations that were not met; empty if the test passed
- * @param warnings a sentence for each difference from a node; they do not fail the test
+ * @param warnings a sentence for each lost signal and each difference from a node; they do not fail
+ *     the test
  */
 public record TestOutcome(Test test, List<Failure> failures, List<String> warnings) {
 

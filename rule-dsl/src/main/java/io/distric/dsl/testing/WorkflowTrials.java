@@ -101,7 +101,7 @@ public interface WorkflowTrials {
    * @param runs the instances, in the order of their starts
    * @param notes a sentence for each signal that no instance has got, and each fault of a condition
    * @param refusals the starts and signals that had no effect
-   * @param warnings a sentence for each mock to which a node would react in another way
+   * @param warnings a sentence for each lost signal and each difference from a node
    */
   record Story(List<Run> runs, List<String> notes, List<Refusal> refusals, List<String> warnings) {
 

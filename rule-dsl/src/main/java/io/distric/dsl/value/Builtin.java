@@ -84,7 +84,15 @@ public enum Builtin {
   CLOCK(0, 0, (_, _) -> MISSING),
   ADD_MONTHS(2, 3, (_, arguments) -> TimeFunctions.addMonths(arguments)),
   CHUNK(2, 2, (_, arguments) -> Functions.chunk(arguments[0], arguments[1])),
-  FLATTEN(1, 1, (_, arguments) -> Functions.flatten(arguments[0]));
+  FLATTEN(1, 1, (_, arguments) -> Functions.flatten(arguments[0])),
+  APPEND(2, 255, (_, arguments) -> Functions.append(arguments)),
+  CONCAT(2, 255, (_, arguments) -> Functions.concat(arguments)),
+  SLICE(2, 3, (_, arguments) -> Functions.slice(arguments)),
+  SORT(1, 1, (_, arguments) -> Functions.sort(arguments[0], arguments[0])),
+  REVERSE(1, 1, (_, arguments) -> Functions.reverse(arguments[0])),
+  MERGE(2, 255, (_, arguments) -> Functions.merge(arguments)),
+  PUT(3, 3, (_, arguments) -> Functions.put(arguments[0], arguments[1], arguments[2])),
+  REMOVE(2, 2, (_, arguments) -> Functions.remove(arguments[0], arguments[1]));
 
   private static final Map<String, Builtin> BY_NAME = new TreeMap<>();
 
@@ -122,7 +130,12 @@ public enum Builtin {
 
   /** Whether the second argument can have the form {@code item => expression}. */
   public boolean takesLambda() {
-    return needsLambda() || this == SUM || this == MIN || this == MAX || this == AVG;
+    return needsLambda()
+        || this == SUM
+        || this == MIN
+        || this == MAX
+        || this == AVG
+        || this == SORT;
   }
 
   /**

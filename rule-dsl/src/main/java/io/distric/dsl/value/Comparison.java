@@ -19,7 +19,7 @@ import java.util.function.BiPredicate;
 public final class Comparison {
 
   /** Result of {@link #order} for values that are not comparable. */
-  private static final int UNORDERED = Integer.MIN_VALUE;
+  static final int UNORDERED = Integer.MIN_VALUE;
 
   private Comparison() {}
 
@@ -141,7 +141,7 @@ public final class Comparison {
     return value instanceof Time || value instanceof Length;
   }
 
-  private static int order(Value left, Value right) {
+  static int order(Value left, Value right) {
     return switch (left) {
       case Num(var a) when right instanceof Num(var b) -> Integer.signum(a.compareTo(b));
       case Text a when right instanceof Text b -> codePointOrder(a.value(), b.value());

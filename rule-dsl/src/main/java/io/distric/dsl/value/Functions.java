@@ -14,6 +14,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** Implements the functions and literals of the language. */
 public final class Functions {
@@ -195,6 +197,92 @@ public final class Functions {
       joined.addAll(part);
     }
     return new Items(joined);
+  }
+
+  static Value append(Value[] arguments) {
+    List<Value> added = Arrays.asList(arguments).subList(1, arguments.length);
+    return added.contains(MISSING) ? MISSING : concat(new Value[] {arguments[0], new Items(added)});
+  }
+
+  static Value concat(Value[] lists) {
+    return Arrays.stream(lists).allMatch(Items.class::isInstance)
+        ? flatten(new Items(Arrays.asList(lists)))
+        : MISSING;
+  }
+
+  static Value slice(Value[] arguments) {
+    if (!(arguments[0] instanceof Items(var elements))) {
+      return MISSING;
+    }
+    int size = elements.size();
+    int from = TextFunctions.position(arguments[1], size);
+    int to = arguments.length > 2 ? TextFunctions.position(arguments[2], size) : size;
+    return from < 0 || to < 0 ? MISSING : new Items(elements.subList(from, Math.max(from, to)));
+  }
+
+  /**
+   * Sorts a list. Elements with equal keys keep their order. Missing if the keys have no order.
+   *
+   * @param keys a list with one key for each element
+   */
+  public static Value sort(Value list, Value keys) {
+    if (!(list instanceof Items(var elements) && keys instanceof Items(var given))) {
+      return MISSING;
+    }
+    // Two texts compare by their characters, so beside a time they would have no total order.
+    Value sample =
+        given.stream().filter(it -> !(it instanceof Text)).findFirst().orElse(new Text(""));
+    boolean times = sample instanceof Value.Time || sample instanceof Value.Length;
+    List<Value> ranks = times ? given.stream().map(it -> Times.like(sample, it)).toList() : given;
+    if (ranks.stream().anyMatch(it -> Comparison.order(sample, it) == Comparison.UNORDERED)) {
+      return MISSING;
+    }
+    return new Items(
+        IntStream.range(0, elements.size())
+            .boxed()
+            .sorted((a, b) -> Comparison.order(ranks.get(a), ranks.get(b)))
+            .map(elements::get)
+            .toList());
+  }
+
+  static Value reverse(Value list) {
+    return list instanceof Items(var elements) ? new Items(elements.reversed()) : MISSING;
+  }
+
+  static Value merge(Value[] maps) {
+    LinkedHashMap<String, Value> merged = new LinkedHashMap<>();
+    for (Value map : maps) {
+      if (!(map instanceof Fields(var fields))) {
+        return MISSING;
+      }
+      merged.putAll(fields);
+    }
+    return new Fields(merged);
+  }
+
+  static Value put(Value map, Value key, Value value) {
+    String name = fieldName(key);
+    if (!(map instanceof Fields(var fields)) || name == null || value instanceof Value.Missing) {
+      return MISSING;
+    }
+    LinkedHashMap<String, Value> changed = new LinkedHashMap<>(fields);
+    changed.put(name, value);
+    return new Fields(changed);
+  }
+
+  static Value remove(Value map, Value key) {
+    String name = fieldName(key);
+    if (!(map instanceof Fields(var fields)) || name == null) {
+      return MISSING;
+    }
+    LinkedHashMap<String, Value> changed = new LinkedHashMap<>(fields);
+    changed.remove(name);
+    return new Fields(changed);
+  }
+
+  /** Returns the field that {@code map[key]} reads; null if the value cannot be a key. */
+  private static @Nullable String fieldName(Value key) {
+    return (key instanceof Num ? text(key) : key) instanceof Text(var name) ? name : null;
   }
 
   static Value size(Value value) {

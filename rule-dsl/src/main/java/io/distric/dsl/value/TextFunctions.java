@@ -49,7 +49,7 @@ public final class TextFunctions {
   }
 
   /** Returns a position from 0 to the length, or -1 if the value is no whole number. */
-  private static int position(Value value, int length) {
+  static int position(Value value, int length) {
     if (!(value instanceof Num(var number)) || number.scale() > 0) {
       return -1;
     }

@@ -129,6 +129,33 @@ public final class FunctionDocs {
               "flatten(list): list",
               "Joins the lists in a list, by one level. Other elements stay as they are."),
           doc(
+              Builtin.APPEND,
+              "append(list, element, …): list",
+              "The list with further elements at its end. An element can be null."),
+          doc(
+              Builtin.CONCAT,
+              "concat(list, list, …): list",
+              "The elements of all lists, in their order."),
+          doc(
+              Builtin.SLICE,
+              "slice(list, from: int, to?: int): list",
+              "The elements from position `from` up to, but without, `to`. `slice(list, -3)`"
+                  + " gives the last three."),
+          doc(
+              Builtin.SORT,
+              "sort(list, item => key?): list",
+              "The elements in ascending order, or in that of a key for each element."),
+          doc(Builtin.REVERSE, "reverse(list): list", "The elements from the last to the first."),
+          doc(
+              Builtin.MERGE,
+              "merge(map, map, …): map",
+              "The fields of all maps. If several have a key, the last value counts."),
+          doc(
+              Builtin.PUT,
+              "put(map, key, value): map",
+              "The map with a new or replaced field. The value can be null."),
+          doc(Builtin.REMOVE, "remove(map, key): map", "The map without a field."),
+          doc(
               Builtin.AVG,
               "avg(list, item => value?)",
               "The average of a list of numbers or durations, or of a value for each element."),

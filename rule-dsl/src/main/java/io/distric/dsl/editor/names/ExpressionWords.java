@@ -20,7 +20,11 @@ final class ExpressionWords {
   private static final Set<Name> UNKNOWN = Set.of(Name.UNKNOWN);
 
   /** Functions that return elements of their first argument. */
-  private static final Set<String> SELECTING = Set.of("filter", "chunk", "flatten");
+  private static final Set<String> SELECTING =
+      Set.of("filter", "chunk", "flatten", "slice", "sort", "reverse");
+
+  /** Functions that return the elements or fields of all their arguments. */
+  private static final Set<String> JOINING = Set.of("append", "concat", "merge");
 
   private final FileWords words;
   private final NameGraph graph;
@@ -268,6 +272,9 @@ final class ExpressionWords {
       Set<Name> list = values(arguments.getFirst());
       Set<Name> results = lambda(lambda, list);
       return SELECTING.contains(call.function()) ? list : results;
+    }
+    if (JOINING.contains(call.function())) {
+      return union(arguments);
     }
     if (SELECTING.contains(call.function()) && !arguments.isEmpty()) {
       Set<Name> list = values(arguments.getFirst());

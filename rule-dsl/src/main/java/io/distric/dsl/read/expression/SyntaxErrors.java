@@ -105,7 +105,14 @@ public final class SyntaxErrors extends BaseErrorListener {
           "close it, or add a quote that is missing before it");
       return;
     }
-    if (!reportSpacedPercent(parser)) {
+    Optional<Token> range = TypingMistakes.rangeOfPositions(parser, token);
+    if (range.isPresent()) {
+      report(
+          DiagnosticCode.EXPRESSION_SYNTAX,
+          range.get(),
+          "brackets select one element, not a range",
+          "write slice(list, from, to), or substring(text, from, to); 'to' is optional");
+    } else if (!reportSpacedPercent(parser)) {
       reportToken(parser, token, cause);
     }
   }

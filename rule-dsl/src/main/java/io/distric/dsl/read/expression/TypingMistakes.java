@@ -165,6 +165,40 @@ final class TypingMistakes {
     return Optional.empty();
   }
 
+  /**
+   * Finds the colon of {@code list[1:]} in the rest of a line. The parser can stop before it, when
+   * it looks ahead to choose a clause.
+   */
+  static Optional<Token> rangeOfPositions(Parser parser, Token token) {
+    TokenStream tokens = whole(parser);
+    Deque<Token> open = new ArrayDeque<>();
+    for (int at = 0; at < tokens.size() && tokens.get(at).getLine() <= token.getLine(); at++) {
+      Token next = tokens.get(at);
+      int type = next.getType();
+      Token around = open.peek();
+      if (TokenTypes.nesting(type) > 0 || type == DistricLexer.QUESTION) {
+        open.push(next);
+      } else if (TokenTypes.nesting(type) < 0) {
+        open.poll();
+      } else if (type == DistricLexer.COLON && around != null) {
+        if (around.getType() == DistricLexer.QUESTION) {
+          open.pop();
+        } else if (at >= token.getTokenIndex() && selects(tokens, around)) {
+          return Optional.of(next);
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Whether a token is a bracket that directly follows a value. */
+  private static boolean selects(TokenStream tokens, Token open) {
+    int type = before(tokens, open);
+    return open.getType() == DistricLexer.LEFT_BRACKET
+        && (TokenTypes.isName(type) || TokenTypes.nesting(type) < 0)
+        && tokens.get(open.getTokenIndex() - 1).getStopIndex() + 1 == open.getStartIndex();
+  }
+
   /** Returns all tokens. The parser has only read those that it needed. */
   private static TokenStream whole(Parser parser) {
     TokenStream tokens = parser.getTokenStream();

@@ -169,7 +169,7 @@ record StepBuilder(ClauseParts parts, ClauseComments comments) {
     return new Step.Repeat(
         id(tree.id()),
         parts.expr(tree.expr()),
-        with.literalDuration("every").orElse(Duration.ZERO),
+        with.pause("every").orElse(Duration.ZERO),
         with.computed("every"),
         with.count("max").orElse(1),
         carries(tree.block().carry(), place + "/carry/"),

@@ -1,9 +1,12 @@
 package io.distric.dsl.read.mapping;
 
 import io.distric.dsl.ast.Expr;
+import io.distric.dsl.ast.Step;
 import io.distric.dsl.read.yaml.InvisibleCharacters;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.Suggestion;
+import io.distric.dsl.value.Times;
+import io.distric.dsl.value.Value;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -129,6 +132,23 @@ public final class CheckedMap {
   /** The duration in an optional key; empty if the key is missing or {@link #computed}. */
   public Optional<Duration> literalDuration(String key) {
     return get(key).filter(n -> !isComputed(n)).map(n -> context.duration(n, key));
+  }
+
+  /** Reads a literal duration that can be zero, which gives {@link Step.Repeat#NO_PAUSE}. */
+  public Optional<Duration> pause(String key) {
+    return get(key)
+        .filter(CheckedMap::isZero)
+        .map(_ -> Step.Repeat.NO_PAUSE)
+        .or(() -> literalDuration(key));
+  }
+
+  private static boolean isZero(Node node) {
+    return switch (node) {
+      case Node.Written(Expr.Literal(Value.Length(var length), _), _) -> length.isZero();
+      case Node.Scalar(Value.Text(var text), _, _) ->
+          Times.length(text).filter(Duration::isZero).isPresent();
+      default -> false;
+    };
   }
 
   /** The expression in an optional key for a duration; empty if the key has a literal. */

@@ -189,7 +189,7 @@ record StepReader(
         head.flatMap(s -> s.require("until", "repeat"))
             .map(conditions::condition)
             .orElse(new Expr.ListOf(List.of(), section.node().span())),
-        head.flatMap(s -> s.literalDuration("every")).orElse(Duration.ZERO),
+        head.flatMap(s -> s.pause("every")).orElse(Duration.ZERO),
         head.flatMap(s -> s.computed("every")),
         head.flatMap(s -> s.require("max", "repeat"))
             .map(n -> context.integer(n, "max", 1, Integer.MAX_VALUE))

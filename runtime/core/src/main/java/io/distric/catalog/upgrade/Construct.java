@@ -200,6 +200,11 @@ public record Construct(
                       && loop.every().isZero()
                       && loop.computedEvery().isEmpty()),
           step(
+              EngineFeature.COLLECTION_FUNCTIONS,
+              "'every: 0s'",
+              step ->
+                  step instanceof Step.Repeat loop && loop.every().equals(Step.Repeat.NO_PAUSE)),
+          step(
               EngineFeature.CONDITIONS_AND_FAIL,
               "'if' on a wait, a loop or a switch",
               step ->

@@ -43,6 +43,10 @@ final class NewExpressions {
     if (!available.test(EngineFeature.CHUNKS)) {
       functions.addAll(List.of("chunk", "flatten"));
     }
+    if (!available.test(EngineFeature.COLLECTION_FUNCTIONS)) {
+      functions.addAll(
+          List.of("append", "concat", "slice", "sort", "reverse", "merge", "put", "remove"));
+    }
     model.macros().forEach(macro -> functions.remove(macro.name()));
   }
 

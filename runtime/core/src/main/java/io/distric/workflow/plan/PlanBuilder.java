@@ -223,7 +223,7 @@ public final class PlanBuilder {
     draft.names.add(loop.until());
     WorkflowConstants.carried(loop).forEach(draft.names::add);
     Supplier<List<PlanNode.Carry>> first = carried(loop.carries(), Step.Carry::first);
-    long every = loop.every().toMillis();
+    long every = loop.pause().toMillis();
     draft.inside = inner.ids();
     // The pause is computed after each round.
     expressions.step = null;

@@ -229,6 +229,37 @@ final class DecisionConstructsTest {
     assertNeedsLevel(9, yaml, "the function " + call.substring(0, 5));
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "append(a, 1)",
+        "concat(a, b)",
+        "slice(a, 1)",
+        "sort(a, x => x.n)",
+        "reverse(a)",
+        "merge(a, b)",
+        "put(a, b, 1)",
+        "remove(a, b)"
+      })
+  void shouldRefuseToBuildListsAndMapsUntilTheUpgradeIsFinished(String call) {
+    String yaml = "rules: [{id: r, when: 'length(%s) > 1', actions: [{emit: e}]}]".formatted(call);
+    assertNeedsLevel(10, yaml, "the function " + call.substring(0, call.indexOf('(')));
+  }
+
+  @Test
+  void shouldRefuseRoundsWithoutPauseUntilTheUpgradeIsFinished() {
+    String yaml =
+        """
+        workflows:
+          - id: w
+            tasks:
+              - id: l
+                repeat: {until: {expr: t.result.done}, every: 0s, max: 3}
+                tasks: [{id: t, task: core.echo, params: {done: true}}]
+        """;
+    assertNeedsLevel(10, yaml, "every: 0s");
+  }
+
   @Test
   void shouldRefuseAWindowThatAsksAboutTheSenderUntilTheUpgradeIsFinished() {
     assertNeedsLevel(
