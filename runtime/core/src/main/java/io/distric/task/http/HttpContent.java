@@ -2,7 +2,6 @@ package io.distric.task.http;
 
 import io.distric.dsl.expand.TaskSettings;
 import io.distric.task.PlainJson;
-import io.distric.task.api.TaskContext;
 import java.net.http.HttpRequest;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -30,40 +29,39 @@ record HttpContent(Map<String, List<String>> headers, byte @Nullable [] body, St
    *
    * @throws IllegalArgumentException if they are invalid
    */
-  static HttpContent of(HttpTask.Kind kind, TaskContext context) {
-    Map<String, Object> input = context.input();
+  static HttpContent of(HttpTask.Kind kind, Map<String, Object> input, String idempotencyKey) {
     Map<String, List<String>> headers = HttpValues.of("headers", input.get("headers"));
     return switch (kind) {
       case GET -> new HttpContent(headers, null);
-      case POST, PUT, PATCH, DELETE, HEAD, OPTIONS, REQUEST -> withBody(kind, context, headers);
-      case WEBHOOK -> webhook(context, headers);
+      case POST, PUT, PATCH, DELETE, HEAD, OPTIONS, REQUEST -> withBody(kind, input, headers);
+      case WEBHOOK -> webhook(input, idempotencyKey, headers);
     };
   }
 
-  private static HttpContent webhook(TaskContext context, Map<String, List<String>> given) {
-    Map<String, Object> rest = new LinkedHashMap<>(context.input());
+  private static HttpContent webhook(
+      Map<String, Object> input, String idempotencyKey, Map<String, List<String>> given) {
+    Map<String, Object> rest = new LinkedHashMap<>(input);
     rest.remove("url");
     rest.remove("headers");
     rest.remove(TaskSettings.KEY);
     byte[] body = PlainJson.write(rest);
     Map<String, List<String>> headers = new LinkedHashMap<>(given);
-    if (setting(context, TaskSettings.SIGN) instanceof Map<?, ?> sign) {
-      headers.putAll(HttpSignature.headers(sign, context.idempotencyKey(), Instant.now(), body));
+    if (setting(input, TaskSettings.SIGN) instanceof Map<?, ?> sign) {
+      headers.putAll(HttpSignature.headers(sign, idempotencyKey, Instant.now(), body));
     }
     return new HttpContent(headers, body);
   }
 
   /** Returns an option of {@code notify.webhook}, or null. */
-  static @Nullable Object setting(TaskContext context, String name) {
-    return context.input().get(TaskSettings.KEY) instanceof Map<?, ?> all ? all.get(name) : null;
+  static @Nullable Object setting(Map<String, Object> input, String name) {
+    return input.get(TaskSettings.KEY) instanceof Map<?, ?> all ? all.get(name) : null;
   }
 
   private static HttpContent withBody(
-      HttpTask.Kind kind, TaskContext context, Map<String, List<String>> headers) {
-    Map<String, Object> input = context.input();
+      HttpTask.Kind kind, Map<String, Object> input, Map<String, List<String>> headers) {
     Object form = input.get("form");
     if (form == null) {
-      return new HttpContent(headers, body(kind, context, namesForm(headers)));
+      return new HttpContent(headers, body(kind, input, namesForm(headers)));
     }
     if (input.get("body") != null || input.get("bytes") != null) {
       throw new IllegalArgumentException("a request with form cannot have body or bytes too");
@@ -78,11 +76,15 @@ record HttpContent(Map<String, List<String>> headers, byte @Nullable [] body, St
         .anyMatch(type -> type.toLowerCase(Locale.ROOT).startsWith(HttpForm.CONTENT_TYPE));
   }
 
-  private static byte @Nullable [] body(HttpTask.Kind kind, TaskContext context, boolean form) {
-    if (context.input().get("bytes") != null) {
-      return context.bytes("bytes");
+  private static byte @Nullable [] body(
+      HttpTask.Kind kind, Map<String, Object> input, boolean form) {
+    if (input.get("bytes") instanceof String encoded) {
+      return Base64.getDecoder().decode(encoded);
     }
-    return switch (context.input().get("body")) {
+    if (input.get("bytes") != null) {
+      throw new IllegalArgumentException("the task has no parameter 'bytes' with bytes");
+    }
+    return switch (input.get("body")) {
       case null -> kind == HttpTask.Kind.POST ? PlainJson.write(null) : null;
       case String text -> text.getBytes(StandardCharsets.UTF_8);
       case Map<?, ?> map when map.size() == 1 && map.get(HttpBody.BYTES) instanceof String base64 ->

@@ -4,10 +4,12 @@ import io.distric.dsl.ast.TaskError;
 import io.distric.task.api.TaskContext;
 import io.distric.task.api.TaskOutcome;
 import io.distric.task.api.TaskPlugin;
+import java.net.http.HttpRequest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -94,37 +96,58 @@ public final class HttpTask implements TaskPlugin {
 
   @Override
   public TaskOutcome execute(TaskContext context) throws InterruptedException {
-    HttpAddress address = HttpAddress.parse(context.input().get("url"));
-    if (address == null) {
-      return TaskOutcome.rejected("bad_input", badUrl(context.input().get("url")));
-    }
-    String method = method(context);
-    if (!METHODS.contains(method)) {
-      return TaskOutcome.rejected("bad_input", badMethod(context.input().get("method")));
-    }
-    HttpContent content;
-    HttpStatuses ok;
+    Request request;
     try {
-      content = HttpContent.of(kind, context);
-      ok =
-          HttpStatuses.of(
-              kind == Kind.WEBHOOK
-                  ? HttpContent.setting(context, "ok")
-                  : context.input().get("ok"));
-      if (kind != Kind.WEBHOOK) {
-        address = address.withQuery(context.input().get("query"));
-      }
+      request = request(kind, context.input(), context.idempotencyKey());
     } catch (IllegalArgumentException e) {
       return TaskOutcome.rejected("bad_input", String.valueOf(e.getMessage()));
     }
-    return new HttpCall(connections, bytesMax, context, method, address, content).run(ok);
+    return new HttpCall(
+            connections, bytesMax, context, request.method, request.address, request.content)
+        .run(request.ok);
   }
 
-  private String method(TaskContext context) {
+  /** Returns why a task would refuse its input, without a request. Empty for other task types. */
+  public static Optional<String> refusal(
+      String type, Map<String, Object> input, String idempotencyKey) {
+    try {
+      for (Kind kind : Kind.values()) {
+        if (kind.type.equals(type)) {
+          request(kind, input, idempotencyKey).content.setHeaders(HttpRequest.newBuilder());
+        }
+      }
+      return Optional.empty();
+    } catch (IllegalArgumentException e) {
+      return Optional.of(String.valueOf(e.getMessage()));
+    }
+  }
+
+  private record Request(
+      String method, HttpAddress address, HttpContent content, HttpStatuses ok) {}
+
+  private static Request request(Kind kind, Map<String, Object> input, String idempotencyKey) {
+    HttpAddress address = HttpAddress.parse(input.get("url"));
+    if (address == null) {
+      throw new IllegalArgumentException(badUrl(input.get("url")));
+    }
+    String method = method(kind, input);
+    if (!METHODS.contains(method)) {
+      throw new IllegalArgumentException(badMethod(input.get("method")));
+    }
+    HttpContent content = HttpContent.of(kind, input, idempotencyKey);
+    if (kind == Kind.WEBHOOK) {
+      return new Request(
+          method, address, content, HttpStatuses.of(HttpContent.setting(input, "ok")));
+    }
+    HttpStatuses ok = HttpStatuses.of(input.get("ok"));
+    return new Request(method, address.withQuery(input.get("query")), content, ok);
+  }
+
+  private static String method(Kind kind, Map<String, Object> input) {
     return switch (kind) {
       case GET, POST, PUT, PATCH, DELETE, HEAD, OPTIONS -> kind.name();
       case WEBHOOK -> "POST";
-      case REQUEST -> upperCase(context.input().get("method"));
+      case REQUEST -> upperCase(input.get("method"));
     };
   }
 

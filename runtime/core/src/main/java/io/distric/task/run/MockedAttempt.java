@@ -4,6 +4,8 @@ import io.distric.command.Command;
 import io.distric.config.SecretsConfig;
 import io.distric.dsl.ast.TaskConnection;
 import io.distric.dsl.ast.TaskError;
+import io.distric.dsl.expand.SecretCalls;
+import io.distric.dsl.expand.TaskSettings;
 import io.distric.protocol.Assignment;
 import io.distric.protocol.TaskReferences;
 import io.distric.secret.Secrets;
@@ -15,6 +17,7 @@ import io.distric.task.http.ConnectionSettings;
 import io.distric.task.http.HttpBody;
 import io.distric.task.http.HttpCall;
 import io.distric.task.http.HttpStatuses;
+import io.distric.task.http.HttpTask;
 import io.distric.task.http.UnresolvedException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -90,8 +93,7 @@ public sealed interface MockedAttempt {
    */
   static MockedAttempt of(
       Assignment assignment, TaskReferences.@Nullable Connection connection, SecretStore mocks) {
-    AttemptSecrets used =
-        new AttemptSecrets(new Secrets(new SecretsConfig("", ""), Map.of(), List.of(mocks)));
+    AttemptSecrets used = secrets(mocks);
     try {
       Map<String, Object> input =
           used.fill(assignment.input(), assignment.references().secrets(), ResolvingRunner.URLS);
@@ -112,7 +114,7 @@ public sealed interface MockedAttempt {
    */
   static Optional<String> errorOnNode(Assignment assignment, byte[] result) {
     String type = assignment.type();
-    if (!TaskConnection.isSupportedBy(type) && !type.equals("notify.webhook")) {
+    if (!isHttp(type)) {
       return Optional.empty();
     }
     try {
@@ -125,6 +127,41 @@ public sealed interface MockedAttempt {
     } catch (IOException e) {
       return Optional.empty();
     }
+  }
+
+  /** Returns why an HTTP task would refuse its input on a node. Empty for other tasks. */
+  default Optional<String> refusalOnNode(Assignment task) {
+    if (!isHttp(task.type())) {
+      return Optional.empty();
+    }
+    try {
+      Map<String, Object> input =
+          new LinkedHashMap<>(
+              this instanceof Request request
+                  ? request.input
+                  : secrets(_ -> Optional.of(SecretCalls.HIDDEN))
+                      .fill(task.input(), task.references().secrets(), ResolvingRunner.URLS));
+      // Only a node knows the real secrets in addresses, signatures and bytes.
+      input.remove(TaskSettings.KEY);
+      input.remove("bytes", SecretCalls.HIDDEN);
+      if (!task.references().isEmpty()) {
+        input.replace("url", "https://host.invalid");
+      }
+      return HttpTask.refusal(task.type(), input, task.idempotencyKey());
+    } catch (UnresolvedException e) {
+      return Optional.empty();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return Optional.empty();
+    }
+  }
+
+  private static boolean isHttp(String type) {
+    return TaskConnection.isSupportedBy(type) || type.equals("notify.webhook");
+  }
+
+  private static AttemptSecrets secrets(SecretStore mocks) {
+    return new AttemptSecrets(new Secrets(new SecretsConfig("", ""), Map.of(), List.of(mocks)));
   }
 
   private static Request request(

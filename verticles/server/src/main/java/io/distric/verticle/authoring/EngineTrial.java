@@ -99,6 +99,7 @@ final class EngineTrial {
   private final List<String> notes = new ArrayList<>();
   private final Set<String> faults = new LinkedHashSet<>();
   private final List<Refusal> refusals = new ArrayList<>();
+  private final LostSignals lost = new LostSignals();
   private long numbers;
   private long now;
   private long index;
@@ -154,7 +155,10 @@ final class EngineTrial {
         runs.values().stream().flatMap(run -> run.results().stream()).toList(),
         notes,
         refusals,
-        runs.values().stream().flatMap(run -> run.warnings().stream()).distinct().toList());
+        Stream.concat(
+                lost.sentences(), runs.values().stream().flatMap(run -> run.warnings().stream()))
+            .distinct()
+            .toList());
   }
 
   /** Advances the time to what is due next, and applies it. Returns false if nothing is due. */
@@ -373,6 +377,7 @@ final class EngineTrial {
         note(signal);
       }
     }
+    applied.events().forEach(lost::follow);
     for (Applied.Fault read : applied.conditionFaults()) {
       faults.add(
           "in the condition of '%s.%s', %s"

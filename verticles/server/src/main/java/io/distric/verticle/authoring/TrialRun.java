@@ -279,6 +279,7 @@ final class TrialRun {
     if (attempt instanceof MockedAttempt.Unresolved(String code, String why)) {
       return new Report(now, results.noted(core.failure(assignment, code, why)));
     }
+    NodeRefusals.ofInput(assignment, attempt).ifPresent(warnings::add);
     Optional<Answer> own = mocks.next(steps.workflow(assignment.task()) + "." + assignment.step());
     if (connection != null && attempt instanceof MockedAttempt.Request request) {
       return response(assignment, connection.name(), request, own, now);
