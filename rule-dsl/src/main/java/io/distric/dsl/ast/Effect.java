@@ -2,6 +2,7 @@ package io.distric.dsl.ast;
 
 import io.distric.dsl.source.Span;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -10,6 +11,20 @@ public sealed interface Effect {
 
   /** Position in the source. */
   Span span();
+
+  /** Returns actions in which each {@link StartingSignal} is replaced by its run and its signal. */
+  static List<Effect> parts(List<Effect> effects) {
+    List<Effect> parts = new ArrayList<>(effects.size());
+    for (Effect effect : effects) {
+      if (effect instanceof StartingSignal starting) {
+        parts.add(starting.run());
+        parts.add(starting.signal());
+      } else {
+        parts.add(effect);
+      }
+    }
+    return parts;
+  }
 
   /**
    * Returns the names of the field that a {@code set} or {@code remove} changes, and of the objects
@@ -100,6 +115,27 @@ public sealed interface Effect {
         Optional<Duration> keep,
         Span span) {
       this(workflow, name, payload, key, List.of(), keep, Optional.empty(), span);
+    }
+  }
+
+  /**
+   * A signal with the option {@code start}. It starts its workflow if no instance has its key.
+   *
+   * @param input input of the new instance
+   */
+  record StartingSignal(Signal signal, List<Expr.Entry> input) implements Effect {
+    public StartingSignal {
+      input = List.copyOf(input);
+    }
+
+    @Override
+    public Span span() {
+      return signal.span();
+    }
+
+    /** Returns the start as an action without options. */
+    public Run run() {
+      return new Run(signal.workflow(), input, Options.NONE, span());
     }
   }
 

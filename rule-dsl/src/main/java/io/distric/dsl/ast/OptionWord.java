@@ -126,6 +126,12 @@ public enum OptionWord {
       "How long the signal waits for an instance that has not started: `1h`.",
       Place.SIGNAL),
 
+  SIGNAL_START(
+      "start",
+      Form.INPUT,
+      "Starts the workflow with this input if no instance has the key: `{ id: id }`.",
+      Place.SIGNAL),
+
   FOREACH_PARALLEL(
       "parallel",
       Form.COUNT,
@@ -282,6 +288,8 @@ public enum OptionWord {
     BATCH(false),
     /** A map from the names of labels to expressions. */
     LABELS(false),
+    /** A map from the inputs of a workflow to expressions. */
+    INPUT(false),
     BOOLEAN(true),
     /** True, false, or {@code "all"}. */
     STRICTNESS(true),

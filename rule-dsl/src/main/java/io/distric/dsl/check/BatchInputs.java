@@ -49,7 +49,7 @@ final class BatchInputs {
   private void collect() {
     isCollected = true;
     for (Rule rule : rules) {
-      for (Effect effect : rule.effects()) {
+      for (Effect effect : Effect.parts(rule.effects())) {
         if (effect instanceof Effect.Run run) {
           add(run);
         }

@@ -80,6 +80,8 @@ record KeyChecker(Model model, DeclaredNames declared, Rule rule, ItemDiagnostic
     } else if (effect instanceof Effect.Signal signal) {
       checkSelection(signal.workflow(), signal.key(), signal.labels());
       checkKeep(signal);
+    } else if (effect instanceof Effect.StartingSignal(var signal, _)) {
+      checkSelection(signal.workflow(), signal.key(), signal.labels());
     } else if (effect instanceof Effect.Cancel cancel) {
       checkSelection(cancel.workflow(), cancel.key(), cancel.labels());
     }

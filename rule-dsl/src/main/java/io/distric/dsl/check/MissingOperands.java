@@ -47,7 +47,7 @@ final class MissingOperands {
 
   /** Whether a rule has an action that this class checks. */
   static boolean concerns(Rule rule, DeclaredNames declared) {
-    return rule.effects().stream()
+    return Effect.parts(rule.effects()).stream()
         .anyMatch(
             effect ->
                 effect instanceof Effect.SetField
@@ -72,7 +72,7 @@ final class MissingOperands {
       }
       lets.put(let.key(), uncertain(let.value()));
     }
-    for (Effect effect : rule.effects()) {
+    for (Effect effect : Effect.parts(rule.effects())) {
       if (effect instanceof Effect.Run run) {
         boolean isItem = run.options().find(StartOptions.BATCH).isPresent();
         declared

@@ -78,6 +78,8 @@ record RuleChecker(DeclaredNames declared) {
       case Effect.Emit emit -> expressions.entries(emit.data());
       case Effect.Signal signal ->
           new SignalChecker(declared, expressions, diagnostics).check(signal);
+      case Effect.StartingSignal starting ->
+          new SignalChecker(declared, expressions, diagnostics).check(starting);
       case Effect.Cancel cancel ->
           new SignalChecker(declared, expressions, diagnostics).check(cancel);
       case Effect.Uncount _ -> {

@@ -53,7 +53,7 @@ final class RuleShapes implements ShapeNames {
     int checked = rule.lets().size() + (rule.when().isPresent() ? 1 : 0) + rule.excepts().size();
     all.subList(checked, all.size()).forEach(shapes::of);
     PassedValues passed = new PassedValues(shapes, catalog, warnings);
-    for (Effect effect : rule.effects()) {
+    for (Effect effect : Effect.parts(rule.effects())) {
       if (effect instanceof Effect.Run run) {
         passed.toWorkflow(run);
       } else if (effect instanceof Effect.Signal signal) {

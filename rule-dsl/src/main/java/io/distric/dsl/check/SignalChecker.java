@@ -49,6 +49,31 @@ record SignalChecker(
     }
   }
 
+  void check(Effect.StartingSignal starting) {
+    Effect.Signal signal = starting.signal();
+    check(signal);
+    declared
+        .workflow(signal.workflow())
+        .ifPresentOrElse(
+            it ->
+                new InputChecker(it, expressions, diagnostics)
+                    .check(starting.input(), signal.span(), "'start'"),
+            () -> expressions.entries(starting.input()));
+    if (!signal.labels().isEmpty()) {
+      diagnostics.error(
+          DiagnosticCode.BAD_SELECTION,
+          signal.span(),
+          "a signal with labels cannot have start, because the new instance needs a business key",
+          "remove start, or select the instance by its key");
+    } else if (signal.keep().isPresent() || signal.computedKeep().isPresent()) {
+      diagnostics.error(
+          DiagnosticCode.BAD_SELECTION,
+          signal.span(),
+          "a signal with start cannot have keep, because it starts the instance that it needs",
+          "remove keep");
+    }
+  }
+
   void check(Effect.Cancel cancel) {
     var _ = workflow(cancel.workflow(), cancel.span());
     checkSelection(

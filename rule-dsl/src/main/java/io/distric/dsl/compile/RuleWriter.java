@@ -157,23 +157,8 @@ final class RuleWriter {
               key(options.affinity()),
               computed(options));
       case Effect.Emit(var topic, var data, _) -> new RuleEffect.Emit(topic, body(data));
-      case Effect.Signal(
-              var workflow,
-              var name,
-              var payload,
-              var key,
-              var labels,
-              var keep,
-              var computedKeep,
-              var span) ->
-          new RuleEffect.Signal(
-              workflow,
-              name,
-              body(payload),
-              expression(key.orElse(new Expr.Literal(Value.Null.NULL, span))),
-              keep.orElse(Duration.ZERO),
-              computedKeep.map(this::expression).orElse(RuleEffect.Run.NO_KEY),
-              labels(labels));
+      case Effect.Signal signal -> signal(signal, Optional.empty());
+      case Effect.StartingSignal(var signal, var input) -> signal(signal, Optional.of(body(input)));
       case Effect.Cancel(var workflow, var key, var labels, var span) ->
           new RuleEffect.Cancel(
               workflow,
@@ -185,6 +170,18 @@ final class RuleWriter {
           new RuleEffect.Reply(fields.stream().map(it -> Map.entry(it.key(), part(it))).toList());
       case Effect.Add(var score, var points, _) -> new RuleEffect.Add(score, expression(points));
     };
+  }
+
+  private RuleEffect signal(Effect.Signal signal, Optional<RuleEffect.Body> start) {
+    return new RuleEffect.Signal(
+        signal.workflow(),
+        signal.name(),
+        body(signal.payload()),
+        expression(signal.key().orElse(new Expr.Literal(Value.Null.NULL, signal.span()))),
+        signal.keep().orElse(Duration.ZERO),
+        signal.computedKeep().map(this::expression).orElse(RuleEffect.Run.NO_KEY),
+        labels(signal.labels()),
+        start);
   }
 
   private List<RuleEffect.ComputedOption> labels(List<Expr.Entry> labels) {

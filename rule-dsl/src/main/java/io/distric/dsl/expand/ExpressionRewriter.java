@@ -132,24 +132,9 @@ public record ExpressionRewriter(UnaryOperator<Expr> change) {
           new Effect.Run(workflow, entries(params), options(options), span);
       case Effect.Emit(var topic, var data, var span) ->
           new Effect.Emit(topic, entries(data), span);
-      case Effect.Signal(
-              var workflow,
-              var name,
-              var payload,
-              var key,
-              var labels,
-              var keep,
-              var computedKeep,
-              var span) ->
-          new Effect.Signal(
-              workflow,
-              name,
-              entries(payload),
-              key.map(change),
-              entries(labels),
-              keep,
-              computedKeep.map(change),
-              span);
+      case Effect.Signal signal -> signal(signal);
+      case Effect.StartingSignal(var signal, var input) ->
+          new Effect.StartingSignal(signal(signal), entries(input));
       case Effect.Cancel(var workflow, var key, var labels, var span) ->
           new Effect.Cancel(workflow, key.map(change), entries(labels), span);
       case Effect.Reply(var fields, var span) -> new Effect.Reply(entries(fields), span);
@@ -163,5 +148,17 @@ public record ExpressionRewriter(UnaryOperator<Expr> change) {
         .withAffinity(options.affinity().map(change))
         .withIdempotencyKey(options.idempotencyKey().map(change))
         .withMore(entries(options.more()));
+  }
+
+  private Effect.Signal signal(Effect.Signal signal) {
+    return new Effect.Signal(
+        signal.workflow(),
+        signal.name(),
+        entries(signal.payload()),
+        signal.key().map(change),
+        entries(signal.labels()),
+        signal.keep(),
+        signal.computedKeep().map(change),
+        signal.span());
   }
 }

@@ -27,11 +27,10 @@ public final class SubExpressions {
         case Effect.SetField set -> all.add(set.value());
         case Effect.RemoveField _, Effect.Uncount _, Effect.Stop _ -> {}
         case Effect.Emit emit -> all.addAll(values(emit.data()));
-        case Effect.Signal signal -> {
-          all.addAll(values(signal.payload()));
-          signal.key().ifPresent(all::add);
-          signal.computedKeep().ifPresent(all::add);
-          all.addAll(values(signal.labels()));
+        case Effect.Signal signal -> add(signal, all);
+        case Effect.StartingSignal(var signal, var input) -> {
+          add(signal, all);
+          all.addAll(values(input));
         }
         case Effect.Cancel cancel -> {
           cancel.key().ifPresent(all::add);
@@ -48,6 +47,13 @@ public final class SubExpressions {
       }
     }
     return all;
+  }
+
+  private static void add(Effect.Signal signal, List<Expr> all) {
+    all.addAll(values(signal.payload()));
+    signal.key().ifPresent(all::add);
+    signal.computedKeep().ifPresent(all::add);
+    all.addAll(values(signal.labels()));
   }
 
   private static List<Expr> values(List<Expr.Entry> entries) {

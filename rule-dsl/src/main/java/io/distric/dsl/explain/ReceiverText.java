@@ -14,6 +14,10 @@ record ReceiverText(Evaluator evaluator, ReasonText wording) {
 
   /** Returns a part of a reason that begins with a semicolon; empty for other effects. */
   String of(Effect effect) {
+    if (effect instanceof Effect.StartingSignal(var signal, _)) {
+      String receiver = of(signal);
+      return receiver.contains(none("")) ? receiver : receiver + ", and starts it if there is none";
+    }
     if (effect instanceof Effect.Signal signal) {
       return of(
           "; the signal '" + signal.name() + "'", signal.workflow(), signal.key(), signal.labels());

@@ -96,6 +96,7 @@ record RuleVariables(
             case Effect.Run _,
                 Effect.Emit _,
                 Effect.Signal _,
+                Effect.StartingSignal _,
                 Effect.Cancel _,
                 Effect.Reply _,
                 Effect.Uncount _,

@@ -65,7 +65,7 @@ final class GuardLint {
 
   private void addEffects(Rule rule, String test) {
     String guard = "%s() in rule '%s'".formatted(test, rule.id());
-    for (Effect effect : rule.effects()) {
+    for (Effect effect : Effect.parts(rule.effects())) {
       if (effect instanceof Effect.Run run) {
         startGuards.putIfAbsent(run.workflow(), guard);
       } else if (effect instanceof Effect.Signal signal && !hasRoles(signal)) {

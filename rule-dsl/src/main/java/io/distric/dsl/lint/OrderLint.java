@@ -278,6 +278,7 @@ final class OrderLint {
         case Effect.Run _,
             Effect.Emit _,
             Effect.Signal _,
+            Effect.StartingSignal _,
             Effect.Cancel _,
             Effect.Reply _,
             Effect.Add _,

@@ -51,6 +51,8 @@ record SignalLint(Model model, Findings findings) {
       for (Effect effect : rule.effects()) {
         if (effect instanceof Effect.Run run) {
           (run.options().find(StartOptions.KEY).isPresent() ? keyed : started).add(run.workflow());
+        } else if (effect instanceof Effect.StartingSignal(var signal, _)) {
+          keyed.add(signal.workflow());
         }
       }
     }

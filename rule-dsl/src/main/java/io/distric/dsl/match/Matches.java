@@ -6,6 +6,7 @@ import io.distric.dsl.value.Value;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,6 +49,11 @@ public interface Matches {
   /** Returns the signals to send. The order is that of the rules, then of their actions. */
   default List<Signal> signals() {
     return List.of();
+  }
+
+  /** Returns the {@code start} of the signal at a position in {@link #signals}, if it has one. */
+  default Optional<Run> startOfSignal(int position) {
+    return Optional.empty();
   }
 
   /** Returns the cancellations. The order is that of the rules, then of their actions. */

@@ -94,16 +94,9 @@ final class RulePrinter {
               .put("emit", emit.topic())
               .putUnlessEmpty("data", Parameters.entries(emit.data()))
               .done();
-      case Effect.Signal signal ->
-          new MapBuilder()
-              .put("signal", signal.name())
-              .put("to", signal.workflow())
-              .putUnlessEmpty("payload", Parameters.entries(signal.payload()))
-              .putIfPresent("key", signal.key().map(Parameters::value))
-              .putUnlessEmpty("labels", Parameters.entries(signal.labels()))
-              .putIfPresent("keep", signal.keep().map(Times::spell).map(Value.Text::new))
-              .putIfPresent("keep", signal.computedKeep().map(Parameters::computed))
-              .done();
+      case Effect.Signal signal -> signal(signal).done();
+      case Effect.StartingSignal(var signal, var input) ->
+          signal(signal).put("start", Parameters.entries(input)).done();
       case Effect.Cancel cancel ->
           new MapBuilder()
               .put("cancel", cancel.workflow())
@@ -116,5 +109,16 @@ final class RulePrinter {
       case Effect.Uncount(String window, _) -> MapBuilder.single("uncount", new Value.Text(window));
       case Effect.Stop _ -> MapBuilder.single("stop", Value.Bool.TRUE);
     };
+  }
+
+  private static MapBuilder signal(Effect.Signal signal) {
+    return new MapBuilder()
+        .put("signal", signal.name())
+        .put("to", signal.workflow())
+        .putUnlessEmpty("payload", Parameters.entries(signal.payload()))
+        .putIfPresent("key", signal.key().map(Parameters::value))
+        .putUnlessEmpty("labels", Parameters.entries(signal.labels()))
+        .putIfPresent("keep", signal.keep().map(Times::spell).map(Value.Text::new))
+        .putIfPresent("keep", signal.computedKeep().map(Parameters::computed));
   }
 }

@@ -114,7 +114,10 @@ final class RuleText {
               MapText.with(run.options()));
       case Effect.Emit emit ->
           lines.clause("emit " + TextLiterals.literal(emit.topic()), MapText.entries(emit.data()));
-      case Effect.Signal signal -> signal(signal, lines);
+      case Effect.Signal signal -> signal(signal, List.of(), lines);
+      case Effect.StartingSignal(var signal, var input) ->
+          signal(
+              signal, List.of("start: " + MapText.map("", MapText.pairs(input)).inline()), lines);
       case Effect.Cancel cancel ->
           lines.clause(
               "cancel " + PrintedNames.qualified(cancel.workflow()),
@@ -138,10 +141,11 @@ final class RuleText {
     return options;
   }
 
-  private static void signal(Effect.Signal signal, LanguageLines lines) {
+  private static void signal(Effect.Signal signal, List<String> more, LanguageLines lines) {
     List<String> options = new ArrayList<>(selection(signal.key(), signal.labels()));
     signal.keep().ifPresent(keep -> options.add("keep: " + Times.spell(keep)));
     signal.computedKeep().ifPresent(keep -> options.add("keep: " + ExpressionPrinter.print(keep)));
+    options.addAll(more);
     lines.clause(
         "signal "
             + PrintedNames.qualified(signal.workflow())

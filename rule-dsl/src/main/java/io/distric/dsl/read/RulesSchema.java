@@ -75,7 +75,7 @@ public final class RulesSchema {
     String definition =
         switch (option.form()) {
           case VALUE, BOOLEAN_VALUE, DURATION_VALUE -> "value";
-          case LABELS -> "values";
+          case LABELS, INPUT -> "values";
           case DURATION -> "computedDuration";
           case CONDITION,
               ISOLATION,

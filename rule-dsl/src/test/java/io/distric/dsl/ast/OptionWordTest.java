@@ -94,7 +94,7 @@ final class OptionWordTest {
       case SHARE -> "30%";
       case NAMES, ROLES -> "[\"a\", \"b\"]";
       case FIELDS -> "{ a: \"int\" }";
-      case LABELS -> "{ a: input.a }";
+      case LABELS, INPUT -> "{ a: input.a }";
       case BACKOFF -> "fixed(7s)";
     };
   }

@@ -166,7 +166,12 @@ final class OracleMatcher {
     for (Effect effect : rule.effects()) {
       Oracle oracle = new Oracle(root, names, around);
       switch (effect) {
-        case Effect.Signal _, Effect.Cancel _, Effect.Reply _, Effect.Uncount _, Effect.Add _ ->
+        case Effect.Signal _,
+            Effect.StartingSignal _,
+            Effect.Cancel _,
+            Effect.Reply _,
+            Effect.Uncount _,
+            Effect.Add _ ->
             throw new AssertionError(effect);
         case Effect.SetField(var path, var value, _) -> edit(path, oracle.value(value));
         case Effect.RemoveField(var path, _) -> edit(path, Value.Missing.MISSING);

@@ -2,8 +2,10 @@ package io.distric.command;
 
 import io.distric.codec.WireReader;
 import io.distric.codec.WireWriter;
+import io.distric.dsl.ast.Options;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +33,7 @@ public record MessageSignals(List<RuleSignal> signals, List<String> roles, long 
    * @param key the business key; null if the message has no value for it
    * @param payload a JSON object
    * @param keepMillis how long the signal waits for its instance; 0: it does not wait
+   * @param start the run if no instance has the key; null without the option {@code start}
    */
   public record RuleSignal(
       String ruleId,
@@ -39,7 +42,24 @@ public record MessageSignals(List<RuleSignal> signals, List<String> roles, long 
       @Nullable String key,
       byte[] payload,
       long keepMillis,
-      Reach reach) {
+      Reach reach,
+      Command.@Nullable Run start) {
+
+    /** A signal that starts nothing. */
+    public RuleSignal(
+        String ruleId,
+        String workflow,
+        String name,
+        @Nullable String key,
+        byte[] payload,
+        long keepMillis,
+        Reach reach) {
+      this(ruleId, workflow, name, key, payload, keepMillis, reach, null);
+    }
+
+    public RuleSignal starting(Command.Run run) {
+      return new RuleSignal(ruleId, workflow, name, key, payload, keepMillis, reach, run);
+    }
 
     private RuleSignal with(Reach other) {
       return new RuleSignal(ruleId, workflow, name, key, payload, keepMillis, other);
@@ -59,7 +79,37 @@ public record MessageSignals(List<RuleSignal> signals, List<String> roles, long 
     if (in.remaining() > 0) {
       signals.replaceAll(signal -> signal.with(Reach.readFrom(in)));
     }
+    if (in.remaining() > 0) {
+      signals.replaceAll(signal -> in.flag() ? signal.starting(readStart(in)) : signal);
+    }
     return new MessageSignals(signals, roles, keptBytesMax);
+  }
+
+  /** Returns the runs of a message and of its signals. The partition needs their definitions. */
+  public static List<Command.Run> possibleRuns(Command.AcceptMessage message) {
+    MessageSignals sent = of(message.fields());
+    return sent.isEmpty()
+        ? message.runs()
+        : Stream.concat(message.runs().stream(), sent.starts().stream()).toList();
+  }
+
+  /** Returns the runs of the signals with {@code start}. */
+  public List<Command.Run> starts() {
+    return signals.stream().flatMap(it -> Stream.ofNullable(it.start)).toList();
+  }
+
+  /** Writes the run of a signal, which has no options. */
+  public static void writeStart(WireWriter out, Command.Run run) {
+    out.text(run.ruleId());
+    out.text(run.workflow());
+    out.varint(run.version());
+    out.bytes(run.input());
+    TaggedFields.write(out, run.fields());
+  }
+
+  public static Command.Run readStart(WireReader in) {
+    return new Command.Run(
+        in.text(), in.text(), in.varint(), in.bytes(), Options.NONE, TaggedFields.read(in));
   }
 
   private static RuleSignal read(WireReader in) {
@@ -89,8 +139,17 @@ public record MessageSignals(List<RuleSignal> signals, List<String> roles, long 
     out.varint(roles.size());
     roles.forEach(out::text);
     out.varint(keptBytesMax);
-    if (signals.stream().anyMatch(signal -> signal.reach.isBroadcast())) {
+    boolean starts = !starts().isEmpty();
+    if (starts || signals.stream().anyMatch(signal -> signal.reach.isBroadcast())) {
       signals.forEach(signal -> signal.reach.writeTo(out));
+    }
+    if (starts) {
+      for (RuleSignal signal : signals) {
+        out.flag(signal.start != null);
+        if (signal.start != null) {
+          writeStart(out, signal.start);
+        }
+      }
     }
     return fields.withBytes(TaggedFields.Field.SIGNALS, out.toByteArray());
   }

@@ -25,6 +25,8 @@ record OptionProposals(ValueProposals values, ProposalList proposals) {
           List.of(OptionWord.SIGNAL_KEY, OptionWord.LABELS),
           List.of(OptionWord.CANCEL_KEY, OptionWord.LABELS),
           List.of(OptionWord.KEEP, OptionWord.LABELS),
+          List.of(OptionWord.SIGNAL_START, OptionWord.LABELS),
+          List.of(OptionWord.SIGNAL_START, OptionWord.KEEP),
           List.of(OptionWord.DELAY, OptionWord.START_AT),
           List.of(OptionWord.BATCH, OptionWord.DELAY),
           List.of(OptionWord.BATCH, OptionWord.START_AT),
@@ -113,7 +115,7 @@ record OptionProposals(ValueProposals values, ProposalList proposals) {
         Shape names = option == OptionWord.ON ? Shape.ofTexts(TaskError.codes()) : known;
         values.in(value, names.as(Shape.Form.LITERAL));
       }
-      case VALUE, DURATION, DURATION_VALUE, CONDITION, LABELS, BACKOFF -> {
+      case VALUE, DURATION, DURATION_VALUE, CONDITION, LABELS, INPUT, BACKOFF -> {
         if (option.texts().isEmpty()) {
           values.in(value, option == OptionWord.CONCURRENCY ? Shape.of(() -> CONCURRENCY) : known);
         }
@@ -179,6 +181,7 @@ record OptionProposals(ValueProposals values, ProposalList proposals) {
       case ROLES -> "[\"${1:finance}\"]";
       case FIELDS -> "{ ${1:ok}: \"${2:boolean}\" }";
       case LABELS -> "{ ${1:customer}: ${2:customer} }";
+      case INPUT -> "{ $1 }";
       case ISOLATION -> "\"${1:process}\"";
       case LIMITS -> "{ memory: ${1:64Mi}, cpu: ${2:500ms} }";
       case BATCH -> "{ max: ${1:100}, quiet: ${2:5m}, within: ${3:1h} }";

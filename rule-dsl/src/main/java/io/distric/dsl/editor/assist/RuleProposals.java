@@ -107,7 +107,11 @@ record RuleProposals(Declarations declarations, ValueProposals values, ProposalL
         .in(
             TargetProposals.options(target),
             OptionProposals.at(place),
-            Map.of(OptionWord.LABELS, declarations.workflow(workflow).map("labels")));
+            Map.of(
+                OptionWord.LABELS,
+                declarations.workflow(workflow).map("labels"),
+                OptionWord.SIGNAL_START,
+                declarations.workflow(workflow).input()));
   }
 
   /** Takes the terms after the id. */

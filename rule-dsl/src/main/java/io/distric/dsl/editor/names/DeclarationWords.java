@@ -187,6 +187,13 @@ record DeclarationWords(FileWords words, NameGraph graph, PossibleSchemas schema
         scope.read(signal.labels());
         signal.computedKeep().ifPresent(scope::read);
       }
+      case Effect.StartingSignal(var signal, var input) -> {
+        effect(signal, scope, message);
+        Name workflow = Name.of(Kind.WORKFLOW, signal.workflow());
+        graph.flow(Set.of(workflow.input()), workflow.parameters());
+        scope.assign(input, Set.of(workflow.input()));
+        graph.flow(message, workflow.message());
+      }
       case Effect.Cancel cancel -> {
         words.use(Kind.WORKFLOW, cancel.workflow());
         cancel.key().ifPresent(scope::read);

@@ -54,6 +54,7 @@ public final class ChainMembers {
                               e instanceof Effect.Run
                                   || e instanceof Effect.Emit
                                   || e instanceof Effect.Signal
+                                  || e instanceof Effect.StartingSignal
                                   || e instanceof Effect.Cancel
                                   || e instanceof Effect.Reply);
           return new Member(byRule.size(), number, chain.id(), id, new ArrayList<>(), ends);

@@ -32,6 +32,7 @@ final class MatchBuffer implements Matches {
   private final List<Run> runs = new ArrayList<>();
   private final List<Emit> emits = new ArrayList<>();
   private final List<Signal> signals = new ArrayList<>();
+  private final List<Optional<Run>> signalStarts = new ArrayList<>();
   private final List<Cancel> cancels = new ArrayList<>();
   private final List<String> uncounts = new ArrayList<>();
   private final JsonWriter writer = new JsonWriter();
@@ -66,6 +67,7 @@ final class MatchBuffer implements Matches {
     runs.clear();
     emits.clear();
     signals.clear();
+    signalStarts.clear();
     cancels.clear();
     uncounts.clear();
     shadows.clear();
@@ -127,19 +129,24 @@ final class MatchBuffer implements Matches {
               int key,
               var keep,
               int computedKeep,
-              var labels) ->
-          signals.add(
-              new Signal(
-                  rule.id(),
-                  workflow,
-                  name,
-                  rule.kept(key, slots),
-                  json(payload, rule, slots),
-                  keep,
-                  computedKeep == RuleEffect.Run.NO_KEY
-                      ? Value.Missing.MISSING
-                      : rule.kept(computedKeep, slots),
-                  values(labels, rule, slots)));
+              var labels,
+              var start) -> {
+        signalStarts.add(
+            start.map(
+                input -> new Run(rule.id(), workflow, json(input, rule, slots), Options.NONE)));
+        signals.add(
+            new Signal(
+                rule.id(),
+                workflow,
+                name,
+                rule.kept(key, slots),
+                json(payload, rule, slots),
+                keep,
+                computedKeep == RuleEffect.Run.NO_KEY
+                    ? Value.Missing.MISSING
+                    : rule.kept(computedKeep, slots),
+                values(labels, rule, slots)));
+      }
       case RuleEffect.Cancel(var workflow, int key, var labels) ->
           cancels.add(
               new Cancel(rule.id(), workflow, rule.kept(key, slots), values(labels, rule, slots)));
@@ -330,6 +337,12 @@ final class MatchBuffer implements Matches {
   public List<Signal> signals() {
     computeBodies();
     return signals.isEmpty() ? List.of() : List.copyOf(signals);
+  }
+
+  @Override
+  public Optional<Run> startOfSignal(int position) {
+    computeBodies();
+    return signalStarts.get(position);
   }
 
   @Override

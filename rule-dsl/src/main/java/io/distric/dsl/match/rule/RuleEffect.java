@@ -4,6 +4,7 @@ import io.distric.dsl.ast.Options;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * An effect of a compiled rule. An expression is represented by the number with which {@link
@@ -76,6 +77,7 @@ public sealed interface RuleEffect {
    *
    * @param key expression of the business key
    * @param computedKeep expression of the time for which it is kept, or {@link Run#NO_KEY}
+   * @param start input of the instance that it can start
    */
   record Signal(
       String workflow,
@@ -84,7 +86,8 @@ public sealed interface RuleEffect {
       int key,
       Duration keep,
       int computedKeep,
-      List<ComputedOption> labels)
+      List<ComputedOption> labels,
+      Optional<Body> start)
       implements RuleEffect {}
 
   /**

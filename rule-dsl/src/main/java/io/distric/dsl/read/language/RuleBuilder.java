@@ -139,15 +139,17 @@ final class RuleBuilder {
   private Effect signal(DistricParser.RuleSignalContext tree) {
     SignalName signal = SignalName.of(parts, tree, tree.qualified());
     CheckedMap with = parts.with(tree.with(), "signal", Keys.SIGNAL_OPTIONS);
-    return new Effect.Signal(
-        signal.workflow(),
-        signal.name(),
-        parts.entries(tree.map()),
-        new ParameterReader(parts.context()).find(with, "key"),
-        new ParameterReader(parts.context()).labels(with),
-        with.literalDuration("keep"),
-        with.computed("keep"),
-        parts.span(tree));
+    Effect.Signal sent =
+        new Effect.Signal(
+            signal.workflow(),
+            signal.name(),
+            parts.entries(tree.map()),
+            new ParameterReader(parts.context()).find(with, "key"),
+            new ParameterReader(parts.context()).labels(with),
+            with.literalDuration("keep"),
+            with.computed("keep"),
+            parts.span(tree));
+    return new ParameterReader(parts.context()).withStart(with, sent);
   }
 
   private Effect cancel(DistricParser.RuleCancelContext tree) {

@@ -115,15 +115,17 @@ public record EffectReader(ReadContext context, ParameterReader parameters, Opti
 
   private Effect signal(Node.Fields fields) {
     CheckedMap section = CheckedMap.check(fields, "an action with signal", SIGNAL, context);
-    return new Effect.Signal(
-        section.requiredName("to", "the signal"),
-        section.name("signal"),
-        parameters.entries(section, "payload"),
-        parameters.find(section, "key"),
-        parameters.labels(section),
-        section.literalDuration("keep"),
-        section.computed("keep"),
-        fields.span());
+    Effect.Signal sent =
+        new Effect.Signal(
+            section.requiredName("to", "the signal"),
+            section.name("signal"),
+            parameters.entries(section, "payload"),
+            parameters.find(section, "key"),
+            parameters.labels(section),
+            section.literalDuration("keep"),
+            section.computed("keep"),
+            fields.span());
+    return parameters.withStart(section, sent);
   }
 
   private Effect cancel(Node.Fields fields) {

@@ -1,5 +1,6 @@
 package io.distric.dsl.read.mapping;
 
+import io.distric.dsl.ast.Effect;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.value.Value;
@@ -43,6 +44,19 @@ public record ParameterReader(ReadContext context) {
           "name at least one, as in labels: { customer: customer }");
     }
     return labels;
+  }
+
+  /** Adds the option {@code start} to a signal, if a section has it. */
+  public Effect withStart(CheckedMap section, Effect.Signal signal) {
+    return section
+        .get("start")
+        .map(
+            node ->
+                node instanceof Node.Written(Expr.MapOf map, var _)
+                    ? map.entries()
+                    : entries(node, "start"))
+        .<Effect>map(input -> new Effect.StartingSignal(signal, input))
+        .orElse(signal);
   }
 
   /** Reads a map of parameters. */

@@ -52,12 +52,12 @@ public final class References {
   }
 
   public static boolean starts(Rule rule, String workflow) {
-    return rule.effects().stream()
+    return Effect.parts(rule.effects()).stream()
         .anyMatch(effect -> effect instanceof Effect.Run run && run.workflow().equals(workflow));
   }
 
   private static boolean reaches(Rule rule, String workflow) {
-    return rule.effects().stream()
+    return Effect.parts(rule.effects()).stream()
         .anyMatch(
             effect ->
                 (effect instanceof Effect.Signal signal && signal.workflow().equals(workflow))

@@ -37,12 +37,30 @@ public final class MatchedRuns {
     MatchedSignals.check(matches.signals());
     List<Command.Run> runs = new ArrayList<>(matches.runs());
     for (int i = 0; i < matches.runs(); i++) {
-      Matches.Run run = matches.run(i);
-      Entry.Definition definition = catalog.workflows().get(run.workflow());
-      long version = definition == null ? Command.Run.NO_VERSION : definition.version();
-      runs.add(of(run, version, catalog.children().get(run.workflow()), now));
+      runs.add(of(matches.run(i), catalog, now));
     }
     return runs;
+  }
+
+  /** Returns the runs of a message, and after them those of its signals with {@code start}. */
+  public static List<Command.Run> possible(Matches matches, ActiveCatalog catalog, long now)
+      throws InvalidStartException {
+    List<Command.Run> runs = of(matches, catalog, now);
+    int signals = matches.signals().size();
+    for (int i = 0; i < signals; i++) {
+      Optional<Matches.Run> start = matches.startOfSignal(i);
+      if (start.isPresent()) {
+        runs.add(of(start.get(), catalog, now));
+      }
+    }
+    return runs;
+  }
+
+  private static Command.Run of(Matches.Run run, ActiveCatalog catalog, long now)
+      throws InvalidStartException {
+    Entry.Definition definition = catalog.workflows().get(run.workflow());
+    long version = definition == null ? Command.Run.NO_VERSION : definition.version();
+    return of(run, version, catalog.children().get(run.workflow()), now);
   }
 
   /** Converts one start, for a version of its workflow. */

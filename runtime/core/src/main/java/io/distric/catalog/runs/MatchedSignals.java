@@ -2,6 +2,7 @@ package io.distric.catalog.runs;
 
 import io.distric.access.Client;
 import io.distric.codec.JsonText;
+import io.distric.command.Command;
 import io.distric.command.KeyText;
 import io.distric.command.MessageSignals;
 import io.distric.command.MessageSignals.RuleSignal;
@@ -10,9 +11,9 @@ import io.distric.dsl.ast.Label;
 import io.distric.dsl.match.Matches;
 import io.distric.dsl.value.Value;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Creates the signals of a command, from the rules that have matched a message. */
@@ -25,21 +26,25 @@ public final class MatchedSignals {
   /**
    * Converts the signals of a message, and after them its cancellations.
    *
+   * @param runs see {@link MatchedRuns#possible}
    * @param sender the client that has sent the message; null: the signals have no roles
    * @param keptBytesMax memory that the kept signals of a partition may take
    */
-  public static MessageSignals of(Matches matches, @Nullable Client sender, long keptBytesMax) {
+  public static MessageSignals of(
+      Matches matches, List<Command.Run> runs, @Nullable Client sender, long keptBytesMax) {
     List<Matches.Signal> signals = matches.signals();
     List<Matches.Cancel> cancels = matches.cancels();
-    return signals.isEmpty() && cancels.isEmpty()
-        ? MessageSignals.NONE
-        : new MessageSignals(
-            Stream.concat(
-                    signals.stream().map(MatchedSignals::of),
-                    cancels.stream().map(MatchedSignals::of))
-                .toList(),
-            sender == null ? List.of() : sender.roleWords(),
-            keptBytesMax);
+    if (signals.isEmpty() && cancels.isEmpty()) {
+      return MessageSignals.NONE;
+    }
+    List<RuleSignal> all = new ArrayList<>();
+    int next = matches.runs();
+    for (int i = 0; i < signals.size(); i++) {
+      RuleSignal signal = of(signals.get(i));
+      all.add(matches.startOfSignal(i).isPresent() ? signal.starting(runs.get(next++)) : signal);
+    }
+    cancels.forEach(cancel -> all.add(of(cancel)));
+    return new MessageSignals(all, sender == null ? List.of() : sender.roleWords(), keptBytesMax);
   }
 
   /** Converts one signal. */

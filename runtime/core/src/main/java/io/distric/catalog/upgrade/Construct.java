@@ -276,6 +276,8 @@ public record Construct(
                       && (wait.signals().size() > 1 || wait.answer().where().isPresent())),
           action(EngineFeature.LABELS, "cancel", Effect.Cancel.class),
           item(EngineFeature.LABELS, "the option 'labels'", Rule.class, Construct::signalsByLabels),
+          action(
+              EngineFeature.STARTING_SIGNALS, "'start' in a signal", Effect.StartingSignal.class),
           item(EngineFeature.RULE_SIGNALS, "signal", Rule.class, Construct::sendsSignal),
           runOption(EngineFeature.BUSINESS_KEYS, StartOptions.KEY),
           runOption(EngineFeature.BUSINESS_KEYS, StartOptions.ON_RUNNING),
@@ -401,7 +403,7 @@ public record Construct(
   }
 
   public static boolean sendsSignal(Rule rule) {
-    return rule.effects().stream().anyMatch(Effect.Signal.class::isInstance);
+    return Effect.parts(rule.effects()).stream().anyMatch(Effect.Signal.class::isInstance);
   }
 
   /** Returns whether a rule starts a workflow with an option. */

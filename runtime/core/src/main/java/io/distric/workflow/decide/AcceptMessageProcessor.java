@@ -19,7 +19,9 @@ import io.distric.workflow.decide.draft.EntryContext;
 import io.distric.workflow.decide.guards.Restarts;
 import io.distric.workflow.decide.signals.Broadcaster;
 import io.distric.workflow.decide.signals.RuleSignals;
+import io.distric.workflow.decide.signals.SignalSuccession;
 import io.distric.workflow.decide.starts.MessageStarts;
+import io.distric.workflow.decide.starts.StartHeaders;
 import io.distric.workflow.outcome.Outcome;
 import io.distric.workflow.plan.Mix;
 import io.distric.workflow.plan.WorkflowPlan;
@@ -34,6 +36,7 @@ import io.distric.workflow.state.messages.RestartLinks;
 import io.distric.workflow.state.messages.SourcePositions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -59,7 +62,7 @@ final class AcceptMessageProcessor {
   AcceptMessageProcessor(EngineState state, AcceptMessage message, int position, int events) {
     this.state = state;
     this.message = message;
-    this.signals = RuleSignals.of(state, message);
+    this.signals = RuleSignals.of(state, message, StartHeaders::ofOnlyRun);
     this.position = position;
     this.events = events;
   }
@@ -117,7 +120,9 @@ final class AcceptMessageProcessor {
       return;
     }
     List<WorkflowPlan> plans = plans(decision);
-    if (plans.size() < message.runs().size()) {
+    if (plans.size() < message.runs().size()
+        || (signals != null
+            && signals.starts().stream().anyMatch(it -> lacksDefinition(decision, it)))) {
       return;
     }
     List<UUID> ids = ids(decision.context());
@@ -163,9 +168,11 @@ final class AcceptMessageProcessor {
       UUID started = starts.created().getFirst().id();
       Starter.repeatedBy(message.messageId(), message.runs().getFirst().fields())
           .ifPresent(
-              ended ->
-                  decision.change(
-                      state.dedup, RestartLinks.toRestart(ended, started, decision.now())));
+              ended -> {
+                decision.change(
+                    state.dedup, RestartLinks.toRestart(ended, started, decision.now()));
+                SignalSuccession.toRestart(state, ended, decision.drafts.getFirst());
+              });
     }
   }
 
@@ -279,17 +286,11 @@ final class AcceptMessageProcessor {
         plans.add(unusable(run, MISSING));
         continue;
       }
-      DefinitionTable.Use use = state.definitions.get(run.workflow(), run.version());
-      if (use == null) {
-        decision.answer(new Outcome.DefinitionMissing(run.workflow(), run.version()));
+      if (lacksDefinition(decision, run)) {
         return plans;
       }
-      for (var child : ChildWorkflows.of(run.fields()).versions().entrySet()) {
-        if (state.definitions.get(child.getKey(), child.getValue()) == null) {
-          decision.answer(new Outcome.DefinitionMissing(child.getKey(), child.getValue()));
-          return plans;
-        }
-      }
+      DefinitionTable.Use use =
+          Objects.requireNonNull(state.definitions.get(run.workflow(), run.version()));
       if (use.plan == null && decision.has(EngineFeature.INVALID_WORKFLOW_FAILS_INSTANCE)) {
         plans.add(unusable(run, "cannot be run: " + use.fault));
         continue;
@@ -302,6 +303,21 @@ final class AcceptMessageProcessor {
       plans.add(use.plan);
     }
     return plans;
+  }
+
+  /** Asks for the first definition of a run that the partition does not have, if there is one. */
+  private boolean lacksDefinition(Decision decision, Run run) {
+    if (run.version() != Run.NO_VERSION && !state.definitions.has(run.workflow(), run.version())) {
+      decision.answer(new Outcome.DefinitionMissing(run.workflow(), run.version()));
+      return true;
+    }
+    for (var child : ChildWorkflows.of(run.fields()).versions().entrySet()) {
+      if (!state.definitions.has(child.getKey(), child.getValue())) {
+        decision.answer(new Outcome.DefinitionMissing(child.getKey(), child.getValue()));
+        return true;
+      }
+    }
+    return false;
   }
 
   private static WorkflowPlan unusable(Run run, String fault) {

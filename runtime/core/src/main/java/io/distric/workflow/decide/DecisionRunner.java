@@ -17,6 +17,9 @@ import io.distric.workflow.decide.flow.NestedSteps;
 import io.distric.workflow.decide.guards.Guards;
 import io.distric.workflow.decide.pauses.PauseMarks;
 import io.distric.workflow.decide.signals.RuleSignals;
+import io.distric.workflow.decide.signals.SignalSuccession;
+import io.distric.workflow.decide.signals.StartingSignals;
+import io.distric.workflow.decide.starts.StartHeaders;
 import io.distric.workflow.outcome.MoveEffect;
 import io.distric.workflow.outcome.Outcome;
 import io.distric.workflow.plan.PlanNode;
@@ -52,7 +55,9 @@ final class DecisionRunner implements Decider {
   private final EngineState state;
   private final Supplier<EntryContext> contexts;
   private final ArrayDeque<FollowUp> pending = new ArrayDeque<>(0);
+  private final ArrayDeque<SignalSuccession> successions = new ArrayDeque<>(0);
   private EntryContext context;
+  private boolean passesSignals;
   private boolean processesFollowUps;
   private int followed;
 
@@ -226,7 +231,13 @@ final class DecisionRunner implements Decider {
     new PauseMarks(state, decision).planReviews();
     applier.apply(decision);
     growth.count(decision);
-    if (decision.followUps.isEmpty()) {
+    for (InstanceDraft draft : decision.drafts) {
+      SignalSuccession succession = SignalSuccession.of(draft);
+      if (succession != null) {
+        successions.add(succession);
+      }
+    }
+    if (decision.followUps.isEmpty() && successions.isEmpty()) {
       return;
     }
     pending.addAll(decision.followUps);
@@ -237,7 +248,22 @@ final class DecisionRunner implements Decider {
         follow(pending.remove());
       }
       processesFollowUps = false;
+      passSignalsOn();
     }
+  }
+
+  /** The next instance can end at once, so a loop takes the place of a deep recursion. */
+  private void passSignalsOn() {
+    if (passesSignals) {
+      return;
+    }
+    passesSignals = true;
+    while (!successions.isEmpty()) {
+      Turn turn =
+          followed < FollowUp.ENTRY_MAX && growth.firesTimers() ? Turn.NOW : Turn.NEXT_ENTRY;
+      successions.remove().passOn(new StartingSignals(state, StartHeaders::ofOnlyRun), this, turn);
+    }
+    passesSignals = false;
   }
 
   private void follow(FollowUp next) {

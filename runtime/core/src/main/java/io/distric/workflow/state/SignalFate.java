@@ -111,7 +111,8 @@ public record SignalFate(SignalProgress progress, boolean awaitsRetry, List<Stri
                 .anyMatch(it -> it.id() == signal && it.isOpen() && keepsWait.test(it));
     return new SignalFate(
         SignalProgress.ofStopped(held, taken, signal),
-        continues && kept,
+        (continues && kept)
+            || held.stream().anyMatch(it -> it.id() == signal && it.start() != null),
         taken.failedAfter(signal));
   }
 

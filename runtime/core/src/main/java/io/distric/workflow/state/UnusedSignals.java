@@ -7,6 +7,7 @@ import io.distric.command.Labels;
 import io.distric.workflow.state.instance.InstanceHeader;
 import io.distric.workflow.state.instance.InstanceState;
 import io.distric.workflow.state.steps.Signal;
+import io.distric.workflow.state.steps.SignalStart;
 import io.distric.workflow.state.steps.StoppedRun;
 import io.distric.workflow.state.steps.StoppedRuns;
 import io.distric.workflow.state.steps.TaskState;
@@ -15,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
@@ -43,11 +45,12 @@ public final class UnusedSignals {
     }
 
     Event event(Signal signal, long now, String reason) {
+      SignalStart start = signal.start();
       return new Event.SignalChanged(
           now,
-          "",
+          start == null ? "" : start.origin().messageId(),
           signal.sender(),
-          "",
+          start == null ? "" : start.run().ruleId(),
           workflow,
           signal.name(),
           key,
@@ -67,6 +70,20 @@ public final class UnusedSignals {
   /** Returns the event of a signal that an instance drops although it goes on. */
   public static Event event(InstanceHeader holder, Signal signal, long now, String reason) {
     return Holder.of(holder, List.of()).event(signal, now, reason);
+  }
+
+  /** Returns the signals that have left the state with an instance. A dry run passes none on. */
+  public List<Signal> leftBy(UUID instance) {
+    Holder holder = gone.get(instance);
+    return holder == null || state.original != null ? List.of() : holder.signals;
+  }
+
+  /** Notes that some of the signals {@link #leftBy} an instance have another holder. */
+  public void passedOn(UUID instance, List<Signal> passed) {
+    Holder holder = Objects.requireNonNull(gone.get(instance));
+    Set<Signal> stored = new LinkedHashSet<>(passed);
+    List<Signal> rest = holder.signals.stream().filter(it -> !stored.contains(it)).toList();
+    gone.put(instance, new Holder(holder.id, holder.outer, holder.workflow, holder.key, rest));
   }
 
   /** Notes that this state of an instance is removed or replaced. */

@@ -32,7 +32,7 @@ public final class EngineTrials implements WorkflowTrials {
     model.workflows().forEach(workflow -> workflows.put(workflow.id(), constants.bind(workflow)));
     Set<String> signals =
         model.rules().stream()
-            .flatMap(rule -> rule.effects().stream())
+            .flatMap(rule -> Effect.parts(rule.effects()).stream())
             .filter(Effect.Signal.class::isInstance)
             .map(effect -> ((Effect.Signal) effect).name())
             .collect(Collectors.toSet());

@@ -152,7 +152,7 @@ final class EntryBuilder {
    */
   @Nullable ProposedEntry next(
       EngineGauges state, boolean memoryIsFull, boolean onDisk, boolean alone) {
-    usesDisk = onDisk;
+    usesDisk = onDisk || state.deadLetters() > 0;
     waking = 0;
     level = Math.max(level, state.level());
     raisesLevel = false;
@@ -242,7 +242,7 @@ final class EntryBuilder {
    * cannot be found.
    */
   private boolean addDefinitions(Work work, Command.AcceptMessage message) {
-    for (Command.Run run : message.runs()) {
+    for (Command.Run run : MessageSignals.possibleRuns(message)) {
       if (run.version() == Command.Run.NO_VERSION) {
         // The catalog has no such workflow. The engine creates an instance that fails.
         continue;

@@ -6,6 +6,7 @@ import io.distric.catalog.CatalogReference;
 import io.distric.command.ChildWorkflows;
 import io.distric.command.Command;
 import io.distric.command.Entry;
+import io.distric.command.MessageSignals;
 import io.distric.partition.PartitionMachine;
 import io.distric.protocol.Addresses;
 import io.distric.protocol.EvaluatedBatch;
@@ -84,7 +85,7 @@ final class ForwardedMessages {
   private EvaluatedBatch withDefinitions(EvaluatedBatch batch) {
     Map<String, Entry.Definition> definitions = new LinkedHashMap<>();
     for (Command.AcceptMessage message : batch.messages()) {
-      for (Command.Run run : message.runs()) {
+      for (Command.Run run : MessageSignals.possibleRuns(message)) {
         addMissing(run.workflow(), run.version(), definitions);
         ChildWorkflows.of(run.fields())
             .versions()

@@ -440,7 +440,7 @@ final class Evaluation {
     int partition = settings.partition(message, id);
     List<Command.Run> runs;
     try {
-      runs = MatchedRuns.of(matches, catalog, now);
+      runs = MatchedRuns.possible(matches, catalog, now);
     } catch (InvalidStartException e) {
       output.reply(message, ProblemCode.BAD_START.problem(String.valueOf(e.getMessage())));
       return;
@@ -472,9 +472,9 @@ final class Evaluation {
             results.ruleIds(),
             payload,
             changes,
-            runs,
+            runs.size() == matches.runs() ? runs : runs.subList(0, matches.runs()),
             results.emits(),
-            MatchedSignals.of(matches, message.identity(), settings.keptSignalBytesMax())
+            MatchedSignals.of(matches, runs, message.identity(), settings.keptSignalBytesMax())
                 .addTo(fields));
     keep(partition, command);
   }

@@ -383,6 +383,10 @@ public final class InstanceDraft {
     signals = Stream.concat(signals.stream(), Stream.of(signal)).toList();
   }
 
+  public void keepAll(List<Signal> more) {
+    signals = Stream.concat(signals.stream(), more.stream()).toList();
+  }
+
   /** Removes a kept signal, because a step takes it. */
   public void use(Signal signal) {
     List<Signal> rest = new ArrayList<>(signals);

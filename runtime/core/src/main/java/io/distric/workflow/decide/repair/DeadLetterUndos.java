@@ -2,9 +2,11 @@ package io.distric.workflow.decide.repair;
 
 import io.distric.api.Event;
 import io.distric.command.EngineFeature;
+import io.distric.command.TaggedFields;
 import io.distric.workflow.decide.draft.Causes;
 import io.distric.workflow.decide.draft.Decision;
 import io.distric.workflow.decide.draft.Failures;
+import io.distric.workflow.decide.draft.InstanceDraft;
 import io.distric.workflow.decide.effects.Resets;
 import io.distric.workflow.decide.flow.Flow;
 import io.distric.workflow.outcome.Outcome;
@@ -48,7 +50,11 @@ final class DeadLetterUndos {
         failed
             .with(failed.header.retriedAt(decision.now(), history))
             .with(record.withCause(cancellation(record)).with(Undoing.UNFINISHED));
-    Flow.retry(decision.draft(Resets.undos(cancelled)));
+    InstanceDraft undoing = decision.draft(Resets.undos(cancelled));
+    if (decision.has(EngineFeature.STARTING_SIGNALS) && failed.header.start.key() != null) {
+      undoing.mark(TaggedFields.Field.UNDO);
+    }
+    Flow.retry(undoing);
   }
 
   private static EffectRecord.Cause cancellation(EffectRecord record) {

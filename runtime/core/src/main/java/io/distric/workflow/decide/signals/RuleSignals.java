@@ -3,6 +3,7 @@ package io.distric.workflow.decide.signals;
 import io.distric.api.SignalReceipt;
 import io.distric.api.SignalStatus;
 import io.distric.command.Command.AcceptMessage;
+import io.distric.command.Command.Run;
 import io.distric.command.EngineFeature;
 import io.distric.command.MessageSignals;
 import io.distric.command.MessageSignals.RuleSignal;
@@ -13,9 +14,11 @@ import io.distric.workflow.decide.draft.Decision;
 import io.distric.workflow.decide.draft.Failures;
 import io.distric.workflow.decide.draft.FollowUp;
 import io.distric.workflow.decide.draft.InstanceDraft;
+import io.distric.workflow.decide.values.InputChecks;
 import io.distric.workflow.outcome.Outcome;
 import io.distric.workflow.plan.DeclaredKey;
 import io.distric.workflow.state.EngineState;
+import io.distric.workflow.state.PassedSignals;
 import io.distric.workflow.state.instance.InstanceHeader;
 import io.distric.workflow.state.instance.InstanceState;
 import io.distric.workflow.state.instance.Phase;
@@ -25,10 +28,12 @@ import io.distric.workflow.state.messages.KeptSignals;
 import io.distric.workflow.state.messages.RestartLinks;
 import io.distric.workflow.state.messages.RoutedSignal;
 import io.distric.workflow.state.steps.Signal;
+import io.distric.workflow.state.steps.SignalStart;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,7 +46,9 @@ public final class RuleSignals {
   private static final int CANDIDATES_MAX = 100;
 
   private final EngineState state;
-  private final List<Action> actions;
+  private final StartingSignals starting;
+  private final List<Run> starts;
+  private final List<Action> actions = new ArrayList<>();
 
   /**
    * Instances with this number in the order of creation, or a higher one, are new to the message.
@@ -50,38 +57,53 @@ public final class RuleSignals {
 
   private final long keptBytesMax;
 
+  /** The instances that the signals have started. */
+  private final List<InstanceHeader> created = new ArrayList<>(0);
+
   /** The result of the signal that was decided last. */
   private @Nullable SignalReceipt last;
 
   private record Action(RoutedSignal routed, Reach reach) {}
 
-  private RuleSignals(EngineState state, AcceptMessage message, MessageSignals sent) {
-    this.state = state;
-    this.actions =
-        sent.signals().stream()
-            .map(it -> new Action(routed(message, it, sent.roles(), state.now), it.reach()))
-            .toList();
+  private RuleSignals(StartingSignals starting, AcceptMessage message, MessageSignals sent) {
+    this.state = starting.state();
+    this.starting = starting;
+    this.starts = sent.starts();
+    for (RuleSignal signal : sent.signals()) {
+      actions.add(new Action(routed(message, signal, sent.roles()), signal.reach()));
+    }
     this.firstStarted = state.nextSequence;
     this.keptBytesMax = sent.keptBytesMax();
   }
 
   /** Returns the signals of a message, or null if it has none. */
-  public static @Nullable RuleSignals of(EngineState state, AcceptMessage message) {
+  public static @Nullable RuleSignals of(
+      EngineState state, AcceptMessage message, StartingSignals.Headers headers) {
     MessageSignals sent = MessageSignals.of(message.fields());
     return sent.isEmpty() || !state.has(EngineFeature.RULE_SIGNALS)
         ? null
-        : new RuleSignals(state, message, sent);
+        : new RuleSignals(new StartingSignals(state, headers), message, sent);
   }
 
-  private static RoutedSignal routed(
-      AcceptMessage message, RuleSignal sent, List<String> roles, long now) {
+  /** Returns the runs of the signals with {@code start}. */
+  public List<Run> starts() {
+    return starts;
+  }
+
+  private RoutedSignal routed(AcceptMessage message, RuleSignal sent, List<String> roles) {
+    Signal signal = new Signal(sent.name(), sent.payload(), message.client(), roles);
+    Run run = sent.start();
+    if (run != null && sent.key() != null && state.has(EngineFeature.STARTING_SIGNALS)) {
+      SignalStart start = SignalStart.of(message, run, actions.size());
+      signal = signal.withId(Signal.idOfMessage(message.client(), message.messageId())).with(start);
+    }
     return new RoutedSignal(
-        new Signal(sent.name(), sent.payload(), message.client(), roles),
+        signal,
         message.messageId(),
         sent.ruleId(),
         sent.workflow(),
         sent.key(),
-        now + sent.keepMillis());
+        state.now + sent.keepMillis());
   }
 
   /**
@@ -104,7 +126,9 @@ public final class RuleSignals {
       }
       InstanceState receiver = receiver(decision, routed);
       String backlog =
-          receiver == null ? null : SignalAdmission.auditBacklog(state, receiver, routed.signal());
+          receiver == null
+              ? starting.noRoom(routed, keptBytesMax)
+              : SignalAdmission.auditBacklog(state, receiver, routed.signal());
       if (backlog != null) {
         return backlog;
       }
@@ -171,7 +195,8 @@ public final class RuleSignals {
         false,
         List.copyOf(receipts),
         accepted.reply(),
-        accepted.violations(),
+        Stream.concat(accepted.violations().stream(), InputChecks.listed(created).stream())
+            .toList(),
         accepted.starts());
   }
 
@@ -185,6 +210,13 @@ public final class RuleSignals {
     for (int i = 0; i < first.signals().size() && state.has(EngineFeature.SIGNAL_ADVICE); i++) {
       SignalReceipt earlier = first.signals().get(i);
       RoutedSignal routed = take(left, earlier);
+      if (state.has(EngineFeature.STARTING_SIGNALS)) {
+        String key = routed == null ? null : routed.key();
+        PassedSignals.Sought sought =
+            new PassedSignals.Sought(key, id(actions.getFirst().routed), i);
+        earlier = new PassedSignals(state).locate(earlier, sought);
+        receipt = earlier.equals(first.signals().get(i)) ? receipt : receipt.withSignal(i, earlier);
+      }
       InstanceState receiver = routed == null ? null : restarted(earlier, routed);
       if (routed != null
           && receiver != null
@@ -265,6 +297,11 @@ public final class RuleSignals {
     InstanceState receiver = receiver(decision, routed);
     if (receiver != null) {
       return deliver(state, decision, receiver, routed);
+    }
+    if (routed.signal().start() != null) {
+      SignalReceipt receipt = starting.send(decision, routed);
+      decision.drafts.forEach(it -> created.add(it.header()));
+      return receipt;
     }
     if (!waits(routed)) {
       return report(decision, routed, SignalStatus.UNMATCHED, null, null);
@@ -349,7 +386,7 @@ public final class RuleSignals {
 
   private static void expire(Decision decision, EngineState state, KeptSignals.Kept kept) {
     decision.change(state.keptSignals, new KeptSignals.Removed(kept));
-    decision.events.add(kept.routed().event(decision.now(), SignalStatus.EXPIRED, null, null));
+    decision.events.add(kept.routed().expiry(decision.now()));
     RoutedSignal routed = kept.routed();
     // Clients know no status "expired" in a receipt.
 
@@ -390,11 +427,12 @@ public final class RuleSignals {
       return report(decision, routed, SignalStatus.REFUSED, id, reason);
     }
     SignalDelivery.link(state, decision, receiver, signal);
+    SignalSuccession.link(state, decision, receiver, signal);
     return report(decision, routed, SignalStatus.DELIVERED, id, null);
   }
 
   /** Publishes the event of a signal, before the events of its effects. */
-  private static SignalReceipt report(
+  static SignalReceipt report(
       Decision decision,
       RoutedSignal routed,
       SignalStatus status,

@@ -113,6 +113,7 @@ public final class SignalDelivery {
       for (Signal signal : holder.signals) {
         if (takes(decision, waiting, ordinal, signal)) {
           decision.draftOnce(holder).use(signal);
+          SignalSuccession.arrived(state, decision, holder, signal);
           complete(state, instance, ordinal, signal);
           return;
         }

@@ -33,7 +33,14 @@ import org.jspecify.annotations.Nullable;
  * is the beginning of the keys that its tasks send; with {@link KeyOrigin#MESSAGE}, its default is
  * the <i>start key</i>, which follows from the message.
  */
-record StartHeaders(EngineState state, EntryContext context, AcceptMessage message) {
+public record StartHeaders(EngineState state, EntryContext context, AcceptMessage message) {
+
+  /** Returns the header for the only run of a message. */
+  public static InstanceHeader ofOnlyRun(
+      EngineState state, EntryContext context, AcceptMessage message, UUID id, WorkflowPlan plan) {
+    return new StartHeaders(state, context, message)
+        .of(0, id, plan, KeyOrigin.of(state.level, state.values.all()));
+  }
 
   /** Returns the header for the run at a position in the message. */
   InstanceHeader of(int ordinal, UUID id, WorkflowPlan plan, KeyOrigin keys) {

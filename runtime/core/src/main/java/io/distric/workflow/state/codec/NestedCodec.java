@@ -16,6 +16,7 @@ import io.distric.workflow.state.steps.Carried;
 import io.distric.workflow.state.steps.NestedRuns;
 import io.distric.workflow.state.steps.PastAttempt;
 import io.distric.workflow.state.steps.Signal;
+import io.distric.workflow.state.steps.SignalStart;
 import io.distric.workflow.state.steps.StoppedRun;
 import io.distric.workflow.state.steps.StoppedRuns;
 import io.distric.workflow.state.steps.TakenSignals;
@@ -109,17 +110,24 @@ public final class NestedCodec {
     if (signal.id() != Signal.NO_ID) {
       sender.append(SIGNAL_ID).append(signal.id());
     }
-    out.text(sender.toString());
+    SignalStart start = signal.start();
+    // A second mark after the id announces the start.
+    out.text(sender + (start == null ? "" : SIGNAL_ID));
+    if (start != null) {
+      start.writeTo(out);
+    }
   }
 
   public static Signal readSignal(WireReader in) {
     String name = in.text();
     byte[] payload = in.bytes();
-    String[] parts = in.text().split(SIGNAL_ID, 2);
+    String[] parts = in.text().split(SIGNAL_ID, 3);
     List<String> sender = List.of(parts[0].split("\n", -1));
     try {
       long id = parts.length == 1 ? Signal.NO_ID : Long.parseLong(parts[1]);
-      return new Signal(name, payload, sender.getFirst(), sender.subList(1, sender.size()), id);
+      SignalStart start = parts.length == 3 ? SignalStart.readFrom(in) : null;
+      return new Signal(
+          name, payload, sender.getFirst(), sender.subList(1, sender.size()), id, start);
     } catch (NumberFormatException _) {
       throw in.damaged("the id of a signal is no number");
     }

@@ -114,6 +114,14 @@ public final class KeptSignals implements StatePart<KeptSignals.Change> {
     return first == null ? null : first.getValue();
   }
 
+  /** Returns the signals with {@code start} that wait for the restart of an undone instance. */
+  public List<Signal> withStart(String workflow, String key) {
+    return of(workflow, key).values().stream()
+        .map(it -> it.routed.signal())
+        .filter(it -> it.start() != null)
+        .toList();
+  }
+
   /** Puts the standard spelling in front of a key that has another one. */
   private static Optional<Position> respelt(Position position) {
     String standard = Spellings.ofNumber(position.key);

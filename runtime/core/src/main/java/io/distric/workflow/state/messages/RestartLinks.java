@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 public record RestartLinks(DedupWindow dedup) {
 
   private static final String RESTART = SentSignal.client("\nrestart");
+  private static final String RECEIVER = SentSignal.client("\nreceiver");
   private static final String OUTERMOST = SentSignal.client("\noutermost");
 
   /** Returns the record that leads from an ended instance to its restart. */
@@ -27,6 +28,16 @@ public record RestartLinks(DedupWindow dedup) {
    */
   public static DedupRecord toOutermost(UUID receiver, long signal, UUID outermost, long now) {
     return link(OUTERMOST, receiver + "\n" + signal, outermost, now);
+  }
+
+  /** Returns the record that leads from a signal with {@code start} to its latest receiver. */
+  public static DedupRecord toReceiver(long signal, int place, UUID receiver, long now) {
+    return link(RECEIVER, signal + "\n" + place, receiver, now);
+  }
+
+  /** Returns the latest receiver of a signal that has passed on. */
+  public Optional<UUID> receiver(long signal, int place) {
+    return follow(RECEIVER, signal + "\n" + place);
   }
 
   private static DedupRecord link(String kind, String from, UUID to, long now) {

@@ -6,7 +6,9 @@ import io.distric.codec.WireReader;
 import io.distric.codec.WireWriter;
 import io.distric.command.Reach;
 import io.distric.workflow.state.codec.NestedCodec;
+import io.distric.workflow.state.instance.InstanceHeader;
 import io.distric.workflow.state.steps.Signal;
+import io.distric.workflow.state.steps.SignalStart;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +29,22 @@ public record RoutedSignal(
 
   /** Estimated memory of the objects and index entries of a kept signal, in bytes. */
   private static final long OVERHEAD = 600;
+
+  /** Returns a signal with {@code start} on its way from an instance to another with its key. */
+  public static RoutedSignal from(InstanceHeader holder, Signal signal, long expiresAt) {
+    SignalStart start = signal.requireStart();
+    return new RoutedSignal(
+        signal,
+        start.origin().messageId(),
+        start.run().ruleId(),
+        holder.plan.workflow,
+        holder.start.key(),
+        expiresAt);
+  }
+
+  public RoutedSignal with(Signal other) {
+    return new RoutedSignal(other, messageId, ruleId, workflow, key, expiresAt);
+  }
 
   /** Returns the estimated memory in bytes. */
   public long bytes() {
@@ -64,6 +82,13 @@ public record RoutedSignal(
         reason,
         reach.cancels(),
         reach.labels());
+  }
+
+  /** Returns the event of a kept signal whose time has passed. */
+  public Event.SignalChanged expiry(long now) {
+    return signal.start() == null
+        ? event(now, SignalStatus.EXPIRED, null, null)
+        : event(now, SignalStatus.UNUSED, null, "the undone instance was not restarted in time");
   }
 
   void writeTo(WireWriter out) {

@@ -3,6 +3,8 @@ package io.distric.workflow.state.steps;
 import io.distric.command.Requester;
 import io.distric.workflow.plan.Mix;
 import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A signal to an instance. If no step waits for it, the instance keeps it for a later step.
@@ -11,8 +13,15 @@ import java.util.List;
  * @param sender name of the client that has sent it
  * @param roles roles of this client
  * @param id lets the sender follow its {@code SignalProgress}; {@link #NO_ID} if it has none
+ * @param start null unless a rule has sent it with {@code start}
  */
-public record Signal(String name, byte[] payload, String sender, List<String> roles, long id) {
+public record Signal(
+    String name,
+    byte[] payload,
+    String sender,
+    List<String> roles,
+    long id,
+    @Nullable SignalStart start) {
 
   /** The id of a signal that no request can wait for. */
   public static final long NO_ID = 0;
@@ -27,6 +36,11 @@ public record Signal(String name, byte[] payload, String sender, List<String> ro
   public static final long KEPT_BYTES_MAX = 8 << 20;
 
   private static final long OVERHEAD = 100;
+
+  /** Creates a signal that starts nothing. */
+  public Signal(String name, byte[] payload, String sender, List<String> roles, long id) {
+    this(name, payload, sender, roles, id, null);
+  }
 
   /** Creates a signal without an id. */
   public Signal(String name, byte[] payload, String sender, List<String> roles) {
@@ -44,7 +58,27 @@ public record Signal(String name, byte[] payload, String sender, List<String> ro
   }
 
   public Signal withId(long other) {
-    return new Signal(name, payload, sender, roles, other);
+    return new Signal(name, payload, sender, roles, other, start);
+  }
+
+  public Signal with(SignalStart other) {
+    return new Signal(name, payload, sender, roles, id, other);
+  }
+
+  /** Returns the start of a signal that has one. */
+  public SignalStart requireStart() {
+    return Objects.requireNonNull(start, "the signal has no start");
+  }
+
+  /**
+   * Returns a signal with {@code start} on its way to an instance that its receipt does not name.
+   */
+  public Signal passed() {
+    return with(requireStart().at(SignalStart.Stage.PASSED));
+  }
+
+  public boolean hasPassed() {
+    return start != null && start.stage() != SignalStart.Stage.DELIVERED;
   }
 
   /** Returns the sender with its roles. */
@@ -54,6 +88,6 @@ public record Signal(String name, byte[] payload, String sender, List<String> ro
 
   /** Returns the estimated memory in bytes. */
   public long bytes() {
-    return OVERHEAD + payload.length;
+    return OVERHEAD + payload.length + (start == null ? 0 : start.bytes());
   }
 }

@@ -1,0 +1,191 @@
+package io.distric.workflow.decide.signals;
+
+import io.distric.api.InstanceRecord;
+import io.distric.api.SignalStatus;
+import io.distric.api.Status;
+import io.distric.command.ChildWorkflows;
+import io.distric.command.Command;
+import io.distric.command.EngineFeature;
+import io.distric.command.TaggedFields.Field;
+import io.distric.workflow.decide.draft.Decider;
+import io.distric.workflow.decide.draft.Decision;
+import io.distric.workflow.decide.draft.InstanceDraft;
+import io.distric.workflow.decide.draft.Turn;
+import io.distric.workflow.outcome.Outcome;
+import io.distric.workflow.state.DeadLetters;
+import io.distric.workflow.state.EngineState;
+import io.distric.workflow.state.instance.InstanceHeader;
+import io.distric.workflow.state.instance.InstanceState;
+import io.distric.workflow.state.messages.RestartLinks;
+import io.distric.workflow.state.messages.RoutedSignal;
+import io.distric.workflow.state.steps.Signal;
+import io.distric.workflow.state.steps.SignalStart;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Passes the unused signals with {@code start} from an ended instance to the next one with its key.
+ * {@code UnusedSignals} reports each signal that finds no other holder.
+ *
+ * @param forRestart whether an operator has undone the instance in order to restart it
+ */
+public record SignalSuccession(InstanceState ended, boolean forRestart) {
+
+  /** Returns the succession if an instance ends in a way that passes its signals on, or null. */
+  public static @Nullable SignalSuccession of(InstanceDraft instance) {
+    InstanceRecord end = instance.finished();
+    if (end == null
+        || instance.signals().isEmpty()
+        || instance.header().start.key() == null
+        || !instance.has(EngineFeature.STARTING_SIGNALS)) {
+      return null;
+    }
+    boolean forRestart =
+        end.status() == Status.CANCELLED
+            && !instance.isAborted()
+            && instance.header().fields.text(Field.UNDO) != null;
+    return forRestart || end.status() == Status.COMPLETED || end.status() == Status.COMPENSATED
+        ? new SignalSuccession(instance.toState(), forRestart)
+        : null;
+  }
+
+  /** Passes the signals on. Call it after the follow-ups of the end. */
+  public void passOn(StartingSignals starts, Decider decider, Turn turn) {
+    EngineState state = starts.state();
+    List<Signal> left =
+        passable(state, ended, state.unusedSignals.leftBy(ended.header.id())).stream()
+            .filter(it -> forRestart || it.requireStart().stage() != SignalStart.Stage.LAST)
+            .toList();
+    for (int i = 0; i < left.size(); i++) {
+      Signal next = left.get(i);
+      List<Signal> rest = left.subList(i, left.size());
+      UUID owner =
+          state.openOrFailedWithKey(
+              ended.header.plan.workflow, Objects.requireNonNull(ended.header.start.key()));
+      if (owner == null && !forRestart) {
+        if (decider.decide(it -> startNext(starts, it, rest, turn)) == Outcome.Done.DONE) {
+          state.unusedSignals.passedOn(ended.header.id(), rest);
+          return;
+        }
+      } else if (decider.decide(it -> give(starts, it, next, owner)) == Outcome.Done.DONE) {
+        state.unusedSignals.passedOn(ended.header.id(), List.of(next));
+      }
+    }
+  }
+
+  /** An answer to an approval is meant for the instance that has got it. */
+  private static List<Signal> passable(
+      EngineState state, InstanceState holder, List<Signal> signals) {
+    Map<String, Boolean> byName = new TreeMap<>();
+    return signals.stream()
+        .filter(it -> it.start() != null)
+        .filter(
+            it ->
+                byName.computeIfAbsent(
+                    it.name(), _ -> SignalAdmission.refusalAfterRestart(state, holder, it) == null))
+        .toList();
+  }
+
+  private void startNext(
+      StartingSignals starts, Decision decision, List<Signal> signals, Turn turn) {
+    SignalStart start = signals.getFirst().requireStart().at(SignalStart.Stage.LAST);
+    Signal first = signals.getFirst().with(start.with(withVersion(starts.state(), start.run())));
+    List<Signal> behind = signals.stream().skip(1).map(Signal::passed).toList();
+    rejectIf(
+        decision, starts.start(decision, RoutedSignal.from(ended.header, first, 0), behind, turn));
+  }
+
+  /**
+   * The next instance must not lose the correction of a move or a restart. It also gets the version
+   * of the ended one if the partition has removed the unused definition of the signal.
+   */
+  private Command.Run withVersion(EngineState state, Command.Run run) {
+    InstanceHeader last = ended.header;
+    Map<String, Long> had = ChildWorkflows.of(last.fields).versions();
+    boolean isUsable =
+        run.version() >= last.plan.version
+            && state.definitions.has(run.workflow(), run.version())
+            && ChildWorkflows.of(run.fields()).versions().entrySet().stream()
+                .allMatch(
+                    it ->
+                        it.getValue() >= had.getOrDefault(it.getKey(), 0L)
+                            && state.definitions.has(it.getKey(), it.getValue()));
+    return isUsable
+        ? run
+        : new Command.Run(
+            run.ruleId(),
+            run.workflow(),
+            last.plan.version,
+            run.input(),
+            run.options(),
+            run.fields()
+                .without(Field.CHILD_WORKFLOWS)
+                .with(Field.CHILD_WORKFLOWS, last.fields.text(Field.CHILD_WORKFLOWS)));
+  }
+
+  private void give(
+      StartingSignals starts, Decision decision, Signal signal, @Nullable UUID owner) {
+    EngineState state = starts.state();
+    RoutedSignal routed = RoutedSignal.from(ended.header, signal.passed(), 0);
+    InstanceState receiver = owner == null ? null : state.openOrFailed(owner);
+    if (receiver == null) {
+      starts.keepForRestart(decision, routed);
+    } else if (state.instances.slot(receiver.header.id()) == null) {
+      rejectIf(decision, starts.keepIn(decision, receiver, signal));
+    } else {
+      SignalDelivery.deliver(state, decision, receiver, routed.signal());
+      if (decision.outcome() == Outcome.Done.DONE) {
+        arrived(state, decision, receiver, routed.signal());
+      }
+    }
+  }
+
+  private static void rejectIf(Decision decision, @Nullable String refusal) {
+    if (refusal != null) {
+      decision.reject(Outcome.Reason.NOT_POSSIBLE, refusal);
+    }
+  }
+
+  /** Moves the signals of a dead letter to its restart, if that has the same business key. */
+  public static void toRestart(EngineState state, UUID ended, InstanceDraft restart) {
+    InstanceState failed = state.deadLetters.get(ended);
+    if (failed == null
+        || restart.plan().isUnusable()
+        || !Objects.equals(failed.header.start.key(), restart.header().start.key())) {
+      return;
+    }
+    List<Signal> moved =
+        passable(state, restart.toState(), passable(state, failed, failed.signals));
+    if (!moved.isEmpty()) {
+      restart.keepAll(moved.stream().map(Signal::passed).toList());
+      List<Signal> rest = failed.signals.stream().filter(it -> !moved.contains(it)).toList();
+      restart
+          .decision()
+          .change(state.deadLetters, new DeadLetters.Replaced(failed.withSignals(rest)));
+    }
+  }
+
+  /** Publishes the receiver of a signal that has passed on. Has no effect for other signals. */
+  static void arrived(EngineState state, Decision decision, InstanceState receiver, Signal signal) {
+    if (signal.hasPassed()) {
+      RoutedSignal routed = RoutedSignal.from(receiver.header, signal, 0);
+      var _ =
+          RuleSignals.report(decision, routed, SignalStatus.DELIVERED, receiver.header.id(), null);
+      link(state, decision, receiver, signal);
+    }
+  }
+
+  /** Lets a repetition of its message find the receiver of a signal that has passed on. */
+  static void link(EngineState state, Decision decision, InstanceState receiver, Signal signal) {
+    if (signal.hasPassed()) {
+      decision.change(
+          state.dedup,
+          RestartLinks.toReceiver(
+              signal.id(), signal.requireStart().place(), receiver.header.id(), decision.now()));
+    }
+  }
+}

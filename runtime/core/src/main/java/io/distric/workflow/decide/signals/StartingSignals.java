@@ -1,0 +1,219 @@
+package io.distric.workflow.decide.signals;
+
+import io.distric.api.SignalReceipt;
+import io.distric.api.SignalStatus;
+import io.distric.api.Status;
+import io.distric.command.Command;
+import io.distric.command.KeyLimit;
+import io.distric.command.TaggedFields.Field;
+import io.distric.message.StartKeys;
+import io.distric.workflow.decide.draft.Decision;
+import io.distric.workflow.decide.draft.EntryContext;
+import io.distric.workflow.decide.draft.InstanceDraft;
+import io.distric.workflow.decide.draft.Turn;
+import io.distric.workflow.decide.flow.Starts;
+import io.distric.workflow.decide.guards.Guards;
+import io.distric.workflow.outcome.Outcome;
+import io.distric.workflow.plan.Mix;
+import io.distric.workflow.plan.WorkflowPlan;
+import io.distric.workflow.state.DeadLetters;
+import io.distric.workflow.state.DefinitionTable;
+import io.distric.workflow.state.EngineState;
+import io.distric.workflow.state.instance.InstanceHeader;
+import io.distric.workflow.state.instance.InstanceIds;
+import io.distric.workflow.state.instance.InstanceState;
+import io.distric.workflow.state.instance.Phase;
+import io.distric.workflow.state.messages.RoutedSignal;
+import io.distric.workflow.state.steps.Signal;
+import io.distric.workflow.state.steps.SignalStart;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides about signals with {@code start} for which no instance is open. Such a signal waits for
+ * the repair of a failed instance with its key, or else starts an instance.
+ */
+public record StartingSignals(EngineState state, Headers headers) {
+
+  /** How long signals wait for the restart of a dead letter after its undos. */
+  static final long RESTART_MILLIS = 24 * 3_600_000L;
+
+  /** Keeps a retry or a restart from running beside a newer instance with the same key. */
+  private static final String ONLY_ONE = new KeyLimit(KeyLimit.OnRunning.SKIP, 1).toText();
+
+  /** Computes the header for the only run of a message. */
+  @FunctionalInterface
+  public interface Headers {
+    InstanceHeader of(
+        EngineState state,
+        EntryContext context,
+        Command.AcceptMessage message,
+        UUID id,
+        WorkflowPlan plan);
+  }
+
+  /** Returns why a signal cannot wait for a repair at the moment, or null. */
+  @Nullable String noRoom(RoutedSignal sent, long keptBytesMax) {
+    if (sent.signal().start() == null) {
+      return null;
+    }
+    RoutedSignal routed = withKeyOfStart(sent);
+    InstanceState failed = deadLetter(routed);
+    if (failed != null) {
+      return SignalDelivery.hasRoom(state, failed, routed.signal())
+          ? null
+          : SignalDelivery.noRoom(failed);
+    }
+    return awaitsRestart(routed) ? state.keptSignals.noRoom(routed, 0, keptBytesMax) : null;
+  }
+
+  /** Decides about the signal of a new message. */
+  SignalReceipt send(Decision decision, RoutedSignal sent) {
+    RoutedSignal routed = withKeyOfStart(sent);
+    InstanceState failed = deadLetter(routed);
+    if (failed != null) {
+      String refusal = keepIn(decision, failed, routed.signal());
+      SignalStatus status = refusal == null ? SignalStatus.KEPT : SignalStatus.REFUSED;
+      return RuleSignals.report(decision, routed, status, failed.header.id(), refusal);
+    }
+    if (awaitsRestart(routed)) {
+      keepForRestart(decision, routed);
+      return RuleSignals.report(decision, routed, SignalStatus.KEPT, null, null);
+    }
+    String refusal = start(decision, routed, List.of(), Turn.NOW);
+    return refusal == null
+        ? RuleSignals.report(
+            decision, routed, SignalStatus.DELIVERED, decision.drafts.getFirst().id(), null)
+        : RuleSignals.report(decision, routed, SignalStatus.REFUSED, null, refusal);
+  }
+
+  private RoutedSignal withKeyOfStart(RoutedSignal routed) {
+    DefinitionTable.Use use = definition(routed);
+    return use == null || use.plan == null
+        ? routed
+        : routed.to(state.keyOfStart(use.plan, key(routed)));
+  }
+
+  private DefinitionTable.@Nullable Use definition(RoutedSignal routed) {
+    return state.definitions.get(routed.workflow(), routed.signal().requireStart().run().version());
+  }
+
+  private static String key(RoutedSignal routed) {
+    return Objects.requireNonNull(routed.key());
+  }
+
+  private @Nullable InstanceState deadLetter(RoutedSignal routed) {
+    return state
+        .deadLetters
+        .withKey(routed.workflow(), key(routed))
+        .findFirst()
+        .map(state.deadLetters::get)
+        .orElse(null);
+  }
+
+  private boolean awaitsRestart(RoutedSignal routed) {
+    return !state.keptSignals.withStart(routed.workflow(), key(routed)).isEmpty();
+  }
+
+  /** Adds a signal to those of a dead letter. Returns why that is not possible, or null. */
+  @Nullable String keepIn(Decision decision, InstanceState failed, Signal signal) {
+    String refusal =
+        SignalDelivery.hasRoom(state, failed, signal)
+            ? refusal(decision, failed, signal)
+            : SignalDelivery.noRoom(failed);
+    if (refusal == null) {
+      List<Signal> all =
+          Stream.concat(failed.signals.stream(), Stream.of(signal.passed())).toList();
+      decision.change(state.deadLetters, new DeadLetters.Replaced(failed.withSignals(all)));
+    }
+    return refusal;
+  }
+
+  void keepForRestart(Decision decision, RoutedSignal routed) {
+    Signal signal = routed.signal().passed();
+    RoutedSignal kept =
+        new RoutedSignal(
+            signal,
+            routed.messageId(),
+            routed.ruleId(),
+            routed.workflow(),
+            routed.key(),
+            decision.now() + RESTART_MILLIS);
+    decision.change(
+        state.keptSignals, state.keptSignals.keeping(kept, signal.requireStart().place()));
+  }
+
+  /**
+   * Starts the instance of a signal. Returns why it refuses the signal, or null.
+   *
+   * @param behind further signals for the instance
+   */
+  @Nullable String start(Decision decision, RoutedSignal routed, List<Signal> behind, Turn turn) {
+    DefinitionTable.Use use = definition(routed);
+    if (use == null || use.plan == null) {
+      String fault =
+          use == null
+              ? "does not exist; add it with 'distric apply'"
+              : "cannot be run: " + use.fault;
+      return "workflow '" + routed.workflow() + "' " + fault;
+    }
+    Signal signal = routed.signal();
+    SignalStart start = signal.requireStart();
+    Command.Run run =
+        start
+            .run()
+            .with(Field.BUSINESS_KEY, key(routed))
+            .with(Field.KEY_LIMIT, ONLY_ONE)
+            .with(Field.KEY_OWNER, "");
+    Command.AcceptMessage message = start.with(run).toMessage(signal.sender());
+    EntryContext context = decision.context();
+    InstanceHeader header = headers.of(state, context, message, newId(context, message), use.plan);
+    InstanceState empty = Decision.trial(context, state.instances).draft(header).toState();
+    String refusal = new Guards(context).start(header, message, run).refusal();
+    refusal = refusal == null ? refusal(decision, empty, signal) : refusal;
+    if (refusal == null) {
+      InstanceDraft instance = decision.draft(header);
+      instance.keep(signal.with(withNextKey(start)));
+      instance.keepAll(behind);
+      begin(instance, turn);
+    }
+    return refusal;
+  }
+
+  private static void begin(InstanceDraft instance, Turn turn) {
+    if (turn == Turn.NOW) {
+      Starts.begin(instance);
+    } else {
+      instance.take(Phase.Transition.QUEUE);
+      instance.publish(Status.PENDING);
+      Starts.startWaiting(instance, turn);
+    }
+  }
+
+  /** A second instance of the same signal must not send the idempotency keys of the first. */
+  private static SignalStart withNextKey(SignalStart start) {
+    String key = start.run().fields().text(Field.START_KEY);
+    return key == null
+        ? start
+        : start.with(start.run().with(Field.START_KEY, StartKeys.joined(key, "")));
+  }
+
+  private @Nullable String refusal(Decision decision, InstanceState receiver, Signal signal) {
+    Outcome.Rejection refusal =
+        new SignalAdmission(receiver, state).refusal(signal, decision.context().language());
+    return refusal == null ? null : refusal.message();
+  }
+
+  private UUID newId(EntryContext context, Command.AcceptMessage message) {
+    long entropy = Mix.mix(context.seed(), "signal");
+    UUID id;
+    do {
+      entropy = Mix.mix(entropy, state.nextSequence);
+      id = InstanceIds.of(context.now(), message.client(), message.messageId(), entropy);
+    } while (state.instances.slot(id) != null);
+    return id;
+  }
+}
