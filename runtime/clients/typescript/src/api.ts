@@ -3854,6 +3854,10 @@ export interface components {
                 labels?: components["schemas"]["SelectingLabels"];
                 /** Format: int64 */
                 keep_millis: number;
+                /** @description input of the instance that the signal can start */
+                start?: {
+                    [key: string]: unknown;
+                };
                 payload: {
                     [key: string]: unknown;
                 };

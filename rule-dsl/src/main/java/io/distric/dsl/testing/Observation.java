@@ -1,5 +1,6 @@
 package io.distric.dsl.testing;
 
+import java.util.TreeMap;
 import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.Sender;
 import io.distric.dsl.match.MalformedMessage;
@@ -28,6 +29,7 @@ import java.util.stream.IntStream;
  * @param runs the workflows that were started
  * @param emits the events that were published
  * @param signals the signals that were sent
+ * @param signalStarts the starts of these signals, by their positions
  * @param cancels the cancellations
  * @param reply the reply, if a rule has given one
  * @param scores the totals of all scores
@@ -43,7 +45,7 @@ record Observation(
     List<String> shadows,
     List<Sent> runs,
     List<Sent> emits,
-    List<Matches.Signal> signals,
+    List<Matches.Signal> signals, Map<Integer, Sent> signalStarts,
     List<Matches.Cancel> cancels,
     Optional<Value.Fields> reply,
     Map<String, Value> scores,
@@ -83,8 +85,7 @@ record Observation(
     matcher.match(view, matches);
     List<Sent> runs = new ArrayList<>();
     for (int i = 0; i < matches.runs(); i++) {
-      Matches.Run run = matches.run(i);
-      runs.add(new Sent(run.workflow(), fields(run.input()), run.ruleId(), run.options()));
+      runs.add(sent(matches.run(i)));
     }
     List<Sent> emits = new ArrayList<>();
     for (int i = 0; i < matches.emits(); i++) {
@@ -101,14 +102,21 @@ record Observation(
         IntStream.range(0, matches.shadows()).mapToObj(matches::shadowId).toList(),
         runs,
         emits,
-        matches.signals(),
+        matches.signals(), signalStarts(matches),
         matches.cancels(),
         Optional.ofNullable(matches.reply()).map(Observation::fields),
         Map.copyOf(matches.scores()),
         matches.payload().clone());
   }
 
-  private static Value.Fields fields(byte[] json) {
+  private static Map<Integer, Sent> signalStarts(Matches matches) {
+Map<Integer, Sent> starts = new TreeMap<>();
+IntStream.range(0, matches.signals().size()).forEach(i -> matches.startOfSignal(i).ifPresent(run -> starts.put(i, sent(run))));
+return starts; }
+
+private static Sent sent(Matches.Run run) { return new Sent(run.workflow(), fields(run.input()), run.ruleId(), run.options()); }
+
+private static Value.Fields fields(byte[] json) {
     return (Value.Fields) Json.trusted(json);
   }
 }

@@ -73,6 +73,7 @@ public interface WorkflowTrials {
    * @param schedule the schedule that has sent it, if any
    * @param matched ids of the rules that match
    * @param hasEffect whether a node stores it, also for a workflow that the test does not run
+   * @param signalStarts the starts of the signals that have one, by their positions
    */
   record Arrival(
       int position,
@@ -84,7 +85,10 @@ public interface WorkflowTrials {
       boolean hasEffect,
       List<Start> starts,
       List<Matches.Signal> signals,
-      List<Matches.Cancel> cancels) {}
+      Map<Integer, Start> signalStarts, List<Matches.Cancel> cancels) {
+
+/** Returns the message as the cause of an instance that starts at a later time. */
+public Arrival at(long time) { return new Arrival(position, time, message, sender, schedule, matched, hasEffect, starts, signals, signalStarts, cancels); } }
 
   /**
    * A request to start a workflow.

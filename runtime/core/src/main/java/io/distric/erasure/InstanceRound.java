@@ -1,5 +1,7 @@
 package io.distric.erasure;
 
+import io.distric.workflow.state.steps.SignalStart;
+import io.distric.workflow.state.steps.Signal;
 import io.distric.api.Event;
 import io.distric.api.InstanceRecord;
 import io.distric.command.Batch;
@@ -124,7 +126,7 @@ final class InstanceRound {
   /** Visits an open instance, after those that contain it. */
   void visitOpen(InstanceState instance) {
     Candidate candidate = Candidate.of(instance);
-    if (!belongs(candidate)) {
+    if (!belongs(candidate)) { nameIfHolder(instance);
       return;
     }
     UUID parent = candidate.parent;
@@ -146,9 +148,14 @@ final class InstanceRound {
     Candidate candidate = Candidate.of(failed);
     if (belongs(candidate)) {
       deadLetters++;
-      select(candidate, record(failed));
-    }
-  }
+      select(candidate, record(failed)); } else { nameIfHolder(failed); } }
+
+/** No event names the instance to which a signal with {@code start} has passed. */
+private void nameIfHolder(InstanceState instance) {
+for (Signal signal : instance.signals) {
+SignalStart start = signal.start();
+if (start != null && (erasure.selectsMessage(signal.sender(), start.origin().messageId()) || hasSubject.test(start.origin().fields()))) { selection.leave(Remainder.RECEIVER, instance.header.id()); }
+} }
 
   /** Visits a record of the history, after all open instances. Returns whether it is selected. */
   boolean visitFinished(InstanceRecord record) {

@@ -1,5 +1,7 @@
 package io.distric.partition;
 
+import io.distric.workflow.state.PassedSignals;
+import io.distric.api.SignalReceipt;
 import io.distric.api.InstanceFilter;
 import io.distric.api.InstanceRecord;
 import io.distric.api.ShownState;
@@ -228,7 +230,10 @@ public final class PartitionQueries implements InstanceQueries {
   }
 
   @Override
-  public Optional<UUID> restartOf(UUID ended) {
+  public SignalReceipt locate(int partition, SignalReceipt earlier, PassedSignals.Sought signal) { return machines.get(partition).read(lists -> lists.locate(earlier, signal)); }
+
+@Override
+public Optional<UUID> restartOf(UUID ended) {
     return machines.stream()
         .flatMap(machine -> machine.engine().restartOf(ended).stream())
         .findFirst();

@@ -153,7 +153,10 @@ public final class Metrics {
   /** Counter: results of the signals and cancellations of rules, by tag {@link #STATUS}. */
   public static final String SIGNALS = "distric.signals";
 
-  /** Gauge: signals that wait for their workflow instance, by tag {@link #PARTITION}. */
+  /** Counter: signals with {@code start} that were dropped without being used. */
+public static final String SIGNALS_DROPPED = "distric.signals.dropped";
+
+/** Gauge: signals that wait for their workflow instance, by tag {@link #PARTITION}. */
   public static final String SIGNALS_KEPT = "distric.signals.kept";
 
   /** Gauge: memory of the signals that wait for their workflow instance, in bytes. */

@@ -1,5 +1,9 @@
 package io.distric.workflow;
 
+import io.distric.workflow.state.PassedSignals;
+import io.distric.api.SignalReceipt;
+import io.distric.command.Spellings;
+import org.jspecify.annotations.Nullable;
 import io.distric.api.InstanceFilter;
 import io.distric.api.InstanceRecord;
 import io.distric.api.InstanceSearch;
@@ -146,7 +150,15 @@ public final class InstanceLists {
     return AwaitedSignals.includesApproval(instance, state.instances::get);
   }
 
-  /** Returns the fate of a signal, see {@link SignalFate#of(UUID, UUID, long, EngineState)}. */
+  /** Returns whether a signal with {@code start} would start an instance. Needs no lock. */
+public boolean isFree(String workflow, @Nullable String key) {
+return key != null && Stream.of(key, Spellings.ofNumber(key)).noneMatch(it -> state.keys.mayHave(workflow, it) || state.deadLetters.mayHave(workflow, it));
+}
+
+/** See {@link PassedSignals#locate}. */
+public SignalReceipt locate(SignalReceipt earlier, PassedSignals.Sought signal) { return new PassedSignals(state).locate(earlier, signal); }
+
+/** Returns the fate of a signal, see {@link SignalFate#of(UUID, UUID, long, EngineState)}. */
   public Optional<SignalFate> fate(UUID instance, UUID outermost, long signal) {
     return SignalFate.of(instance, outermost, signal, state);
   }

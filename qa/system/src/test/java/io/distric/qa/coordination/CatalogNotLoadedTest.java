@@ -59,7 +59,7 @@ final class CatalogNotLoadedTest {
                 partition -> false,
                 partition -> false,
                 partition -> false,
-                "default"),
+                (_, _) -> true, "default"),
             new RuleCounts(new SimpleMeterRegistry(), true, () -> 0),
             new SimpleMeterRegistry(),
             Tracing.OFF);

@@ -42,6 +42,7 @@ final class FullPartitionTest {
         when type == "shipped"
         signal order.shipped { note: note } with { key: order_id, keep: 1h }
       }
+      rule marked { when type == "marked"  signal order.shipped with { key: order_id, start: { id: order_id } } }
       rule dropped { when type == "dropped"  cancel order with { key: order_id } }
       rule closed { when type == "closed"  cancel order with { labels: { customer: order_id } } }
       rule noted { when type == "noted"  emit "noted" }
@@ -106,7 +107,21 @@ final class FullPartitionTest {
     }
   }
 
-  private static void assertOrderOfBatches(LocalNode node) throws Exception {
+  @ParameterizedTest
+@ValueSource(booleans = {false, true})
+void shouldTakeASignalWithStartOnlyForAnInstanceThatExists(boolean windows) throws Exception {
+try (LocalNode node = full(windows ? SHOP + WINDOW : SHOP)) {
+// when
+List<Integer> statuses = batch(node, "marked 4", "shipped 4", "marked 1");
+
+// then
+assertEquals(List.of(429, 429, 202), statuses);
+await("room", () -> node.send(json("marked 4")).statusCode() == 202);
+await("both ends", () -> node.count("completed") == 2);
+if (windows) { assertEquals(2, object(node.send(json("count 4"))).getJsonObject("reply").getInteger("count")); }
+} }
+
+private static void assertOrderOfBatches(LocalNode node) throws Exception {
     assertEquals(
         List.of(429, 429, 429, 429, 202),
         batch(node, "placed 4", "shipped 4", "noted 9", "placed 5", "shipped 1"));

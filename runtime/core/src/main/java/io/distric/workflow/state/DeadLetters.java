@@ -267,7 +267,10 @@ public final class DeadLetters implements StatePart<DeadLetters.Change> {
         .map(DeadLetter::instance);
   }
 
-  /** Returns one group for each cause that matches. */
+  /** See {@link DeadLetterIndex#mayHave}. Any thread. */
+public boolean mayHave(String workflow, String key) { return index.mayHave(workflow, key); }
+
+/** Returns one group for each cause that matches. */
   public List<DeadLetterGroup> groups(DeadLetterFilter filter) {
     return index
         .groups(filter)

@@ -65,9 +65,9 @@ final class EngineTrial {
   /** A node runs tests in its own heap, where nothing goes to disk. */
   private static final Room ROOM = new Room(4 << 20, ValueBudget.BYTES_MIN);
 
-  private static final long VERSION = 1;
+  
   private static final long KEPT_BYTES_MAX = 64 << 20;
-  private static final byte[] NOTHING = "{}".getBytes(StandardCharsets.UTF_8);
+  
 
   /** A worker that has enough slots for all tasks. */
   private static final List<Entry.SlotReservation> RESERVATIONS =
@@ -77,7 +77,7 @@ final class EngineTrial {
   private final Script script;
   private final boolean hasStates;
 
-  private final TrialRun.Context context;
+  private final TrialRun.Context context; private final TrialStarts starts;
   private final PartitionEngine engine =
       new PartitionEngine(0, definition -> read(definition.workflow()));
   private final PriorityQueue<Due> reports =
@@ -117,7 +117,8 @@ final class EngineTrial {
             script,
             new TrialMessages(script, this::send),
             new TrialTables(catalog.liveTables(), script));
-    this.now = script.nextTime() == Long.MAX_VALUE ? 0 : script.nextTime();
+    this.starts = new TrialStarts(context);
+this.now = script.nextTime() == Long.MAX_VALUE ? 0 : script.nextTime();
   }
 
   private Workflow read(String id) {
@@ -204,15 +205,15 @@ final class EngineTrial {
    */
   private List<UUID> send(Arrival message, int depth) {
     List<UUID> ids = new ArrayList<>();
-    try {
-      MatchedSignals.check(message.signals());
+    List<TrialStarts.Actions> commands;
+try { commands = starts.actions(message);
     } catch (InvalidStartException e) {
       notes.add("message " + (message.position() + 1) + " was refused: " + e.getMessage());
       return ids;
     }
     // Cancellations spare the instances of their own command, so they go with the first start.
     List<RuleSignal> cancels = message.cancels().stream().map(MatchedSignals::of).toList();
-    if (!cancels.isEmpty() && message.starts().size() == 1) {
+    if (!cancels.isEmpty() && message.starts().size() == 1 && message.signalStarts().isEmpty()) {
       // As on a node, the signals come between the start and the cancellations.
       List<RuleSignal> actions =
           Stream.concat(message.signals().stream().map(MatchedSignals::of), cancels.stream())
@@ -225,29 +226,24 @@ final class EngineTrial {
           start(message, start, depth, new MessageSignals(cancels, message.sender().roles(), 0)));
       cancels = List.of();
     }
-    List<RuleSignal> signals = new ArrayList<>();
-    for (Matches.Signal signal : message.signals()) {
-      if (signal.ruleId().isEmpty()) {
-        signalDirectly(message, signal);
-      } else {
-        signals.add(MatchedSignals.of(signal));
-      }
-    }
-    signals.addAll(cancels);
-    if (!signals.isEmpty()) {
-      MessageSignals all = new MessageSignals(signals, message.sender().roles(), KEPT_BYTES_MAX);
-      Applied applied =
-          apply(List.of(), List.of(command(nextId(message), message, List.of(), all)));
-      if (applied.outcomes().getFirst() instanceof Outcome.Rejection(_, String why)) {
-        notes.add("message " + (message.position() + 1) + " was refused: " + why);
-      }
-      follow(applied);
-      ids.addAll(named(applied));
-    }
-    return ids;
-  }
+    message.signals().stream().filter(it -> it.ruleId().isEmpty()).forEach(it -> signalDirectly(message, it));
+commands.getLast().signals().addAll(cancels);
+commands.stream().filter(it -> !it.signals().isEmpty()).forEach(it -> ids.addAll(signal(message, it, depth)));
+return ids;
+}
 
-  private static List<UUID> named(Applied applied) {
+private List<UUID> signal(Arrival message, TrialStarts.Actions actions, int depth) {
+String id = nextId(message);
+starts.sent(id, message, actions, depth);
+MessageSignals all = new MessageSignals(actions.signals(), message.sender().roles(), KEPT_BYTES_MAX);
+Applied applied = apply(TrialStarts.definitions(all.starts(), engine), List.of(command(id, message, List.of(), all)));
+if (applied.outcomes().getFirst() instanceof Outcome.Rejection(_, String why)) {
+notes.add("message " + (message.position() + 1) + " was refused: " + why); }
+follow(applied);
+return named(applied);
+}
+
+private static List<UUID> named(Applied applied) {
     return applied.outcomes().getFirst() instanceof Outcome.Accepted accepted
         ? accepted.instances()
         : List.of();
@@ -293,28 +289,13 @@ final class EngineTrial {
       run.refuse("there is no workflow '" + start.workflow() + "'", now);
       return List.of();
     }
-    Map<String, Long> children = new TreeMap<>();
-    WorkflowCalls.started(
-            read(start.workflow()), name -> Optional.ofNullable(catalog.workflows().get(name)))
-        .forEach(name -> children.put(name, VERSION));
     Command.Run command;
-    try {
-      Matches.Run matched =
-          new Matches.Run(start.rule(), start.workflow(), start.input(), start.options());
-      command = MatchedRuns.of(matched, VERSION, ChildWorkflows.of(children), message.now());
-    } catch (InvalidStartException e) {
+try { command = starts.run(start, message.now());} catch (InvalidStartException e) {
       run.refuse(String.valueOf(e.getMessage()), now);
       return List.of();
     }
-    Set<String> needed = new TreeSet<>(children.keySet());
-    needed.add(start.workflow());
-    // The definitions are empty, because the engine gets the workflows from read().
-    List<Entry.Definition> definitions =
-        needed.stream()
-            .filter(name -> !engine.hasDefinition(name, VERSION))
-            .map(name -> new Entry.Definition(name, VERSION, NOTHING))
-            .toList();
-    Applied applied = apply(definitions, List.of(command(id, message, List.of(command), actions)));
+    List<Entry.Definition> definitions = TrialStarts.definitions(List.of(command), engine);
+Applied applied = apply(definitions, List.of(command(id, message, List.of(command), actions)));
     Outcome outcome = applied.outcomes().getFirst();
     if (outcome instanceof Outcome.Rejection(var reason, String why)
         && reason == Outcome.Reason.START_NOT_ALLOWED) {
@@ -348,7 +329,7 @@ final class EngineTrial {
         null,
         null,
         message.now(),
-        VERSION,
+        TrialStarts.VERSION,
         starts.stream().map(Command.Run::ruleId).toList(),
         message.message(),
         FieldChanges.NONE,
@@ -371,7 +352,7 @@ final class EngineTrial {
         run.follow(changed, now).forEach(report -> plan(run, report));
       } else if (event instanceof Event.InstanceChanged changed) {
         // A start can also be skipped for a child workflow with its key.
-        instances.add(changed.instance());
+        if (instances.add(changed.instance())) { starts.startedBySignal(changed).ifPresent(run -> begin(changed.messageId(), run)); }
         Objects.requireNonNull(runs.get(changed.messageId())).follow(changed);
       } else if (event instanceof Event.SignalChanged signal) {
         note(signal);
@@ -389,7 +370,14 @@ final class EngineTrial {
     followAttempts(applied);
   }
 
-  /** Acts as a worker, whose mocks end at once when they are interrupted. */
+  /** A signal that its first instance has left unused starts a second one with its message id. */
+private void begin(String id, TrialRun run) {
+TrialRun earlier = runs.get(id);
+if (earlier != null && !earlier.isOpen()) { runs.put("ended-" + ++numbers, runs.remove(id)); }
+runs.putIfAbsent(id, run);
+}
+
+/** Acts as a worker, whose mocks end at once when they are interrupted. */
   private void followAttempts(Applied applied) {
     for (UUID task : applied.cancellations()) {
       runOf(task).interrupted(task, now);

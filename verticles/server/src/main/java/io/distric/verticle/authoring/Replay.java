@@ -322,10 +322,11 @@ public final class Replay {
         out.name("input").raw(matches.run(i).input()).endObject();
       }
       out.endList().name("signals").list();
-      for (Matches.Signal signal : matches.signals()) {
+      int position = 0;
+for (Matches.Signal signal : matches.signals()) {
         out.object().name("workflow").text(signal.workflow()).name("signal").text(signal.name());
         out.name("key").text(KeyText.of(signal.key()));
-        MatchedSignals.labels(out, signal.labels());
+        MatchedSignals.labels(out, signal.labels()); MatchedSignals.start(out, matches, position++);
         out.name("payload").raw(signal.payload()).endObject();
       }
       for (Matches.Cancel cancel : matches.cancels()) {

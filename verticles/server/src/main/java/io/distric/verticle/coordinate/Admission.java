@@ -1,5 +1,7 @@
 package io.distric.verticle.coordinate;
 
+import java.util.ArrayList;
+import java.util.List;
 import io.distric.api.Problem;
 import io.distric.api.ProblemCode;
 import io.distric.catalog.ActiveCatalog;
@@ -191,7 +193,7 @@ final class Admission {
       // Only such records are read ahead. Another source would get stuck within its batch.
       if (message.fields().bytes(Field.SOURCE_OFFSET) != null
           && EngineFeature.ORDERED_REFUSALS.isIn(leader.state().level())) {
-        for (Command.Run run : message.runs()) {
+        for (Command.Run run : starts(message)) {
           open++;
           openBytes += INSTANCE_BYTES + message.payload().length + run.input().length;
         }
@@ -215,7 +217,7 @@ final class Admission {
       }
       // An operator's restart takes the place of an ended instance, such as a dead letter.
       if (refusesStarts
-          && message.runs().stream()
+          && starts(message).stream()
               .anyMatch(it -> it.fields().bytes(Field.EARLIER_INPUT) == null)) {
         return MessageLimit.DEAD_LETTERS;
       }
@@ -227,7 +229,7 @@ final class Admission {
     }
 
     private boolean mayFreeRoom(AcceptMessage message) {
-      if (!seesAllRefusals || !message.runs().isEmpty()) {
+      if (!seesAllRefusals || !starts(message).isEmpty()) {
         return false;
       }
       MessageSignals sent = MessageSignals.of(message.fields());
@@ -236,7 +238,17 @@ final class Admission {
               || leader.resultMemory().takesSignals(openBytes));
     }
 
-    private boolean wasAccepted(AcceptMessage message) {
+    /** Returns the runs of a message, and those of its signals that find no instance. */
+private List<Command.Run> starts(AcceptMessage message) {
+List<Command.Run> starts = new ArrayList<>(message.runs());
+for (MessageSignals.RuleSignal signal : MessageSignals.of(message.fields()).signals()) {
+Command.Run start = signal.start();
+if (start != null && machine.engine().lists().isFree(signal.workflow(), signal.key())) { starts.add(start); }
+}
+return starts;
+}
+
+private boolean wasAccepted(AcceptMessage message) {
       SourceOffset record = SourceOffset.of(message.fields());
       return (record != null && machine.engine().hasTaken(record))
           || machine.engine().hasAccepted(message.client(), message.messageId());

@@ -1,5 +1,9 @@
 package io.distric.verticle.evaluate;
 
+import java.util.stream.IntStream;
+import java.util.List;
+import io.distric.dsl.match.Matches;
+import java.util.function.BiPredicate;
 import io.distric.api.Problem;
 import io.distric.facts.FactsLog;
 import io.distric.verticle.refusal.StorageLimits;
@@ -18,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param refusesStarts whether a partition refuses messages that start workflows
  * @param ordersRefusals whether a partition has {@link
  *     io.distric.command.EngineFeature#ORDERED_REFUSALS}
+ * @param findsNoInstance whether no instance in a partition has the key of a signal
  */
 public record FactsAccess(
     FactsLog log,
@@ -26,8 +31,13 @@ public record FactsAccess(
     BooleanSupplier isHeld,
     IntPredicate partitionIsFull,
     IntPredicate refusesStarts,
-    IntPredicate ordersRefusals,
-    String namespace) {
+    IntPredicate ordersRefusals, BiPredicate<Integer, Matches.Signal> findsNoInstance, String namespace) {
+
+/** Returns whether the rules for a message would start a workflow in a partition. */
+boolean starts(Matches matches, int partition) {
+List<Matches.Signal> signals = matches.signals();
+return matches.runs() > 0 || IntStream.range(0, signals.size()).anyMatch(i -> matches.startOfSignal(i).isPresent() && findsNoInstance.test(partition, signals.get(i)));
+}
 
   /** Returns why this node must not count any message at the moment, or null. */
   @Nullable Problem refusal() {

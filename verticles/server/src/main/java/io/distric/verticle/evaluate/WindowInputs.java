@@ -238,10 +238,11 @@ final class WindowInputs {
     }
     Matches expected = match(facts, values);
     boolean ordered = parts.access().ordersRefusals().test(partition);
-    if (expected.runs() > 0 && ordered) {
+    boolean starts = parts.access().starts(expected, partition);
+if (starts && ordered) {
       facts.uncounted = true;
       facts.complete(values);
-    } else if (expected.runs() > 0) {
+    } else if (starts) {
       facts.refuse(full ? StorageLimits.PARTITION_FULL : StorageLimits.DEAD_LETTERS_FULL);
     } else if (full
         && (settings.keepAll() || MatchResults.hasEffect(expected))

@@ -46,7 +46,7 @@ public final class MessageSubjects {
   public RefusedMessages.Subjects of(Command.AcceptMessage message) {
     Set<Long> joins = new TreeSet<>();
     Set<Long> awaits = new TreeSet<>();
-    for (Command.Run run : message.runs()) {
+    for (Command.Run run : MessageSignals.possibleRuns(message)) {
       TaggedFields fields = withDeclared(run, message);
       // A child workflow often has the key of its parent.
       for (String workflow : family(run)) {

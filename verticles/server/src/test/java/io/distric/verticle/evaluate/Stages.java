@@ -87,7 +87,7 @@ final class Stages implements AfterEachCallback, CountStage.Log {
           () -> held,
           _ -> partitionIsFull,
           _ -> refusesStarts,
-          _ -> ordersRefusals,
+          _ -> ordersRefusals, (_, _) -> true,
           "default");
 
   private final WindowState windows = new WindowState();

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The open instances that have a business key. A rule can limit how many instances with the same
  * workflow and key run at once; the version of the workflow does not matter. Snapshots do not
- * contain this index, because it is computed from the instances. Confined to the apply thread.
+ * contain this index, because it is computed from the instances. Confined to the apply thread, except for {@link #mayHave}.
  *
  * <p>An instance is either in a sorted map, or, if it is on disk and there is room, in {@link
  * StoredKeys}. Each search combines the two.
@@ -79,7 +79,7 @@ public final class BusinessKeys {
   }
 
   /** Adds an instance with a key, or changes its position. */
-  public void put(@Nullable InstanceState before, InstanceState after) {
+  public synchronized void put(@Nullable InstanceState before, InstanceState after) {
     if (after.phase == Phase.HELD) {
       // A child workflow that has completed is not open.
       remove(after);
@@ -92,12 +92,12 @@ public final class BusinessKeys {
   }
 
   /** Removes an instance with a key. */
-  public void remove(InstanceState instance) {
+  public synchronized void remove(InstanceState instance) {
     instances.remove(Position.of(instance));
   }
 
   /** Notes that an instance has moved to the disk. */
-  public void leaveHeap(InstanceState instance, StoredInstance onDisk) {
+  public synchronized void leaveHeap(InstanceState instance, StoredInstance onDisk) {
     String key = instance.header.start.key();
     if (key != null && instance.phase != Phase.HELD && stored.add(onDisk, key)) {
       remove(instance);
@@ -105,19 +105,25 @@ public final class BusinessKeys {
   }
 
   /** Adds an instance on disk by the hash of its key. Returns false if it needs {@link #put}. */
-  public boolean addOnDisk(StoredInstance onDisk, int hash) {
+  public synchronized boolean addOnDisk(StoredInstance onDisk, int hash) {
     return stored.add(onDisk, hash);
   }
 
   /** Notes that an instance is in the heap again. */
-  public void enterHeap(InstanceState instance, StoredInstance onDisk) {
+  public synchronized void enterHeap(InstanceState instance, StoredInstance onDisk) {
     if (onDisk.keyHash != 0) {
       stored.remove(onDisk);
       put(null, instance);
     }
   }
 
-  /** Returns the oldest instance that has started, else the oldest one that waits. */
+  /** Returns false if no open instance has a key. Reads no instance from the disk. Any thread. */
+public synchronized boolean mayHave(String workflow, String key) {
+Position next = instances.ceilingKey(new Position(workflow, key, Stage.STARTED, Long.MIN_VALUE));
+return (next != null && next.workflow.equals(workflow) && next.key.equals(key)) || stored.candidate(workflow, key) != null;
+}
+
+/** Returns the oldest instance that has started, else the oldest one that waits. */
   public @Nullable UUID find(String workflow, String key) {
     List<UUID> open = between(workflow, key, Stage.STARTED, Stage.DELAYED, 1);
     return open.isEmpty() ? null : open.getFirst();

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Sorts the dead letters for lists and for their removal, so that only the results have to be read
- * from the disk. Confined to the apply thread.
+ * from the disk. Confined to the apply thread, except for {@link #mayHave}.
  */
 public final class DeadLetterIndex {
 
@@ -83,7 +83,7 @@ public final class DeadLetterIndex {
   /** The number of dead letters with one cause, and the first and the last of them. */
   public record Group(int size, Entry first, Entry last) {}
 
-  public Entry add(InstanceState failed, DeadLetter letter) {
+  public synchronized Entry add(InstanceState failed, DeadLetter letter) {
     FailureKind kind = FailureKind.of(failed);
     String key = letter.businessKey();
     long hash = key == null ? 0 : hash(letter.workflow(), key);
@@ -118,11 +118,14 @@ public final class DeadLetterIndex {
     return StreamSupport.stream(rest.spliterator(), false).takeWhile(it -> it.keyHash == hash);
   }
 
-  private static long hash(String workflow, String key) {
+  /** Returns false if no dead letter has a business key. Any thread. */
+public synchronized boolean mayHave(String workflow, String key) { return candidates(workflow, key).findAny().isPresent(); }
+
+private static long hash(String workflow, String key) {
     return Mix.mix(Mix.mix(0, workflow), key);
   }
 
-  public Entry remove(DeadLetter letter) {
+  public synchronized Entry remove(DeadLetter letter) {
     Entry entry = Objects.requireNonNull(find(letter.instance()));
     byId.remove(entry);
     byCreation.remove(entry);

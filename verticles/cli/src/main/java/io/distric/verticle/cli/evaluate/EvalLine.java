@@ -66,7 +66,8 @@ final class EvalLine {
     }
     if (!matches.signals().isEmpty()) {
       json.endList().name("signals").list();
-      matches.signals().forEach(this::signal);
+      List<Matches.Signal> signals = matches.signals();
+for (int i = 0; i < signals.size(); i++) { signal(signals.get(i)); MatchedSignals.start(json, matches, i); json.endObject(); }
     }
     if (!matches.cancels().isEmpty()) {
       json.endList().name("cancellations").list();
@@ -79,7 +80,7 @@ final class EvalLine {
     json.object().name("rule_id").text(signal.ruleId()).name("workflow").text(signal.workflow());
     json.name("signal").text(signal.name()).name("key").text(KeyText.of(signal.key()));
     MatchedSignals.labels(json, signal.labels());
-    json.name("payload").raw(signal.payload()).endObject();
+    json.name("payload").raw(signal.payload());
   }
 
   private void cancel(Matches.Cancel cancel) {
