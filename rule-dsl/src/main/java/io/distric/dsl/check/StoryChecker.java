@@ -337,7 +337,8 @@ record StoryChecker(
 
   private <T extends Effect> Stream<T> effects(Class<T> type) {
     return model.rules().stream()
-        .flatMap(rule -> rule.effects().stream()).map(it -> it instanceof Effect.StartingSignal(var signal, _) ? signal : it)
+        .flatMap(rule -> rule.effects().stream())
+        .map(it -> it instanceof Effect.StartingSignal(var signal, _) ? signal : it)
         .filter(type::isInstance)
         .map(type::cast);
   }

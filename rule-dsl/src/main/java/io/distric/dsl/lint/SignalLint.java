@@ -1,17 +1,17 @@
 package io.distric.dsl.lint;
 
-import io.distric.dsl.source.Severity;
-import io.distric.dsl.check.Sources;
-import io.distric.dsl.print.ExpressionPrinter;
-import io.distric.dsl.value.Value;
-import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Effect;
+import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Rule;
 import io.distric.dsl.ast.StartOptions;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Workflow;
+import io.distric.dsl.check.Sources;
+import io.distric.dsl.print.ExpressionPrinter;
 import io.distric.dsl.source.DiagnosticCode;
+import io.distric.dsl.source.Severity;
+import io.distric.dsl.value.Value;
 import java.util.HashSet;
 import java.util.Set;
 
@@ -25,7 +25,9 @@ record SignalLint(Model model, Findings findings) {
     Set<String> withoutKey = withoutKey();
     for (Rule rule : model.rules()) {
       for (Effect effect : rule.effects()) {
-        if (effect instanceof Effect.Run run && skips(run)) { suggestStart(rule, run); } else if (effect instanceof Effect.Signal signal
+        if (effect instanceof Effect.Run run && skips(run)) {
+          suggestStart(rule, run);
+        } else if (effect instanceof Effect.Signal signal
             && signal.key().isPresent()
             && withoutKey.contains(signal.workflow())) {
           report(rule, signal, "the signal '" + signal.name() + "'", signal.workflow());
@@ -39,17 +41,33 @@ record SignalLint(Model model, Findings findings) {
   }
 
   private static boolean skips(Effect.Run run) {
-return run.options().find(StartOptions.ON_RUNNING).orElse(null) instanceof Expr.Literal(Value.Text(var word), _) && word.equals("skip"); }
+    return run.options().find(StartOptions.ON_RUNNING).orElse(null)
+            instanceof Expr.Literal(Value.Text(var word), _)
+        && word.equals("skip");
+  }
 
-private void suggestStart(Rule rule, Effect.Run run) {
-for (Effect effect : rule.effects()) {
-if (effect instanceof Effect.Signal signal && signal.key().isPresent() && signal.workflow().equals(run.workflow())) {
-findings.add(Sources.Part.RULE, rule.id(), DiagnosticCode.START_SUGGESTED, Severity.HINT, signal.span(),
-"the signal '%s' is lost if it arrives while the instance of '%s' ends".formatted(signal.name(), run.workflow()),
-"remove the run, and give the signal with { key: %s, start: %s }".formatted(ExpressionPrinter.print(signal.key().get()), ExpressionPrinter.print(new Expr.MapOf(run.params(), run.span()))));
-} } }
+  private void suggestStart(Rule rule, Effect.Run run) {
+    for (Effect effect : rule.effects()) {
+      if (effect instanceof Effect.Signal signal
+          && signal.key().isPresent()
+          && signal.workflow().equals(run.workflow())) {
+        findings.add(
+            Sources.Part.RULE,
+            rule.id(),
+            DiagnosticCode.START_SUGGESTED,
+            Severity.HINT,
+            signal.span(),
+            "the signal '%s' is lost if it arrives while the instance of '%s' ends"
+                .formatted(signal.name(), run.workflow()),
+            "remove the run, and give the signal with { key: %s, start: %s }"
+                .formatted(
+                    ExpressionPrinter.print(signal.key().get()),
+                    ExpressionPrinter.print(new Expr.MapOf(run.params(), run.span()))));
+      }
+    }
+  }
 
-private void report(Rule rule, Effect effect, String action, String workflow) {
+  private void report(Rule rule, Effect effect, String action, String workflow) {
     findings.add(
         rule,
         DiagnosticCode.RECEIVER_WITHOUT_KEY,

@@ -1,6 +1,5 @@
 package io.distric.dsl.testing;
 
-import java.util.TreeMap;
 import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.Sender;
 import io.distric.dsl.match.MalformedMessage;
@@ -14,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /**
@@ -45,7 +45,8 @@ record Observation(
     List<String> shadows,
     List<Sent> runs,
     List<Sent> emits,
-    List<Matches.Signal> signals, Map<Integer, Sent> signalStarts,
+    List<Matches.Signal> signals,
+    Map<Integer, Sent> signalStarts,
     List<Matches.Cancel> cancels,
     Optional<Value.Fields> reply,
     Map<String, Value> scores,
@@ -102,7 +103,8 @@ record Observation(
         IntStream.range(0, matches.shadows()).mapToObj(matches::shadowId).toList(),
         runs,
         emits,
-        matches.signals(), signalStarts(matches),
+        matches.signals(),
+        signalStarts(matches),
         matches.cancels(),
         Optional.ofNullable(matches.reply()).map(Observation::fields),
         Map.copyOf(matches.scores()),
@@ -110,13 +112,17 @@ record Observation(
   }
 
   private static Map<Integer, Sent> signalStarts(Matches matches) {
-Map<Integer, Sent> starts = new TreeMap<>();
-IntStream.range(0, matches.signals().size()).forEach(i -> matches.startOfSignal(i).ifPresent(run -> starts.put(i, sent(run))));
-return starts; }
+    Map<Integer, Sent> starts = new TreeMap<>();
+    IntStream.range(0, matches.signals().size())
+        .forEach(i -> matches.startOfSignal(i).ifPresent(run -> starts.put(i, sent(run))));
+    return starts;
+  }
 
-private static Sent sent(Matches.Run run) { return new Sent(run.workflow(), fields(run.input()), run.ruleId(), run.options()); }
+  private static Sent sent(Matches.Run run) {
+    return new Sent(run.workflow(), fields(run.input()), run.ruleId(), run.options());
+  }
 
-private static Value.Fields fields(byte[] json) {
+  private static Value.Fields fields(byte[] json) {
     return (Value.Fields) Json.trusted(json);
   }
 }

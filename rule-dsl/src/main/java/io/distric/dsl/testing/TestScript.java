@@ -1,6 +1,5 @@
 package io.distric.dsl.testing;
 
-import java.util.TreeMap;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Options;
@@ -29,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -185,17 +185,21 @@ final class TestScript implements WorkflowTrials.Script {
       Observation one, @Nullable String schedule, List<Sent> runs, List<Matches.Signal> signals)
       throws MalformedMessage {
     List<Start> starts = new ArrayList<>();
-    for (Sent run : runs) { start(run, one).ifPresent(starts::add); }
-List<Matches.Signal> sent = new ArrayList<>();
-Map<Integer, Start> signalStarts = new TreeMap<>();
-for (int i = 0; i < signals.size(); i++) {
-Sent run = one.signalStarts().get(i);
-Optional<Start> start = run == null ? Optional.empty() : start(run, one);
-start.ifPresent(it -> signalStarts.put(sent.size(), it));
-// The signal of a workflow that the test does not run would seem to be lost.
-if (run == null || start.isPresent()) { sent.add(signals.get(i)); }
-}
-seen.add(one);
+    for (Sent run : runs) {
+      start(run, one).ifPresent(starts::add);
+    }
+    List<Matches.Signal> sent = new ArrayList<>();
+    Map<Integer, Start> signalStarts = new TreeMap<>();
+    for (int i = 0; i < signals.size(); i++) {
+      Sent run = one.signalStarts().get(i);
+      Optional<Start> start = run == null ? Optional.empty() : start(run, one);
+      start.ifPresent(it -> signalStarts.put(sent.size(), it));
+      // The signal of a workflow that the test does not run would seem to be lost.
+      if (run == null || start.isPresent()) {
+        sent.add(signals.get(i));
+      }
+    }
+    seen.add(one);
     boolean hasEffect =
         !(runs.isEmpty() && signals.isEmpty() && one.emits().isEmpty() && one.cancels().isEmpty());
     return new Arrival(
@@ -207,16 +211,24 @@ seen.add(one);
         one.matched(),
         hasEffect,
         starts,
-        sent, signalStarts, one.cancels()); }
+        sent,
+        signalStarts,
+        one.cancels());
+  }
 
-private Optional<Start> start(Sent run, Observation one) throws MalformedMessage {
-if (!tested.contains(run.name())) { return Optional.empty(); }
-try {
-MockAnswers mocks = new MockAnswers(test.mocks(), expressions, one);
-return Optional.of(new Start(run.name(), run.rule(), Json.write(run.data()), run.options(), mocks));
-} catch (MockAnswers.InvalidDurationException e) {
-fault = new Failure(e.mock.span(), String.valueOf(e.getMessage()), List.of());
-return Optional.empty(); } }
+  private Optional<Start> start(Sent run, Observation one) throws MalformedMessage {
+    if (!tested.contains(run.name())) {
+      return Optional.empty();
+    }
+    try {
+      MockAnswers mocks = new MockAnswers(test.mocks(), expressions, one);
+      return Optional.of(
+          new Start(run.name(), run.rule(), Json.write(run.data()), run.options(), mocks));
+    } catch (MockAnswers.InvalidDurationException e) {
+      fault = new Failure(e.mock.span(), String.valueOf(e.getMessage()), List.of());
+      return Optional.empty();
+    }
+  }
 
   @Override
   public Collection<Value> rows(String table) {

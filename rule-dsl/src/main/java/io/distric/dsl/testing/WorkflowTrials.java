@@ -85,10 +85,25 @@ public interface WorkflowTrials {
       boolean hasEffect,
       List<Start> starts,
       List<Matches.Signal> signals,
-      Map<Integer, Start> signalStarts, List<Matches.Cancel> cancels) {
+      Map<Integer, Start> signalStarts,
+      List<Matches.Cancel> cancels) {
 
-/** Returns the message as the cause of an instance that starts at a later time. */
-public Arrival at(long time) { return new Arrival(position, time, message, sender, schedule, matched, hasEffect, starts, signals, signalStarts, cancels); } }
+    /** Returns the message as the cause of an instance that starts at a later time. */
+    public Arrival at(long time) {
+      return new Arrival(
+          position,
+          time,
+          message,
+          sender,
+          schedule,
+          matched,
+          hasEffect,
+          starts,
+          signals,
+          signalStarts,
+          cancels);
+    }
+  }
 
   /**
    * A request to start a workflow.

@@ -27,6 +27,7 @@ final class ClauseTest {
           run w { a: a }
           emit "e" { a: a }
           signal w.paid with { key: a }
+          signal w.paid with { key: a, start: {} }
           cancel w with { labels: { customer: c } }
           add risk 5
           reply { a: a }

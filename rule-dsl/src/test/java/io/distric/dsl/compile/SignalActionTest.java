@@ -1,9 +1,8 @@
 package io.distric.dsl.compile;
 
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import java.util.Optional;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.dsl.ast.Dialects;
 import io.distric.dsl.ast.Model;
@@ -20,6 +19,7 @@ import io.distric.dsl.value.Json;
 import io.distric.dsl.value.Value;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -57,27 +57,31 @@ final class SignalActionTest {
 
   @Test
   void shouldExplainAndComputeTheStartOfASignal() throws MalformedMessage {
-// given
-Model model = read("rule r { signal w.a with { key: id }  signal w.b with { key: id, start: { n: id + 1 } } }");
-Matcher matcher = new MatcherCompiler(DecoderLimits.STANDARD).compile(model, 1);
-byte[] message = "{\"id\": 7}".getBytes(UTF_8);
-MessageView view = matcher.newView();
-view.readJson(message, 0, message.length, 0, null);
-Matches matches = matcher.newMatches();
+    // given
+    Model model =
+        read(
+            "rule r { signal w.a with { key: id }  signal w.b with { key: id, start: { n: id + 1 }"
+                + " } }");
+    Matcher matcher = new MatcherCompiler(DecoderLimits.STANDARD).compile(model, 1);
+    byte[] message = "{\"id\": 7}".getBytes(UTF_8);
+    MessageView view = matcher.newView();
+    view.readJson(message, 0, message.length, 0, null);
+    Matches matches = matcher.newMatches();
 
-// when
-matcher.match(view, matches);
+    // when
+    matcher.match(view, matches);
 
-// then
-assertEquals(0, matches.runs());
-assertEquals(Optional.empty(), matches.startOfSignal(0));
-assertEquals("{\"n\":8}", new String(matches.startOfSignal(1).orElseThrow().input(), UTF_8));
-String reason = new Explainer(model, matcher, Dialects.NONE).all(message, 0, null).getFirst().reason();
-assertTrue(reason.endsWith("with the key 7, and starts it if there is none"), reason);
-}
+    // then
+    assertEquals(0, matches.runs());
+    assertEquals(Optional.empty(), matches.startOfSignal(0));
+    assertEquals("{\"n\":8}", new String(matches.startOfSignal(1).orElseThrow().input(), UTF_8));
+    String reason =
+        new Explainer(model, matcher, Dialects.NONE).all(message, 0, null).getFirst().reason();
+    assertTrue(reason.endsWith("with the key 7, and starts it if there is none"), reason);
+  }
 
-@Test
-void shouldEndAChainWithASignal() throws MalformedMessage {
+  @Test
+  void shouldEndAChainWithASignal() throws MalformedMessage {
     // given
     Model model =
         read(

@@ -1,7 +1,5 @@
 package io.distric.erasure;
 
-import io.distric.workflow.state.steps.SignalStart;
-import io.distric.workflow.state.steps.Signal;
 import io.distric.api.Event;
 import io.distric.api.InstanceRecord;
 import io.distric.command.Batch;
@@ -18,6 +16,8 @@ import io.distric.workflow.state.instance.InstanceIds;
 import io.distric.workflow.state.instance.InstanceState;
 import io.distric.workflow.state.instance.Lineage;
 import io.distric.workflow.state.instance.Phase;
+import io.distric.workflow.state.steps.Signal;
+import io.distric.workflow.state.steps.SignalStart;
 import io.distric.workflow.state.views.InstanceRecords;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -126,7 +126,8 @@ final class InstanceRound {
   /** Visits an open instance, after those that contain it. */
   void visitOpen(InstanceState instance) {
     Candidate candidate = Candidate.of(instance);
-    if (!belongs(candidate)) { nameIfHolder(instance);
+    if (!belongs(candidate)) {
+      nameIfHolder(instance);
       return;
     }
     UUID parent = candidate.parent;
@@ -148,14 +149,23 @@ final class InstanceRound {
     Candidate candidate = Candidate.of(failed);
     if (belongs(candidate)) {
       deadLetters++;
-      select(candidate, record(failed)); } else { nameIfHolder(failed); } }
+      select(candidate, record(failed));
+    } else {
+      nameIfHolder(failed);
+    }
+  }
 
-/** No event names the instance to which a signal with {@code start} has passed. */
-private void nameIfHolder(InstanceState instance) {
-for (Signal signal : instance.signals) {
-SignalStart start = signal.start();
-if (start != null && (erasure.selectsMessage(signal.sender(), start.origin().messageId()) || hasSubject.test(start.origin().fields()))) { selection.leave(Remainder.RECEIVER, instance.header.id()); }
-} }
+  /** No event names the instance to which a signal with {@code start} has passed. */
+  private void nameIfHolder(InstanceState instance) {
+    for (Signal signal : instance.signals) {
+      SignalStart start = signal.start();
+      if (start != null
+          && (erasure.selectsMessage(signal.sender(), start.origin().messageId())
+              || hasSubject.test(start.origin().fields()))) {
+        selection.leave(Remainder.RECEIVER, instance.header.id());
+      }
+    }
+  }
 
   /** Visits a record of the history, after all open instances. Returns whether it is selected. */
   boolean visitFinished(InstanceRecord record) {

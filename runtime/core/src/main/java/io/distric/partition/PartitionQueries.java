@@ -1,7 +1,5 @@
 package io.distric.partition;
 
-import io.distric.workflow.state.PassedSignals;
-import io.distric.api.SignalReceipt;
 import io.distric.api.InstanceFilter;
 import io.distric.api.InstanceRecord;
 import io.distric.api.ShownState;
@@ -230,10 +228,7 @@ public final class PartitionQueries implements InstanceQueries {
   }
 
   @Override
-  public SignalReceipt locate(int partition, SignalReceipt earlier, PassedSignals.Sought signal) { return machines.get(partition).read(lists -> lists.locate(earlier, signal)); }
-
-@Override
-public Optional<UUID> restartOf(UUID ended) {
+  public Optional<UUID> restartOf(UUID ended) {
     return machines.stream()
         .flatMap(machine -> machine.engine().restartOf(ended).stream())
         .findFirst();

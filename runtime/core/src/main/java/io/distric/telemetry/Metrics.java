@@ -154,9 +154,9 @@ public final class Metrics {
   public static final String SIGNALS = "distric.signals";
 
   /** Counter: signals with {@code start} that were dropped without being used. */
-public static final String SIGNALS_DROPPED = "distric.signals.dropped";
+  public static final String SIGNALS_DROPPED = "distric.signals.dropped";
 
-/** Gauge: signals that wait for their workflow instance, by tag {@link #PARTITION}. */
+  /** Gauge: signals that wait for their workflow instance, by tag {@link #PARTITION}. */
   public static final String SIGNALS_KEPT = "distric.signals.kept";
 
   /** Gauge: memory of the signals that wait for their workflow instance, in bytes. */

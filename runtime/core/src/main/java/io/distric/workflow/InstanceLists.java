@@ -1,16 +1,15 @@
 package io.distric.workflow;
 
-import io.distric.workflow.state.PassedSignals;
-import io.distric.api.SignalReceipt;
-import io.distric.command.Spellings;
-import org.jspecify.annotations.Nullable;
 import io.distric.api.InstanceFilter;
 import io.distric.api.InstanceRecord;
 import io.distric.api.InstanceSearch;
+import io.distric.api.SignalReceipt;
 import io.distric.api.TaskDemand;
+import io.distric.command.Spellings;
 import io.distric.dsl.ast.Locality;
 import io.distric.workflow.state.EngineState;
 import io.distric.workflow.state.OpenSteps;
+import io.distric.workflow.state.PassedSignals;
 import io.distric.workflow.state.SignalFate;
 import io.distric.workflow.state.instance.InstanceHeader;
 import io.distric.workflow.state.instance.InstanceIds;
@@ -34,6 +33,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Lists and counts the open instances and dead letters of a partition. The time depends on the size
@@ -151,14 +151,19 @@ public final class InstanceLists {
   }
 
   /** Returns whether a signal with {@code start} would start an instance. Needs no lock. */
-public boolean isFree(String workflow, @Nullable String key) {
-return key != null && Stream.of(key, Spellings.ofNumber(key)).noneMatch(it -> state.keys.mayHave(workflow, it) || state.deadLetters.mayHave(workflow, it));
-}
+  public boolean isFree(String workflow, @Nullable String key) {
+    return key != null
+        && Stream.of(key, Spellings.ofNumber(key))
+            .noneMatch(
+                it -> state.keys.mayHave(workflow, it) || state.deadLetters.mayHave(workflow, it));
+  }
 
-/** See {@link PassedSignals#locate}. */
-public SignalReceipt locate(SignalReceipt earlier, PassedSignals.Sought signal) { return new PassedSignals(state).locate(earlier, signal); }
+  /** See {@link PassedSignals#locate}. */
+  public SignalReceipt locate(SignalReceipt earlier, PassedSignals.Sought signal) {
+    return new PassedSignals(state).locate(earlier, signal);
+  }
 
-/** Returns the fate of a signal, see {@link SignalFate#of(UUID, UUID, long, EngineState)}. */
+  /** Returns the fate of a signal, see {@link SignalFate#of(UUID, UUID, long, EngineState)}. */
   public Optional<SignalFate> fate(UUID instance, UUID outermost, long signal) {
     return SignalFate.of(instance, outermost, signal, state);
   }

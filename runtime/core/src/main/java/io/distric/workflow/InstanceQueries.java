@@ -1,7 +1,5 @@
 package io.distric.workflow;
 
-import io.distric.workflow.state.PassedSignals;
-import io.distric.api.SignalReceipt;
 import io.distric.api.InstanceFilter;
 import io.distric.api.InstanceRecord;
 import io.distric.api.ShownState;
@@ -234,7 +232,4 @@ public interface InstanceQueries {
       cursors = List.copyOf(cursors);
     }
   }
-
-/** Returns the current result of a rule's signal, see {@link PassedSignals#locate}. */
-default SignalReceipt locate(int partition, SignalReceipt earlier, PassedSignals.Sought signal) { return earlier; }
 }

@@ -59,7 +59,8 @@ final class CatalogNotLoadedTest {
                 partition -> false,
                 partition -> false,
                 partition -> false,
-                (_, _) -> true, "default"),
+                (_, _) -> true,
+                "default"),
             new RuleCounts(new SimpleMeterRegistry(), true, () -> 0),
             new SimpleMeterRegistry(),
             Tracing.OFF);

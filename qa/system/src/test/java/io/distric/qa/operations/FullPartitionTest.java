@@ -108,20 +108,24 @@ final class FullPartitionTest {
   }
 
   @ParameterizedTest
-@ValueSource(booleans = {false, true})
-void shouldTakeASignalWithStartOnlyForAnInstanceThatExists(boolean windows) throws Exception {
-try (LocalNode node = full(windows ? SHOP + WINDOW : SHOP)) {
-// when
-List<Integer> statuses = batch(node, "marked 4", "shipped 4", "marked 1");
+  @ValueSource(booleans = {false, true})
+  void shouldTakeASignalWithStartOnlyForAnInstanceThatExists(boolean windows) throws Exception {
+    try (LocalNode node = full(windows ? SHOP + WINDOW : SHOP)) {
+      // when
+      List<Integer> statuses = batch(node, "marked 4", "shipped 4", "marked 1");
 
-// then
-assertEquals(List.of(429, 429, 202), statuses);
-await("room", () -> node.send(json("marked 4")).statusCode() == 202);
-await("both ends", () -> node.count("completed") == 2);
-if (windows) { assertEquals(2, object(node.send(json("count 4"))).getJsonObject("reply").getInteger("count")); }
-} }
+      // then
+      assertEquals(List.of(429, 429, 202), statuses);
+      await("room", () -> node.send(json("marked 4")).statusCode() == 202);
+      await("both ends", () -> node.count("completed") == 2);
+      if (windows) {
+        assertEquals(
+            2, object(node.send(json("count 4"))).getJsonObject("reply").getInteger("count"));
+      }
+    }
+  }
 
-private static void assertOrderOfBatches(LocalNode node) throws Exception {
+  private static void assertOrderOfBatches(LocalNode node) throws Exception {
     assertEquals(
         List.of(429, 429, 429, 429, 202),
         batch(node, "placed 4", "shipped 4", "noted 9", "placed 5", "shipped 1"));

@@ -93,9 +93,11 @@ public final class MatchedSignals {
   }
 
   /** Writes the field {@code start} of the signal at a position, if it has that option. */
-public static void start(JsonText out, Matches matches, int position) { matches.startOfSignal(position).ifPresent(run -> out.name("start").raw(run.input())); }
+  public static void start(JsonText out, Matches matches, int position) {
+    matches.startOfSignal(position).ifPresent(run -> out.name("start").raw(run.input()));
+  }
 
-/** Writes the field {@code labels} of an action that has some. An invalid value is null. */
+  /** Writes the field {@code labels} of an action that has some. An invalid value is null. */
   public static void labels(JsonText out, Map<String, Value> labels) {
     if (!labels.isEmpty()) {
       out.name("labels").object();

@@ -268,9 +268,11 @@ public final class DeadLetters implements StatePart<DeadLetters.Change> {
   }
 
   /** See {@link DeadLetterIndex#mayHave}. Any thread. */
-public boolean mayHave(String workflow, String key) { return index.mayHave(workflow, key); }
+  public boolean mayHave(String workflow, String key) {
+    return index.mayHave(workflow, key);
+  }
 
-/** Returns one group for each cause that matches. */
+  /** Returns one group for each cause that matches. */
   public List<DeadLetterGroup> groups(DeadLetterFilter filter) {
     return index
         .groups(filter)

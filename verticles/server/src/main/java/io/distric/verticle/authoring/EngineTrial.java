@@ -4,9 +4,7 @@ import io.distric.api.Event;
 import io.distric.api.InstanceRecord;
 import io.distric.api.ShownState;
 import io.distric.catalog.runs.InvalidStartException;
-import io.distric.catalog.runs.MatchedRuns;
 import io.distric.catalog.runs.MatchedSignals;
-import io.distric.command.ChildWorkflows;
 import io.distric.command.Command;
 import io.distric.command.Entry;
 import io.distric.command.FieldChanges;
@@ -20,7 +18,6 @@ import io.distric.command.TaggedFields;
 import io.distric.dsl.ast.Locality;
 import io.distric.dsl.ast.Sender;
 import io.distric.dsl.ast.Workflow;
-import io.distric.dsl.check.WorkflowCalls;
 import io.distric.dsl.match.Matches;
 import io.distric.dsl.testing.WorkflowTrials;
 import io.distric.dsl.testing.WorkflowTrials.Arrival;
@@ -34,7 +31,6 @@ import io.distric.workflow.PartitionEngine;
 import io.distric.workflow.outcome.Applied;
 import io.distric.workflow.outcome.Outcome;
 import io.distric.workflow.plan.BadDefinitionException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -47,8 +43,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -65,9 +59,7 @@ final class EngineTrial {
   /** A node runs tests in its own heap, where nothing goes to disk. */
   private static final Room ROOM = new Room(4 << 20, ValueBudget.BYTES_MIN);
 
-  
   private static final long KEPT_BYTES_MAX = 64 << 20;
-  
 
   /** A worker that has enough slots for all tasks. */
   private static final List<Entry.SlotReservation> RESERVATIONS =
@@ -77,7 +69,8 @@ final class EngineTrial {
   private final Script script;
   private final boolean hasStates;
 
-  private final TrialRun.Context context; private final TrialStarts starts;
+  private final TrialRun.Context context;
+  private final TrialStarts starts;
   private final PartitionEngine engine =
       new PartitionEngine(0, definition -> read(definition.workflow()));
   private final PriorityQueue<Due> reports =
@@ -118,7 +111,7 @@ final class EngineTrial {
             new TrialMessages(script, this::send),
             new TrialTables(catalog.liveTables(), script));
     this.starts = new TrialStarts(context);
-this.now = script.nextTime() == Long.MAX_VALUE ? 0 : script.nextTime();
+    this.now = script.nextTime() == Long.MAX_VALUE ? 0 : script.nextTime();
   }
 
   private Workflow read(String id) {
@@ -206,7 +199,8 @@ this.now = script.nextTime() == Long.MAX_VALUE ? 0 : script.nextTime();
   private List<UUID> send(Arrival message, int depth) {
     List<UUID> ids = new ArrayList<>();
     List<TrialStarts.Actions> commands;
-try { commands = starts.actions(message);
+    try {
+      commands = starts.actions(message);
     } catch (InvalidStartException e) {
       notes.add("message " + (message.position() + 1) + " was refused: " + e.getMessage());
       return ids;
@@ -226,24 +220,33 @@ try { commands = starts.actions(message);
           start(message, start, depth, new MessageSignals(cancels, message.sender().roles(), 0)));
       cancels = List.of();
     }
-    message.signals().stream().filter(it -> it.ruleId().isEmpty()).forEach(it -> signalDirectly(message, it));
-commands.getLast().signals().addAll(cancels);
-commands.stream().filter(it -> !it.signals().isEmpty()).forEach(it -> ids.addAll(signal(message, it, depth)));
-return ids;
-}
+    message.signals().stream()
+        .filter(it -> it.ruleId().isEmpty())
+        .forEach(it -> signalDirectly(message, it));
+    commands.getLast().signals().addAll(cancels);
+    commands.stream()
+        .filter(it -> !it.signals().isEmpty())
+        .forEach(it -> ids.addAll(signal(message, it, depth)));
+    return ids;
+  }
 
-private List<UUID> signal(Arrival message, TrialStarts.Actions actions, int depth) {
-String id = nextId(message);
-starts.sent(id, message, actions, depth);
-MessageSignals all = new MessageSignals(actions.signals(), message.sender().roles(), KEPT_BYTES_MAX);
-Applied applied = apply(TrialStarts.definitions(all.starts(), engine), List.of(command(id, message, List.of(), all)));
-if (applied.outcomes().getFirst() instanceof Outcome.Rejection(_, String why)) {
-notes.add("message " + (message.position() + 1) + " was refused: " + why); }
-follow(applied);
-return named(applied);
-}
+  private List<UUID> signal(Arrival message, TrialStarts.Actions actions, int depth) {
+    String id = nextId(message);
+    starts.sent(id, message, actions, depth);
+    MessageSignals all =
+        new MessageSignals(actions.signals(), message.sender().roles(), KEPT_BYTES_MAX);
+    Applied applied =
+        apply(
+            TrialStarts.definitions(all.starts(), engine),
+            List.of(command(id, message, List.of(), all)));
+    if (applied.outcomes().getFirst() instanceof Outcome.Rejection(_, String why)) {
+      notes.add("message " + (message.position() + 1) + " was refused: " + why);
+    }
+    follow(applied);
+    return named(applied);
+  }
 
-private static List<UUID> named(Applied applied) {
+  private static List<UUID> named(Applied applied) {
     return applied.outcomes().getFirst() instanceof Outcome.Accepted accepted
         ? accepted.instances()
         : List.of();
@@ -290,12 +293,14 @@ private static List<UUID> named(Applied applied) {
       return List.of();
     }
     Command.Run command;
-try { command = starts.run(start, message.now());} catch (InvalidStartException e) {
+    try {
+      command = starts.run(start, message.now());
+    } catch (InvalidStartException e) {
       run.refuse(String.valueOf(e.getMessage()), now);
       return List.of();
     }
     List<Entry.Definition> definitions = TrialStarts.definitions(List.of(command), engine);
-Applied applied = apply(definitions, List.of(command(id, message, List.of(command), actions)));
+    Applied applied = apply(definitions, List.of(command(id, message, List.of(command), actions)));
     Outcome outcome = applied.outcomes().getFirst();
     if (outcome instanceof Outcome.Rejection(var reason, String why)
         && reason == Outcome.Reason.START_NOT_ALLOWED) {
@@ -352,7 +357,9 @@ Applied applied = apply(definitions, List.of(command(id, message, List.of(comman
         run.follow(changed, now).forEach(report -> plan(run, report));
       } else if (event instanceof Event.InstanceChanged changed) {
         // A start can also be skipped for a child workflow with its key.
-        if (instances.add(changed.instance())) { starts.startedBySignal(changed).ifPresent(run -> begin(changed.messageId(), run)); }
+        if (instances.add(changed.instance())) {
+          starts.startedBySignal(changed).ifPresent(run -> begin(changed.messageId(), run));
+        }
         Objects.requireNonNull(runs.get(changed.messageId())).follow(changed);
       } else if (event instanceof Event.SignalChanged signal) {
         note(signal);
@@ -371,13 +378,15 @@ Applied applied = apply(definitions, List.of(command(id, message, List.of(comman
   }
 
   /** A signal that its first instance has left unused starts a second one with its message id. */
-private void begin(String id, TrialRun run) {
-TrialRun earlier = runs.get(id);
-if (earlier != null && !earlier.isOpen()) { runs.put("ended-" + ++numbers, runs.remove(id)); }
-runs.putIfAbsent(id, run);
-}
+  private void begin(String id, TrialRun run) {
+    TrialRun earlier = runs.get(id);
+    if (earlier != null && !earlier.isOpen()) {
+      runs.put("ended-" + ++numbers, runs.remove(id));
+    }
+    runs.putIfAbsent(id, run);
+  }
 
-/** Acts as a worker, whose mocks end at once when they are interrupted. */
+  /** Acts as a worker, whose mocks end at once when they are interrupted. */
   private void followAttempts(Applied applied) {
     for (UUID task : applied.cancellations()) {
       runOf(task).interrupted(task, now);

@@ -323,10 +323,11 @@ public final class Replay {
       }
       out.endList().name("signals").list();
       int position = 0;
-for (Matches.Signal signal : matches.signals()) {
+      for (Matches.Signal signal : matches.signals()) {
         out.object().name("workflow").text(signal.workflow()).name("signal").text(signal.name());
         out.name("key").text(KeyText.of(signal.key()));
-        MatchedSignals.labels(out, signal.labels()); MatchedSignals.start(out, matches, position++);
+        MatchedSignals.labels(out, signal.labels());
+        MatchedSignals.start(out, matches, position++);
         out.name("payload").raw(signal.payload()).endObject();
       }
       for (Matches.Cancel cancel : matches.cancels()) {

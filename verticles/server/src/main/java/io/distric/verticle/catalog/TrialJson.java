@@ -81,7 +81,10 @@ final class TrialJson {
     int emits = trial.refusal() == null ? matches.emits() : 0;
     list("events", IntStream.range(0, emits).mapToObj(matches::emit).toList(), this::event);
     List<Matches.Signal> signals = trial.refusal() == null ? matches.signals() : List.of();
-list("signals", IntStream.range(0, signals.size()).boxed().toList(), i -> signal(signals.get(i), i));
+    list(
+        "signals",
+        IntStream.range(0, signals.size()).boxed().toList(),
+        i -> signal(signals.get(i), i));
     if (trial.refusal() == null && !matches.cancels().isEmpty()) {
       list("cancellations", matches.cancels(), this::cancel);
     }
@@ -167,7 +170,8 @@ list("signals", IntStream.range(0, signals.size()).boxed().toList(), i -> signal
     out.object().name("rule_id").text(signal.ruleId()).name("workflow_id").text(signal.workflow());
     out.name("signal").text(signal.name()).name("business_key").text(KeyText.of(signal.key()));
     out.name("keep_millis").number(signal.keep().toMillis());
-    MatchedSignals.labels(out, signal.labels()); MatchedSignals.start(out, matches, position);
+    MatchedSignals.labels(out, signal.labels());
+    MatchedSignals.start(out, matches, position);
     out.name("payload").raw(signal.payload()).endObject();
   }
 

@@ -1,7 +1,5 @@
 package io.distric.verticle.coordinate;
 
-import java.util.ArrayList;
-import java.util.List;
 import io.distric.api.Problem;
 import io.distric.api.ProblemCode;
 import io.distric.catalog.ActiveCatalog;
@@ -23,8 +21,10 @@ import io.distric.verticle.refusal.MessageSubjects;
 import io.distric.verticle.refusal.RefusedAttempts;
 import io.distric.verticle.refusal.RefusedMessages;
 import io.distric.verticle.refusal.StorageLimits;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
@@ -239,16 +239,18 @@ final class Admission {
     }
 
     /** Returns the runs of a message, and those of its signals that find no instance. */
-private List<Command.Run> starts(AcceptMessage message) {
-List<Command.Run> starts = new ArrayList<>(message.runs());
-for (MessageSignals.RuleSignal signal : MessageSignals.of(message.fields()).signals()) {
-Command.Run start = signal.start();
-if (start != null && machine.engine().lists().isFree(signal.workflow(), signal.key())) { starts.add(start); }
-}
-return starts;
-}
+    private List<Command.Run> starts(AcceptMessage message) {
+      List<Command.Run> starts = new ArrayList<>(message.runs());
+      for (MessageSignals.RuleSignal signal : MessageSignals.of(message.fields()).signals()) {
+        Command.Run start = signal.start();
+        if (start != null && machine.engine().lists().isFree(signal.workflow(), signal.key())) {
+          starts.add(start);
+        }
+      }
+      return starts;
+    }
 
-private boolean wasAccepted(AcceptMessage message) {
+    private boolean wasAccepted(AcceptMessage message) {
       SourceOffset record = SourceOffset.of(message.fields());
       return (record != null && machine.engine().hasTaken(record))
           || machine.engine().hasAccepted(message.client(), message.messageId());

@@ -70,7 +70,8 @@ final class CoordinateMeters {
     invalid = registry.counter(Metrics.INSTANCES_INVALID);
     // Prometheus sees the first failure as an increase only if the counter already exists.
     ENDS.forEach(this::ended);
-    Arrays.stream(SignalStatus.values()).forEach(this::signals); registry.counter(Metrics.SIGNALS_DROPPED);
+    Arrays.stream(SignalStatus.values()).forEach(this::signals);
+    registry.counter(Metrics.SIGNALS_DROPPED);
     Arrays.stream(FailureKind.values()).forEach(kind -> removed(kind.word()));
   }
 
@@ -186,8 +187,10 @@ final class CoordinateMeters {
     for (Event event : events) {
       if (event instanceof Event.SignalChanged signal) {
         signals(signal.status()).increment();
-// Only an unused signal with start names its rule.
-if (signal.status() == SignalStatus.UNUSED && !signal.ruleId().isEmpty()) { registry.counter(Metrics.SIGNALS_DROPPED).increment(); }
+        // Only an unused signal with start names its rule.
+        if (signal.status() == SignalStatus.UNUSED && !signal.ruleId().isEmpty()) {
+          registry.counter(Metrics.SIGNALS_DROPPED).increment();
+        }
       } else if (event instanceof Event.DeadLetterRemoved letter) {
         removed(letter.kind()).increment();
       } else if (event instanceof Event.InstanceChanged changed

@@ -5,7 +5,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Finds dead letters and dropped signals, and warns before the limit of dead letters removes some or refuses new work. */
+/**
+ * Finds dead letters and dropped signals, and warns before the limit of dead letters removes some
+ * or refuses new work.
+ */
 final class DeadLetterFindings {
 
   /**
@@ -46,17 +49,31 @@ final class DeadLetterFindings {
               true,
               "coordinate.deadLetterBytesMax has removed %d instances that had failed with an error"
                   .formatted(removed),
-              findRemoved(first))); } findings.addAll(droppedSignals(reports)); return findings; }
+              findRemoved(first)));
+    }
+    findings.addAll(droppedSignals(reports));
+    return findings;
+  }
 
-/** Only the leader of a partition counts a dropped signal. */
-private static List<Finding> droppedSignals(List<Report> reports) {
-long dropped = reports.stream().flatMap(it -> it.metrics().positive("distric_signals_dropped_total")).mapToLong(it -> Math.round(it.value())).sum();
-String advice = reports.getFirst().command("event follow --type signal.unused --from start") + " shows them; send the needed ones again with new message ids";
-return dropped == 0 ? List.of() : List.of(new Finding(false, dropped + " signals with 'start' were dropped without being used", advice));
-}
+  /** Only the leader of a partition counts a dropped signal. */
+  private static List<Finding> droppedSignals(List<Report> reports) {
+    long dropped =
+        reports.stream()
+            .flatMap(it -> it.metrics().positive("distric_signals_dropped_total"))
+            .mapToLong(it -> Math.round(it.value()))
+            .sum();
+    String advice =
+        reports.getFirst().command("event follow --type signal.unused --from start")
+            + " shows them; send the needed ones again with new message ids";
+    return dropped == 0
+        ? List.of()
+        : List.of(
+            new Finding(
+                false, dropped + " signals with 'start' were dropped without being used", advice));
+  }
 
-/**
- * Returns the findings about the limit for the admins of the cluster. They have no figures, so
+  /**
+   * Returns the findings about the limit for the admins of the cluster. They have no figures, so
    * that they are equal whichever coordinators have reported.
    */
   static List<Finding> forCluster(List<Report> reports) {

@@ -1,14 +1,14 @@
 package io.distric.verticle.evaluate;
 
-import java.util.stream.IntStream;
-import java.util.List;
-import io.distric.dsl.match.Matches;
-import java.util.function.BiPredicate;
 import io.distric.api.Problem;
+import io.distric.dsl.match.Matches;
 import io.distric.facts.FactsLog;
 import io.distric.verticle.refusal.StorageLimits;
+import java.util.List;
+import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,13 +31,20 @@ public record FactsAccess(
     BooleanSupplier isHeld,
     IntPredicate partitionIsFull,
     IntPredicate refusesStarts,
-    IntPredicate ordersRefusals, BiPredicate<Integer, Matches.Signal> findsNoInstance, String namespace) {
+    IntPredicate ordersRefusals,
+    BiPredicate<Integer, Matches.Signal> findsNoInstance,
+    String namespace) {
 
-/** Returns whether the rules for a message would start a workflow in a partition. */
-boolean starts(Matches matches, int partition) {
-List<Matches.Signal> signals = matches.signals();
-return matches.runs() > 0 || IntStream.range(0, signals.size()).anyMatch(i -> matches.startOfSignal(i).isPresent() && findsNoInstance.test(partition, signals.get(i)));
-}
+  /** Returns whether the rules for a message would start a workflow in a partition. */
+  boolean starts(Matches matches, int partition) {
+    List<Matches.Signal> signals = matches.signals();
+    return matches.runs() > 0
+        || IntStream.range(0, signals.size())
+            .anyMatch(
+                i ->
+                    matches.startOfSignal(i).isPresent()
+                        && findsNoInstance.test(partition, signals.get(i)));
+  }
 
   /** Returns why this node must not count any message at the moment, or null. */
   @Nullable Problem refusal() {

@@ -239,7 +239,7 @@ final class WindowInputs {
     Matches expected = match(facts, values);
     boolean ordered = parts.access().ordersRefusals().test(partition);
     boolean starts = parts.access().starts(expected, partition);
-if (starts && ordered) {
+    if (starts && ordered) {
       facts.uncounted = true;
       facts.complete(values);
     } else if (starts) {

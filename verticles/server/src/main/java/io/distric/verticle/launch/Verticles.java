@@ -1,11 +1,11 @@
 package io.distric.verticle.launch;
 
-import io.distric.command.KeyText;
 import io.distric.access.Client;
 import io.distric.catalog.runs.RuleCounts;
 import io.distric.catalog.runs.UnmatchedMessages;
 import io.distric.command.EngineFeature;
 import io.distric.command.Erasure;
+import io.distric.command.KeyText;
 import io.distric.config.NodeConfig;
 import io.distric.facts.FactsLog;
 import io.distric.protocol.Evaluator;
@@ -64,7 +64,9 @@ final class Verticles {
             p ->
                 StorageLimits.refusesStarts(
                     config.coordinate(), partitions.machine(p).gauges().deadLetterBytes()),
-            p -> EngineFeature.ORDERED_REFUSALS.isIn(partitions.machine(p).gauges().level()), (p, it) -> partitions.machine(p).engine().lists().isFree(it.workflow(), KeyText.of(it.key())),
+            p -> EngineFeature.ORDERED_REFUSALS.isIn(partitions.machine(p).gauges().level()),
+            (p, it) ->
+                partitions.machine(p).engine().lists().isFree(it.workflow(), KeyText.of(it.key())),
             config.scope().name());
     RuleCounts ruleCounts =
         new RuleCounts(registry, config.journal().messages(), this::examplesHiddenUntil);

@@ -87,7 +87,8 @@ final class Stages implements AfterEachCallback, CountStage.Log {
           () -> held,
           _ -> partitionIsFull,
           _ -> refusesStarts,
-          _ -> ordersRefusals, (_, _) -> true,
+          _ -> ordersRefusals,
+          (_, _) -> true,
           "default");
 
   private final WindowState windows = new WindowState();

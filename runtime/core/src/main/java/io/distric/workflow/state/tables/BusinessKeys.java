@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The open instances that have a business key. A rule can limit how many instances with the same
  * workflow and key run at once; the version of the workflow does not matter. Snapshots do not
- * contain this index, because it is computed from the instances. Confined to the apply thread, except for {@link #mayHave}.
+ * contain this index, because it is computed from the instances. Confined to the apply thread,
+ * except for {@link #mayHave}.
  *
  * <p>An instance is either in a sorted map, or, if it is on disk and there is room, in {@link
  * StoredKeys}. Each search combines the two.
@@ -118,12 +119,14 @@ public final class BusinessKeys {
   }
 
   /** Returns false if no open instance has a key. Reads no instance from the disk. Any thread. */
-public synchronized boolean mayHave(String workflow, String key) {
-Position next = instances.ceilingKey(new Position(workflow, key, Stage.STARTED, Long.MIN_VALUE));
-return (next != null && next.workflow.equals(workflow) && next.key.equals(key)) || stored.candidate(workflow, key) != null;
-}
+  public synchronized boolean mayHave(String workflow, String key) {
+    Position next =
+        instances.ceilingKey(new Position(workflow, key, Stage.STARTED, Long.MIN_VALUE));
+    return (next != null && next.workflow.equals(workflow) && next.key.equals(key))
+        || stored.candidate(workflow, key) != null;
+  }
 
-/** Returns the oldest instance that has started, else the oldest one that waits. */
+  /** Returns the oldest instance that has started, else the oldest one that waits. */
   public @Nullable UUID find(String workflow, String key) {
     List<UUID> open = between(workflow, key, Stage.STARTED, Stage.DELAYED, 1);
     return open.isEmpty() ? null : open.getFirst();

@@ -119,9 +119,11 @@ public final class DeadLetterIndex {
   }
 
   /** Returns false if no dead letter has a business key. Any thread. */
-public synchronized boolean mayHave(String workflow, String key) { return candidates(workflow, key).findAny().isPresent(); }
+  public synchronized boolean mayHave(String workflow, String key) {
+    return candidates(workflow, key).findAny().isPresent();
+  }
 
-private static long hash(String workflow, String key) {
+  private static long hash(String workflow, String key) {
     return Mix.mix(Mix.mix(0, workflow), key);
   }
 

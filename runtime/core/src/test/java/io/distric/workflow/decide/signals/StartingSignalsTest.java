@@ -163,6 +163,8 @@ final class StartingSignalsTest {
 
     // when
     UUID repaired = repair.equals("retry") ? retry(failed) : restart(failed);
+    rig.world.advance(1);
+    rig.world.advance(1);
 
     // then
     assertEquals(repaired, send(second).instance());
@@ -225,7 +227,7 @@ final class StartingSignalsTest {
     rig =
         new SignalRig(
             "workflow main { wait got: signal(\"put\")  wait rest: 1s if input.first == 0 }");
-    IntStream.range(0, 300).forEach(n -> send(put(n)));
+    IntStream.range(0, 300).forEach(n -> rig.world.run(put(n)));
 
     // when
     List<Integer> ended =

@@ -67,7 +67,11 @@ final class EvalLine {
     if (!matches.signals().isEmpty()) {
       json.endList().name("signals").list();
       List<Matches.Signal> signals = matches.signals();
-for (int i = 0; i < signals.size(); i++) { signal(signals.get(i)); MatchedSignals.start(json, matches, i); json.endObject(); }
+      for (int i = 0; i < signals.size(); i++) {
+        signal(signals.get(i));
+        MatchedSignals.start(json, matches, i);
+        json.endObject();
+      }
     }
     if (!matches.cancels().isEmpty()) {
       json.endList().name("cancellations").list();
