@@ -58,6 +58,16 @@ def test_should_wait_for_a_signal(node):
     assert approval.result(timeout=SECONDS_MAX) == {"answer": {"ok": True}}
 
 
+def test_should_answer_only_the_named_wait(node):
+    approval = node.client.run("approval", {"id": "named"})
+    with pytest.raises(distric.ProblemError, match="no open wait"):
+        node.client.instances.signal("approval", "named", "answered", 1, step="other")
+
+    approval.signal("answered", 2, step=approval.get()["awaited_signals"][0]["wait_id"])
+
+    assert approval.result(timeout=SECONDS_MAX) == {"answer": 2}
+
+
 def test_should_cancel(node):
     approval = node.client.run("approval", {"id": "a2"})
     assert node.client.instances.count("approval")["total"]["running"] >= 1

@@ -3074,6 +3074,8 @@ export interface components {
             name?: string;
             /** @description for signal: any JSON value */
             payload?: unknown;
+            /** @description for signal: the name of the only wait that may take it */
+            step?: string;
             /** @description for retry: also run this task again, and all tasks after it */
             from?: string;
             /** @description for retry and moves: accepts the doubts about instances from before engine level 8, whose effects have no record */
@@ -3310,6 +3312,12 @@ export interface components {
             name: string;
             /** @description id of the step that waits */
             task_definition_id: string;
+            /** @description names this opening of the wait in the field step of a signal. Absent until an upgrade to engine level 10 is finished */
+            wait_id?: string;
+            /** @description the values that the person decides on; present if the approval has show */
+            show?: {
+                [key: string]: unknown;
+            };
             /** @description the sender needs one of these; empty: any sender */
             roles: string[];
             /** @description allow.signal of the workflow and of those that run it; the sender also needs one role of each list. Absent if none has it */
@@ -3359,6 +3367,8 @@ export interface components {
             name: string;
             /** @description any JSON value, the result of the step; default: {} */
             payload?: unknown;
+            /** @description the name of a step of this very instance, or a wait_id. Only this wait takes the signal. If it is not open, the status is 409, and the signal is not buffered */
+            step?: string;
         };
         InstanceIds: {
             instances: string[];

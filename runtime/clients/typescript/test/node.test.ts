@@ -57,6 +57,7 @@ test("an instance waits for its signal, or is cancelled", async () => {
   const cancelled = await client.run("waiting");
   await assert.rejects(signalled.result({ timeout: 20 }), { name: "WaitTimeoutError" });
 
+  await assert.rejects(client.instances.signal("waiting", "a/1 ü", "go", {}, { step: "other" }), /no open wait/);
   await client.instances.signal("waiting", "a/1 ü", "go", { by: "ann" }, { id: "s1" });
   await cancelled.cancel({ reason: "not needed" });
 

@@ -14,6 +14,8 @@ if TYPE_CHECKING:
 class AwaitedSignal(TypedDict):
     name: str
     task_definition_id: str
+    wait_id: NotRequired[str]
+    show: NotRequired[dict[str, Any]]
     roles: list[str]
     allow_signal: NotRequired[list[list[str]]]
     separate_from: NotRequired[list[str]]

@@ -24,6 +24,8 @@ export interface WaitOptions extends CallOptions {
 export interface SignalOptions extends CallOptions {
   /** A signal with a known id has no second effect, so the client can repeat it. */
   id?: string | undefined;
+  /** The name or `wait_id` of the only wait that may take the signal. If it is not open, the status is 409. */
+  step?: string | undefined;
   /** Milliseconds to wait until the instance has used the signal, for `state`, `wait_outcome` and `signal_advice`. */
   waitForState?: number | undefined;
 }
@@ -353,7 +355,7 @@ function signalRequest(path: string, name: string, payload: unknown, options: Si
     method: "POST",
     path,
     headers,
-    body: json({ name, payload }, "signal"),
+    body: json({ name, payload, step: options.step }, "signal"),
     query: wait > 0 ? { wait: "state", timeout: `${wait}ms` } : {},
     wait,
     repeatable: id !== undefined,

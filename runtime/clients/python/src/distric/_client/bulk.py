@@ -42,11 +42,12 @@ class BulkActions:
         run: str | Sequence[str] = (),
         carry: Mapping[str, str] | None = None,
         accept_unrecorded_effects: bool = False,
+        step: str | None = None,
     ) -> BulkAction:
         """Starts an action, which the cluster runs. Without a condition, it needs `all`.
 
-        `rate` is in instances per second. Calls with the same `id` start one action. `name` and
-        `payload` are those of a signal. The other options are as for one instance.
+        `rate` is in instances per second. Calls with the same `id` start one action. `name`,
+        `payload` and `step` are those of a signal. The other options are as for one instance.
         """
         fields = {
             "action": action,
@@ -58,6 +59,7 @@ class BulkActions:
             "now": now or None,
             "name": name,
             "payload": payload,
+            "step": step,
             "from": from_step,
             "to": None if to is None else str(to),
             "run": ([run] if isinstance(run, str) else list(run)) or None,

@@ -75,13 +75,16 @@ class InstanceHandle:
         *,
         id: str | None = None,
         wait_state: float | None = None,
+        step: str | None = None,
     ) -> Instance:
         """Sends a signal. With an `id`, it is repeated after a lost answer, and has one effect.
+
+        With `step`, the name or `wait_id` of a wait, it is refused unless that wait is open.
 
         With `wait_state`, waits up to these seconds until the instance has used the signal. The
         answer then has `state`, `wait_outcome`, `signal_advice`, and `failed_steps` if any.
         """
-        request = _signal(f"{self._path}/signals", {}, name, payload, id)
+        request = _signal(f"{self._path}/signals", {}, _fields(name, payload, step), id)
         return self._change(_awaiting_state(request, wait_state))
 
     def cancel(self, reason: str | None = None, *, now: bool = False) -> Instance:
@@ -354,10 +357,11 @@ class Instances:
         *,
         id: str | None = None,
         wait_state: float | None = None,
+        step: str | None = None,
     ) -> Instance:
         """Like `InstanceHandle.signal`, for the open instance with this business key."""
         target = path("/workflows/{}/signals", workflow)
-        request = _signal(target, {"business_key": business_key}, name, payload, id)
+        request = _signal(target, {"business_key": business_key}, _fields(name, payload, step), id)
         instance: Instance = self._transport.call(_awaiting_state(request, wait_state))
         return instance
 
@@ -391,8 +395,12 @@ def _awaiting_state(signal: Request, seconds: float | None) -> Request:
     return replace(signal, headers=headers, repeatable=True, wait=seconds, wait_for="state")
 
 
+def _fields(name: str, payload: object, step: str | None) -> dict[str, object]:
+    return {"name": name, "payload": payload, **({} if step is None else {"step": step})}
+
+
 def _signal(
-    target: str, query: dict[str, str], name: str, payload: object, id: str | None
+    target: str, query: dict[str, str], fields: dict[str, object], id: str | None
 ) -> Request:
-    body = json_body({"name": name, "payload": payload}, "signal")
+    body = json_body(fields, "signal")
     return Request("POST", target, query, body, {ID_HEADER: id}, repeatable=id is not None)

@@ -35,6 +35,14 @@ final class LaterClauses {
   static final Slot<String> ENGINE =
       new Slot<>("\0engine", LaterClauses::textLiteral, LaterClauses::text);
 
+  /** The form {@code approval(…)} of a wait. */
+  static final Slot<Approval> APPROVAL =
+      new Slot<>("\0approval", LaterClauses::pair, LaterClauses::approval);
+
+  /** The wait that a signal of a test names. */
+  static final Slot<String> STEP =
+      new Slot<>("\0step", LaterClauses::textLiteral, LaterClauses::text);
+
   /** The other options in the defaults of a {@link Workflow}. */
   static final Carrier<Expr.Entry> WORKFLOW = entries(List.of(STATE, READERS));
 
@@ -45,14 +53,43 @@ final class LaterClauses {
   static final Carrier<Expr.Entry> DMN = entries(List.of(ENGINE));
 
   /** The fields of a {@link Schema}. */
-  static final Carrier<Schema.Field> SCHEMA =
+  static final Carrier<Schema.Field> SCHEMA = fields(SUBJECT);
+
+  /** The payload of a {@link Step.Answer}. */
+  static final Carrier<Schema.Field> ANSWER = fields(APPROVAL);
+
+  /** The roles of a {@link Test.Given}. A line break separates a key from its text. */
+  static final Carrier<String> GIVEN =
       new Carrier<>(
-          List.of(SUBJECT),
-          Schema.Field::name,
-          Schema.Field::fallback,
-          (key, value) -> new Schema.Field(key, Schema.Type.Scalar.ANY, true, Optional.of(value)));
+          List.of(STEP),
+          it -> it.split("\n", 2)[0],
+          it -> Optional.of(textLiteral(it.substring(it.indexOf('\n') + 1))),
+          (key, value) -> key + "\n" + text(value).orElseThrow());
 
   private LaterClauses() {}
+
+  private static Carrier<Schema.Field> fields(Slot<?> slot) {
+    return new Carrier<>(
+        List.of(slot),
+        Schema.Field::name,
+        Schema.Field::fallback,
+        (key, value) -> new Schema.Field(key, Schema.Type.Scalar.ANY, true, Optional.of(value)));
+  }
+
+  private static Expr pair(Approval approval) {
+    Expr inRound =
+        new Expr.Literal(
+            approval.separateInRound() ? Value.Bool.TRUE : Value.Bool.FALSE, Span.NONE);
+    return new Expr.ListOf(List.of(new Expr.MapOf(approval.show(), Span.NONE), inRound), Span.NONE);
+  }
+
+  private static Optional<Approval> approval(Expr stored) {
+    return stored instanceof Expr.ListOf(var pair, _)
+            && pair.getFirst() instanceof Expr.MapOf show
+            && pair.getLast() instanceof Expr.Literal(var inRound, _)
+        ? Optional.of(new Approval(show.entries(), inRound.equals(Value.Bool.TRUE)))
+        : Optional.empty();
+  }
 
   private static Carrier<Expr.Entry> entries(List<Slot<?>> slots) {
     return new Carrier<>(slots, Expr.Entry::key, it -> Optional.of(it.value()), Expr.Entry::new);

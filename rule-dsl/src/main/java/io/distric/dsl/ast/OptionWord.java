@@ -164,9 +164,14 @@ public enum OptionWord {
       "The sender of the signal of a `wait` needs one of these roles: `[\"finance\"]`.",
       Place.WAIT),
   SEPARATE(
-      Form.BOOLEAN,
+      Form.SEPARATION,
       "`true`: a `wait` refuses the sender who started the instance, and each sender who answered"
-          + " another such wait.",
+          + " another such wait. `\"round\"`: an `approval` counts only the answers of its round,"
+          + " and also refuses the senders of that round's signals.",
+      Place.WAIT),
+  SHOW(
+      Form.INPUT,
+      "The values that the person decides on in an `approval`: `{ amount: input.amount }`.",
       Place.WAIT),
   PAYLOAD(
       Form.FIELDS,
@@ -309,7 +314,9 @@ public enum OptionWord {
     /** A map from the names of fields to their types. */
     FIELDS(true),
     RETRY(true),
-    BACKOFF(true);
+    BACKOFF(true),
+    /** True, false, or {@code "round"}. */
+    SEPARATION(true);
 
     private final boolean constant;
 
@@ -360,6 +367,7 @@ public enum OptionWord {
   public List<String> texts() {
     return switch (this) {
       case ISOLATION -> List.of("process", "wasm", "jvm");
+      case SEPARATE -> List.of(Approval.ROUND);
       case STRICT_VALUES -> List.of(Options.ALL_VALUES);
       case ON_RUNNING -> List.of("wait", "skip", "replace", StartOptions.POSTPONE);
       case DETACHED_ON_RUNNING ->

@@ -433,9 +433,36 @@ public sealed interface Step {
       this(others, where, roles, payload, false);
     }
 
-    /** Returns whether the wait restricts who may answer. */
+    @Override
+    public List<Schema.Field> payload() {
+      return LaterClauses.ANSWER.withoutClauses(payload);
+    }
+
+    /** Returns the options of the form {@code approval(…)}; empty for {@code signal(…)}. */
+    public Optional<Approval> approval() {
+      return LaterClauses.ANSWER.find(payload, LaterClauses.APPROVAL);
+    }
+
+    /** Returns a copy with another {@link #approval}. */
+    public Answer withApproval(Optional<Approval> approval) {
+      var fields = LaterClauses.ANSWER.with(payload, LaterClauses.APPROVAL, approval);
+      boolean inRound = approval.filter(Approval::separateInRound).isPresent();
+      return new Answer(others, where, roles, fields, separate || inRound);
+    }
+
+    /** Returns the entries of the option {@code show}. */
+    public List<Expr.Entry> show() {
+      return approval().map(Approval::show).orElse(List.of());
+    }
+
+    /** Returns whether the wait has {@code separate: "round"}. */
+    public boolean separateInRound() {
+      return approval().filter(Approval::separateInRound).isPresent();
+    }
+
+    /** Returns whether the wait restricts who may answer, or has the form {@code approval(…)}. */
     public boolean isApproval() {
-      return separate || !roles.isEmpty();
+      return separate || !roles.isEmpty() || approval().isPresent();
     }
   }
 

@@ -142,6 +142,23 @@ public record Test(
     public Given(Optional<String> schema, Expr.MapOf message, Span span) {
       this(schema, Optional.empty(), message, Duration.ZERO, 1, List.of(), span);
     }
+
+    @Override
+    public List<String> roles() {
+      return LaterClauses.GIVEN.withoutClauses(roles);
+    }
+
+    /** Returns the wait that a direct signal names. */
+    public Optional<String> step() {
+      return LaterClauses.GIVEN.find(roles, LaterClauses.STEP);
+    }
+
+    /** Returns a copy that names another wait, or none. */
+    public Given withStep(Optional<String> step) {
+      List<String> stored = LaterClauses.GIVEN.with(roles, LaterClauses.STEP, step);
+      return new Given(
+          schema, endpoint, message, after, times, stored, sender, direct, refused, span);
+    }
   }
 
   /** A request that passes no rule. */

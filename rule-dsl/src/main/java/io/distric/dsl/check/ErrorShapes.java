@@ -55,6 +55,7 @@ record ErrorShapes(Workflow workflow, CatalogShapes catalog, ShapeWarnings warni
           "value_invalid",
           "value_too_large",
           "wait_no_time",
+          "show_too_large",
           "workflow_invalid",
           "workflow_missing",
           "wrong_partition",

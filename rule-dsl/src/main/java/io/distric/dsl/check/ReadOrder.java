@@ -82,10 +82,7 @@ final class ReadOrder {
       }
       case Step.Foreach loop -> expressions.add(loop.in());
       case Step.Repeat loop -> WorkflowConstants.expressions(loop).forEach(expressions::add);
-      case Step.Wait pause -> {
-        expressions.addAll(pause.times());
-        pause.answer().where().ifPresent(expressions::add);
-      }
+      case Step.Wait pause -> WorkflowConstants.expressions(pause).forEach(expressions::add);
       case Step.Fail failure -> {
         expressions.add(failure.code());
         failure.message().ifPresent(expressions::add);

@@ -22,6 +22,7 @@ record WaitChecker(
     TimeOptionChecker times = new TimeOptionChecker(expressions, diagnostics);
     pause.limit().timeout().ifPresent(value -> times.checkDuration("timeout", value));
     pause.limit().until().ifPresent(value -> times.checkTime("until", value));
+    expressions.entries(pause.answer().show());
     scope.enterWhere();
     pause.answer().where().ifPresent(expressions::checkCondition);
     if (pause.length().isPresent()) {
@@ -98,7 +99,11 @@ record WaitChecker(
 
   private void checkReads(Step.Wait pause) {
     Set<String> inside = graph.inside(pause.id());
-    Stream.of(pause.times().stream(), pause.condition().stream(), pause.answer().where().stream())
+    Stream.of(
+            pause.times().stream(),
+            pause.condition().stream(),
+            pause.answer().where().stream(),
+            pause.answer().show().stream().map(Expr.Entry::value))
         .flatMap(values -> values)
         .flatMap(value -> ReadPaths.of(value).stream())
         .filter(path -> inside.contains(path.head()))

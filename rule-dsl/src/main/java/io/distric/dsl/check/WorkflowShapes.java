@@ -144,6 +144,7 @@ final class WorkflowShapes implements ShapeNames {
       }
       case Step.Wait pause -> {
         pause.times().forEach(shapes::of);
+        shapes.entries(pause.answer().show());
         pause.inside().forEach(inside -> inside.forEach(this::step));
         pause.answer().where().ifPresent(shapes::condition);
       }

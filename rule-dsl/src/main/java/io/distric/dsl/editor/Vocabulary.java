@@ -101,6 +101,7 @@ public final class Vocabulary {
           new Word("sender", "In `given`: the client name of the sender."),
           new Word("roles", "In `given`: the roles of the sender."),
           new Word("key", "The business key of the instance."),
+          new Word("step", "In `given signal`: the open wait that the signal answers."),
           new Word("refused", "In `given`. `true`: the start or the signal must be refused."),
           new Word("takes", "In `mock`: the simulated time until the answer, such as `5m`."),
           new Word("times", "Exact number of instances, runs of a step, or requests."),

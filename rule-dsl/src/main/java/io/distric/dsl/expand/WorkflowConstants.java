@@ -175,7 +175,11 @@ public final class WorkflowConstants {
           Stream.of(Stream.of(loop.until()), loop.computedEvery().stream(), carried(loop))
               .flatMap(values -> values);
       case Step.Wait pause ->
-          Stream.concat(pause.times().stream(), pause.answer().where().stream());
+          Stream.of(
+                  pause.times().stream(),
+                  pause.answer().where().stream(),
+                  values(pause.answer().show()))
+              .flatMap(values -> values);
       case Step.Fail failure ->
           Stream.concat(Stream.of(failure.code()), failure.message().stream());
       case Step.Finish end -> values(end.output());

@@ -51,6 +51,7 @@ final class TestPrinter {
           map.put("signal", signal.name())
               .put("to", signal.workflow())
               .putIfPresent("key", signal.key().map(Parameters::value))
+              .putIfPresent("step", given.step().map(Value.Text::new))
               .putUnlessEmpty("payload", data)
               .done();
     };

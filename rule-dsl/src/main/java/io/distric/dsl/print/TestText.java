@@ -50,6 +50,7 @@ final class TestText {
             yield " signal " + part(signal.workflow(), signal.name());
           }
         };
+    given.step().ifPresent(step -> options.add("step: " + TextLiterals.literal(step)));
     given.sender().ifPresent(name -> options.add("sender: " + TextLiterals.literal(name)));
     addTexts("roles", given.roles(), options);
     if (given.refused()) {

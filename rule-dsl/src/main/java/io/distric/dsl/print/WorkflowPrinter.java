@@ -1,6 +1,7 @@
 package io.distric.dsl.print;
 
 import io.distric.dsl.ast.Allow;
+import io.distric.dsl.ast.Approval;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.StartOptions;
@@ -170,11 +171,14 @@ record WorkflowPrinter(OptionsPrinter options) {
   }
 
   private void pause(Step.Wait pause, MapBuilder builder) {
+    Value separate =
+        pause.answer().separateInRound() ? new Value.Text(Approval.ROUND) : Value.Bool.TRUE;
     builder
         .put(
             "wait",
             new MapBuilder()
-                .putIfPresent("signal", signals(pause))
+                .putIfPresent(
+                    pause.answer().approval().isPresent() ? "approval" : "signal", signals(pause))
                 .putIfPresent("for", pause.length().map(WorkflowPrinter::length))
                 .done())
         .putIfPresent("timeout", pause.timeout().map(OptionsPrinter::duration))
@@ -182,8 +186,8 @@ record WorkflowPrinter(OptionsPrinter options) {
         .putIfPresent("until", pause.limit().until().map(Parameters::value))
         .putIfPresent("where", pause.answer().where().map(Parameters::expression))
         .putUnlessEmpty("roles", MapBuilder.texts(pause.answer().roles()))
-        .putIfPresent(
-            "separate", Optional.of(Value.Bool.TRUE).filter(_ -> pause.answer().separate()))
+        .putIfPresent("separate", Optional.of(separate).filter(_ -> pause.answer().separate()))
+        .putUnlessEmpty("show", Parameters.entries(pause.answer().show()))
         .putUnlessEmpty("payload", SchemaPrinter.fields(pause.answer().payload()));
     pause.block().ifPresent(block -> block(block, builder));
   }

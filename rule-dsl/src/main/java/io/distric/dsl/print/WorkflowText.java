@@ -160,9 +160,10 @@ record WorkflowText(LanguageLines lines) {
   }
 
   private void pause(String head, Step.Wait pause, String place) {
+    String form = pause.answer().approval().isPresent() ? "approval(" : "signal(";
     String what =
         pause.signal().isPresent()
-            ? "signal(" + texts(pause.signals()) + ")"
+            ? form + texts(pause.signals()) + ")"
             : pause.length().map(ExpressionPrinter::print).orElse("0s");
     Step.Answer answer = pause.answer();
     List<String> with = new ArrayList<>();
@@ -182,7 +183,10 @@ record WorkflowText(LanguageLines lines) {
       with.add("roles: [" + texts(answer.roles()) + "]");
     }
     if (answer.separate()) {
-      with.add("separate: true");
+      with.add(answer.separateInRound() ? "separate: \"round\"" : "separate: true");
+    }
+    if (!answer.show().isEmpty()) {
+      with.add(MapText.map("show: ", MapText.pairs(answer.show())).inline());
     }
     if (!answer.payload().isEmpty()) {
       with.add(

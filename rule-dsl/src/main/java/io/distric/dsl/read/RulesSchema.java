@@ -85,6 +85,7 @@ public final class RulesSchema {
               BATCH,
               BOOLEAN,
               STRICTNESS,
+              SEPARATION,
               COUNT,
               INSTANCES,
               PRIORITY,

@@ -154,7 +154,8 @@ final class TestScript implements WorkflowTrials.Script {
         Value value = key.isEmpty() ? Value.Missing.MISSING : keyOrNull(key.get(), now);
         Matches.Signal signal = new Matches.Signal("", workflow, name, value, data, Duration.ZERO);
         yield arrival(
-            messages.direct(List.of(), data, sender, now), null, List.of(), List.of(signal));
+                messages.direct(List.of(), data, sender, now), null, List.of(), List.of(signal))
+            .naming(given.step());
       }
       case Test.Direct.Scheduled(String id) -> {
         byte[] message = ScheduledRule.message(schedule(id), now);
@@ -213,7 +214,8 @@ final class TestScript implements WorkflowTrials.Script {
         starts,
         sent,
         signalStarts,
-        one.cancels());
+        one.cancels(),
+        Optional.empty());
   }
 
   private Optional<Start> start(Sent run, Observation one) throws MalformedMessage {

@@ -74,6 +74,7 @@ public interface WorkflowTrials {
    * @param matched ids of the rules that match
    * @param hasEffect whether a node stores it, also for a workflow that the test does not run
    * @param signalStarts the starts of the signals that have one, by their positions
+   * @param step the wait that a direct signal names
    */
   record Arrival(
       int position,
@@ -86,10 +87,20 @@ public interface WorkflowTrials {
       List<Start> starts,
       List<Matches.Signal> signals,
       Map<Integer, Start> signalStarts,
-      List<Matches.Cancel> cancels) {
+      List<Matches.Cancel> cancels,
+      Optional<String> step) {
 
     /** Returns the message as the cause of an instance that starts at a later time. */
     public Arrival at(long time) {
+      return with(time, step);
+    }
+
+    /** Returns a copy whose direct signal names a wait. */
+    Arrival naming(Optional<String> wait) {
+      return with(now, wait);
+    }
+
+    private Arrival with(long time, Optional<String> wait) {
       return new Arrival(
           position,
           time,
@@ -101,7 +112,8 @@ public interface WorkflowTrials {
           starts,
           signals,
           signalStarts,
-          cancels);
+          cancels,
+          wait);
     }
   }
 

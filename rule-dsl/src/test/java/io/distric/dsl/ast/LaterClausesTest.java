@@ -48,8 +48,11 @@ final class LaterClausesTest {
         state { box: pack.result.box }
       }
 
+      workflow ask { wait ok: approval("ok") with { show: { box: 1 } } }
+
       test "ships" {
         given { customer: "c", amount: 200 }
+        given signal ask.ok with { step: "ok" }
         expect workflow ship completed with { output: { done: true }, state: { box: 1 } }
       }
       """;

@@ -70,7 +70,7 @@ final class OptionWordTest {
       case LOOP, FOREACH -> "workflow w { foreach f: i in [1] with { %s } { task t: core.noop } }";
       case REPEAT -> "workflow w { repeat r: until true with { %s } { task t: core.noop } }";
       case WAIT ->
-          "workflow w { wait a: signal(\"paid\") with { %s } while { task t: core.noop } }";
+          "workflow w { wait a: approval(\"paid\") with { %s } while { task t: core.noop } }";
       case FAIL -> "workflow w { fail f: \"code\" with { %s } }";
       case CHILD -> "workflow w { workflow c: other with { %s } }";
       case ALLOW -> "workflow w { allow { %s }  task t: core.noop }";
@@ -94,6 +94,7 @@ final class OptionWordTest {
       case SHARE -> "30%";
       case NAMES, ROLES -> "[\"a\", \"b\"]";
       case FIELDS -> "{ a: \"int\" }";
+      case SEPARATION -> "\"round\"";
       case LABELS, INPUT -> "{ a: input.a }";
       case BACKOFF -> "fixed(7s)";
     };

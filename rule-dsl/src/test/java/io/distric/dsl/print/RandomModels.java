@@ -1,5 +1,6 @@
 package io.distric.dsl.print;
 
+import io.distric.dsl.ast.Approval;
 import io.distric.dsl.ast.Chain;
 import io.distric.dsl.ast.Comments;
 import io.distric.dsl.ast.Effect;
@@ -418,18 +419,24 @@ final class RandomModels {
         after,
         random.nextBoolean(),
         maybe(() -> exprs.expr(2)),
-        signal.isEmpty()
-            ? Step.Answer.ANY
-            : new Step.Answer(
-                exprs.list(exprs::name),
-                maybe(() -> exprs.expr(2)),
-                exprs.list(exprs::name),
-                payload()),
+        signal.isEmpty() ? Step.Answer.ANY : waitAnswer(),
         new Step.Limit(
             timeout.isPresent() ? Optional.empty() : maybe(this::computed),
             maybe(() -> exprs.expr(2))),
         maybe(() -> new Step.Block(steps(0), exprs.list(exprs::name), random.nextBoolean())),
         Span.NONE);
+  }
+
+  private Step.Answer waitAnswer() {
+    Step.Answer answer =
+        new Step.Answer(
+            exprs.list(exprs::name),
+            maybe(() -> exprs.expr(2)),
+            exprs.list(exprs::name),
+            payload());
+    List<Expr.Entry> show =
+        maybe(() -> new Expr.Entry(exprs.name(), exprs.expr(2))).stream().toList();
+    return answer.withApproval(maybe(() -> new Approval(show, random.nextBoolean())));
   }
 
   private Expr computed() {

@@ -286,6 +286,7 @@ public sealed interface Command {
    * @param roles roles of the sender, see {@link EngineFeature#APPROVALS}
    * @param afterRestart whether an instance has got the signal whose restart is or contains this
    *     one
+   * @param step the name or id of the only wait that may take it, or null
    */
   record SendSignal(
       UUID instance,
@@ -295,11 +296,25 @@ public sealed interface Command {
       @Nullable String key,
       @Nullable String businessKey,
       List<String> roles,
-      boolean afterRestart)
+      boolean afterRestart,
+      @Nullable String step)
       implements Command {
 
     public SendSignal {
       roles = List.copyOf(roles);
+    }
+
+    /** Creates the command for a signal that names no wait. */
+    public SendSignal(
+        UUID instance,
+        String name,
+        byte[] payload,
+        String sender,
+        @Nullable String key,
+        @Nullable String businessKey,
+        List<String> roles,
+        boolean afterRestart) {
+      this(instance, name, payload, sender, key, businessKey, roles, afterRestart, null);
     }
 
     /** Creates the command for a signal that is not repeated after a restart. */
@@ -311,12 +326,18 @@ public sealed interface Command {
         @Nullable String key,
         @Nullable String businessKey,
         List<String> roles) {
-      this(instance, name, payload, sender, key, businessKey, roles, false);
+      this(instance, name, payload, sender, key, businessKey, roles, false, null);
     }
 
     /** Creates the command for a signal without an idempotency key. */
     public SendSignal(UUID instance, String name, byte[] payload, String sender) {
       this(instance, name, payload, sender, null, null, List.of());
+    }
+
+    /** Returns a copy that names its wait, see {@link EngineFeature#NAMED_WAITS}. */
+    public SendSignal at(@Nullable String wait) {
+      return new SendSignal(
+          instance, name, payload, sender, key, businessKey, roles, afterRestart, wait);
     }
   }
 

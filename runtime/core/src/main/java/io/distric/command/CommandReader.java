@@ -107,7 +107,15 @@ final class CommandReader {
     String businessKey = fields.text(TaggedFields.Field.BUSINESS_KEY);
     boolean afterRestart = fields.text(TaggedFields.Field.AFTER_RESTART) != null;
     return new Command.SendSignal(
-        instance, name, payload, sender, key, businessKey, SenderRoles.of(fields), afterRestart);
+        instance,
+        name,
+        payload,
+        sender,
+        key,
+        businessKey,
+        SenderRoles.of(fields),
+        afterRestart,
+        fields.text(TaggedFields.Field.SIGNAL_STEP));
   }
 
   private static Command retry(UUID instance, @Nullable String from, TaggedFields fields) {

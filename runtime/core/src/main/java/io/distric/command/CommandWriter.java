@@ -102,6 +102,7 @@ final class CommandWriter {
     if (command instanceof Command.SendSignal signal) {
       return TaggedFields.NONE
           .with(TaggedFields.Field.SIGNAL_KEY, signal.key())
+          .with(TaggedFields.Field.SIGNAL_STEP, signal.step())
           .with(TaggedFields.Field.ROLES, SenderRoles.toText(signal.roles()))
           .with(TaggedFields.Field.BUSINESS_KEY, signal.businessKey())
           .with(TaggedFields.Field.AFTER_RESTART, signal.afterRestart() ? "" : null);

@@ -159,6 +159,8 @@ public final class TaggedFields {
     PROTECTIONS(115),
     /** The signals for which an open instance waits as a JSON list, in query results. */
     AWAITED_SIGNALS(86),
+    /** The wait that a signal names. */
+    SIGNAL_STEP(240, true),
     /** The partition key of the message that started an instance with a business key. */
     MESSAGE_KEY(52),
     /** The subject of the message that started an instance, see {@code SubjectFields}. */

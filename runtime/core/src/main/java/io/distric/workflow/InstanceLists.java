@@ -81,8 +81,7 @@ public final class InstanceLists {
             .map(id -> Objects.requireNonNull(state.instances.get(id)))
             .map(open -> Lineage.of(open, state.instances::get))
             .toList();
-    return found.stream()
-        .map(open -> InstanceRecords.of(open, open.instance().status(), null, 0, null));
+    return found.stream().map(open -> InstanceRecords.ofOpen(open, null, state.level));
   }
 
   /**

@@ -276,7 +276,11 @@ public final class PartitionEngine {
   /** Returns the open instance or dead letter with an id, if there is one. */
   public Optional<InstanceRecord> find(UUID instance) {
     return InstanceRecords.found(
-        instance, state.instances::get, state.deadLetters.get(instance), state.limitReasons());
+        instance,
+        state.instances::get,
+        state.deadLetters.get(instance),
+        state.limitReasons(),
+        state.level);
   }
 
   /** Returns the {@link WorkflowRetention} of an open instance or dead letter. */

@@ -104,7 +104,7 @@ record OptionProposals(ValueProposals values, ProposalList proposals) {
       proposals.texts(option.texts());
     }
     switch (option.form()) {
-      case BOOLEAN, BOOLEAN_VALUE, STRICTNESS -> {
+      case BOOLEAN, BOOLEAN_VALUE, STRICTNESS, SEPARATION -> {
         if (begins) {
           proposals.keywords(1, "true", "false");
         }
@@ -189,7 +189,7 @@ record OptionProposals(ValueProposals values, ProposalList proposals) {
       case BACKOFF -> "exponential(${1:1s}, ${2:1m})";
       case STRICTNESS -> "\"${1:all}\"";
       case VALUE, BOOLEAN_VALUE, DURATION_VALUE, SKIP_OR_FAIL, CONDITION, ON_RUNNING -> "";
-      case BOOLEAN, COUNT, INSTANCES, PRIORITY, NAMES -> "";
+      case BOOLEAN, SEPARATION, COUNT, INSTANCES, PRIORITY, NAMES -> "";
     };
   }
 }

@@ -71,7 +71,9 @@ record StepOutline(Phrase phrase, @Nullable StepOutline outer) {
 
   /** The signals of a wait; none for other steps. */
   List<String> signals() {
-    return is("wait") && head().at(0).is("signal") ? head().at(1).inner().texts() : List.of();
+    return is("wait") && head().at(0).is("signal", "approval")
+        ? head().at(1).inner().texts()
+        : List.of();
   }
 
   /** The index of the braces with the inner steps or the cases, or -1. */

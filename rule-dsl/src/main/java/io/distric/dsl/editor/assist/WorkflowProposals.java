@@ -174,8 +174,12 @@ final class WorkflowProposals {
         if (head.cursor() == 0) {
           proposals.function(
               "signal", "signal(\"${1:approved}\")", "Waits for a signal of this name.");
+          proposals.function(
+              "approval",
+              "approval(\"${1:approved}\")",
+              "Waits for an answer that is given for this wait.");
         }
-        values.in(head.at(0).is("signal") && head.at(1).is("(") ? Phrase.EMPTY : head);
+        values.in(head.at(0).is("signal", "approval") && head.at(1).is("(") ? Phrase.EMPTY : head);
       }
       default -> values.in(head);
     }
@@ -225,7 +229,9 @@ final class WorkflowProposals {
       case "wait" ->
           step.signals().isEmpty()
               ? List.of(OptionWord.ENDS_WITH_STEPS)
-              : OptionProposals.at(Place.WAIT);
+              : OptionProposals.at(Place.WAIT).stream()
+                  .filter(it -> it != OptionWord.SHOW || step.head().at(0).is("approval"))
+                  .toList();
       default -> List.of();
     };
   }

@@ -214,6 +214,7 @@ record WorkflowWords(
       graph.flow(Set.of(words.declare(workflow.part(Kind.SIGNAL, signal))), mocked(signal));
     }
     wait.times().forEach(scope::read);
+    wait.answer().show().forEach(entry -> scope.read(entry.value()));
     wait.answer().where().ifPresent(scope::read);
     wait.answer().payload().forEach(field -> field.fallback().ifPresent(scope::read));
     wait.block()

@@ -49,7 +49,7 @@ record ClauseParts(ExpressionBuilder expressions, SyntaxErrors errors, ReadConte
               .map(OptionWord::word)
               .toList(),
           // The options in tests.
-          Keys.of("ran", "not_run", "times", "error", "sender", "refused"));
+          Keys.of("ran", "not_run", "times", "error", "sender", "refused", "step"));
 
   private static final Node.Fields NO_OPTIONS =
       new Node.Fields(List.of(), Span.NONE, JsonPointer.ROOT);

@@ -238,15 +238,20 @@ record StepBuilder(ClauseParts parts, ClauseComments comments) {
         more.after(),
         with.isTrue(Options.OPTIONAL),
         more.condition(),
-        new AnswerReader(parts.context()).answer(with, signals),
+        new AnswerReader(parts.context()).answer(with, signals, isApproval(what)),
         reader.limit(with),
         reader.block(
             with, Optional.ofNullable(tree.block()).map(it -> steps(it, place + "/while/"))),
         parts.span(tree));
   }
 
+  private static boolean isApproval(Expr what) {
+    return what instanceof Expr.Call call && call.function().equals("approval");
+  }
+
   private List<String> signals(Expr what, DistricParser.WaitStepContext tree) {
-    if (!(what instanceof Expr.Call call) || !call.function().equals("signal")) {
+    if (!(what instanceof Expr.Call call)
+        || !(call.function().equals("signal") || isApproval(call))) {
       return List.of();
     }
     List<String> names = new ArrayList<>();
@@ -261,8 +266,8 @@ record StepBuilder(ClauseParts parts, ClauseComments comments) {
     parts.report(
         DiagnosticCode.BAD_VALUE,
         tree.expr().getStart(),
-        "signal(…) needs the names of signals in quotes",
-        "write it as in wait answer: signal(\"approved\")");
+        call.function() + "(…) needs the names of signals in quotes",
+        "write it as in wait answer: " + call.function() + "(\"approved\")");
     return List.of("");
   }
 

@@ -88,16 +88,19 @@ record TestBuilder(ClauseParts parts, ClauseComments comments) {
     DistricParser.MapContext map =
         direct == null ? tree.map() : direct.getRuleContext(DistricParser.MapContext.class, 0);
     return new Test.Given(
-        Optional.ofNullable(tree.id()).map(parts::name),
-        Optional.ofNullable(tree.sender()).map(sender -> parts.name(sender.id())),
-        map == null ? new Expr.MapOf(List.of(), parts.span(tree)) : parts.expressions().map(map),
-        tree.expr() == null ? Duration.ZERO : pause(tree.expr()),
-        tree.NUMBER() == null ? 1 : times(tree.NUMBER().getSymbol()),
-        with.names("roles"),
-        with.get("sender").map(node -> parts.context().name(node, "sender")),
-        Optional.ofNullable(direct).map(it -> direct(it, with)),
-        with.isTrue("refused"),
-        parts.span(tree));
+            Optional.ofNullable(tree.id()).map(parts::name),
+            Optional.ofNullable(tree.sender()).map(sender -> parts.name(sender.id())),
+            map == null
+                ? new Expr.MapOf(List.of(), parts.span(tree))
+                : parts.expressions().map(map),
+            tree.expr() == null ? Duration.ZERO : pause(tree.expr()),
+            tree.NUMBER() == null ? 1 : times(tree.NUMBER().getSymbol()),
+            with.names("roles"),
+            with.get("sender").map(node -> parts.context().name(node, "sender")),
+            Optional.ofNullable(direct).map(it -> direct(it, with)),
+            with.isTrue("refused"),
+            parts.span(tree))
+        .withStep(with.get("step").map(node -> parts.context().name(node, "step")));
   }
 
   private static Set<String> options(DistricParser.@Nullable DirectContext direct) {

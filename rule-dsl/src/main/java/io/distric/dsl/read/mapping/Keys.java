@@ -33,7 +33,7 @@ public final class Keys {
   /** Options of a message or a direct start in a test. */
   public static final Set<String> GIVEN_OPTIONS = of("sender", "roles", "refused");
 
-  public static final Set<String> GIVEN_SIGNAL_OPTIONS = joined(GIVEN_OPTIONS, of("key"));
+  public static final Set<String> GIVEN_SIGNAL_OPTIONS = joined(GIVEN_OPTIONS, of("key", "step"));
   public static final Set<String> MOCK_OPTIONS = of("takes");
   public static final Set<String> REQUEST_OPTIONS = of("times");
 

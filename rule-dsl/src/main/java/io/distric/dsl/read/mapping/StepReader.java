@@ -230,9 +230,12 @@ record StepReader(
   }
 
   private Step pause(CheckedMap section) {
-    Optional<CheckedMap> head = section.map("wait", Keys.of("signal", "for"));
-    Optional<String> kind = head.flatMap(s -> s.oneOf(List.of("signal", "for"), "wait"));
-    List<String> signals = head.map(s -> s.names("signal")).orElse(List.of());
+    Optional<CheckedMap> head = section.map("wait", Keys.of("signal", "approval", "for"));
+    Optional<String> kind =
+        head.flatMap(s -> s.oneOf(List.of("signal", "approval", "for"), "wait"));
+    boolean isApproval = kind.equals(Optional.of("approval"));
+    List<String> signals =
+        head.map(s -> s.names(isApproval ? "approval" : "signal")).orElse(List.of());
     if (head.isPresent() && signals.isEmpty() && !kind.equals(Optional.of("for"))) {
       context.error(
           DiagnosticCode.MISSING_KEY,
@@ -248,7 +251,7 @@ record StepReader(
         section.names("after"),
         section.isTrue(Options.OPTIONAL),
         condition(section),
-        new AnswerReader(context).answer(section, signals),
+        new AnswerReader(context).answer(section, signals, isApproval),
         new WaitReader(context).limit(section),
         new WaitReader(context)
             .block(

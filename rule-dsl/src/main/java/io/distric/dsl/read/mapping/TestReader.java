@@ -83,7 +83,8 @@ record TestReader(ReadContext context, ParameterReader parameters, ConditionRead
         switch (kind) {
           case "schedule" -> Keys.of("schedule");
           case "workflow" -> Keys.of("workflow", "input", "roles", "sender", "refused");
-          case "signal" -> Keys.of("signal", "to", "key", "payload", "roles", "sender", "refused");
+          case "signal" ->
+              Keys.of("signal", "to", "key", "step", "payload", "roles", "sender", "refused");
           default -> Keys.of("schema", "from", "message", "roles", "sender", "refused");
         };
     return CheckedMap.of(node, "given", Keys.joined(own, Keys.of("after", "repeat")), context)
@@ -119,16 +120,17 @@ record TestReader(ReadContext context, ParameterReader parameters, ConditionRead
     return message.map(
         m ->
             new Test.Given(
-                schema,
-                endpoint,
-                m,
-                after,
-                times,
-                section.names("roles"),
-                section.get("sender").map(n -> context.name(n, "sender")),
-                direct,
-                section.isTrue("refused"),
-                section.node().span()));
+                    schema,
+                    endpoint,
+                    m,
+                    after,
+                    times,
+                    section.names("roles"),
+                    section.get("sender").map(n -> context.name(n, "sender")),
+                    direct,
+                    section.isTrue("refused"),
+                    section.node().span())
+                .withStep(section.get("step").map(n -> context.name(n, "step"))));
   }
 
   private Duration pause(Node node) {

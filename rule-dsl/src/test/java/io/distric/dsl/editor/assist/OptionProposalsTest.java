@@ -26,7 +26,7 @@ final class OptionProposalsTest {
       cooldown keep = 1m ; 1m, key: "k"
       retry priority attempts times = 2
       parallel max = 2 ; 2, key: "k" ; 2, quiet: 1m
-      affinity idempotency_key fair capacity message sender error = "a"
+      affinity idempotency_key fair capacity message sender error step = "a"
       key = "k" ; "k", max: 1
       exclusive at_most_once strict_input strict_values optional separate detached = true
       ends_with_steps network processes refused where = true
@@ -48,7 +48,7 @@ final class OptionProposalsTest {
       backoff = fixed(1s)
       jitter = 10%
       on = ["timeout"]
-      output state = { total: 1 }
+      output state show = { total: 1 }
       ran not_run = ["pay"]
       during = "order.refund"
       """;
@@ -69,6 +69,7 @@ final class OptionProposalsTest {
         "workflow w { task a: acme.a with { retry: { attempts: 2, | } } }",
         "workflow w { task a: acme.a with { limits: { | } } }",
         "workflow w { wait a: signal(\"go\") with { | } while { workflow b: order } }",
+        "workflow w { wait a: approval(\"go\") with { | } while { workflow b: order } }",
         "workflow w { wait a: 1h with { | } while { workflow b: order } }",
         "workflow w { workflow a: order with { | } }",
         "workflow w { foreach a: x in [1] with { | } { task b: acme.b } }",

@@ -37,6 +37,7 @@ public final class BulkRequest {
     Object payload = signal.payload();
     return of("signal")
         .with("name", signal.name())
+        .with("step", signal.step())
         .with("payload", payload == null ? Json.raw("null") : payload)
         .id(signal.id());
   }

@@ -21,10 +21,37 @@ public record Signal(String name, @Nullable Object payload, @Nullable String id)
     this(name, payload, null);
   }
 
+  /** The record cannot get a further component, because programs use it in record patterns. */
+  private record ForStep(@Nullable Object payload, String step) {}
+
+  /**
+   * Returns a signal that completes only one wait. If that is not open, the node refuses the signal
+   * with status 409.
+   *
+   * @param step the name of a step of the receiving instance, or an {@link
+   *     io.distric.client.model.AwaitedSignal#waitId}; null: any wait
+   */
+  public Signal step(@Nullable String step) {
+    return new Signal(name, step == null ? payload() : new ForStep(payload(), step), id);
+  }
+
+  /** Returns the wait that the signal names, or null. */
+  public @Nullable String step() {
+    return payload instanceof ForStep named ? named.step() : null;
+  }
+
+  @Override
+  public @Nullable Object payload() {
+    return payload instanceof ForStep named ? named.payload() : payload;
+  }
+
   Request addTo(Request request) {
     Map<String, @Nullable Object> body = new LinkedHashMap<>();
     body.put("name", name);
-    body.put("payload", payload);
+    body.put("payload", payload());
+    if (step() != null) {
+      body.put("step", step());
+    }
     return request.json(body).id(id);
   }
 

@@ -263,6 +263,10 @@ public record Construct(
               EngineFeature.GUARDS,
               "the option 'separate'",
               step -> step instanceof Step.Wait wait && wait.answer().separate()),
+          step(
+              EngineFeature.NAMED_WAITS,
+              "approval",
+              step -> step instanceof Step.Wait wait && wait.answer().approval().isPresent()),
           step(EngineFeature.OPTIONAL_STEPS, "the option 'optional'", Step::optional),
           action(EngineFeature.REPLIES, "reply", Effect.Reply.class),
           action(EngineFeature.REPLIES, "add", Effect.Add.class),

@@ -44,7 +44,7 @@ final class SignalProcessor {
     }
     if (receiver == null || receiver.phase == Phase.HELD) {
       decision.reject(
-          Outcome.Reason.NOT_FOUND,
+          command.step() == null ? Outcome.Reason.NOT_FOUND : Outcome.Reason.NOT_POSSIBLE,
           "cannot signal instance '" + command.instance() + "': no open instance has this id");
       return;
     }
@@ -68,7 +68,11 @@ final class SignalProcessor {
       decision.reject(Outcome.Reason.OVERLOADED, backlog);
       return;
     }
-    SignalDelivery.deliver(state, decision, receiver, signal);
+    if (command.step() == null) {
+      SignalDelivery.deliver(state, decision, receiver, signal);
+    } else {
+      SignalDelivery.deliverTo(state, decision, receiver, signal, command.step());
+    }
     if (decision.outcome() == Outcome.Done.DONE) {
       ids.forEach(id -> decision.change(state.dedup, record(decision.context(), command, id)));
       if (ids.size() > 1) {
@@ -110,7 +114,7 @@ final class SignalProcessor {
   }
 
   private static void rejectIfDifferent(Decision decision, SendSignal command, DedupRecord known) {
-    if (!known.hadBody(SentSignal.hash(command.name(), command.payload()))) {
+    if (!known.hadBody(SentSignal.hash(command.name(), command.payload(), command.step()))) {
       decision.reject(Outcome.Reason.KEY_REUSED, SentSignal.reuseOf(command.key()));
     }
   }
@@ -119,7 +123,7 @@ final class SignalProcessor {
     return new DedupRecord(
         SentSignal.client(command.sender()),
         id,
-        SentSignal.hash(command.name(), command.payload()),
+        SentSignal.hash(command.name(), command.payload(), command.step()),
         context.now(),
         new Outcome.Accepted(0, List.of(), List.of(command.instance()), context.index(), 0, false));
   }

@@ -277,10 +277,11 @@ public final class PlanBuilder {
     @Nullable Supplier<CompiledExpression> where = compile(draft, pause.answer().where());
     @Nullable Supplier<CompiledExpression> computed = compile(draft, pause.limit().timeout());
     @Nullable Supplier<CompiledExpression> until = compile(draft, pause.limit().until());
+    List<Expr.Entry> shown = pause.answer().show();
+    @Nullable Supplier<Binding> show = shown.isEmpty() ? null : bind(draft, shown);
     int block = pause.block().map(steps -> addBlock(pause, draft, steps)).orElse(-1);
     long timeout = pause.timeout().map(Duration::toMillis).orElse(Long.MAX_VALUE);
-    AnswerRule rule =
-        new AnswerRule(pause.answer().roles(), pause.answer().separate(), pause.answer().payload());
+    AnswerRule rule = AnswerRule.of(pause.answer());
     draft.work =
         () ->
             new PlanNode.Wait(
@@ -291,6 +292,7 @@ public final class PlanBuilder {
                 computed == null ? null : computed.get(),
                 until == null ? null : until.get(),
                 rule,
+                show == null ? null : show.get(),
                 block);
   }
 

@@ -81,8 +81,8 @@ public record PlanNode(
 
   /**
    * Returns whether the workflow goes on after a failure of the step. For a wait with a signal,
-   * {@code optional} does not cover a limit that cannot be computed. It never covers the condition
-   * of the step.
+   * {@code optional} does not cover a limit or a {@code show} that cannot be computed. It never
+   * covers the condition of the step.
    */
   public boolean tolerates(Event.@Nullable Failure cause) {
     return optional
@@ -90,7 +90,16 @@ public record PlanNode(
         && !(work instanceof Wait wait
             && !wait.signals().isEmpty()
             && cause != null
-            && cause.code().equals(Wait.NO_TIME));
+            && (cause.code().equals(Wait.NO_TIME) || (wait.show() != null && isOfShow(cause))));
+  }
+
+  private boolean isOfShow(Event.Failure cause) {
+    return cause.code().equals(Wait.SHOW_TOO_LARGE) || (values != null && values.hasCaused(cause));
+  }
+
+  /** Returns whether the step is a {@code foreach} or a {@code repeat}. */
+  public boolean isLoop() {
+    return work instanceof Foreach || work instanceof Repeat;
   }
 
   /** Returns whether the step is a {@code fail} or a {@code finish}. */
@@ -205,6 +214,7 @@ public record PlanNode(
    * @param timeout computes the maximum time to wait for the signal, or null
    * @param until computes the time at which the wait for the signal ends, or null
    * @param rule who may answer, and with which payload
+   * @param show computes the values that the person decides on, or null
    * @param block ordinal of the node with the steps that run meanwhile, or -1
    */
   public record Wait(
@@ -215,11 +225,15 @@ public record PlanNode(
       @Nullable CompiledExpression timeout,
       @Nullable CompiledExpression until,
       AnswerRule rule,
+      @Nullable Binding show,
       int block)
       implements Work {
 
     /** Code of the failure of a wait whose end cannot be computed. */
     public static final String NO_TIME = "wait_no_time";
+
+    /** Code of the failure of an approval whose {@code show} is too large. */
+    public static final String SHOW_TOO_LARGE = "show_too_large";
 
     /** Describes the signals for users: {@code signal 'approved' or 'rejected'}. */
     public String awaited() {

@@ -63,10 +63,18 @@ public final class Probe {
         case Step.Repeat loop ->
             ofPassed(loop.id(), loop.carries().stream().map(Step.Carry::first).toList());
         case Step.Foreach loop -> ofInnerConditions(loop.id(), List.of(loop.in()));
-        case Step.Wait pause -> ofInnerConditions(pause.id(), pause.times());
+        case Step.Wait pause -> ofWait(pause);
         case Step.Finish end -> ofOutput(end.id(), end.output());
         case Step.Switch _, Step.Fail _ -> null;
       };
+    }
+
+    private @Nullable Probe ofWait(Step.Wait pause) {
+      List<Expr> shown = values(pause.answer().show());
+      Stream<Expr> times = pause.times().stream().filter(Inspection::hasInnerCondition);
+      return shown.isEmpty()
+          ? ofInnerConditions(pause.id(), pause.times())
+          : ofPassed(pause.id(), Stream.concat(shown.stream(), times).toList());
     }
 
     /** Without a value, the key that a task sets would be replaced by its default key. */

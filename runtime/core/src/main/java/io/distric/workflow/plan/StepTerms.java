@@ -146,6 +146,15 @@ public final class StepTerms {
     return step == null ? 0 : hash(step.optional() + " " + plainSettings(step), expressions(step));
   }
 
+  /** Returns a hash for each value that an approval shows. */
+  public List<Long> shown(String id) {
+    return show(id).stream().map(it -> ofParameters("show", List.of(it))).toList();
+  }
+
+  private List<Expr.Entry> show(String id) {
+    return steps.get(id) instanceof Step.Wait pause ? pause.answer().show() : List.of();
+  }
+
   /** Returns the steps whose results are the list of a loop or the input of a child. */
   public SortedSet<String> inputReads(String id) {
     Step step = steps.get(id);
@@ -159,11 +168,14 @@ public final class StepTerms {
     return namesIn(conditions.getOrDefault(id, List.of()));
   }
 
-  /** Returns the names that the {@link #settings} and the {@link #timeout} of a step read. */
+  /**
+   * Returns the names that the {@link #settings}, {@link #timeout} and {@link #shown} values read.
+   */
   public SortedSet<String> settingNames(String id) {
     Step step = steps.get(id);
     SortedSet<String> names = namesIn(step == null ? List.of() : expressions(step));
     names.addAll(namesIn(step instanceof Step.Wait pause ? ends(pause) : List.of()));
+    names.addAll(namesIn(show(id).stream().map(Expr.Entry::value).toList()));
     return names;
   }
 

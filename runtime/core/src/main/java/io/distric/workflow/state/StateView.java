@@ -114,7 +114,7 @@ public final class StateView {
 
   /** Returns the open instance or dead letter with an id, if there is one. */
   public Optional<InstanceRecord> find(UUID instance) {
-    return InstanceRecords.found(instance, open::get, failed.get(instance), limits);
+    return InstanceRecords.found(instance, open::get, failed.get(instance), limits, gauges.level());
   }
 
   /** Returns the dead letters in the order of their creation. */

@@ -267,7 +267,7 @@ final class EngineTrial {
       return;
     }
     Sender sender = message.sender();
-    Command command =
+    Command.SendSignal direct =
         new Command.SendSignal(
             receiver.get(),
             signal.name(),
@@ -276,11 +276,17 @@ final class EngineTrial {
             null,
             null,
             sender.roles());
+    Command command = message.step().map(step -> directed(direct, step)).orElse(direct);
     Applied applied = apply(List.of(), List.of(command));
     if (applied.outcomes().getFirst() instanceof Outcome.Rejection(_, String why)) {
       refusals.add(new Refusal(message.position(), false, why));
     }
     follow(applied);
+  }
+
+  private Command.SendSignal directed(Command.SendSignal signal, String step) {
+    TrialRun run = runs.get(engine.find(signal.instance()).orElseThrow().messageId());
+    return Objects.requireNonNull(run).steps().directed(signal, step, engine.lists()::isOpen);
   }
 
   /** Returns the instances that the receipt names. */

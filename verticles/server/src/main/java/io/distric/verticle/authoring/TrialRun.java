@@ -113,6 +113,10 @@ final class TrialRun {
     return results.open(workflow);
   }
 
+  TrialSteps steps() {
+    return steps;
+  }
+
   /** Gives up the instance, unless it has ended. */
   void refuse(String why, long now) {
     results.refuse(why, now);
@@ -192,17 +196,14 @@ final class TrialRun {
     Answer answer = mocked.getValue();
     if (answer.fault().isEmpty()) {
       String sender = waiting.step().answer().separate() ? "test-" + ++separateAnswers : "test";
+      Command.SendSignal signal =
+          new Command.SendSignal(
+              waiting.instance(), mocked.getKey(), answer.result(), sender, null, null, ALL_ROLES);
+      boolean isExact = waiting.step().answer().approval().isPresent();
       reports.add(
           new Report(
               now + answer.millis(),
-              new Command.SendSignal(
-                  waiting.instance(),
-                  mocked.getKey(),
-                  answer.result(),
-                  sender,
-                  null,
-                  null,
-                  ALL_ROLES)));
+              isExact ? TrialSteps.toTask(signal, waiting.task(), step) : signal));
     } else if (!answer.fault().get().equals(TIMEOUT) || !waiting.step().timesOut()) {
       throw new UntestableException(
           answer.fault().get().equals(TIMEOUT)

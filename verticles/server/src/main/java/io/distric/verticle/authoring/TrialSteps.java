@@ -2,6 +2,7 @@ package io.distric.verticle.authoring;
 
 import io.distric.api.Event;
 import io.distric.api.Status;
+import io.distric.command.Command;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.check.WorkflowCalls;
@@ -10,7 +11,9 @@ import io.distric.dsl.testing.WorkflowTrials.StepRun;
 import io.distric.dsl.value.Json;
 import io.distric.dsl.value.Value;
 import io.distric.protocol.Assignment;
+import io.distric.workflow.state.instance.InstanceIds;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +21,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Predicate;
 
 /** Records which steps have started, in the tested workflow and in its child workflows. */
 final class TrialSteps {
@@ -36,6 +40,7 @@ final class TrialSteps {
     final UUID instance;
     final String workflow;
     final String step;
+    final String path;
     final long at;
     final List<Attempt> attempts = new ArrayList<>();
     Value params = Value.Missing.MISSING;
@@ -45,6 +50,7 @@ final class TrialSteps {
       this.instance = event.instance();
       this.workflow = event.workflow();
       this.step = step;
+      this.path = event.step();
       this.at = event.time();
     }
 
@@ -86,6 +92,31 @@ final class TrialSteps {
     started.putIfAbsent(event.task(), new Started(event, id));
     return waits(event.workflow(), id)
         .map(step -> new Waiting(event.instance(), event.task(), event.workflow(), step));
+  }
+
+  /**
+   * Directs a signal to the oldest open wait with an id, or with a path such as {@code each[1].ok}.
+   */
+  Command.SendSignal directed(Command.SendSignal signal, String step, Predicate<UUID> isOpen) {
+    return started.entrySet().stream()
+        .filter(it -> it.getValue().step.equals(step) || it.getValue().path.equals(step))
+        .filter(it -> isOpen.test(it.getKey()))
+        .min(Comparator.comparing(it -> !it.getValue().instance.equals(signal.instance())))
+        .map(it -> toTask(signal, it.getKey(), it.getValue().step))
+        .orElse(signal.at(step));
+  }
+
+  /** Directs a signal to one run of a step. */
+  static Command.SendSignal toTask(Command.SendSignal signal, UUID task, String step) {
+    return new Command.SendSignal(
+            InstanceIds.instanceOf(task),
+            signal.name(),
+            signal.payload(),
+            signal.sender(),
+            null,
+            null,
+            signal.roles())
+        .at(step);
   }
 
   private static String id(String path) {

@@ -9,6 +9,7 @@ import io.distric.command.EngineFeature;
 import io.distric.verticle.gateway.Changed;
 import io.distric.verticle.gateway.ClusterTable;
 import io.distric.verticle.gateway.PartitionGateway;
+import io.distric.verticle.instances.Signals;
 import io.distric.verticle.refusal.RefusedException;
 import io.distric.verticle.repair.GivenValues;
 import io.distric.verticle.repair.UnrecordedEffects;
@@ -127,6 +128,9 @@ final class BulkActions {
     }
     if (request.operation() instanceof BulkOperation.Move move) {
       GivenValues.requireLevel(move.options(), commands.queries());
+    }
+    if (request.operation() instanceof BulkOperation.Signal signal) {
+      Signals.requireSupport(commands.queries(), signal.step());
     }
     // A leader with an older release could not read the stored body, also if the value is false.
     UnrecordedEffects.requireLevel(

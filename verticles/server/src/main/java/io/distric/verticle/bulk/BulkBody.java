@@ -9,6 +9,7 @@ import io.distric.verticle.instances.Conditions;
 import io.distric.verticle.instances.DeadLetterSelection;
 import io.distric.verticle.instances.Exclusions;
 import io.distric.verticle.instances.PageRequest;
+import io.distric.verticle.instances.Signals;
 import io.distric.verticle.instances.WorkflowMoves;
 import io.distric.verticle.refusal.RefusedException;
 import io.distric.verticle.repair.GivenValues;
@@ -216,9 +217,11 @@ final class BulkBody {
   }
 
   private BulkOperation signal() {
-    known.addAll(List.of("name", "payload"));
+    known.addAll(List.of("name", "payload", "step"));
     return new BulkOperation.Signal(
-        body.text("name"), new String(body.json("payload"), StandardCharsets.UTF_8));
+        body.text("name"),
+        new String(body.json("payload"), StandardCharsets.UTF_8),
+        Signals.step(body));
   }
 
   private BulkOperation move(InstanceFilter filter, boolean retry) {

@@ -133,7 +133,8 @@ record BulkCommands(
         signal.payload().getBytes(StandardCharsets.UTF_8),
         order.sender().name(),
         order.sender().roles(),
-        signalKey(order));
+        signalKey(order),
+        signal.step());
   }
 
   /**

@@ -60,8 +60,9 @@ sealed interface BulkOperation {
    * Sends a signal to open instances.
    *
    * @param payload JSON
+   * @param step the only wait that may take it, or null
    */
-  record Signal(String name, String payload) implements BulkOperation {}
+  record Signal(String name, String payload, @Nullable String step) implements BulkOperation {}
 
   /**
    * Continues dead letters.

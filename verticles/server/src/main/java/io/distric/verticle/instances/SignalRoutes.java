@@ -47,7 +47,7 @@ record SignalRoutes(
     implements Routes {
 
   private static final int BYTES_MAX = 1 << 20;
-  private static final Set<String> KEYS = Set.of("name", "payload");
+  private static final Set<String> KEYS = Set.of("name", "payload", "step");
 
   /** Sends a signal to the instance that a request names. */
   @FunctionalInterface
@@ -136,7 +136,13 @@ record SignalRoutes(
       Call call, Receiver receiver, JsonBody body, @Nullable String key) throws IOException {
     Client sender = call.client();
     Signal signal =
-        new Signal(body.text("name"), body.json("payload"), sender.name(), sender.roleWords(), key);
+        new Signal(
+            body.text("name"),
+            body.json("payload"),
+            sender.name(),
+            sender.roleWords(),
+            key,
+            Signals.step(body));
     Changed<InstanceRecord> changed = receiver.send(signal);
     String workflow = changed.value().workflow();
     Signals.warnIfUnknown(

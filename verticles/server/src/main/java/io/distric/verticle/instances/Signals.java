@@ -12,6 +12,7 @@ import io.distric.verticle.gateway.Changed;
 import io.distric.verticle.gateway.PartitionGateway;
 import io.distric.verticle.http.Warnings;
 import io.distric.verticle.refusal.RefusedException;
+import io.distric.verticle.route.JsonBody;
 import io.distric.workflow.InstanceQueries;
 import io.distric.workflow.RestartChain;
 import io.distric.workflow.state.messages.SentSignal;
@@ -40,9 +41,15 @@ public final class Signals {
    * @param sender name of the client
    * @param roles roles of the client
    * @param key idempotency key: a repeated signal with this key has no further effect; null: none
+   * @param step the name or id of the only wait that may take it, or null
    */
   public record Signal(
-      String name, byte[] payload, String sender, List<String> roles, @Nullable String key) {}
+      String name,
+      byte[] payload,
+      String sender,
+      List<String> roles,
+      @Nullable String key,
+      @Nullable String step) {}
 
   /**
    * The receiver that a request names.
@@ -83,6 +90,20 @@ public final class Signals {
     return gateway.confirmed(() -> sendOnce(receiver, signal));
   }
 
+  /** Reads the optional field {@code step} of a request. */
+  public static @Nullable String step(JsonBody body) {
+    return body.fields().fields().containsKey("step") ? body.text("step") : null;
+  }
+
+  /** Refuses a signal with {@code step} while a coordinator could ignore that field. */
+  public static void requireSupport(InstanceQueries queries, @Nullable String step) {
+    if (step != null && !queries.supports(EngineFeature.NAMED_WAITS)) {
+      throw new RefusedException(
+          ProblemCode.UPGRADE_UNFINISHED.problem(
+              "a signal cannot have 'step' before 'distric cluster finish-upgrade'"));
+    }
+  }
+
   private UUID withKey(String workflow, String key) {
     return queries
         .withKey(workflow, key)
@@ -96,6 +117,7 @@ public final class Signals {
   }
 
   private Changed<InstanceRecord> sendOnce(Receiver receiver, Signal signal) throws IOException {
+    requireSupport(queries, signal.step());
     if (earlier(receiver, signal).isEmpty()) {
       UUID id = receiver.instance().get();
       String position = submit(id, receiver, signal, false);
@@ -147,7 +169,7 @@ public final class Signals {
     for (UUID restart : RestartChain.restartsOf(queries, outermost).reversed()) {
       if (queries
           .sentSignal(SentSignal.Key.of(signal.sender(), restart, key))
-          .filter(it -> it.had(signal.name(), signal.payload()))
+          .filter(it -> it.had(signal.name(), signal.payload(), signal.step()))
           .isPresent()) {
         return restart;
       }
@@ -173,7 +195,8 @@ public final class Signals {
             signal.key(),
             receiver.businessKey(),
             signal.roles(),
-            afterRestart));
+            afterRestart,
+            signal.step()));
   }
 
   /** Returns a warning if the instance that has got a signal was restarted without it. */
@@ -191,7 +214,7 @@ public final class Signals {
   private Optional<UUID> earlier(Receiver receiver, Signal signal) {
     Optional<SentSignal> sent =
         Optional.ofNullable(signal.key()).map(receiver.identity()).flatMap(queries::sentSignal);
-    if (sent.isPresent() && !sent.get().had(signal.name(), signal.payload())) {
+    if (sent.isPresent() && !sent.get().had(signal.name(), signal.payload(), signal.step())) {
       throw new RefusedException(ProblemCode.KEY_REUSED.problem(SentSignal.reuseOf(signal.key())));
     }
     return sent.map(SentSignal::instance);

@@ -21,6 +21,16 @@ public record AwaitedSignal(JsonMap json) implements View {
     return json.text("task_definition_id");
   }
 
+  /** Names this opening of the wait in a signal; empty below engine level 10. */
+  public Optional<String> waitId() {
+    return json.findText("wait_id");
+  }
+
+  /** The values that the person decides on; empty without {@code show}, or if data is hidden. */
+  public Optional<JsonMap> show() {
+    return json.findObject("show");
+  }
+
   /** The sender needs one of these roles; empty: any sender. */
   public List<String> roles() {
     return json.texts("roles");

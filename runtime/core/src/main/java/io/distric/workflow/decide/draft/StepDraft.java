@@ -8,6 +8,7 @@ import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.plan.UrlTemplate;
 import io.distric.workflow.state.instance.InstanceHeader;
 import io.distric.workflow.state.instance.KeyClaims;
+import io.distric.workflow.state.instance.WaitIds;
 import io.distric.workflow.state.steps.NestedRuns;
 import io.distric.workflow.state.steps.Scheduling;
 import io.distric.workflow.state.steps.TaskState;
@@ -168,6 +169,11 @@ public final class StepDraft {
   public void beginWait(long until) {
     set(TaskState.paused(instance.now(), until));
     publish(Status.PENDING, null);
+  }
+
+  /** Gives an open wait a new id, and the values that it shows. */
+  public void open(byte @Nullable [] shown) {
+    set(state().opened(WaitIds.opening(instance.context().index()), shown));
   }
 
   /** Starts a step that the engine ends itself, in a follow-up. */

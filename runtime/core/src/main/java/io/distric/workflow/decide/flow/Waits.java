@@ -8,12 +8,16 @@ import io.distric.dsl.value.Value;
 import io.distric.workflow.decide.draft.Causes;
 import io.distric.workflow.decide.draft.FollowUp;
 import io.distric.workflow.decide.draft.InstanceDraft;
+import io.distric.workflow.decide.values.ConditionChecks;
 import io.distric.workflow.decide.values.TimeOptions;
 import io.distric.workflow.decide.values.TimeOptions.Deadline;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.state.steps.TaskState;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Arrays;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /** Starts the steps that wait for a signal or a time, and ends them when their time has passed. */
 public final class Waits {
@@ -21,20 +25,61 @@ public final class Waits {
   /** Longer waits never end by themselves. */
   private static final Duration LENGTH_MAX = Duration.ofDays(3_650_000);
 
+  /** Maximum size of the values in {@code show}, which each list of instances contains. */
+  private static final int SHOWN_BYTES_MAX = 16 << 10;
+
   private Waits() {}
 
   static void start(InstanceDraft instance, PlanNode node, PlanNode.Wait work) {
     int ordinal = node.ordinal();
     Deadline end = deadline(instance, node, work, instance.now());
     instance.step(ordinal).beginWait(end.time());
-    if (end.failure() != null) {
-      instance.step(ordinal).failLater(end.failure());
+    Event.Failure failure = end.failure();
+    if (failure == null && !work.signals().isEmpty() && instance.has(EngineFeature.NAMED_WAITS)) {
+      failure = open(instance, node, shown(instance, work));
+    }
+    if (failure != null) {
+      instance.step(ordinal).failLater(failure);
       return;
     }
     SignalWork.waitBegins(instance, ordinal);
     if (!work.signals().isEmpty()) {
       instance.follow(new FollowUp.TakeSignal(instance.id(), ordinal));
     }
+  }
+
+  /** Gives a moved wait a new id if it shows other values. Returns why it cannot, or null. */
+  public static Event.@Nullable Failure showAgain(
+      InstanceDraft moved, PlanNode node, PlanNode.Wait work) {
+    Event.Failure invalid =
+        work.show() == null ? null : ConditionChecks.refusal(moved, node.values());
+    if (invalid != null) {
+      return invalid;
+    }
+    byte[] shown = shown(moved, work);
+    return Arrays.equals(shown, moved.task(node.ordinal()).shown())
+        ? null
+        : open(moved, node, shown);
+  }
+
+  private static byte @Nullable [] shown(InstanceDraft instance, PlanNode.Wait work) {
+    return work.show() == null ? null : work.show().bind(instance.scope());
+  }
+
+  private static Event.@Nullable Failure open(
+      InstanceDraft instance, PlanNode node, byte @Nullable [] shown) {
+    if (shown != null && shown.length > SHOWN_BYTES_MAX) {
+      return new Event.Failure(
+          PlanNode.Wait.SHOW_TOO_LARGE,
+          String.format(
+              Locale.ROOT,
+              "'show' of '%s' has %d bytes, but can have %d; show fewer or shorter values",
+              node.id(),
+              shown.length,
+              SHOWN_BYTES_MAX));
+    }
+    instance.step(node).open(shown == null ? null : instance.counted(shown));
+    return null;
   }
 
   /** Computes the end of a wait that has begun at {@code start}. It is not before the start. */

@@ -9,6 +9,7 @@ import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.plan.StepTerms;
 import io.distric.workflow.plan.WorkflowPlan;
 import io.distric.workflow.state.instance.InstanceHeader;
+import io.distric.workflow.state.steps.ApprovalHistory;
 import io.distric.workflow.state.steps.Protection;
 import io.distric.workflow.state.steps.Protection.Kind;
 import io.distric.workflow.state.steps.Term;
@@ -228,6 +229,10 @@ final class GuardedSteps {
     if (kind(node) == Kind.APPROVAL || node.work() instanceof PlanNode.Block) {
       own.add(new Term(Aspect.TIMEOUT, id, steps.timeout(id)));
     }
+    if (node.work() instanceof PlanNode.Wait wait && wait.rule().exact()) {
+      own.add(new Term(Aspect.EXACT, id, 0));
+      steps.shown(id).forEach(hash -> own.add(new Term(Aspect.SHOWN, id, hash)));
+    }
     if (GuardTerms.startsWorkflow(node) && readsInput(inner)) {
       own.add(new Term(Aspect.DEFAULTS, id, terms.of(inner.getFirst().plan).defaults()));
     }
@@ -267,6 +272,9 @@ final class GuardedSteps {
       if (!wait.rule().roles().isEmpty()) {
         needs.add(wait.rule().roles());
       }
+      if (wait.rule().separateInRound()) {
+        separate.add(ApprovalHistory.eachRound(plan.workflow, node.id()));
+      }
       if (wait.rule().separate()) {
         separate.add(Protection.key(plan.workflow, node.id()));
       }
@@ -275,7 +283,7 @@ final class GuardedSteps {
       needs.addAll(each.protection.needs());
       separate.addAll(each.protection.separate());
     }
-    if (!separate.isEmpty()
+    if (!separate.stream().allMatch(ApprovalHistory::isEachRound)
         && (node.work() instanceof PlanNode.Foreach || node.work() instanceof PlanNode.Repeat)) {
       // Each element and round needs another sender, so the loop counts as a further wait.
       separate.add(Protection.key(plan.workflow, node.id()));

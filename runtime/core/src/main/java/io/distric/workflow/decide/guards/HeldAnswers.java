@@ -142,7 +142,8 @@ public final class HeldAnswers {
   /** Returns whether a signal has the name and the role that an approval needs. */
   static boolean answers(Signal signal, PlanNode.Wait approval) {
     List<String> roles = approval.rule().roles();
-    return approval.signals().contains(signal.name())
+    return !approval.rule().exact()
+        && approval.signals().contains(signal.name())
         && (roles.isEmpty() || Senders.hasRole(roles, signal.requester()));
   }
 }

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.SortedMap;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An entry that the audit log does not have yet: an answer to an approval, or an operation that has
@@ -38,6 +39,7 @@ public record PendingAuditEntry(String key, String who, String what) {
   public static final int ANSWERS_MAX = 10_000;
 
   private static final int PAYLOAD_CHARS_MAX = 500;
+  private static final int SHOWN_CHARS_MAX = 2000;
   private static final int WEAKENING_CHARS_MAX = 700;
 
   /** Returns the oldest answers among the values of a partition. */
@@ -145,10 +147,18 @@ public record PendingAuditEntry(String key, String who, String what) {
             instance.plan().workflow,
             Instant.ofEpochMilli(instance.now()),
             signal.name(),
-            Failures.shortened(payload, PAYLOAD_CHARS_MAX)));
+            Failures.shortened(payload, PAYLOAD_CHARS_MAX)
+                + shown(instance.task(ordinal).shown())));
     String key =
         String.format(
             Locale.ROOT, "%s%019d/%s", PREFIX, instance.context().index(), header.taskId(ordinal));
     instance.decision().change(values, new Command.SetValue(key, out.toByteArray(), null));
+  }
+
+  private static String shown(byte @Nullable [] json) {
+    return json == null
+        ? ""
+        : " shown: "
+            + Failures.shortened(new String(json, StandardCharsets.UTF_8), SHOWN_CHARS_MAX);
   }
 }

@@ -8,6 +8,7 @@ import io.distric.workflow.plan.WorkflowPlan;
 import io.distric.workflow.state.instance.InstanceHeader;
 import io.distric.workflow.state.instance.InstanceState;
 import io.distric.workflow.state.instance.Lineage;
+import io.distric.workflow.state.instance.RoundSenders;
 import io.distric.workflow.state.steps.ApprovalHistory;
 import java.util.Collections;
 import java.util.List;
@@ -52,6 +53,21 @@ public final class Senders {
         : notSeparate(outermost.header, outermost.attempts.approvals(), place, sender);
   }
 
+  /** Returns why an open wait, or a workflow around it, refuses a sender; otherwise null. */
+  public static @Nullable String answer(
+      Lineage lineage, int ordinal, AnswerRule rule, Requester sender) {
+    InstanceState outermost = lineage.outermost();
+    String lack = signal(lineage, sender);
+    lack = lack == null ? answer(outermost, rule, lineage.place(ordinal), sender) : lack;
+    if (lack != null || !rule.separateInRound()) {
+      return lack;
+    }
+    String why = asStarter(outermost.header, outermost.attempts.approvals(), sender);
+    return refusal(
+        sender,
+        why == null ? among(RoundSenders.of(lineage, ordinal), sender, "in this round") : why);
+  }
+
   /** Returns whether a sender has one of some roles. Nobody passes an empty list. */
   public static boolean hasRole(List<String> roles, Requester sender) {
     return !roles.isEmpty()
@@ -78,27 +94,64 @@ public final class Senders {
 
   static @Nullable String notSeparate(
       InstanceHeader outermost, ApprovalHistory approvals, String place, Requester sender) {
-    String name = sender.name();
-    String why;
-    if (sender.isUnidentified()) {
-      why = "can have a second name; " + CONFIGURE_CLAIM;
-    } else if (Starter.all(outermost.fields).stream().anyMatch(name::equalsIgnoreCase)) {
-      why = "has started the instance; ask somebody else";
-    } else if (Starter.isUnidentified(outermost.fields) && People.isPerson(name)) {
-      why =
-          "may be the person who started the instance with an access token; answer with a key, and "
-              + CONFIGURE_CLAIM;
-    } else if (approvals.suppliers().anyMatch(name::equalsIgnoreCase)) {
-      why = "has supplied the result of a step of the instance; ask somebody else";
-    } else if (approvals.answeredOutside(place).anyMatch(name::equalsIgnoreCase)) {
-      why = "has already answered such a wait of the instance; ask somebody else";
-    } else if (approvals.hasUnidentifiedOutside(place) && People.isPerson(name)) {
-      why =
-          "may be the person who answered such a wait with an access token; answer with a key, and "
-              + CONFIGURE_CLAIM;
-    } else {
-      return null;
+    String why = asStarter(outermost, approvals, sender);
+    why = why == null ? asApprover(approvals, place, sender.name()) : why;
+    if (why == null && ApprovalHistory.isEachRound(place)) {
+      // An operation concerns all rounds.
+      RoundSenders all =
+          new RoundSenders(
+              approvals.requests().map(ApprovalHistory.Answer::sender).toList(),
+              approvals.requests().anyMatch(approvals::isUnidentified));
+      why = among(all, sender, "to the instance");
     }
-    return String.format(Locale.ROOT, "needs a separate sender, but client '%s' %s", name, why);
+    return refusal(sender, why);
+  }
+
+  private static @Nullable String asStarter(
+      InstanceHeader outermost, ApprovalHistory approvals, Requester sender) {
+    String name = sender.name();
+    if (sender.isUnidentified()) {
+      return "can have a second name; " + CONFIGURE_CLAIM;
+    }
+    if (Starter.all(outermost.fields).stream().anyMatch(name::equalsIgnoreCase)) {
+      return "has started the instance; ask somebody else";
+    }
+    if (Starter.isUnidentified(outermost.fields) && People.isPerson(name)) {
+      return mayBe("started the instance");
+    }
+    return approvals.suppliers().anyMatch(name::equalsIgnoreCase)
+        ? "has supplied the result of a step of the instance; ask somebody else"
+        : null;
+  }
+
+  private static @Nullable String asApprover(ApprovalHistory approvals, String place, String name) {
+    if (approvals.answeredOutside(place).anyMatch(name::equalsIgnoreCase)) {
+      return "has already answered such a wait of the instance; ask somebody else";
+    }
+    return approvals.hasUnidentifiedOutside(place) && People.isPerson(name)
+        ? mayBe("answered such a wait")
+        : null;
+  }
+
+  private static @Nullable String among(RoundSenders others, Requester sender, String where) {
+    if (others.names().stream().anyMatch(sender.name()::equalsIgnoreCase)) {
+      return "has already sent a signal " + where + "; ask somebody else";
+    }
+    return others.hasUnidentified() && People.isPerson(sender.name())
+        ? mayBe("sent a signal " + where)
+        : null;
+  }
+
+  private static String mayBe(String action) {
+    return "may be the person who "
+        + action
+        + " with an access token; answer with a key, and "
+        + CONFIGURE_CLAIM;
+  }
+
+  private static @Nullable String refusal(Requester sender, @Nullable String why) {
+    return why == null
+        ? null
+        : "needs a separate sender, but client '" + sender.name() + "' " + why;
   }
 }

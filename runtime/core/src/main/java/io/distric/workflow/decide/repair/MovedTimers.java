@@ -1,5 +1,6 @@
 package io.distric.workflow.decide.repair;
 
+import io.distric.api.Event;
 import io.distric.workflow.decide.draft.InstanceDraft;
 import io.distric.workflow.decide.flow.Waits;
 import io.distric.workflow.decide.values.TimeOptions;
@@ -28,14 +29,16 @@ final class MovedTimers {
         : old.deadline - oldLimit + limit;
   }
 
-  /** Sets the timer of a step. Returns why the step has no valid time, or null. */
+  /** Sets the timer of a step, and the values that it shows. Returns why it cannot, or null. */
   static @Nullable String update(
       InstanceDraft old, PlanNode oldNode, InstanceDraft moved, PlanNode node) {
     TaskState task = moved.task(node.ordinal());
     if (task.stage() == TaskState.Stage.PAUSED && node.work() instanceof PlanNode.Wait wait) {
       Deadline end = Waits.deadline(moved, node, wait, task.startedAt());
       moved.step(node).setTimer(Waits.extended(moved, wait, end.time(), task.extensionMillis()));
-      return end.failure() == null ? null : "in that version, " + end.failure().message();
+      Event.Failure failure =
+          end.failure() == null ? Waits.showAgain(moved, node, wait) : end.failure();
+      return failure == null ? null : "in that version, " + failure.message();
     }
     if (task.stage() == TaskState.Stage.NESTED
         && task.mark() != Long.MAX_VALUE

@@ -214,7 +214,8 @@ public final class Broadcaster {
     if (broadcast.reach().cancels()) {
       new Cancellations(state).byRule(decision, instance, routed);
     } else {
-      SignalDelivery.deliver(state, decision, instance, routed.signal());
+      // A broadcast has no keep, so it expires at the time of its message.
+      SignalDelivery.deliver(state, decision, instance, routed.signal(), routed.expiresAt());
     }
     if (!(decision.outcome() instanceof Outcome.Rejection)) {
       decision.events.addFirst(

@@ -111,12 +111,7 @@ public final class SignalAdmission {
    */
   Outcome.@Nullable Rejection refusal(Signal signal, WorkflowLanguage language) {
     Requester sender = signal.requester();
-    String subject =
-        String.format(
-            Locale.ROOT,
-            "the signal '%s' to workflow '%s' ",
-            signal.name(),
-            receiver.header.plan.workflow);
+    String subject = subject(receiver, signal);
     String closed = Senders.signal(lineage, sender);
     if (closed != null) {
       return new Outcome.Rejection(Outcome.Reason.ROLE_MISSING, subject + closed);
@@ -129,13 +124,33 @@ public final class SignalAdmission {
       return null;
     }
     if (!open.isEmpty()) {
-      return new Outcome.Rejection(
-          Outcome.Reason.BAD_PAYLOAD,
-          subject
-              + "does not have the declared payload: "
-              + text(open.getFirst().rule().violations(signal.payload(), language)));
+      return badPayload(
+          receiver, signal, open.getFirst().rule().violations(signal.payload(), language));
     }
     return new Outcome.Rejection(Outcome.Reason.ROLE_MISSING, subject + reason(named, sender));
+  }
+
+  /** Returns whether a wait in the form {@code signal(…)} accepts the sender and the payload. */
+  boolean fitsBufferingWait(Signal signal, WorkflowLanguage language) {
+    return named(signal).stream()
+        .filter(it -> !it.rule().exact() && refusal(it, signal.requester()) == null)
+        .anyMatch(it -> it.rule().violations(signal.payload(), language).isEmpty());
+  }
+
+  /** Returns the beginning of a refusal. */
+  static String subject(InstanceState receiver, Signal signal) {
+    return "the signal '"
+        + signal.name()
+        + "' to workflow '"
+        + receiver.header.plan.workflow
+        + "' ";
+  }
+
+  static Outcome.Rejection badPayload(
+      InstanceState receiver, Signal signal, List<Violation> violations) {
+    return new Outcome.Rejection(
+        Outcome.Reason.BAD_PAYLOAD,
+        subject(receiver, signal) + "does not have the declared payload: " + text(violations));
   }
 
   /** Prefers the reason of a wait whose roles the sender has, because it is less obvious. */

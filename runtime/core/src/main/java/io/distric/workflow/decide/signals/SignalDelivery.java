@@ -1,45 +1,31 @@
 package io.distric.workflow.decide.signals;
 
 import io.distric.command.EngineFeature;
-import io.distric.command.Requester;
-import io.distric.dsl.compile.CompiledExpression;
 import io.distric.workflow.decide.draft.Decision;
 import io.distric.workflow.decide.draft.InstanceDraft;
 import io.distric.workflow.decide.flow.Flow;
 import io.distric.workflow.decide.flow.SignalWork;
 import io.distric.workflow.decide.guards.PendingAuditEntry;
-import io.distric.workflow.decide.guards.Senders;
 import io.distric.workflow.outcome.Outcome;
+import io.distric.workflow.plan.AnswerRule;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.state.EngineState;
 import io.distric.workflow.state.instance.InstanceState;
 import io.distric.workflow.state.instance.Lineage;
 import io.distric.workflow.state.messages.RestartLinks;
+import io.distric.workflow.state.steps.ApprovalHistory;
 import io.distric.workflow.state.steps.Protection;
 import io.distric.workflow.state.steps.Signal;
-import io.distric.workflow.state.steps.TaskState;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Gives signals to the steps that wait for them. A signal to an instance reaches the steps of all
  * its nested instances too. Each signal is used once: by the step that waits for it, or else by the
- * next step that begins to wait for it.
+ * next step that begins to wait for it. An {@code approval(…)} takes no such early signal.
  */
 public final class SignalDelivery {
-
-  /**
-   * A step that waits for a signal.
-   *
-   * @param ordinal ordinal of the step
-   * @param since engine time at which it began to wait
-   */
-  private record Waiting(InstanceState instance, int ordinal, long since) {}
 
   private SignalDelivery() {}
 
@@ -49,15 +35,23 @@ public final class SignalDelivery {
    */
   public static void deliver(
       EngineState state, Decision decision, InstanceState receiver, Signal signal) {
-    Waiting waiting = find(decision, receiver, signal);
+    deliver(state, decision, receiver, signal, Long.MAX_VALUE);
+  }
+
+  /** Does the same for a signal that was accepted at an earlier engine time. */
+  static void deliver(
+      EngineState state, Decision decision, InstanceState receiver, Signal signal, long sentAt) {
+    WaitChoice choice = new WaitChoice(decision, receiver, signal, sentAt);
+    OpenWait waiting = choice.oldest();
     if (waiting != null) {
-      InstanceDraft instance = decision.draft(waiting.instance());
-      decision.processes(waiting.ordinal());
-      complete(state, instance, waiting.ordinal(), signal);
+      give(state, decision, waiting, signal);
       return;
     }
-    Outcome.Rejection refusal =
-        new SignalAdmission(receiver, state).refusal(signal, decision.context().language());
+    SignalAdmission admission = new SignalAdmission(receiver, state);
+    Outcome.Rejection refusal = admission.refusal(signal, decision.context().language());
+    if (refusal == null && decision.has(EngineFeature.NAMED_WAITS)) {
+      refusal = choice.refusalAsAnswer(admission);
+    }
     if (refusal != null) {
       decision.answer(refusal);
     } else if (hasRoom(state, receiver, signal)) {
@@ -65,6 +59,21 @@ public final class SignalDelivery {
     } else {
       decision.reject(Outcome.Reason.OVERLOADED, noRoom(receiver));
     }
+  }
+
+  /** Gives a signal to the wait that it names, or else rejects the command. */
+  public static void deliverTo(
+      EngineState state, Decision decision, InstanceState receiver, Signal signal, String step) {
+    OpenWait waiting = new WaitChoice(decision, receiver, signal, Long.MAX_VALUE).named(step);
+    if (waiting != null) {
+      give(state, decision, waiting, signal);
+    }
+  }
+
+  private static void give(EngineState state, Decision decision, OpenWait waiting, Signal signal) {
+    InstanceDraft instance = decision.draft(waiting.instance());
+    decision.processes(waiting.ordinal());
+    complete(state, instance, waiting.ordinal(), signal);
   }
 
   /** Notes the outermost instance of a nested receiver, so that a repetition finds its restart. */
@@ -105,13 +114,15 @@ public final class SignalDelivery {
   public static void takeKept(EngineState state, InstanceDraft instance, int ordinal) {
     Decision decision = instance.decision();
     decision.processes(ordinal);
-    if (instance.ended(ordinal)) {
+    if (instance.ended(ordinal)
+        || !(instance.node(ordinal).work() instanceof PlanNode.Wait wait)
+        || wait.rule().exact()) {
       return;
     }
     InstanceState waiting = Objects.requireNonNull(instance.before());
     for (InstanceState holder : Lineage.of(waiting, state.instances::get).instances()) {
       for (Signal signal : holder.signals) {
-        if (takes(decision, waiting, ordinal, signal)) {
+        if (new OpenWait(waiting, ordinal, wait, instance.task(ordinal)).fits(decision, signal)) {
           decision.draftOnce(holder).use(signal);
           SignalSuccession.arrived(state, decision, holder, signal);
           complete(state, instance, ordinal, signal);
@@ -123,7 +134,7 @@ public final class SignalDelivery {
 
   /** Returns whether a step in an instance or in its nested ones would take a signal at once. */
   static boolean isAwaited(Decision decision, InstanceState instance, Signal signal) {
-    return find(decision, instance, signal) != null;
+    return new WaitChoice(decision, instance, signal, Long.MAX_VALUE).oldest() != null;
   }
 
   /** Completes a waiting step with a signal. */
@@ -146,65 +157,37 @@ public final class SignalDelivery {
       String wait = Protection.key(instance.plan().workflow, instance.node(ordinal).id());
       instance.keep(instance.attempts().approvals().withUnidentified(wait));
     }
+    if (instance.has(EngineFeature.NAMED_WAITS)
+        && instance.node(ordinal).work() instanceof PlanNode.Wait wait) {
+      noteInRounds(instance, ordinal, wait.rule(), signal);
+    }
     SignalWork.taken(instance, ordinal, signal);
     String name = instance.has(EngineFeature.SIGNAL_CHOICE) ? signal.name() : "";
     instance.step(ordinal).takeSignal(signal.sender(), name);
     Flow.completed(instance, ordinal, signal.payload());
   }
 
-  /** Finds the step that has waited longest for a signal, in an instance and its nested ones. */
-  private static @Nullable Waiting find(Decision decision, InstanceState instance, Signal signal) {
-    List<Waiting> found = new ArrayList<>();
-    addWaiting(decision, instance, signal, found);
-    return found.stream().min(Comparator.comparingLong(Waiting::since)).orElse(null);
-  }
-
-  private static void addWaiting(
-      Decision decision, InstanceState instance, Signal signal, List<Waiting> found) {
-    for (PlanNode node : instance.header.plan.nodes) {
-      TaskState task = instance.tasks[node.ordinal()];
-      if (task == null) {
-        continue;
-      }
-      if (task.stage() == TaskState.Stage.PAUSED
-          && takes(decision, instance, node.ordinal(), signal)) {
-        found.add(new Waiting(instance, node.ordinal(), task.startedAt()));
-      }
-      if (task.stage() == TaskState.Stage.NESTED && task.runs() != null) {
-        task.runs().open().stream()
-            .flatMap(id -> Stream.ofNullable(decision.instances.get(id)))
-            .forEach(nested -> addWaiting(decision, nested, signal, found));
-      }
+  /** Notes a sender for {@code separate: "round"} in each instance around its wait. */
+  private static void noteInRounds(
+      InstanceDraft instance, int ordinal, AnswerRule rule, Signal signal) {
+    Decision decision = instance.decision();
+    Lineage lineage = instance.lineage();
+    if (WaitCount.of(decision, lineage.outermost(), it -> it.rule().separateInRound()) == 0) {
+      return;
     }
-  }
-
-  /** Returns whether a waiting step takes a signal. */
-  private static boolean takes(
-      Decision decision, InstanceState instance, int ordinal, Signal signal) {
-    return instance.header.plan.node(ordinal).work() instanceof PlanNode.Wait wait
-        && wait.signals().contains(signal.name())
-        && mayAnswer(Lineage.of(instance, decision.instances::get), ordinal, wait, signal)
-        && wait.rule().violations(signal.payload(), decision.context().language()).isEmpty()
-        && (wait.where() == null
-            || meets(
-                Decision.trial(decision.context(), decision.instances).view(instance),
-                ordinal,
-                signal,
-                wait.where()));
-  }
-
-  private static boolean mayAnswer(
-      Lineage lineage, int ordinal, PlanNode.Wait wait, Signal signal) {
-    Requester sender = signal.requester();
-    return Senders.signal(lineage, sender) == null
-        && Senders.answer(lineage.outermost(), wait.rule(), lineage.place(ordinal), sender) == null;
-  }
-
-  /** Evaluates a condition in a copy of the instance, as if the signal had completed the step. */
-  private static boolean meets(
-      InstanceDraft copy, int ordinal, Signal signal, CompiledExpression where) {
-    copy.step(ordinal).takeSignal(signal.sender(), signal.name());
-    copy.step(ordinal).complete(signal.payload());
-    return copy.scope().isTrue(where);
+    List<PlanNode> steps = lineage.steps(ordinal);
+    InstanceDraft around = instance;
+    for (int i = 0; i < steps.size(); i++) {
+      around = decision.draftOnce(lineage.instances().get(i));
+      around.keep(
+          around
+              .attempts()
+              .approvals()
+              .withTaken(signal.requester(), steps.get(i).id(), rule.isApproval()));
+    }
+    if (rule.separateInRound()) {
+      String place = ApprovalHistory.eachRound(instance.plan().workflow, steps.getFirst().id());
+      around.keep(around.attempts().approvals().withRoundAnswer(signal.sender(), place));
+    }
   }
 }

@@ -118,7 +118,7 @@ public final class InstanceWriter {
     }
     block.signed(task.startedAt());
     block.signed(task.completedAt());
-    block.bytesOrNull(task.result());
+    block.bytesOrNull(task.json());
     failure(task.error());
     if (hasNested) {
       NestedCodec.write(block, task.runs(), hasRetries ? this::writeTask : null);

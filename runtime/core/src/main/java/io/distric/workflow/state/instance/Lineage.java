@@ -1,5 +1,6 @@
 package io.distric.workflow.state.instance;
 
+import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.state.steps.Protection;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,6 +55,17 @@ public record Lineage(List<InstanceState> instances) {
       }
     }
     return place.toString();
+  }
+
+  /** Returns a step of the instance, and for each instance around it the step that contains it. */
+  public List<PlanNode> steps(int ordinal) {
+    List<PlanNode> steps = new ArrayList<>(instances.size());
+    int next = ordinal;
+    for (InstanceState each : instances) {
+      steps.add(each.header.plan.node(next));
+      next = each.header.nesting == null ? -1 : each.header.nesting.ordinal();
+    }
+    return steps;
   }
 
   /** Returns the lists {@code allow.signal} of all these instances. */

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A signal with an idempotency key that an instance has received.
  *
- * @param hash hash of its name and payload
+ * @param hash hash of its name, payload and step
  */
 public record SentSignal(UUID instance, long hash) {
 
@@ -31,9 +31,9 @@ public record SentSignal(UUID instance, long hash) {
     }
   }
 
-  /** Returns whether this signal had a name and a payload. */
-  public boolean had(String name, byte[] payload) {
-    return hash == DedupRecord.ERASED_BODY || hash == hash(name, payload);
+  /** Returns whether this signal had a name, a payload and a step. */
+  public boolean had(String name, byte[] payload, @Nullable String step) {
+    return hash == DedupRecord.ERASED_BODY || hash == hash(name, payload, step);
   }
 
   /** Returns the error message for a key that was used for another signal. */
@@ -50,7 +50,8 @@ public record SentSignal(UUID instance, long hash) {
   }
 
   /** Returns a hash that tells two signals with the same key apart, by their JSON values. */
-  public static long hash(String name, byte[] payload) {
-    return Mix.mix(new JsonHash().of(payload, 0, payload.length), name);
+  public static long hash(String name, byte[] payload, @Nullable String step) {
+    long hash = Mix.mix(new JsonHash().of(payload, 0, payload.length), name);
+    return step == null ? hash : Mix.mix(hash, step);
   }
 }

@@ -2,13 +2,16 @@ package io.distric.workflow.state.steps;
 
 import io.distric.codec.WireReader;
 import io.distric.codec.WireWriter;
+import io.distric.command.Requester;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.stream.Stream;
 
 /**
  * The past approvals of an outermost instance, including the approvals in its nested instances. It
- * outlives retries and moves. Immutable.
+ * outlives retries and moves. Nested instances have only the senders for {@code separate: "round"}.
+ * Immutable.
  *
  * @param answers who has answered which wait with {@code separate}, or has supplied a result
  * @param passed guards that the instance had passed when a move weakened them, or changed a task
@@ -26,12 +29,32 @@ public record ApprovalHistory(
   /** The place of a supplied result. No wait has it, so its sender can answer none. */
   private static final String SUPPLIED = "supplied result";
 
+  /** Ends the place of a wait with {@code separate: "round"}, for operations that weaken it. */
+  private static final String EACH_ROUND = "\n*";
+
+  /** Precedes such a place for an answer in one round. */
+  private static final String ONE_ROUND = "\nround ";
+
+  /** Begin the places that name the step of this instance in which a signal was taken. */
+  private static final String TAKEN = "\ntaken ";
+
+  private static final String TAKEN_ANSWER = TAKEN + "answer ";
+  private static final String TAKEN_REQUEST = TAKEN + "request ";
+
+  /** Maximum number of these places with their senders. Beyond it, the oldest is forgotten. */
+  private static final int TAKEN_MAX = 1000;
+
   /**
    * An answer.
    *
    * @param place the wait, see {@code Lineage.place}
    */
-  public record Answer(String sender, String place) {}
+  public record Answer(String sender, String place) {
+
+    private boolean isOutside(String wait) {
+      return !place.equals(wait) && !place.startsWith(TAKEN) && !place.equals(ONE_ROUND + wait);
+    }
+  }
 
   public ApprovalHistory {
     answers = List.copyOf(answers);
@@ -49,6 +72,59 @@ public record ApprovalHistory(
   public ApprovalHistory withSupplier(String sender, boolean isUnidentified) {
     ApprovalHistory more = with(sender, SUPPLIED);
     return isUnidentified ? more.withUnidentified(SUPPLIED) : more;
+  }
+
+  /** Returns the place of a wait with {@code separate: "round"}. */
+  public static String eachRound(String workflow, String step) {
+    return Protection.key(workflow, step) + EACH_ROUND;
+  }
+
+  public static boolean isEachRound(String place) {
+    return place.endsWith(EACH_ROUND) && !place.startsWith(ONE_ROUND);
+  }
+
+  /** Returns a copy with an answer to such a wait. Further rounds add nothing for this sender. */
+  public ApprovalHistory withRoundAnswer(String sender, String eachRound) {
+    return with(sender, ONE_ROUND + eachRound);
+  }
+
+  /** Returns the senders whose operations count as an answer in each round of another wait. */
+  public Stream<String> weakenedOutside(String eachRound) {
+    return answers.stream()
+        .filter(it -> isEachRound(it.place) && it.isOutside(eachRound))
+        .map(Answer::sender);
+  }
+
+  /** Returns a copy with a signal that a step, or a wait inside it, has taken. */
+  public ApprovalHistory withTaken(Requester sender, String step, boolean isAnswer) {
+    Answer added = new Answer(sender.name(), (isAnswer ? TAKEN_ANSWER : TAKEN_REQUEST) + step);
+    List<Answer> all = new ArrayList<>(joined(answers, List.of(added)));
+    List<Answer> taken = all.stream().filter(it -> it.place.startsWith(TAKEN)).toList();
+    if (taken.size() > TAKEN_MAX) {
+      all.remove(taken.getFirst());
+    }
+    ApprovalHistory more = new ApprovalHistory(all, passed, unidentified);
+    return sender.isUnidentified() ? more.withUnidentified(added.place) : more;
+  }
+
+  /** Returns the signals that the other steps have taken. */
+  public Stream<Answer> takenOutside(String step) {
+    List<String> own = List.of(TAKEN_ANSWER + step, TAKEN_REQUEST + step);
+    return answers.stream().filter(it -> it.place.startsWith(TAKEN) && !own.contains(it.place));
+  }
+
+  /** Returns the taken signals that have answered no approval. */
+  public Stream<Answer> requests() {
+    return answers.stream().filter(it -> it.place.startsWith(TAKEN_REQUEST));
+  }
+
+  /** Returns whether the sender of one of its answers can have a second name. */
+  public boolean isUnidentified(Answer answer) {
+    return unidentified.contains(answer.place);
+  }
+
+  public boolean hasUnidentifiedSupplier() {
+    return unidentified.contains(SUPPLIED);
   }
 
   public Stream<String> suppliers() {
@@ -95,8 +171,7 @@ public record ApprovalHistory(
 
   /** Returns whether a sender who can have a second name has answered another wait. */
   public boolean hasUnidentifiedOutside(String place) {
-    return answers.stream()
-        .anyMatch(it -> !it.place.equals(place) && unidentified.contains(it.place));
+    return answers.stream().anyMatch(it -> it.isOutside(place) && unidentified.contains(it.place));
   }
 
   private static <T> List<T> joined(List<T> first, List<T> second) {
@@ -108,7 +183,7 @@ public record ApprovalHistory(
    * a retry repeats it.
    */
   public Stream<String> answeredOutside(String place) {
-    return answers.stream().filter(it -> !it.place.equals(place)).map(Answer::sender);
+    return answers.stream().filter(it -> it.isOutside(place)).map(Answer::sender);
   }
 
   public boolean isEmpty() {

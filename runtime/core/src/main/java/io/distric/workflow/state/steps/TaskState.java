@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
  *     #extensionMillis}
  * @param order position among the ended tasks of its instance, from 1; 0: not ended
  * @param branch for a completed switch, the index of the chosen branch; for a task without a
- *     result, twice its {@link #connection}, plus {@link #MAY_HAVE_TAKEN_EFFECT} or 0
+ *     result, twice its {@link #connection}, plus {@link #MAY_HAVE_TAKEN_EFFECT} or 0; for an open
+ *     wait, twice its {@link #opening}
  * @param mark depends on the stage. Ready: position in the queue. Waiting: time of the next
  *     attempt. Running: time at which the attempt times out. Paused: end of the wait. Nested: start
  *     of the next round. Reset: earliest start. Ended: planned time of an attempt that did not
@@ -29,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * @param worker worker of the last attempt, or null; for a signal, its sender
  * @param startedAt start of the last attempt in milliseconds since the epoch; 0: not started
  * @param completedAt end of the task in milliseconds since the epoch; 0: not ended
- * @param result JSON, or null
+ * @param json its {@link #result}, or what an open wait has {@link #shown}
  * @param error last failure, or null
  * @param runs progress of a step with nested instances, or null
  * @param scheduling of a task that has not ended, or null
@@ -45,7 +46,7 @@ public record TaskState(
     @Nullable WorkerRef worker,
     long startedAt,
     long completedAt,
-    byte @Nullable [] result,
+    byte @Nullable [] json,
     Event.@Nullable Failure error,
     @Nullable NestedRuns runs,
     @Nullable Scheduling scheduling) {
@@ -100,11 +101,45 @@ public record TaskState(
     }
   }
 
+  /** Returns the result as JSON, or null. */
+  public byte @Nullable [] result() {
+    return stage == Stage.PAUSED ? null : json;
+  }
+
+  /** Returns the values in {@code show} of an open wait as JSON, or null. */
+  public byte @Nullable [] shown() {
+    return stage == Stage.PAUSED ? json : null;
+  }
+
+  /** Returns the number that tells apart the openings of a wait with the same start time. */
+  public int opening() {
+    return branch / 2;
+  }
+
+  /** Returns an open wait with another {@link #opening} and other {@link #shown} values. */
+  public TaskState opened(int opening, byte @Nullable [] shown) {
+    return new TaskState(
+        stage,
+        attempt,
+        failures,
+        redeliveries,
+        order,
+        2 * opening,
+        mark,
+        worker,
+        startedAt,
+        completedAt,
+        shown,
+        error,
+        runs,
+        scheduling);
+  }
+
   /** Returns the estimated memory in bytes. */
   public long bytes() {
     return OVERHEAD
         + (stage == Stage.RUNNING ? ATTEMPT : 0)
-        + (result == null ? 0 : result.length)
+        + (json == null ? 0 : json.length)
         + (error == null ? 0 : error.message().length() + error.details().length())
         + (runs == null ? 0 : runs.bytes())
         + (scheduling == null ? 0 : scheduling.bytes());
@@ -351,7 +386,7 @@ public record TaskState(
         worker,
         startedAt,
         completedAt,
-        result,
+        json,
         error,
         runs,
         values);
@@ -373,7 +408,7 @@ public record TaskState(
         worker,
         startedAt,
         completedAt,
-        result,
+        json,
         error,
         progress,
         scheduling);
@@ -399,7 +434,7 @@ public record TaskState(
         at,
         started,
         0,
-        null,
+        next == Stage.PAUSED ? shown() : null,
         cause,
         runs,
         scheduling);

@@ -41,7 +41,11 @@ public record Term(Aspect aspect, String step, long hash) {
     /** A step that has an effect, and does not wait for the guarded step. */
     BESIDE,
     /** All steps of {@link #BESIDE}, if they are too many to list. */
-    ALL_BESIDE
+    ALL_BESIDE,
+    /** The form {@code approval(…)}. */
+    EXACT,
+    /** A value in {@code show}. */
+    SHOWN
   }
 
   boolean isTask() {
@@ -65,6 +69,8 @@ public record Term(Aspect aspect, String step, long hash) {
       case RESULTS -> "new results of tasks decide whether the wait runs";
       case BESIDE ->
           "step '" + step + "' does not wait for it, and is new, or has another type or condition";
+      case EXACT -> "it changes '" + step + "' from approval(…) to signal(…)";
+      case SHOWN -> "it changes or removes a value that '" + step + "' shows";
       case ALL_BESIDE -> "it changes the steps that do not wait for it";
     };
   }

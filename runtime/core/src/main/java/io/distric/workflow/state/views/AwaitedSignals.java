@@ -9,6 +9,9 @@ import io.distric.workflow.plan.AnswerRule;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.state.instance.InstanceState;
 import io.distric.workflow.state.instance.Lineage;
+import io.distric.workflow.state.instance.RoundSenders;
+import io.distric.workflow.state.instance.WaitIds;
+import io.distric.workflow.state.steps.ApprovalHistory;
 import io.distric.workflow.state.steps.NestedRuns;
 import io.distric.workflow.state.steps.TaskState;
 import java.util.ArrayList;
@@ -39,7 +42,7 @@ public final class AwaitedSignals {
   }
 
   /** Returns a JSON list with an object for each step and name; null if no step waits. */
-  static @Nullable String toText(Lineage lineage) {
+  static @Nullable String toText(Lineage lineage, boolean withIds) {
     List<Awaited> all = of(lineage.instance());
     if (all.isEmpty()) {
       return null;
@@ -48,6 +51,12 @@ public final class AwaitedSignals {
     for (Awaited awaited : all) {
       out.object().name("name").text(awaited.name);
       out.name("task_definition_id").text(awaited.step.id());
+      if (withIds) {
+        out.name("wait_id").text(WaitIds.of(lineage.instance(), awaited.step.ordinal()));
+      }
+      if (awaited.task.shown() != null) {
+        out.name("show").raw(awaited.task.shown());
+      }
       out.name("roles").texts(awaited.rule.roles());
       writeGuards(out, lineage, awaited);
       out.name("payload").raw(Json.write(ModelPrinter.fields(awaited.rule.payload())));
@@ -66,10 +75,15 @@ public final class AwaitedSignals {
       allowed.forEach(out::texts);
       out.endList();
     }
-    if (awaited.rule.separate()) {
+    if (awaited.rule.separate() || awaited.rule.separateInRound()) {
       InstanceState outermost = lineage.outermost();
+      ApprovalHistory history = outermost.attempts.approvals();
+      int ordinal = awaited.step.ordinal();
       Stream<String> answered =
-          outermost.attempts.approvals().answeredOutside(lineage.place(awaited.step.ordinal()));
+          awaited.rule.separate()
+              ? history.answeredOutside(lineage.place(ordinal))
+              : Stream.concat(
+                  history.suppliers(), RoundSenders.of(lineage, ordinal).names().stream());
       Stream<String> starter = Starter.all(outermost.header.fields).stream();
       out.name("separate_from").texts(Stream.concat(starter, answered).distinct().toList());
     }

@@ -4,6 +4,7 @@ import io.distric.api.ConditionFault;
 import io.distric.api.InstanceRecord;
 import io.distric.api.InstanceRecord.TaskRecord;
 import io.distric.api.Status;
+import io.distric.command.EngineFeature;
 import io.distric.command.TaggedFields;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.state.instance.Finishing;
@@ -36,17 +37,19 @@ public final class InstanceRecords {
    * @param instances returns the open instance with an id, or null
    * @param failed the dead letter, or null
    * @param limits the limits for which tasks wait
+   * @param level the engine level
    */
   public static Optional<InstanceRecord> found(
       UUID id,
       Function<UUID, @Nullable InstanceState> instances,
       @Nullable InstanceState failed,
-      LimitReasons limits) {
+      LimitReasons limits,
+      int level) {
     InstanceState open = instances.apply(id);
     if (open != null) {
       return Optional.of(open)
           .filter(it -> it.phase != Phase.HELD)
-          .map(it -> of(Lineage.of(it, instances), it.status(), null, 0, limits))
+          .map(it -> ofOpen(Lineage.of(it, instances), limits, level))
           .map(record -> EffectLists.addTo(record, open, instances));
     }
     if (failed == null) {
@@ -55,6 +58,17 @@ public final class InstanceRecords {
     InstanceRecord record =
         of(new Lineage(List.of(failed)), Status.FAILED, null, DeadLetter.endedAt(failed), null);
     return Optional.of(EffectLists.addTo(record, failed, _ -> null));
+  }
+
+  /** Converts an open instance. Its waits have ids if the engine level lets signals name them. */
+  public static InstanceRecord ofOpen(Lineage lineage, @Nullable LimitReasons limits, int level) {
+    return of(
+        lineage,
+        lineage.instance().status(),
+        null,
+        0,
+        limits,
+        EngineFeature.NAMED_WAITS.isIn(level));
   }
 
   /**
@@ -69,6 +83,16 @@ public final class InstanceRecords {
       byte @Nullable [] output,
       long completedAt,
       @Nullable LimitReasons limits) {
+    return of(lineage, status, output, completedAt, limits, false);
+  }
+
+  private static InstanceRecord of(
+      Lineage lineage,
+      Status status,
+      byte @Nullable [] output,
+      long completedAt,
+      @Nullable LimitReasons limits,
+      boolean withWaitIds) {
     InstanceState state = lineage.instance();
     InstanceHeader header = state.header;
     TaggedFields fields = ConditionFault.addTo(fields(header), state.attempts.faults());
@@ -91,7 +115,7 @@ public final class InstanceRecords {
             .addTo(completedAt == 0 ? fields : fields.without(TaggedFields.Field.PAUSE))
             .with(TaggedFields.Field.MESSAGE, messageForRetry(header, status))
             .with(TaggedFields.Field.PAST_ATTEMPTS, PastAttempt.toText(state.attempts.past()))
-            .with(TaggedFields.Field.AWAITED_SIGNALS, AwaitedSignals.toText(lineage))
+            .with(TaggedFields.Field.AWAITED_SIGNALS, AwaitedSignals.toText(lineage, withWaitIds))
             .with(
                 TaggedFields.Field.WAITING_FOR,
                 completedAt == 0 ? WaitingFor.instance(state) : WaitingFor.start(state)));

@@ -31,6 +31,7 @@ import picocli.CommandLine.Spec;
     description = {
       "Applies an action to all instances that match a filter. The cluster runs it.",
       "cancel, signal NAME, pause, resume: for open instances.",
+      "signal NAME --step STEP: answers only the wait with this name.",
       "retry, discard, move --retry: for dead letters. move: for both.",
       "list, show ID, watch ID, stop ID: for actions that were started.",
       "Example: distric bulk cancel --workflow dunning --label customer:c-7 --dry-run"
@@ -169,7 +170,10 @@ public final class BulkCommand implements CliCommand {
           start(report, now ? BulkRequest.cancelNow(reason) : BulkRequest.cancel(reason));
       case signal ->
           start(
-              report, BulkRequest.signal(new Signal(name("NAME"), Json.raw(data.read(terminal)))));
+              report,
+              BulkRequest.signal(
+                  new Signal(name("NAME"), Json.raw(data.read(terminal)))
+                      .step(failure.takeStep())));
       case retry -> start(report, BulkRequest.retry(from));
       case discard -> start(report, BulkRequest.discard());
       case move -> start(report, BulkRequest.move(RepairOptions.move(to, run, carry, retry)));

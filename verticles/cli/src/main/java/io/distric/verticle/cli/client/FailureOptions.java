@@ -32,6 +32,13 @@ final class FailureOptions {
     F set(F filter, String parameter, String value);
   }
 
+  /** Returns the option {@code --step}, which then selects no instances. */
+  @Nullable String takeStep() {
+    String given = step;
+    step = null;
+    return given;
+  }
+
   /** Returns a filter with the options that were given. */
   <F> F addTo(F filter, Setter<F> setter) {
     F result = step == null ? filter : setter.set(filter, "step", step);

@@ -110,6 +110,9 @@ public final class WorkCommand implements CliCommand {
       description = "For signal: a repeated signal with the same key has no effect.")
   private @Nullable String idempotencyKey;
 
+  @Option(names = "--step", description = "For signal: the name or wait_id of the wait to answer.")
+  private @Nullable String step;
+
   @Option(
       names = "--wait-state",
       description =
@@ -193,6 +196,9 @@ public final class WorkCommand implements CliCommand {
     if ((waitState && verb != Verb.signal) || (withState && (verb != Verb.list || isTask()))) {
       throw CliException.usage(
           "--wait-state is only for 'instance signal', and --with-state only for 'instance list'");
+    }
+    if (step != null && verb != Verb.signal) {
+      throw CliException.usage("--step is only for 'instance signal'");
     }
     if ((follow && verb != Verb.logs) || (worker != null && (verb != Verb.list || !isTask()))) {
       throw CliException.usage(
@@ -410,7 +416,7 @@ public final class WorkCommand implements CliCommand {
               + " --business-key KEY");
     }
     requireInstances();
-    Signal sent = new Signal(name, Json.raw(data.read(terminal)), idempotencyKey);
+    Signal sent = new Signal(name, Json.raw(data.read(terminal)), idempotencyKey).step(step);
     if (waitState) {
       return businessKey == null
           ? instance(client).signalAndAwaitState(sent, STATE_WAIT)
