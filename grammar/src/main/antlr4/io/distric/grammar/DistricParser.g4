@@ -128,7 +128,8 @@ stepPart
   ;
 
 switchCase: CASE expr (COMMA expr)* block;
-block: LEFT_BRACE (step | carry)* RIGHT_BRACE;
+block: LEFT_BRACE (step | carry | roundReply)* RIGHT_BRACE;
+roundReply: REPLY map;
 
 /** The name is "then", which is no keyword. The reader checks it, and that the block is a repeat's. */
 carry: CARRY id COLON expr NAME expr;

@@ -149,6 +149,11 @@ public enum Clause {
       "carry",
       "carry",
       "A value that each round passes to the next one: `carry total: 0 then rounds.total + 1`."),
+  ROUND_REPLY(
+      Parent.REPEAT,
+      "reply",
+      "reply",
+      "The reply to the signal of a round, computed at its end: `reply { total: rounds.total }`."),
 
   AFTER(Parent.STEP, "after", "after", "Steps that must end before this one starts."),
   IF(Parent.STEP, "if", "if", "Skips the step if this condition does not hold."),

@@ -153,8 +153,9 @@ public final class CommentPlaces {
         }
         case Step.Foreach loop -> steps(at + "/tasks/", loop.steps(), places);
         case Step.Repeat loop -> {
-          loop.carries().forEach(carry -> places.add(at + "/carry/" + carry.name()));
+          loop.values().forEach(carry -> places.add(at + "/carry/" + carry.name()));
           steps(at + "/tasks/", loop.steps(), places);
+          loop.reply().ifPresent(_ -> places.add(at + "/reply"));
         }
         case Step.Wait pause -> pause.inside().forEach(it -> steps(at + "/while/", it, places));
         case Step.Task _, Step.Child _, Step.Detached _, Step.Fail _, Step.Finish _ -> {}

@@ -43,6 +43,19 @@ final class LaterClauses {
   static final Slot<String> STEP =
       new Slot<>("\0step", LaterClauses::textLiteral, LaterClauses::text);
 
+  /** The reply of the rounds of a loop. */
+  static final Slot<Expr.MapOf> REPLY = Slot.of("\0reply", Expr.MapOf.class);
+
+  /** The carried values of a {@link Step.Repeat}. */
+  static final Carrier<Step.Carry> REPEAT =
+      new Carrier<>(
+          List.of(REPLY),
+          Step.Carry::name,
+          it -> Optional.of(it.next()),
+          (key, value) ->
+              new Step.Carry(
+                  key, new Expr.Literal(Value.Null.NULL, Span.NONE), value, value.span()));
+
   /** The other options in the defaults of a {@link Workflow}. */
   static final Carrier<Expr.Entry> WORKFLOW = entries(List.of(STATE, READERS));
 

@@ -176,7 +176,7 @@ public sealed interface Step {
    * @param every pause between two repetitions; zero if it is computed
    * @param computedEvery computes the pause after each repetition, unless it is a literal
    * @param max maximum number of repetitions
-   * @param carries the values that each round passes to the next one
+   * @param carries the {@link #values}, with a hidden entry for the {@link #reply}
    * @param optional whether the workflow goes on if a round fails or the condition stays false
    */
   record Repeat(
@@ -191,7 +191,7 @@ public sealed interface Step {
       boolean optional,
       Optional<Expr> condition,
       Span span)
-      implements Step {
+      implements Step, Workflow.RoundClauses {
     /** The {@code every} of a loop with {@code every: 0s}. Zero means that it has no literal. */
     public static final Duration NO_PAUSE = Duration.ofNanos(-1);
 

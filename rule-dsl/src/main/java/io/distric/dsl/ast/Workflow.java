@@ -264,4 +264,32 @@ public record Workflow(
       steps = List.copyOf(steps);
     }
   }
+
+  /** Returns whether a loop of this workflow has the clause {@code reply}. */
+  public boolean replies() {
+    return allSteps().stream()
+        .anyMatch(step -> step instanceof Step.Repeat loop && loop.reply().isPresent());
+  }
+
+  /** The clauses that a {@link Step.Repeat} has beside its steps. */
+  public sealed interface RoundClauses permits Step.Repeat {
+
+    /** Returns all clauses as they are stored. Pass the list on unchanged to copy a loop. */
+    List<Step.Carry> carries();
+
+    /** Returns the values that each round passes to the next one. */
+    default List<Step.Carry> values() {
+      return LaterClauses.REPEAT.withoutClauses(carries());
+    }
+
+    /** Returns the reply to the senders of the signals that a round has taken. */
+    default Optional<Expr.MapOf> reply() {
+      return LaterClauses.REPEAT.find(carries(), LaterClauses.REPLY);
+    }
+
+    /** Returns the {@link #carries} of a loop with these clauses. */
+    static List<Step.Carry> of(List<Step.Carry> values, Optional<Expr.MapOf> reply) {
+      return LaterClauses.REPEAT.with(values, LaterClauses.REPLY, reply);
+    }
+  }
 }

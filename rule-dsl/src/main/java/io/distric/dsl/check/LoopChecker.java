@@ -60,15 +60,16 @@ record LoopChecker(
   void repeat(Step.Repeat loop, Runnable steps) {
     checkNotEmpty(loop);
     checkPause(loop);
-    List<Kind> first = loop.carries().stream().map(carry -> checkFirst(loop, carry)).toList();
+    List<Kind> first = loop.values().stream().map(carry -> checkFirst(loop, carry)).toList();
     scope.enterLoop(loop);
     steps.run();
     // The next values and the condition are evaluated after the steps inside have ended.
     scope.leave();
     for (int i = 0; i < first.size(); i++) {
-      checkNext(loop.carries().get(i), first.get(i));
+      checkNext(loop.values().get(i), first.get(i));
     }
     expressions.checkCondition(loop.until());
+    loop.reply().ifPresent(reply -> checkReply(loop, reply));
     loop.computedEvery()
         .ifPresent(
             it -> new TimeOptionChecker(expressions, diagnostics).checkDuration("every", it));
@@ -112,6 +113,22 @@ record LoopChecker(
                         .formatted(carry.name(), path.head()),
                     "compute it from the input, or from a step before the loop"));
     return expressions.kind(carry.first());
+  }
+
+  private void checkReply(Step.Repeat loop, Expr.MapOf reply) {
+    expressions.entries(reply.entries());
+    if (Step.all(loop.steps()).stream().noneMatch(LoopChecker::canTakeSignal)) {
+      diagnostics.error(
+          DiagnosticCode.MISSING_KEY,
+          reply.span(),
+          "'%s' cannot reply, because its rounds wait for no signal".formatted(loop.id()),
+          "move the reply to the repeat that contains the wait");
+    }
+  }
+
+  private static boolean canTakeSignal(Step step) {
+    return step instanceof Step.Child
+        || (step instanceof Step.Wait pause && !pause.signals().isEmpty());
   }
 
   private void checkNext(Step.Carry carry, Kind first) {

@@ -32,7 +32,7 @@ final class StepShapes {
       known.put("signal", new ValueShape.Words(pause.signals()));
     } else if (step instanceof Step.Repeat loop) {
       known.put("round", ValueShape.of(Kind.NUMBER));
-      loop.carries().forEach(carry -> known.putIfAbsent(carry.name(), ValueShape.Unknown.ANY));
+      loop.values().forEach(carry -> known.putIfAbsent(carry.name(), ValueShape.Unknown.ANY));
     }
     return fields(known, ValueShape.Others.NONE);
   }

@@ -140,6 +140,7 @@ final class WorkflowShapes implements ShapeNames {
         results.put(loop.id(), declaredResult(loop));
         WorkflowConstants.carried(loop).forEach(shapes::of);
         shapes.condition(loop.until());
+        loop.reply().ifPresent(shapes::of);
         loop.computedEvery().ifPresent(shapes::of);
       }
       case Step.Wait pause -> {

@@ -81,7 +81,8 @@ record BlockOpener(DocumentScanner scan) {
               ? new OpenBlock(OpenBlock.Kind.PARAMS, workflowId(block), node, null)
               : new OpenBlock(OpenBlock.Kind.MAP, OpenBlock.TASK_PARAMS + taskType(), node, null);
       case "configuration" -> new OpenBlock(OpenBlock.Kind.MAP, "configuration", node, null);
-      case "labels", "output", "state" -> new OpenBlock(OpenBlock.Kind.MAP, "", node, null);
+      case "labels", "output", "state", "reply" ->
+          new OpenBlock(OpenBlock.Kind.MAP, "", node, null);
       default -> ofStep(block);
     };
   }

@@ -299,6 +299,11 @@ record WordInterpreter(DocumentScanner scan) {
   private boolean beginsBlock(OpenBlock block, String word) {
     Lexeme before = scan.before();
     boolean isName = before != null && (before.is(".") || before.is(":") || before.is("after"));
+    if (word.equals("reply")) {
+      return block.loop != null
+          && !isName
+          && !(before != null && (before.is(",") || before.is("in")));
+    }
     return WITH_BLOCK.contains(word)
         && (!Clause.ALSO_NAMES.contains(word) || (block.subject.equals("workflow") && !isName));
   }

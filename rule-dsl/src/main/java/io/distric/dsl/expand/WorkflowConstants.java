@@ -172,7 +172,11 @@ public final class WorkflowConstants {
               Stream.of(choice.on()), choice.cases().stream().flatMap(each -> each.is().stream()));
       case Step.Foreach loop -> Stream.of(loop.in());
       case Step.Repeat loop ->
-          Stream.of(Stream.of(loop.until()), loop.computedEvery().stream(), carried(loop))
+          Stream.of(
+                  Stream.of(loop.until()),
+                  loop.computedEvery().stream(),
+                  carried(loop),
+                  loop.reply().stream().map(Expr.class::cast))
               .flatMap(values -> values);
       case Step.Wait pause ->
           Stream.of(
@@ -190,7 +194,7 @@ public final class WorkflowConstants {
 
   /** Returns the expressions of the values that a loop carries. */
   public static Stream<Expr> carried(Step.Repeat loop) {
-    return loop.carries().stream().flatMap(carry -> Stream.of(carry.first(), carry.next()));
+    return loop.values().stream().flatMap(carry -> Stream.of(carry.first(), carry.next()));
   }
 
   private static Stream<Expr> values(List<Expr.Entry> params, Options options) {

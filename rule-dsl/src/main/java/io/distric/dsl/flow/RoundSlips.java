@@ -49,7 +49,7 @@ record RoundSlips(Flow flow, Slips slips) {
   /** A carried value that begins with null can wait for its one value. */
   private static boolean isSetOnce(FlowStep loop, Expr.Path kept) {
     return loop.source instanceof Step.Repeat repeat
-        && repeat.carries().stream()
+        && repeat.values().stream()
             .anyMatch(
                 it ->
                     Reads.isField(kept, loop.id(), it.name())
@@ -66,7 +66,7 @@ record RoundSlips(Flow flow, Slips slips) {
                       && Reads.isField(kept, kept.head(), "result", task.id(), it.key()));
     }
     return step.source instanceof Step.Repeat loop
-        && loop.carries().stream()
+        && loop.values().stream()
             .anyMatch(it -> it.next().equals(expr) && Reads.isField(kept, loop.id(), it.name()));
   }
 
@@ -80,7 +80,7 @@ record RoundSlips(Flow flow, Slips slips) {
       FlowStep loop = loopAround(step, kept);
       if (loop != null
           && loop.source instanceof Step.Repeat repeat
-          && repeat.carries().stream().anyMatch(it -> Reads.isField(kept, loop.id(), it.name()))
+          && repeat.values().stream().anyMatch(it -> Reads.isField(kept, loop.id(), it.name()))
           && readsRound(calculation.right(), loop)
           && ReadPaths.of(binary.right()).stream().noneMatch(it -> it.head().equals(loop.id()))) {
         return true;

@@ -38,7 +38,7 @@ record CarryLint(Workflow workflow, Findings findings) {
     Set<String> ofRound =
         Step.all(List.of(loop)).stream().map(Step::id).collect(Collectors.toSet());
     Set<String> names = new HashSet<>();
-    loop.carries().forEach(carry -> names.add(carry.name()));
+    loop.values().forEach(carry -> names.add(carry.name()));
     Set<List<Expr.Segment>> reported = new HashSet<>();
     for (Expr part : parts(loop)) {
       if (part instanceof Expr.Binary(var operator, Expr.Path read, Expr first, _)

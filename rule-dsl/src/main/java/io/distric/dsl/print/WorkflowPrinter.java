@@ -86,7 +86,8 @@ record WorkflowPrinter(OptionsPrinter options) {
                       .put("max", loop.max())
                       .done())
               .putUnlessEmpty("carry", carries(loop))
-              .put("tasks", steps(loop.steps()));
+              .put("tasks", steps(loop.steps()))
+              .putIfPresent("reply", loop.reply().map(it -> Parameters.entries(it.entries())));
       case Step.Wait pause -> pause(pause, builder);
       case Step.Fail failure ->
           builder
@@ -123,7 +124,7 @@ record WorkflowPrinter(OptionsPrinter options) {
 
   private static Value.Fields carries(Step.Repeat loop) {
     MapBuilder all = new MapBuilder();
-    for (Step.Carry carry : loop.carries()) {
+    for (Step.Carry carry : loop.values()) {
       all.put(
           carry.name(),
           new MapBuilder()

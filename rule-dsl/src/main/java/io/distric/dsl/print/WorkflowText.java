@@ -141,9 +141,20 @@ record WorkflowText(LanguageLines lines) {
     lines.body(
         head + "until " + ExpressionPrinter.print(loop.until()) + tail(loop, with),
         () -> {
-          loop.carries().forEach(carry -> carry(carry, place + "/carry/"));
+          loop.values().forEach(carry -> carry(carry, place + "/carry/"));
           steps(loop.steps(), place + "/tasks/");
+          loop.reply().ifPresent(reply -> reply(reply, place + "/reply"));
         });
+  }
+
+  private void reply(Expr.MapOf reply, String place) {
+    lines.printComment(place);
+    lines.clause(
+        "reply",
+        List.of(
+            reply.entries().isEmpty()
+                ? Part.of("{}")
+                : MapText.map("", MapText.pairs(reply.entries()))));
   }
 
   private void carry(Step.Carry carry, String place) {

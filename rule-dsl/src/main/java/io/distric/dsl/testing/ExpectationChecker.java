@@ -12,7 +12,10 @@ import io.distric.dsl.value.Json;
 import io.distric.dsl.value.Truth;
 import io.distric.dsl.value.Value;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.SequencedMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -150,6 +153,23 @@ final class ExpectationChecker {
   }
 
   private void checkReply(Test.Expectation.Reply expected) throws MalformedMessage {
+    if (story.script().roundReply() != Value.Missing.MISSING) {
+      checkRoundReply(expected);
+      return;
+    }
+    if (story.script().last().flatMap(Observation::reply).isEmpty() && !story.runs().isEmpty()) {
+      List<String> details = new ArrayList<>(story.notes());
+      story
+          .incomplete(expected.span(), Long.MAX_VALUE)
+          .map(Failure::sentence)
+          .ifPresent(details::add);
+      fail(
+          expected.span(),
+          "expected a reply, but no rule replied, and no round with a reply has taken the last"
+              + " signal and ended",
+          details);
+      return;
+    }
     if (story.script().last().isEmpty()) {
       fail(expected.span(), "no message to check the reply", List.of("add a given message"));
       return;
@@ -161,6 +181,24 @@ final class ExpectationChecker {
     }
     List<String> differences =
         differences(expected.fields(), expressions.expected(expected, last), last.reply().get());
+    if (!differences.isEmpty()) {
+      fail(expected.span(), "expected a reply, but some of its values differ", differences);
+    }
+  }
+
+  /** The fields of a round's reply join those with which rules have replied to the same message. */
+  private void checkRoundReply(Test.Expectation.Reply expected) throws MalformedMessage {
+    Observation last = seen.get(Collections.max(story.script().givens().keySet()));
+    SequencedMap<String, Value> fields = new LinkedHashMap<>();
+    last.reply().ifPresent(ofRules -> fields.putAll(ofRules.fields()));
+    if (story.script().roundReply() instanceof Value.Fields ofRound) {
+      fields.putAll(ofRound.fields());
+    }
+    List<String> differences =
+        story.script().roundReply() instanceof Value.Text(String error)
+            ? List.of(error)
+            : differences(
+                expected.fields(), expressions.expected(expected, last), new Value.Fields(fields));
     if (!differences.isEmpty()) {
       fail(expected.span(), "expected a reply, but some of its values differ", differences);
     }

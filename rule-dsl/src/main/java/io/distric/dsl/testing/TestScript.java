@@ -59,6 +59,7 @@ final class TestScript implements WorkflowTrials.Script {
 
   private @Nullable Observation last;
   private @Nullable Failure fault;
+  private Value roundReply = Value.Missing.MISSING;
   private final Set<String> missingMocks = new LinkedHashSet<>();
 
   private record Due(Test.Given given, long at) {}
@@ -127,6 +128,7 @@ final class TestScript implements WorkflowTrials.Script {
   @Override
   public Optional<Arrival> next() {
     Due due = plan.get(givens.size());
+    roundReply = Value.Missing.MISSING;
     givens.put(seen.size(), due.given);
     try {
       return Optional.of(give(due.given, due.at));
@@ -278,6 +280,16 @@ final class TestScript implements WorkflowTrials.Script {
   /** Returns a sentence for each wait for a signal that nothing in the test can send. */
   List<String> missingMocks() {
     return List.copyOf(missingMocks);
+  }
+
+  @Override
+  public void replied(Value reply) {
+    roundReply = reply;
+  }
+
+  /** Returns the value of {@link #replied} for the last {@code given}; missing if there is none. */
+  Value roundReply() {
+    return roundReply;
   }
 
   boolean expectsOpen() {

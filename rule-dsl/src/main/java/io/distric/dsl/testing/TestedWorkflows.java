@@ -59,6 +59,8 @@ final class TestedWorkflows {
       } else if (expectation instanceof Expectation.Task task) {
         named.add(task.workflow());
         task.during().ifPresent(this::nameWorkflowOf);
+      } else if (expectation instanceof Expectation.Reply) {
+        model.workflows().stream().filter(Workflow::replies).forEach(it -> named.add(it.id()));
       }
     }
   }

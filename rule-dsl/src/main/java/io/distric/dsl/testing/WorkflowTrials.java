@@ -61,6 +61,13 @@ public interface WorkflowTrials {
      * @param hint the sentence that asks for its mock
      */
     boolean mayWaitForCancellation(String hint);
+
+    /**
+     * Takes the reply of a round to the last signal or message that the test has given.
+     *
+     * @param reply its fields, or a text that says why they could not be computed
+     */
+    default void replied(Value reply) {}
   }
 
   /**

@@ -20,6 +20,7 @@ import io.distric.workflow.state.SignalFate;
 import io.distric.workflow.state.instance.InstanceIds;
 import io.distric.workflow.state.messages.PlannedTimes;
 import io.distric.workflow.state.messages.SentSignal;
+import io.distric.workflow.state.messages.SignalReply;
 import io.distric.workflow.state.views.DeadLetter;
 import io.distric.workflow.state.views.DeadLetterFilter;
 import io.distric.workflow.state.views.DeadLetterGroup;
@@ -40,6 +41,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -205,33 +207,29 @@ public final class PartitionQueries implements InstanceQueries {
     if (instance.status().terminal() && instance.status() != Status.FAILED) {
       return ShownState.of(instance);
     }
-    for (PartitionMachine machine : machines) {
-      Optional<ShownState> state =
-          machine.read(lists -> machine.engine().state(lists, instance.id()));
-      if (state.isPresent()) {
-        return state;
-      }
-    }
+    Optional<ShownState> open = first(it -> it.read(all -> it.engine().state(all, instance.id())));
     // The instance can have ended since its record was read.
-    return find(instance.id()).flatMap(ShownState::of);
+    return open.isPresent() ? open : find(instance.id()).flatMap(ShownState::of);
   }
 
   @Override
   public Optional<SignalFate> fate(UUID instance, UUID outermost, long signal) throws IOException {
-    for (PartitionMachine machine : machines) {
-      Optional<SignalFate> open = machine.read(lists -> lists.fate(instance, outermost, signal));
-      if (open.isPresent()) {
-        return open;
-      }
-    }
-    return history.find(instance).map(ended -> SignalFate.of(ended, signal));
+    Optional<SignalFate> open = first(it -> it.read(all -> all.fate(instance, outermost, signal)));
+    return open.isPresent() ? open : history.find(instance).map(it -> SignalFate.of(it, signal));
+  }
+
+  @Override
+  public Optional<SignalReply> reply(UUID instance, long signal) {
+    return first(machine -> machine.read(lists -> lists.reply(instance, signal)));
+  }
+
+  private <T> Optional<T> first(Function<PartitionMachine, Optional<T>> query) {
+    return machines.stream().map(query).flatMap(Optional::stream).findFirst();
   }
 
   @Override
   public Optional<UUID> restartOf(UUID ended) {
-    return machines.stream()
-        .flatMap(machine -> machine.engine().restartOf(ended).stream())
-        .findFirst();
+    return first(machine -> machine.engine().restartOf(ended));
   }
 
   @Override

@@ -15,6 +15,7 @@ import io.distric.workflow.state.instance.InstanceHeader;
 import io.distric.workflow.state.instance.InstanceIds;
 import io.distric.workflow.state.instance.InstanceState;
 import io.distric.workflow.state.instance.Lineage;
+import io.distric.workflow.state.messages.SignalReply;
 import io.distric.workflow.state.queue.ReadyPositions;
 import io.distric.workflow.state.steps.TaskState;
 import io.distric.workflow.state.views.AwaitedSignals;
@@ -165,6 +166,11 @@ public final class InstanceLists {
   /** Returns the fate of a signal, see {@link SignalFate#of(UUID, UUID, long, EngineState)}. */
   public Optional<SignalFate> fate(UUID instance, UUID outermost, long signal) {
     return SignalFate.of(instance, outermost, signal, state);
+  }
+
+  /** Returns the reply of a round to a signal, also if the instance has ended. */
+  public Optional<SignalReply> reply(UUID instance, long signal) {
+    return SignalReply.find(state.dedup, instance, signal);
   }
 
   /** Returns the labels that a task of an open instance asks of its worker. */

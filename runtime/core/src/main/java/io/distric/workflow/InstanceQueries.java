@@ -12,6 +12,7 @@ import io.distric.workflow.state.Pauses;
 import io.distric.workflow.state.SignalFate;
 import io.distric.workflow.state.messages.PlannedTimes;
 import io.distric.workflow.state.messages.SentSignal;
+import io.distric.workflow.state.messages.SignalReply;
 import io.distric.workflow.state.views.DeadLetter;
 import io.distric.workflow.state.views.DeadLetterFilter;
 import io.distric.workflow.state.views.DeadLetterGroup;
@@ -101,6 +102,11 @@ public interface InstanceQueries {
    * @param outermost the instance itself, or the outermost one that contains it
    */
   default Optional<SignalFate> fate(UUID instance, UUID outermost, long signal) throws IOException {
+    return Optional.empty();
+  }
+
+  /** Returns the reply of a round to a signal, for as long as the key of the signal is known. */
+  default Optional<SignalReply> reply(UUID instance, long signal) {
     return Optional.empty();
   }
 

@@ -9,8 +9,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A step of a workflow as it is written, possibly with errors. The clauses {@code on failure} and
- * {@code carry} count as steps, and so does an undo task.
+ * A step of a workflow as it is written, possibly with errors. The clauses {@code on failure},
+ * {@code carry} and {@code reply} count as steps, and so does an undo task.
  *
  * @param outer the step that contains this one; null on the top level
  */
@@ -21,7 +21,7 @@ record StepOutline(Phrase phrase, @Nullable StepOutline outer) {
 
   /** The words that begin a clause in a block of steps. */
   static final List<String> KEYWORDS =
-      Stream.concat(KINDS.stream(), Stream.of("carry", "compensate")).toList();
+      Stream.concat(KINDS.stream(), Stream.of("carry", "reply", "compensate")).toList();
 
   String kind() {
     return phrase.keyword();

@@ -50,12 +50,12 @@ final class WorkflowProposals {
   /** Returns whether the clause is complete before the cursor. */
   private boolean inClause(Phrase clause) {
     if (!clause.at(0).is("configuration", "input")) {
-      names.addEarly(clause.at(0).is("output"));
+      names.addEarly(clause.at(0).is("output", "reply"));
     }
     switch (clause.keyword()) {
       case "defaults" -> new OptionProposals(values).in(clause.braces(), Place.DEFAULTS);
       case "allow" -> new OptionProposals(values).in(clause.braces(), Place.ALLOW);
-      case "output", "state" -> {
+      case "output", "state", "reply" -> {
         names.addLate(Set.of());
         values.inMap(clause.braces(), Shape.UNKNOWN);
       }
@@ -90,6 +90,9 @@ final class WorkflowProposals {
       proposals.missing(outer.body(), "compensate");
     } else if (outer.is("repeat")) {
       proposals.clause(Clause.CARRY, 1);
+      if (outer.inner().noneMatch(it -> it.is("reply"))) {
+        proposals.clause(Clause.ROUND_REPLY, 1);
+      }
     }
   }
 

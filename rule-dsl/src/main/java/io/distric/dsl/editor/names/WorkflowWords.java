@@ -198,8 +198,9 @@ record WorkflowWords(
 
   private void repeat(Name loop, Step.Repeat repeat) {
     scope.read(repeat.until());
+    repeat.reply().ifPresent(reply -> scope.read(reply.entries()));
     repeat.computedEvery().ifPresent(scope::read);
-    for (Step.Carry carry : repeat.carries()) {
+    for (Step.Carry carry : repeat.values()) {
       Name carried = words.declareMember(loop, Kind.CARRY, carry.name());
       graph.flow(scope.values(carry.first()), carried);
       graph.flow(scope.values(carry.next()), carried);

@@ -5,6 +5,7 @@ import io.distric.dsl.ast.OptionWord;
 import io.distric.dsl.ast.OptionWord.Place;
 import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.Step;
+import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.read.expression.ExpressionBuilder;
 import io.distric.dsl.read.mapping.AnswerReader;
 import io.distric.dsl.read.mapping.CheckedMap;
@@ -41,6 +42,13 @@ record StepBuilder(ClauseParts parts, ClauseComments comments) {
           carry.getStart(),
           "only a repeat can carry a value",
           "write the carry directly in the repeat, beside its steps");
+    }
+    for (DistricParser.RoundReplyContext reply : block.roundReply()) {
+      parts.report(
+          DiagnosticCode.UNKNOWN_KEY,
+          reply.getStart(),
+          "only a repeat can reply",
+          "write the reply directly in the repeat, after its steps");
     }
     return steps(block.step(), place);
   }
@@ -172,12 +180,25 @@ record StepBuilder(ClauseParts parts, ClauseComments comments) {
         with.pause("every").orElse(Duration.ZERO),
         with.computed("every"),
         with.count("max").orElse(1),
-        carries(tree.block().carry(), place + "/carry/"),
+        Workflow.RoundClauses.of(
+            carries(tree.block().carry(), place + "/carry/"),
+            reply(tree.block().roundReply(), place + "/reply")),
         steps(tree.block().step(), place + "/tasks/"),
         more.after(),
         with.isTrue(Options.OPTIONAL),
         more.condition(),
         parts.span(tree));
+  }
+
+  private Optional<Expr.MapOf> reply(List<DistricParser.RoundReplyContext> trees, String place) {
+    if (trees.isEmpty()) {
+      return Optional.empty();
+    }
+    parts.errors().beginPart();
+    trees.stream().skip(1).forEach(it -> parts.reportTwice(it, "the loop already has a reply"));
+    DistricParser.RoundReplyContext tree = trees.getFirst();
+    comments.clause(place, tree);
+    return Optional.of(new Expr.MapOf(parts.entries(tree.map()), parts.span(tree)));
   }
 
   private List<Step.Carry> carries(List<DistricParser.CarryContext> trees, String place) {

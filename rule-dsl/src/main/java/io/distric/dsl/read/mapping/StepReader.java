@@ -5,6 +5,7 @@ import io.distric.dsl.ast.OptionWord;
 import io.distric.dsl.ast.OptionWord.Place;
 import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.Step;
+import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.Span;
 import io.distric.dsl.value.Value;
@@ -30,7 +31,8 @@ record StepReader(
   private static final Set<String> FOREACH =
       Keys.joined(COMMON, Keys.of("foreach", "tasks"), OptionWord.words(Place.LOOP));
   private static final Set<String> REPEAT =
-      Keys.joined(COMMON, Keys.of("repeat", "carry", "tasks"), OptionWord.words(Place.LOOP));
+      Keys.joined(
+          COMMON, Keys.of("repeat", "carry", "tasks", "reply"), OptionWord.words(Place.LOOP));
   private static final Set<String> FOREACH_HEAD =
       Keys.joined(Keys.of("as", "in"), OptionWord.words(Place.FOREACH));
   private static final Set<String> REPEAT_HEAD =
@@ -194,7 +196,11 @@ record StepReader(
         head.flatMap(s -> s.require("max", "repeat"))
             .map(n -> context.integer(n, "max", 1, Integer.MAX_VALUE))
             .orElse(1),
-        section.get("carry").map(this::carries).orElse(List.of()),
+        Workflow.RoundClauses.of(
+            section.get("carry").map(this::carries).orElse(List.of()),
+            section
+                .get("reply")
+                .map(it -> new Expr.MapOf(parameters.entries(it, "reply"), it.span()))),
         tasks(section, "repeat"),
         section.names("after"),
         section.isTrue(Options.OPTIONAL),

@@ -175,10 +175,15 @@ public record Construct(
               it -> computesTime(it.options())),
           step(EngineFeature.CONDITIONS_AND_FAIL, "fail", Step.Fail.class::isInstance),
           step(EngineFeature.FINISH, "finish", Step.Finish.class::isInstance),
+          item(
+              EngineFeature.ROUND_REPLIES,
+              "'reply' in a repeat",
+              Workflow.class,
+              Workflow::replies),
           step(
               EngineFeature.CARRIED_VALUES,
               "carry",
-              step -> step instanceof Step.Repeat loop && !loop.carries().isEmpty()),
+              step -> step instanceof Step.Repeat loop && !loop.values().isEmpty()),
           step(
               EngineFeature.DETACHED_ON_RUNNING,
               "'on_running' at a detached workflow",

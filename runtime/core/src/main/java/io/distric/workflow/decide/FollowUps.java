@@ -80,6 +80,7 @@ final class FollowUps {
       case FollowUp.TakeSignal step ->
           SignalDelivery.takeKept(state, decision.draft(target), step.ordinal());
       case FollowUp.TakeKept _ -> RuleSignals.handOver(decision, target, state);
+      case FollowUp.Reply reply -> SignalWork.replied(decision, target, reply, state.dedup);
       case FollowUp.WaitBegan step -> SignalWork.waitBegan(decision, target, step.ordinal());
       case FollowUp.ReviewPauses review ->
           new PauseMarks(state, decision).review(target, Pauses.own(target), review.changed());

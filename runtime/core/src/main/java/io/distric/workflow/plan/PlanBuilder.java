@@ -145,7 +145,7 @@ public final class PlanBuilder {
         ownNames.names().contains(WorkflowPlan.MESSAGE),
         workflow.output().isEmpty() ? null : output.get(),
         probes.ofOutput("output", workflow.output()),
-        workflow.state().isEmpty() ? null : state.get(),
+        workflow.state().isEmpty() && !workflow.replies() ? null : state.get(),
         inputDefaults.get(),
         key.map(Supplier::get).orElse(null),
         labels.get(),
@@ -165,9 +165,12 @@ public final class PlanBuilder {
     until.ifPresent(ownNames::add);
     Optional<Supplier<CompiledExpression>> condition = expressions.add(until);
     Probe probe = loop.map(it -> probes.of(it.id(), it.until(), Use.CONDITION)).orElse(null);
-    List<Step.Carry> carries = loop.map(Step.Repeat::carries).orElse(List.of());
+    List<Step.Carry> carries = loop.map(Step.Repeat::values).orElse(List.of());
     List<Expr> values = carries.stream().map(Step.Carry::next).toList();
     Supplier<List<PlanNode.Carry>> next = carried(carries, Step.Carry::next);
+    Optional<Expr.MapOf> fields = loop.flatMap(Step.Repeat::reply);
+    fields.ifPresent(ownNames::add);
+    Optional<Supplier<Binding>> reply = fields.map(it -> expressions.addParams(it.entries()));
     expressions.compile(types, around);
     loops.add(ownNames);
     return new WorkflowPlan(
@@ -175,7 +178,7 @@ public final class PlanBuilder {
         version,
         new PlanEdges(workflow.id(), drafts).resolve(),
         false,
-        null,
+        reply.map(Supplier::get).orElse(null),
         loop.map(it -> probes.ofPassed(it.id(), values)).orElse(null),
         null,
         new InputDefaults(List.of(), List.of()),
@@ -221,8 +224,9 @@ public final class PlanBuilder {
     WorkflowPlan body = inner.buildBody(loop.steps(), "", Optional.of(loop));
     addReads(draft, inner, "");
     draft.names.add(loop.until());
+    loop.reply().ifPresent(draft.names::add);
     WorkflowConstants.carried(loop).forEach(draft.names::add);
-    Supplier<List<PlanNode.Carry>> first = carried(loop.carries(), Step.Carry::first);
+    Supplier<List<PlanNode.Carry>> first = carried(loop.values(), Step.Carry::first);
     long every = loop.pause().toMillis();
     draft.inside = inner.ids();
     // The pause is computed after each round.

@@ -61,7 +61,7 @@ public final class Probe {
         case Step.Child child -> ofPassed(child.id(), values(child.params()));
         case Step.Detached start -> ofPassed(start.id(), values(start.params()));
         case Step.Repeat loop ->
-            ofPassed(loop.id(), loop.carries().stream().map(Step.Carry::first).toList());
+            ofPassed(loop.id(), loop.values().stream().map(Step.Carry::first).toList());
         case Step.Foreach loop -> ofInnerConditions(loop.id(), List.of(loop.in()));
         case Step.Wait pause -> ofWait(pause);
         case Step.Finish end -> ofOutput(end.id(), end.output());

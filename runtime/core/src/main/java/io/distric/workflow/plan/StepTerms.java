@@ -335,7 +335,7 @@ public final class StepTerms {
           "workflow " + child.workflow() + child.params().stream().map(Expr.Entry::key).toList();
       case Step.Foreach loop -> "foreach " + loop.as();
       case Step.Repeat loop ->
-          loop.carries().stream()
+          loop.values().stream()
               .map(it -> " " + it.name())
               .collect(Collectors.joining("", "repeat", ""));
       case Step.Detached start ->

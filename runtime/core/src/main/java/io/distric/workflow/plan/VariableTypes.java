@@ -134,7 +134,7 @@ final class VariableTypes {
 
   private void addCarried(Step.Repeat loop, TimeRewriter rewriter) {
     Map<String, TimeType> types = new TreeMap<>();
-    loop.carries()
+    loop.values()
         .forEach(
             it -> types.put(it.name(), rewriter.type(it.first()).or(rewriter.type(it.next()))));
     carried.put(loop.id(), types);

@@ -50,6 +50,7 @@ public final class WorkflowPlan {
   /** Whether an expression reads {@code message}. Only then, instances store the message. */
   public final boolean readsMessage;
 
+  /** Computes the output of a workflow, or the reply of a round. */
   public final @Nullable Binding output;
 
   /**
@@ -57,7 +58,10 @@ public final class WorkflowPlan {
    */
   public final @Nullable Probe values;
 
-  /** Computes the clause {@code state}; null without one, and for the body of a loop. */
+  /**
+   * Computes the clause {@code state}; null for the body of a loop. A workflow without the clause
+   * has an empty state if it replies, and else null.
+   */
   public final @Nullable Binding state;
 
   /** The declared inputs; empty if the workflow accepts all. */
@@ -243,6 +247,11 @@ public final class WorkflowPlan {
             instanceof Value.Length(Duration length)
         ? TaskPolicy.millis(length)
         : Long.MAX_VALUE;
+  }
+
+  /** Returns whether this is the plan of a round with the clause {@code reply}. */
+  public boolean replies() {
+    return body != null && output != null;
   }
 
   /** Returns whether the workflow cannot run. */

@@ -7,6 +7,7 @@ import io.distric.command.TaggedFields.Field;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.state.instance.InstanceState;
 import io.distric.workflow.state.instance.Phase;
+import io.distric.workflow.state.steps.NestedRuns;
 import io.distric.workflow.state.steps.Signal;
 import io.distric.workflow.state.steps.TakenSignals;
 import io.distric.workflow.state.steps.TakenSignals.Stage;
@@ -14,8 +15,13 @@ import io.distric.workflow.state.steps.TakenSignals.Taken;
 import io.distric.workflow.state.steps.TaskState;
 import io.distric.workflow.state.tables.InstanceTable;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,7 +49,8 @@ public enum SignalProgress {
     }
     boolean pending =
         has(held(open.signals), signal)
-            || (has(at(taken, Stage.OPEN), signal) && !isIdle(open, instances));
+            || taken.all().stream()
+                .anyMatch(it -> it.id() == signal && it.isOpen() && hasWork(open, it, instances));
     return pending ? PENDING : USED;
   }
 
@@ -99,6 +106,66 @@ public enum SignalProgress {
 
   private static LongStream at(TakenSignals taken, Stage stage) {
     return taken.all().stream().filter(it -> it.stage() == stage).mapToLong(Taken::id);
+  }
+
+  private static boolean hasWork(InstanceState holder, Taken signal, InstanceTable instances) {
+    return !isIdle(holder, instances)
+        || awaitsReply(holder, signal, instances)
+        || precedesPause(holder, signal, instances);
+  }
+
+  /** Returns whether the wait of a signal is in an open round with a {@code reply}. */
+  public static boolean awaitsReply(InstanceState holder, Taken signal, InstanceTable instances) {
+    return around(holder, signal, instances).stream().anyMatch(it -> it.header.plan.replies());
+  }
+
+  /** Returns whether a loop after the wait of a signal is between two of its rounds. */
+  private static boolean precedesPause(
+      InstanceState holder, Taken signal, InstanceTable instances) {
+    List<InstanceState> chain = around(holder, signal, instances);
+    for (int depth = 0; depth < chain.size(); depth++) {
+      InstanceState instance = chain.get(depth);
+      PlanNode own = instance.header.plan.named(signal.path().get(depth).id());
+      if (own != null
+          && instance.header.plan.followers(own.ordinal()).stream()
+              .anyMatch(it -> it != own.ordinal() && pauses(instance.tasks[it], instances))) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private static boolean pauses(@Nullable TaskState task, InstanceTable instances) {
+    return task != null
+        && task.stage() == TaskState.Stage.NESTED
+        && (task.due() != Long.MAX_VALUE
+            || nested(task, instances)
+                .flatMap(it -> Arrays.stream(it.tasks))
+                .anyMatch(it -> pauses(it, instances)));
+  }
+
+  /** Returns the open instances around the wait of a signal, the outermost one first. */
+  private static List<InstanceState> around(
+      InstanceState holder, Taken signal, InstanceTable instances) {
+    List<InstanceState> chain = new ArrayList<>(List.of(holder));
+    for (TakenSignals.Step step : signal.path().subList(0, signal.path().size() - 1)) {
+      PlanNode node = chain.getLast().header.plan.named(step.id());
+      Optional<InstanceState> next =
+          nested(node == null ? null : chain.getLast().tasks[node.ordinal()], instances)
+              .filter(it -> Objects.requireNonNull(it.header.nesting).number() == step.number())
+              .findFirst();
+      if (next.isEmpty()) {
+        break;
+      }
+      chain.add(next.get());
+    }
+    return chain;
+  }
+
+  private static Stream<InstanceState> nested(@Nullable TaskState task, InstanceTable instances) {
+    return Stream.ofNullable(NestedRuns.of(task))
+        .flatMap(runs -> runs.open().stream())
+        .flatMap(id -> Stream.ofNullable(instances.get(id)));
   }
 
   /** Returns whether all open steps wait, also in nested instances, and no pause holds one back. */

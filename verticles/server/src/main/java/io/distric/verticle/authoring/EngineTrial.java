@@ -68,6 +68,7 @@ final class EngineTrial {
   private final TrialCatalog catalog;
   private final Script script;
   private final boolean hasStates;
+  private final TrialReplies replies;
 
   private final TrialRun.Context context;
   private final TrialStarts starts;
@@ -103,6 +104,7 @@ final class EngineTrial {
   EngineTrial(TrialCatalog catalog, Script script) {
     this.catalog = catalog;
     this.script = script;
+    this.replies = new TrialReplies(catalog, script);
     this.hasStates = catalog.workflows().values().stream().anyMatch(it -> !it.state().isEmpty());
     this.context =
         new TrialRun.Context(
@@ -174,7 +176,7 @@ final class EngineTrial {
     } else if (next == timer) {
       follow(apply(List.of(), List.of(new Command.Advance())));
     } else {
-      script.next().ifPresent(given -> send(given, 0));
+      script.next().ifPresent(given -> send(replies.given(given), 0));
     }
     return true;
   }
@@ -273,7 +275,7 @@ final class EngineTrial {
             signal.name(),
             signal.payload(),
             sender.name(),
-            null,
+            replies.keyOf(message),
             null,
             sender.roles());
     Command command = message.step().map(step -> directed(direct, step)).orElse(direct);
@@ -325,6 +327,7 @@ final class EngineTrial {
   private String nextId(Arrival message) {
     String id = runs.isEmpty() && index == 1 ? "test" : "test-" + ++numbers;
     positions.put(id, message.position());
+    replies.sent(message, id);
     return id;
   }
 
@@ -380,6 +383,7 @@ final class EngineTrial {
     if (hasStates) {
       noteStates(applied);
     }
+    replies.follow(applied.events(), engine.lists());
     followAttempts(applied);
   }
 

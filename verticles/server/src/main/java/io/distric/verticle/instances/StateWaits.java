@@ -15,11 +15,13 @@ import io.distric.workflow.RestartChain;
 import io.distric.workflow.SignalAdvice;
 import io.distric.workflow.state.SignalFate;
 import io.distric.workflow.state.SignalProgress;
+import io.distric.workflow.state.messages.SignalReply;
 import io.distric.workflow.state.steps.Signal;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -48,13 +50,15 @@ public final class StateWaits {
    * @param state null if there is none, or if the client may not read it
    * @param advice null if the engine does not follow the signal, or if a person has to decide
    * @param failedSteps see {@link SignalFate#failedSteps}
+   * @param reply the reply of the round that has taken the signal, or null
    */
   public record Answer(
       String outcome,
       @Nullable InstanceRecord instance,
       @Nullable ShownState state,
       @Nullable SignalAdvice advice,
-      List<String> failedSteps) {
+      List<String> failedSteps,
+      @Nullable SignalReply reply) {
 
     private static final String TIMEOUT = "timeout";
     private static final String PENDING = "pending";
@@ -63,7 +67,7 @@ public final class StateWaits {
     public static final Answer UNKNOWN = withoutInstance(TIMEOUT, SignalAdvice.WAIT);
 
     private static Answer withoutInstance(String outcome, @Nullable SignalAdvice advice) {
-      return new Answer(outcome, null, null, advice, List.of());
+      return new Answer(outcome, null, null, advice, List.of(), null);
     }
 
     /** Returns whether it is not known yet what becomes of the signal. */
@@ -80,6 +84,10 @@ public final class StateWaits {
       if (!failedSteps.isEmpty()) {
         out.name("failed_steps").texts(failedSteps);
       }
+      if (reply != null && reply.json() != null) {
+        out.name("signal_reply").raw(reply.json().getBytes(StandardCharsets.UTF_8));
+      }
+      out.optional("signal_reply_error", reply == null ? null : reply.error());
       if (state != null) {
         state.writeTo(out);
       }
@@ -269,7 +277,7 @@ public final class StateWaits {
       InstanceRecord owner = queries.find(sent.owner).orElse(sent.receiver);
       ShownState state = queries.state(owner).orElse(null);
       if (state == null) {
-        return Optional.of(new Answer("no_state", owner, null, null, List.of()));
+        return Optional.of(new Answer("no_state", owner, null, null, List.of(), null));
       }
       String outcome =
           switch (progress) {
@@ -284,7 +292,9 @@ public final class StateWaits {
       SignalAdvice advice =
           SignalAdvice.of(fate, RestartChain.of(queries, sent.receiver), sent.byKey);
       ShownState shown = states.mayRead(client, owner) ? state : null;
-      return Optional.of(new Answer(outcome, owner, shown, advice, fate.failedSteps()));
+      SignalReply reply =
+          progress == SignalProgress.USED ? queries.reply(sent.owner, sent.id).orElse(null) : null;
+      return Optional.of(new Answer(outcome, owner, shown, advice, fate.failedSteps(), reply));
     }
 
     private SignalFate fate() throws IOException {

@@ -177,4 +177,9 @@ public record Instance(JsonMap json) implements View {
   public List<String> failedSteps() {
     return json.texts("failed_steps");
   }
+
+  /** After a wait for the state: the reply of the round that has taken the signal. */
+  public Optional<JsonMap> signalReply() {
+    return json.findObject("signal_reply");
+  }
 }

@@ -6,6 +6,7 @@ import io.distric.api.Status;
 import io.distric.command.PauseMark;
 import io.distric.workflow.state.effects.EndedRun;
 import io.distric.workflow.state.effects.RunPlace;
+import io.distric.workflow.state.messages.SignalReply;
 import io.distric.workflow.state.steps.StoppedRun;
 import java.util.List;
 import java.util.UUID;
@@ -155,6 +156,9 @@ public sealed interface FollowUp {
 
   /** Completes a step that waits for a signal, if the signal has already arrived. */
   record TakeSignal(UUID instance, int ordinal) implements FollowUp {}
+
+  /** Stores the reply of a round that has ended, for the signals that the round has taken. */
+  record Reply(UUID instance, int ordinal, int number, SignalReply reply) implements FollowUp {}
 
   /** Tells the instances around a wait that it has begun, see {@code SignalWork}. */
   record WaitBegan(UUID instance, int ordinal) implements FollowUp {}

@@ -13,6 +13,7 @@ import io.distric.workflow.decide.draft.LastRound;
 import io.distric.workflow.decide.draft.Turn;
 import io.distric.workflow.decide.effects.HandOvers;
 import io.distric.workflow.decide.effects.Successors;
+import io.distric.workflow.decide.values.RoundReplies;
 import io.distric.workflow.decide.values.RoundValues;
 import io.distric.workflow.decide.values.UndoValues;
 import io.distric.workflow.plan.PlanNode;
@@ -55,9 +56,11 @@ public final class NestedEnds {
     }
     if (nesting != null) {
       StoppedRun stopped = stopped(instance);
-      instance.follow(
-          new FollowUp.HandOver(
-              summary(instance, ending, stopped), HandOvers.of(instance, stopped)));
+      FollowUp.Ended end = summary(instance, ending, stopped);
+      if (status == Status.COMPLETED || hasFinishedLast(instance)) {
+        RoundReplies.plan(instance, end);
+      }
+      instance.follow(new FollowUp.HandOver(end, HandOvers.of(instance, stopped)));
     } else if (status != Status.COMPLETED) {
       instance.amendEnd(ended -> StartedWorkflows.addTo(ended, instance.record()));
     }

@@ -8,9 +8,11 @@ import io.distric.workflow.decide.draft.InstanceDraft;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.plan.WorkflowPlan;
 import io.distric.workflow.state.SignalFate;
+import io.distric.workflow.state.SignalProgress;
 import io.distric.workflow.state.instance.InstanceState;
 import io.distric.workflow.state.instance.Lineage;
 import io.distric.workflow.state.instance.Nesting;
+import io.distric.workflow.state.messages.DedupWindow;
 import io.distric.workflow.state.steps.Signal;
 import io.distric.workflow.state.steps.TakenSignals;
 import io.distric.workflow.state.steps.TakenSignals.Step;
@@ -19,9 +21,11 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Tracks whether the work that a signal causes has been done. A sender can wait for the {@code
@@ -29,7 +33,7 @@ import java.util.stream.IntStream;
  *
  * <p>So a signal is in the {@link TakenSignals} from the end of its wait until a later wait begins.
  * A wait in a parallel branch does not count, because the state may still lack the effect of the
- * signal.
+ * signal. In a round with a {@code reply}, only the end of the round counts.
  */
 public final class SignalWork {
 
@@ -76,11 +80,41 @@ public final class SignalWork {
       TakenSignals rest =
           before
               .interrupted(it -> advises && !it.equals(own) && it.path().equals(path))
-              .used(it -> !it.equals(own) && follows(inside, path, it.path()));
+              .used(
+                  it ->
+                      !it.equals(own)
+                          && follows(inside, path, it.path())
+                          && !SignalProgress.awaitsReply(holder, it, decision.instances));
       if (!rest.equals(before)) {
         decision.draft(holder).keep(holder.attempts.with(rest));
       }
     }
+  }
+
+  /** Ends the signals that a round has taken, and stores its reply for each of them. */
+  public static void replied(
+      Decision decision, InstanceState outer, FollowUp.Reply round, DedupWindow dedup) {
+    List<InstanceState> chain = fromOutermost(decision, outer);
+    for (int depth = 0; depth < chain.size(); depth++) {
+      InstanceState holder = chain.get(depth);
+      List<Step> way = way(chain.subList(depth, chain.size()));
+      way.add(new Step(outer.header.plan.node(round.ordinal()).id(), round.number()));
+      TakenSignals taken = holder.attempts.taken();
+      List<TakenSignals.Taken> own = taken.all().stream().filter(it -> isInside(way, it)).toList();
+      if (own.isEmpty()) {
+        continue;
+      }
+      List<UUID> instances =
+          Stream.of(holder.header.id(), outer.header.workflowInstance()).distinct().toList();
+      for (TakenSignals.Taken signal : own) {
+        decision.change(dedup, round.reply().toRecord(instances, signal.id(), decision.now()));
+      }
+      decision.draft(holder).keep(holder.attempts.with(taken.used(it -> isInside(way, it))));
+    }
+  }
+
+  private static boolean isInside(List<Step> way, TakenSignals.Taken signal) {
+    return signal.path().size() > way.size() && signal.path().subList(0, way.size()).equals(way);
   }
 
   private static boolean hasEnded(InstanceState instance, int ordinal) {
@@ -171,8 +205,7 @@ public final class SignalWork {
       List<Step> way = way(chain.subList(depth, chain.size()));
       Predicate<TakenSignals.Taken> lost =
           it ->
-              it.path().size() > way.size()
-                  && it.path().subList(0, way.size()).equals(way)
+              isInside(way, it)
                   && (losesAll || losesWork(instance, it.path().get(way.size()).id(), finish));
       if (chain.get(depth).attempts.taken().all().stream().anyMatch(lost)) {
         InstanceDraft holder = instance.decision().draftOnce(chain.get(depth));

@@ -225,7 +225,7 @@ final class ValueFlow {
 
   private void addRepeat(Place place, Source value, Step.Repeat loop) {
     value.data.put("", part(place, List.of(loop.until())));
-    for (Step.Carry carry : loop.carries()) {
+    for (Step.Carry carry : loop.values()) {
       Source carried = link(place.plan, loop.id() + "." + carry.name(), loop.id());
       carried.data.put("", part(place, List.of(carry.first(), carry.next())));
       // A skip of the loop, or a retry from it, gives the value another content.
@@ -329,7 +329,7 @@ final class ValueFlow {
       reads.add(place.key(child.id()));
       addResult(child, field, name(path, 2), reads);
     } else if (step instanceof Step.Repeat loop
-        && loop.carries().stream().anyMatch(it -> it.name().equals(field))) {
+        && loop.values().stream().anyMatch(it -> it.name().equals(field))) {
       reads.add(place.key(loop.id()));
       reads.add(place.key(loop.id() + "." + field));
     } else if ((step instanceof Step.Foreach || step instanceof Step.Repeat)
@@ -337,7 +337,7 @@ final class ValueFlow {
       for (Step each : Step.all(List.of(step))) {
         reads.add(place.key(each.id()));
         if (each instanceof Step.Repeat loop) {
-          loop.carries().forEach(it -> reads.add(place.key(loop.id() + "." + it.name())));
+          loop.values().forEach(it -> reads.add(place.key(loop.id() + "." + it.name())));
         }
         if (each instanceof Step.Child child) {
           addResult(child, "", "", reads);

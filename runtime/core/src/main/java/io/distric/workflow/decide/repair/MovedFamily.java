@@ -147,7 +147,7 @@ final class MovedFamily {
             step ->
                 step instanceof Step.Finish
                     || step instanceof Step.Detached
-                    || (step instanceof Step.Repeat loop && !loop.carries().isEmpty())
+                    || (step instanceof Step.Repeat loop && !loop.values().isEmpty())
                     || Stream.concat(step.condition().stream(), WorkflowConstants.expressions(step))
                         .anyMatch(ClockCalls::isIn));
   }

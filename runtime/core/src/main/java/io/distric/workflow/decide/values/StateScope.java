@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The variables of the clause {@code state}. They are those of the output, but the steps in the
- * block of a wait have their results while the block still runs.
+ * block of a wait have their results while the block still runs, and {@link InnerLoops} have their
+ * newest values.
  */
 public record StateScope(InstanceDraft instance) implements Scope, ChildPlans {
 
@@ -51,7 +52,13 @@ public record StateScope(InstanceDraft instance) implements Scope, ChildPlans {
 
   /** Adds the state and the open signals to the record of an instance that ends. */
   public static InstanceRecord addTo(InstanceRecord ended, InstanceDraft instance) {
-    if (!instance.has(EngineFeature.SHOWN_STATE) || instance.plan().source.state().isEmpty()) {
+    WorkflowPlan plan = instance.plan();
+    // A round of a workflow with only a reply can also have signals that were sent to its id.
+    boolean tracks =
+        plan.state != null
+            || !plan.source.state().isEmpty()
+            || (!instance.toState().signals.isEmpty() && plan.source.replies());
+    if (!instance.has(EngineFeature.SHOWN_STATE) || !tracks) {
       return ended;
     }
     TaggedFields fields = SignalFate.addTo(ended.fields(), instance.toState(), ended.status());
@@ -63,7 +70,7 @@ public record StateScope(InstanceDraft instance) implements Scope, ChildPlans {
     PlanNode node = instance.plan().named(name);
     InstanceState block = node == null || node.id().equals(name) ? null : openBlock(node);
     return block == null
-        ? instance.scope().lookup(name)
+        ? new InnerLoops(instance, name).update(instance.scope().lookup(name))
         : new StateScope(instance.decision().view(block)).lookup(name);
   }
 
