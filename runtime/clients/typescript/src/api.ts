@@ -2315,6 +2315,10 @@ export interface components {
             signal_advice?: components["schemas"]["SignalAdvice"];
             /** @description with wait=state: the optional steps that have failed after the signal */
             failed_steps?: string[];
+            /** @description with wait=state: the reply of the round that has taken the signal. A repetition gets the same one */
+            signal_reply?: Record<string, unknown>;
+            /** @description why this reply could not be computed */
+            signal_reply_error?: string;
             /** @description with wait=state: the state of the instance, if the sender may read it */
             state?: Record<string, unknown>;
             /** @description why the state could not be computed */
@@ -2917,6 +2921,10 @@ export interface components {
             signal_advice?: components["schemas"]["SignalAdvice"];
             /** @description with wait=state: the optional steps that have failed after the signal */
             failed_steps?: string[];
+            /** @description with wait=state: the reply of the round that has taken the signal. A repetition gets the same one */
+            signal_reply?: Record<string, unknown>;
+            /** @description why this reply could not be computed */
+            signal_reply_error?: string;
             /** @description the pause for which the instance waits, or why it has not started */
             waiting_for?: string;
             paused?: components["schemas"]["InstancePause"];
@@ -3017,7 +3025,7 @@ export interface components {
             text: string;
         };
         /**
-         * @description only with wait=state. used: the steps after its wait have run. unused: it was unmatched or refused, or the instance ended without it. interrupted: the instance took it, but the steps after its wait failed or were stopped. timeout: it can still be used. pending: the signal of a message is kept or was sent by labels, so its result is not known. no_state: the workflow declares no state
+         * @description only with wait=state. used: the steps after its wait have run. unused: it was unmatched or refused, or the instance ended without it. interrupted: the instance took it, but the steps after its wait failed or were stopped. timeout: it can still be used. pending: the signal of a message is kept or was sent by labels, so its result is not known. no_state: the workflow declares neither a state nor a reply
          * @enum {string}
          */
         WaitOutcome: "used" | "unused" | "interrupted" | "timeout" | "pending" | "no_state";
@@ -4413,6 +4421,8 @@ export interface components {
             workflow_id?: string;
             /** Format: uuid */
             workflow_instance_id?: string;
+            /** @description with workflow_instance_id: also the events of its child workflows */
+            children?: boolean;
             /** @description topic of events that rules emit */
             topic?: string;
             /** @description types of events, separated by commas, such as task.failed,node.* */
@@ -7579,6 +7589,8 @@ export interface operations {
                 workflow_id?: string;
                 /** @description events of this workflow instance */
                 workflow_instance_id?: string;
+                /** @description with workflow_instance_id: also the events of its child workflows */
+                children?: boolean;
                 /** @description events that rules emit with this topic */
                 topic?: string;
                 /** @description types of events, separated by commas, such as task.failed,node.* */

@@ -26,7 +26,7 @@ export interface SignalOptions extends CallOptions {
   id?: string | undefined;
   /** The name or `wait_id` of the only wait that may take the signal. If it is not open, the status is 409. */
   step?: string | undefined;
-  /** Milliseconds to wait until the instance has used the signal, for `state`, `wait_outcome` and `signal_advice`. */
+  /** Milliseconds to wait until the instance has used the signal, for `state`, `signal_reply` and `signal_advice`. */
   waitForState?: number | undefined;
 }
 

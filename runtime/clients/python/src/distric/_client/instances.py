@@ -82,7 +82,8 @@ class InstanceHandle:
         With `step`, the name or `wait_id` of a wait, it is refused unless that wait is open.
 
         With `wait_state`, waits up to these seconds until the instance has used the signal. The
-        answer then has `state`, `wait_outcome`, `signal_advice`, and `failed_steps` if any.
+        answer then has `state`, `wait_outcome`, `signal_advice`, and any `signal_reply` and
+        `failed_steps`.
         """
         request = _signal(f"{self._path}/signals", {}, _fields(name, payload, step), id)
         return self._change(_awaiting_state(request, wait_state))

@@ -348,7 +348,8 @@ final class RandomModels {
               random.nextBoolean() ? length() : Duration.ZERO,
               Optional.empty(),
               1 + random.nextInt(9),
-              carries(),
+              Workflow.RoundClauses.of(
+                  carries(), maybe(() -> new Expr.MapOf(exprs.entries(2), Span.NONE))),
               steps(depth - 1),
               after,
               random.nextBoolean(),

@@ -23,7 +23,7 @@ public final class EventJson {
       case SignalChanged signal ->
           (signal.cancels() ? "cancel." : "signal.") + signal.status().word();
       case InstanceChanged changed -> instanceType(changed.status());
-      case TaskChanged changed -> taskType(changed.status());
+      case TaskChanged changed -> taskType(changed);
       case Event.DeadLetterRemoved _ -> "dead_letter.removed";
       case Event.WaitTimedOut _ -> "wait.timed_out";
       case ClusterChanged changed -> changed.type();
@@ -79,9 +79,11 @@ public final class EventJson {
     };
   }
 
-  private static String taskType(Status status) {
-    return switch (status) {
-      case PENDING -> "task.retrying";
+  private static String taskType(TaskChanged task) {
+    return switch (task.status()) {
+      // A step that needs no worker, such as a wait, is pending from its start.
+      case PENDING ->
+          task.attempt() == 0 && task.error() == null ? "task.started" : "task.retrying";
       case RUNNING -> "task.started";
       case COMPLETED -> "task.completed";
       case FAILED -> "task.failed";

@@ -623,8 +623,11 @@ public enum EngineFeature {
   /** After a restart, a repeated signal does not repeat an effect that stands. */
   WITHHELD_SIGNALS(10),
 
-  /** A round can reply to its signal. */
+  /** A round can reply to its signal, and the state has the newest values of inner loops. */
   ROUND_REPLIES(10),
+
+  /** A child workflow names the instances around it, so that a stream can select its events. */
+  CHILD_EVENTS(10),
 
   /** Expressions can build lists and maps, and a round with a task needs no pause. */
   COLLECTION_FUNCTIONS(10);

@@ -122,6 +122,8 @@ public final class TaggedFields {
     FAILED_BEFORE(187),
     /** How many instances like a nested one can run at the same time, see {@code NestedLoad}. */
     PARALLEL(188),
+    /** The workflow instances around a child workflow, see {@code Ancestors}. */
+    ANCESTORS(219),
     /** The inputs of the tasks of an ended instance, see {@code SentInputs}. */
     SENT_INPUTS(165),
     /** The effects of an instance that stand, see {@code StandingEffects}. */

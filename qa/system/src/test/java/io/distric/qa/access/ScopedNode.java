@@ -7,6 +7,7 @@ import io.distric.qa.fixtures.LocalNode;
 import io.distric.verticle.cli.Console;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 
 /** A node with workflows, task types and tables of a shop and of a bank. */
 final class ScopedNode implements AutoCloseable {
@@ -37,8 +38,9 @@ final class ScopedNode implements AutoCloseable {
   final LocalNode node;
   final String admin;
 
-  ScopedNode(Path dir) throws Exception {
-    node = LocalNode.start(dir, CATALOG, "http.insecure", "false");
+  ScopedNode(Path dir, String... settings) throws Exception {
+    Stream<String> all = Stream.concat(Stream.of("http.insecure", "false"), Stream.of(settings));
+    node = LocalNode.start(dir, CATALOG, all.toArray(String[]::new));
     admin = node.node().key().orElseThrow();
   }
 

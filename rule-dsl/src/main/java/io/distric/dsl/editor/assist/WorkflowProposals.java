@@ -90,7 +90,8 @@ final class WorkflowProposals {
       proposals.missing(outer.body(), "compensate");
     } else if (outer.is("repeat")) {
       proposals.clause(Clause.CARRY, 1);
-      if (outer.inner().noneMatch(it -> it.is("reply"))) {
+      if (outer.inner().noneMatch(it -> it.is("reply"))
+          && outer.all().anyMatch(it -> it.is("workflow") || !it.signals().isEmpty())) {
         proposals.clause(Clause.ROUND_REPLY, 1);
       }
     }

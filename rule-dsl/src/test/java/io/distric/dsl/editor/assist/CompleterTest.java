@@ -129,6 +129,7 @@ final class CompleterTest {
   void shouldProposeCarryInARepeatAndItsNamesAfterTheLoop() {
     String loop = "workflow w { repeat r: until r.round > 1 with { max: 3 } {\n";
     assertTrue(labels(loop + "|").contains("carry"));
+    assertTrue(labels(loop + "carry total: 0 then 1\nreply { a: r.|").contains("total"));
     assertTrue(labels(loop + "carry total: 0 |").contains("then"));
     assertTrue(labels(loop + "carry total: { a: 0 } then r.|").contains("total"));
     assertEquals(List.of(), labels("workflow w {\n|").stream().filter("carry"::equals).toList());

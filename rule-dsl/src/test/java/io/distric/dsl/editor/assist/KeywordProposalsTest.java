@@ -42,6 +42,7 @@ final class KeywordProposalsTest {
         "workflow w { task a: x.y foreach b: x in [1] | { task c: x.y } }",
         "workflow w { switch b: 1 { case 1 { task c: x.y } | } }",
         "workflow w { repeat b: until true with { max: 2 } { | wait c: 1h } }",
+        "workflow w { repeat b: until true with { max: 2 } { | wait c: signal(\"go\") } }",
         "workflow w { task a: x.y on failure { | } }",
         "test \"t\" { given {} | }",
         "test \"t\" { at @2030-01-01T00:00:00Z expect run order | }",

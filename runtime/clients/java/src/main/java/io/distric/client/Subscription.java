@@ -65,6 +65,11 @@ public final class Subscription {
     return where("workflow_instance_id", id);
   }
 
+  /** Adds the events of the child workflows of the {@link #instance}, at any depth. */
+  public Subscription withChildren() {
+    return where("children", "true");
+  }
+
   /** Selects the events that rules emit with a topic. */
   public Subscription topic(@Nullable String topic) {
     return where("topic", topic);

@@ -60,7 +60,7 @@ final class EventCall implements EventFeed.Connection {
     request.handler(ignored -> {});
     StreamRequest.Subscribe subscribe;
     try {
-      subscribe = EventQuery.read(query(message), null).within(scope);
+      subscribe = hub.check(EventQuery.read(query(message), null), scope);
     } catch (RefusedException refused) {
       GrpcResponses.problem(response, refused.problem());
       return;

@@ -6,6 +6,7 @@ import io.distric.command.Starter;
 import io.distric.command.TaggedFields;
 import io.distric.protocol.EventBatch;
 import io.distric.workflow.InstanceQueries;
+import io.distric.workflow.state.instance.Ancestors;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
@@ -13,8 +14,8 @@ import java.util.Map;
 import java.util.UUID;
 
 /**
- * Finds the client whose message has caused an event. Different clients can use the same message
- * id.
+ * Finds the client whose message has caused an event, and the parents of its instance. Different
+ * clients can use the same message id.
  *
  * @param stored fields of the instances whose events were read from the journal
  */
@@ -23,17 +24,24 @@ record EventClients(Map<UUID, TaggedFields> stored) {
   /** For events that come from the engine, which have the fields of their instance. */
   static final EventClients LIVE = new EventClients(Map.of());
 
-  /** Looks up the instances of events from the journal, if a filter needs their clients. Blocks. */
+  /** Looks up the instances of events from the journal, if a filter needs their fields. Blocks. */
   static EventClients read(List<EventBatch> page, StreamFilter filter, InstanceQueries queries)
       throws IOException {
-    if (filter.client() == null) {
+    if (filter.client() == null && !filter.withChildren()) {
       return LIVE;
     }
     Map<UUID, TaggedFields> stored = new HashMap<>();
+    // Children have the message id of their parent, which spares the lookup of most others.
+    UUID parent = filter.withChildren() ? filter.instance() : null;
+    String message =
+        parent == null ? null : queries.find(parent).map(InstanceRecord::messageId).orElse(null);
     for (EventBatch batch : page) {
       for (Event event : batch.events()) {
         UUID id = event.instance();
-        if (id != null && filter.passes(event) && !stored.containsKey(id)) {
+        if (id != null
+            && (message == null || message.equals(event.messageId()))
+            && filter.passes(event)
+            && !stored.containsKey(id)) {
           stored.put(id, queries.find(id).map(InstanceRecord::fields).orElse(TaggedFields.NONE));
         }
       }
@@ -56,6 +64,17 @@ record EventClients(Map<UUID, TaggedFields> stored) {
       case Event.DeadLetterRemoved it -> owns(client, it.instance(), it.failed().fields());
       case Event.WaitTimedOut wait -> owns(client, wait.instance(), wait.step().fields());
       case Event.RuleEmitted _, Event.ClusterChanged _, Event.Removed _ -> false;
+    };
+  }
+
+  /** Returns the instances that contain the child workflow whose status or step has changed. */
+  List<UUID> ancestors(Event event) {
+    return switch (event) {
+      case Event.InstanceChanged it ->
+          Ancestors.of(stored.getOrDefault(it.instance(), it.fields()));
+      case Event.TaskChanged it -> Ancestors.of(stored.getOrDefault(it.instance(), it.fields()));
+      case Event.WaitTimedOut wait -> ancestors(wait.step());
+      default -> List.of();
     };
   }
 

@@ -11,7 +11,9 @@ import io.distric.api.Event.TaskChanged;
 import io.distric.api.EventJson;
 import io.distric.api.EventTypes;
 import io.distric.api.ProblemCode;
+import io.distric.command.EngineFeature;
 import io.distric.verticle.refusal.RefusedException;
+import io.distric.workflow.InstanceQueries;
 import io.vertx.core.json.JsonObject;
 import java.util.Map;
 import java.util.UUID;
@@ -24,6 +26,8 @@ import org.jspecify.annotations.Nullable;
  * @param client client that sent the message; {@link EventClients} checks it
  * @param workflow workflow of the instance concerned
  * @param instance id of the instance concerned
+ * @param children whether the events of its child workflows pass too; null: as the ticket says, or
+ *     else not
  * @param topic topic of an event that a rule emits
  * @param types types of the events
  * @param allowed the workflows of the client's key; if they are limited, only their events pass
@@ -34,6 +38,7 @@ record StreamFilter(
     @Nullable String client,
     @Nullable String workflow,
     @Nullable UUID instance,
+    @Nullable Boolean children,
     @Nullable String topic,
     @Nullable EventTypes types,
     NamePatterns allowed,
@@ -41,7 +46,7 @@ record StreamFilter(
 
   /** Selects all events. */
   static final StreamFilter ALL =
-      new StreamFilter(null, null, null, null, null, null, NamePatterns.ALL, false);
+      new StreamFilter(null, null, null, null, null, null, null, NamePatterns.ALL, false);
 
   /** Returns the filter that selects the events which a client may follow. */
   static StreamFilter of(Client follower) {
@@ -54,18 +59,19 @@ record StreamFilter(
             null,
             null,
             null,
+            null,
             follower.scope().workflows(),
             follower.hidesData()));
   }
 
-  /** Returns whether an event passes all parts except the client. */
+  /** Returns whether an event passes all parts that do not need {@link EventClients}. */
   boolean passes(Event event) {
     return !(event instanceof Event.Removed)
         && (messageId == null || messageId.equals(event.messageId()))
         && (workflow == null || workflow.equals(workflowOf(event)))
         && (topic == null || topic.equals(topicOf(event)))
         && (types == null || types.includes(EventJson.type(event)))
-        && (instance == null || instance.equals(event.instance()))
+        && (instance == null || withChildren() || instance.equals(event.instance()))
         && (!allowed.isLimited() || isAllowed(workflowOf(event)));
   }
 
@@ -89,10 +95,35 @@ record StreamFilter(
         both("client", client, scope.client),
         both("workflow_id", workflow, scope.workflow),
         both("workflow_instance_id", instance, scope.instance),
+        childrenWithin(scope),
         both("topic", topic, scope.topic),
         both("type", types, scope.types),
         scope.allowed,
         scope.hidesData);
+  }
+
+  boolean withChildren() {
+    return children != null && children;
+  }
+
+  private @Nullable Boolean childrenWithin(StreamFilter scope) {
+    if (withChildren() && scope.instance != null && !scope.withChildren()) {
+      throw new RefusedException(
+          ProblemCode.ROLE_MISSING.at(
+              "the ticket shows no events of children; create it with \"children\": true",
+              "/filter/children"));
+    }
+    return children == null ? scope.children : children;
+  }
+
+  /** Refuses a filter that the engine level does not allow. */
+  void requireSupport(InstanceQueries queries) {
+    if (withChildren() && !queries.supports(EngineFeature.CHILD_EVENTS)) {
+      throw new RefusedException(
+          ProblemCode.NOT_POSSIBLE.at(
+              "'children' needs a finished upgrade; run 'distric cluster finish-upgrade'",
+              "/filter/children"));
+    }
   }
 
   private static <T> @Nullable T both(String key, @Nullable T wanted, @Nullable T allowed) {

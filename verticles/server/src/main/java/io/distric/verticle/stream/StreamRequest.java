@@ -25,7 +25,14 @@ sealed interface StreamRequest {
 
   /** Keys of a filter. */
   Set<String> FILTERS =
-      Set.of("message_id", "client", "workflow_id", "workflow_instance_id", "topic", "type");
+      Set.of(
+          "message_id",
+          "client",
+          "workflow_id",
+          "workflow_instance_id",
+          "children",
+          "topic",
+          "type");
 
   /** First event of a subscription. */
   sealed interface From {
@@ -142,7 +149,7 @@ sealed interface StreamRequest {
       if (!FILTERS.contains(key)) {
         throw unknown("a filter", key, Suggestion.hint(key, FILTERS), "/filter/");
       }
-      if (!(filter.getValue(key) instanceof String)) {
+      if (!key.equals("children") && !(filter.getValue(key) instanceof String)) {
         throw new RefusedException(
             ProblemCode.BAD_FRAME.at(
                 "'" + key + "' in a filter must be a string", "/filter/" + key));
@@ -154,10 +161,30 @@ sealed interface StreamRequest {
         filter.getString("client"),
         filter.getString("workflow_id"),
         instance == null ? null : PathIds.parse(instance),
+        children(filter),
         filter.getString("topic"),
         types(filter.getString("type")),
         NamePatterns.ALL,
         false);
+  }
+
+  /** Queries and tickets have the value as a text. */
+  private static @Nullable Boolean children(JsonObject filter) {
+    if (!filter.containsKey("children")) {
+      return null;
+    }
+    String value = String.valueOf(filter.getValue("children"));
+    if (!value.equals("true") && !value.equals("false")) {
+      throw new RefusedException(
+          ProblemCode.BAD_FRAME.at(
+              "'children' must be true or false, not '" + value + "'", "/filter/children"));
+    }
+    if (value.equals("true") && !filter.containsKey("workflow_instance_id")) {
+      throw new RefusedException(
+          ProblemCode.BAD_FRAME.at(
+              "'children' needs the 'workflow_instance_id' of their parent", "/filter/children"));
+    }
+    return value.equals("true");
   }
 
   private static @Nullable EventTypes types(@Nullable String text) {
@@ -176,8 +203,8 @@ sealed interface StreamRequest {
       if (!KEYS.contains(key) && meant.isPresent()) {
         throw unknown("a subscription", key, "did you mean " + meant.get() + "?", "/");
       }
-      // Frames of existing programs can have a key 'client' of their own.
-      if (FILTERS.contains(key) && !key.equals("client")) {
+      // Frames of existing programs can have the keys 'client' and 'children' of their own.
+      if (FILTERS.contains(key) && !key.equals("client") && !key.equals("children")) {
         throw unknown("a subscription", key, "put it into 'filter'", "/");
       }
     }

@@ -84,8 +84,9 @@ final class StreamRoute {
   private void sendEvents(Call call) {
     HttpServerRequest request = call.request();
     StreamRequest.Subscribe subscribe =
-        EventQuery.read(request.params(), request.getHeader(EventQuery.LAST_EVENT_ID))
-            .within(scope(call));
+        hub.check(
+            EventQuery.read(request.params(), request.getHeader(EventQuery.LAST_EVENT_ID)),
+            scope(call));
     if (HttpMethod.HEAD.equals(request.method())) {
       HttpResponses.send(request, 200, EventResponse.MEDIA_TYPE, Buffer.buffer());
       return;

@@ -121,7 +121,7 @@ final class StreamSocket implements EventFeed.Connection {
     switch (StreamRequest.parse(frame)) {
       case StreamRequest.Subscribe subscribe -> {
         try {
-          feed.subscribe(subscribe.within(scope));
+          feed.subscribe(hub.check(subscribe, scope));
         } catch (RefusedException e) {
           refuse(subscribe.id(), e.problem());
         }

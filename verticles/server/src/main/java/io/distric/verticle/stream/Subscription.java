@@ -7,6 +7,7 @@ import io.distric.api.Event;
 import io.distric.protocol.EventBatch;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 
 /**
  * A subscription of a client, and its position in each partition. Confined to the event loop of its
@@ -142,7 +143,11 @@ final class Subscription {
     Event event = batch.events().get(place);
     moveTo(batch.partition(), at, place + 1);
     String owner = request.filter().client();
+    UUID instance = request.filter().instance();
     if (request.filter().passes(event)
+        && (instance == null
+            || instance.equals(event.instance())
+            || clients.ancestors(event).contains(instance))
         && (owner == null || clients.belongsTo(owner, batch.events(), place))) {
       // With one partition, the cursor is the same for all subscriptions, so it is created once.
       String cursor = index.length == 1 ? text.cursor(cursors, at, place) : cursor();

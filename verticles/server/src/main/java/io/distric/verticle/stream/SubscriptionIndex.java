@@ -90,6 +90,9 @@ final class SubscriptionIndex {
     unfiltered.forEach(action);
     visit(byMessage, event.messageId(), action);
     visit(byInstance, event.instance(), action);
+    if (!byInstance.isEmpty()) {
+      EventClients.LIVE.ancestors(event).forEach(parent -> visit(byInstance, parent, action));
+    }
     visit(byWorkflow, StreamFilter.workflowOf(event), action);
     visit(byTopic, StreamFilter.topicOf(event), action);
   }

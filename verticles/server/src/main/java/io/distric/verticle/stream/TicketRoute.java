@@ -13,6 +13,7 @@ import io.distric.verticle.route.Call;
 import io.distric.verticle.route.Handlers;
 import io.distric.verticle.route.JsonBody;
 import io.distric.verticle.route.Routes;
+import io.distric.workflow.InstanceQueries;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.json.JsonObject;
 import java.time.InstantSource;
@@ -33,6 +34,7 @@ final class TicketRoute implements Routes {
   private static final int INFLIGHT_MAX = 64;
 
   private final Tickets tickets;
+  private final InstanceQueries queries;
   private final Function<HttpServerRequest, Optional<String>> keys;
   private final BlockingReads threads = new BlockingReads(INFLIGHT_MAX);
   private final InstantSource clock = InstantSource.system();
@@ -42,8 +44,12 @@ final class TicketRoute implements Routes {
    *
    * @param keys returns the valid key of a request; empty if its client has a certificate instead
    */
-  TicketRoute(Tickets tickets, Function<HttpServerRequest, Optional<String>> keys) {
+  TicketRoute(
+      Tickets tickets,
+      InstanceQueries queries,
+      Function<HttpServerRequest, Optional<String>> keys) {
     this.tickets = tickets;
+    this.queries = queries;
     this.keys = keys;
   }
 
@@ -98,13 +104,13 @@ final class TicketRoute implements Routes {
   }
 
   /** Returns the filter for the events that the ticket shows; empty: all. */
-  private static Map<String, String> events(JsonBody body) {
+  private Map<String, String> events(JsonBody body) {
     Value filter = body.fields().fields().get("filter");
     Map<String, String> events = new HashMap<>();
     if (filter != null) {
       Object json = filter instanceof Value.Fields ? new JsonObject(Json.text(filter)) : "";
       // Throws if the filter is invalid.
-      StreamRequest.filter(json);
+      StreamRequest.filter(json).requireSupport(queries);
       ((JsonObject) json).forEach(entry -> events.put(entry.getKey(), entry.getValue().toString()));
     }
     return events;

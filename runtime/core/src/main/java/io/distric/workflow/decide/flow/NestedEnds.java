@@ -57,9 +57,7 @@ public final class NestedEnds {
     if (nesting != null) {
       StoppedRun stopped = stopped(instance);
       FollowUp.Ended end = summary(instance, ending, stopped);
-      if (status == Status.COMPLETED || hasFinishedLast(instance)) {
-        RoundReplies.plan(instance, end);
-      }
+      RoundReplies.plan(instance, end);
       instance.follow(new FollowUp.HandOver(end, HandOvers.of(instance, stopped)));
     } else if (status != Status.COMPLETED) {
       instance.amendEnd(ended -> StartedWorkflows.addTo(ended, instance.record()));

@@ -12,6 +12,7 @@ import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.plan.WorkflowPlan;
 import io.distric.workflow.state.effects.EndedRun;
 import io.distric.workflow.state.effects.RunPlace;
+import io.distric.workflow.state.instance.Ancestors;
 import io.distric.workflow.state.instance.InstanceHeader;
 import io.distric.workflow.state.instance.InstanceIds;
 import io.distric.workflow.state.instance.InstanceState;
@@ -99,6 +100,9 @@ public final class NestedHeaders {
                 Options.NONE, new DeclaredKey.Start(input, message, from.receivedAt));
     TaggedFields fields =
         body ? inherited(from) : withKey(withViolations(outer, plan, input), outer, plan, input);
+    if (!body && outer.has(EngineFeature.CHILD_EVENTS)) {
+      fields = Ancestors.with(fields, from.workflowInstance());
+    }
     return new InstanceHeader(
         id,
         outer.context().nextSequence().getAsLong(),

@@ -17,10 +17,17 @@ public final class RoundReplies {
 
   /** Plans the reply of a round that counts. Call it before the round reports its end. */
   public static void plan(InstanceDraft round, FollowUp.Ended end) {
-    if (round.plan().replies()) {
+    if (round.plan().replies() && counts(round, end)) {
       SignalReply reply = compute(round, new RoundValues(end.carried(), null));
       round.follow(new FollowUp.Reply(end.instance(), end.ordinal(), end.number(), reply));
     }
+  }
+
+  /** Without carried values, a round counts if it has completed or has finished the workflow. */
+  private static boolean counts(InstanceDraft round, FollowUp.Ended end) {
+    return Objects.requireNonNull(round.plan().body).next().isEmpty()
+        ? end.steps() != null
+        : end.carried() != null;
   }
 
   private static SignalReply compute(InstanceDraft round, RoundValues next) {

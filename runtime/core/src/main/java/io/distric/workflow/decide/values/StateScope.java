@@ -57,7 +57,9 @@ public record StateScope(InstanceDraft instance) implements Scope, ChildPlans {
     boolean tracks =
         plan.state != null
             || !plan.source.state().isEmpty()
-            || (!instance.toState().signals.isEmpty() && plan.source.replies());
+            || (plan.body != null
+                && !instance.toState().signals.isEmpty()
+                && plan.source.replies());
     if (!instance.has(EngineFeature.SHOWN_STATE) || !tracks) {
       return ended;
     }

@@ -121,6 +121,9 @@ public final class MessageCommand implements CliCommand {
       description = "Only events of this workflow instance (only tail).")
   private @Nullable String instance;
 
+  @Option(names = "--children", description = "With --instance: also the events of its children.")
+  private boolean children;
+
   @Option(names = "--count", description = "End after this number of lines (only tail and list).")
   private long count = Long.MAX_VALUE;
 
@@ -135,9 +138,7 @@ public final class MessageCommand implements CliCommand {
   @Override
   public int run(Session session) throws Exception {
     Terminal terminal = session.terminal();
-    if (count < 1) {
-      throw CliException.usage("--count must be 1 or more");
-    }
+    checkSelection();
     if (endpoint != null && verb != Verb.trial) {
       throw CliException.usage("--endpoint is only for trial; a real message needs its secret");
     }
@@ -152,6 +153,7 @@ public final class MessageCommand implements CliCommand {
     if (decisions.isGiven() && verb != Verb.list) {
       throw CliException.usage("--before, --rule, --reply and --text are only for list");
     }
+
     if (waitState && (wait || verb != Verb.send)) {
       throw CliException.usage("--wait-state is only for send, and not together with --wait");
     }
@@ -191,6 +193,15 @@ public final class MessageCommand implements CliCommand {
       case list -> list(client, terminal);
       case tail -> new StreamTail(terminal, event -> false).run(client, subscription(), count);
     };
+  }
+
+  private void checkSelection() throws CliException {
+    if (count < 1) {
+      throw CliException.usage("--count must be 1 or more");
+    }
+    if (children && (instance == null || verb != Verb.tail)) {
+      throw CliException.usage("--children is only for tail with --instance");
+    }
   }
 
   private int list(Client client, Terminal terminal) throws CliException {
@@ -243,7 +254,7 @@ public final class MessageCommand implements CliCommand {
   }
 
   private Subscription subscription() {
-    return Subscription.ALL
+    return (children ? Subscription.ALL.withChildren() : Subscription.ALL)
         .named("tail")
         .message(message)
         .workflow(workflow)
