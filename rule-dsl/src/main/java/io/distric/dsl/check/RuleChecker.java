@@ -78,8 +78,16 @@ record RuleChecker(DeclaredNames declared) {
       case Effect.Emit emit -> expressions.entries(emit.data());
       case Effect.Signal signal ->
           new SignalChecker(declared, expressions, diagnostics).check(signal);
-      case Effect.StartingSignal starting ->
-          new SignalChecker(declared, expressions, diagnostics).check(starting);
+      case Effect.StartingSignal starting -> {
+        declared
+            .workflow(starting.signal().workflow())
+            .ifPresentOrElse(
+                it ->
+                    new InputChecker(it, expressions, diagnostics)
+                        .check(starting.input(), starting.span(), "'start'"),
+                () -> expressions.entries(starting.input()));
+        new SignalChecker(declared, expressions, diagnostics).check(starting);
+      }
       case Effect.Cancel cancel ->
           new SignalChecker(declared, expressions, diagnostics).check(cancel);
       case Effect.Uncount _ -> {

@@ -52,13 +52,6 @@ record SignalChecker(
   void check(Effect.StartingSignal starting) {
     Effect.Signal signal = starting.signal();
     check(signal);
-    declared
-        .workflow(signal.workflow())
-        .ifPresentOrElse(
-            it ->
-                new InputChecker(it, expressions, diagnostics)
-                    .check(starting.input(), signal.span(), "'start'"),
-            () -> expressions.entries(starting.input()));
     if (!signal.labels().isEmpty()) {
       diagnostics.error(
           DiagnosticCode.BAD_SELECTION,

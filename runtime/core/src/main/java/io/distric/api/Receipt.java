@@ -46,4 +46,21 @@ public record Receipt(
     }
     return reply == null ? "unmatched" : "replied";
   }
+
+  public Receipt withSignals(List<SignalReceipt> others) {
+    return new Receipt(
+        messageId,
+        accepted,
+        duplicate,
+        catalogVersion,
+        matched,
+        instances,
+        partition,
+        position,
+        violations,
+        others,
+        reply,
+        inputViolations,
+        starts);
+  }
 }

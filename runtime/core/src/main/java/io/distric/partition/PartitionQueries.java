@@ -3,6 +3,7 @@ package io.distric.partition;
 import io.distric.api.InstanceFilter;
 import io.distric.api.InstanceRecord;
 import io.distric.api.ShownState;
+import io.distric.api.SignalReceipt;
 import io.distric.api.Status;
 import io.distric.api.TaskDemand;
 import io.distric.command.Command;
@@ -15,6 +16,7 @@ import io.distric.workflow.InstanceQueries;
 import io.distric.workflow.StepGraph;
 import io.distric.workflow.decide.guards.PendingAuditEntry;
 import io.distric.workflow.outcome.MovePreview;
+import io.distric.workflow.state.PassedSignals;
 import io.distric.workflow.state.Pauses;
 import io.distric.workflow.state.SignalFate;
 import io.distric.workflow.state.instance.InstanceIds;
@@ -84,13 +86,9 @@ public final class PartitionQueries implements InstanceQueries {
 
   @Override
   public Optional<InstanceRecord> find(UUID instance) throws IOException {
-    for (PartitionMachine machine : machines) {
-      Optional<InstanceRecord> open = machine.find(instance);
-      if (open.isPresent()) {
-        return open;
-      }
-    }
-    return history.find(instance).map(this::withLateLogs);
+    Optional<InstanceRecord> open =
+        machines.stream().flatMap(it -> it.find(instance).stream()).findFirst();
+    return open.isPresent() ? open : history.find(instance).map(this::withLateLogs);
   }
 
   private InstanceRecord withLateLogs(InstanceRecord finished) {
@@ -230,6 +228,11 @@ public final class PartitionQueries implements InstanceQueries {
   @Override
   public Optional<UUID> restartOf(UUID ended) {
     return first(machine -> machine.engine().restartOf(ended));
+  }
+
+  @Override
+  public SignalReceipt locate(int partition, SignalReceipt earlier, PassedSignals.Sought signal) {
+    return machines.get(partition).read(lists -> lists.locate(earlier, signal));
   }
 
   @Override

@@ -3,11 +3,13 @@ package io.distric.workflow;
 import io.distric.api.InstanceFilter;
 import io.distric.api.InstanceRecord;
 import io.distric.api.ShownState;
+import io.distric.api.SignalReceipt;
 import io.distric.api.TaskDemand;
 import io.distric.command.Command;
 import io.distric.command.EngineFeature;
 import io.distric.command.TaskLimit;
 import io.distric.workflow.outcome.MovePreview;
+import io.distric.workflow.state.PassedSignals;
 import io.distric.workflow.state.Pauses;
 import io.distric.workflow.state.SignalFate;
 import io.distric.workflow.state.messages.PlannedTimes;
@@ -237,5 +239,10 @@ public interface InstanceQueries {
       instances = List.copyOf(instances);
       cursors = List.copyOf(cursors);
     }
+  }
+
+  /** Returns the current result of a rule's signal, see {@link PassedSignals#locate}. */
+  default SignalReceipt locate(int partition, SignalReceipt earlier, PassedSignals.Sought signal) {
+    return earlier;
   }
 }

@@ -7,12 +7,14 @@ import io.distric.api.ShownState;
 import io.distric.api.SignalReceipt;
 import io.distric.api.SignalStatus;
 import io.distric.codec.JsonText;
+import io.distric.command.TaggedFields.Field;
 import io.distric.verticle.refusal.RefusedException;
 import io.distric.verticle.route.BlockingReads;
 import io.distric.verticle.route.InstanceWaits;
 import io.distric.workflow.InstanceQueries;
 import io.distric.workflow.RestartChain;
 import io.distric.workflow.SignalAdvice;
+import io.distric.workflow.state.PassedSignals;
 import io.distric.workflow.state.SignalFate;
 import io.distric.workflow.state.SignalProgress;
 import io.distric.workflow.state.messages.SignalReply;
@@ -22,9 +24,11 @@ import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -128,11 +132,19 @@ public final class StateWaits {
   }
 
   /**
-   * Waits for the first signal of a message that an instance with a state has got.
+   * Waits for the first signal of a message that an instance with a state has got. Follows a signal
+   * with {@code start} to the next instance.
    *
    * @param abandoned says whether the client has closed its connection
    */
   public Future<Answer> ofMessage(
+      Client client, Receipt receipt, long timeoutMillis, BooleanSupplier abandoned) {
+    MessageWait wait = new MessageWait(client, timeoutMillis, abandoned);
+    wait.follow(receipt);
+    return wait.answer.future();
+  }
+
+  private Future<Answer> inReceiver(
       Client client, Receipt receipt, long timeoutMillis, BooleanSupplier abandoned) {
     List<UUID> receivers =
         receipt.signals().stream()
@@ -194,6 +206,61 @@ public final class StateWaits {
     InstanceRecord.Parent parent = receiver.parent();
     return new Sent(
         receiver, parent != null && parent.part() ? parent.instance() : receiver.id(), byKey, id);
+  }
+
+  /** The request of a message. It waits in each instance to which its signal passes. */
+  private final class MessageWait {
+    private final Client client;
+    private final long endNanos;
+    private final BooleanSupplier abandoned;
+    private final Promise<Answer> answer = Promise.promise();
+
+    MessageWait(Client client, long timeoutMillis, BooleanSupplier abandoned) {
+      this.client = client;
+      this.endNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
+      this.abandoned = abandoned;
+    }
+
+    void follow(Receipt receipt) {
+      long millis = Math.max(1, TimeUnit.NANOSECONDS.toMillis(endNanos - System.nanoTime()));
+      inReceiver(client, receipt, millis, abandoned)
+          .onSuccess(found -> onAnswer(receipt, found))
+          .onFailure(answer::fail);
+    }
+
+    private void onAnswer(Receipt receipt, Answer found) {
+      InstanceRecord left = found.instance;
+      if (left == null || !found.outcome.equals("unused")) {
+        answer.complete(found);
+        return;
+      }
+      reads
+          .queue(() -> located(receipt, left))
+          .onFailure(answer::fail)
+          .onSuccess(
+              signals -> {
+                if (signals.equals(receipt.signals())) {
+                  answer.complete(found);
+                } else {
+                  follow(receipt.withSignals(signals));
+                }
+              });
+    }
+
+    private List<SignalReceipt> located(Receipt receipt, InstanceRecord left) {
+      long id = Signal.idOfMessage(client.name(), receipt.messageId());
+      String key = left.fields().text(Field.BUSINESS_KEY);
+      List<SignalReceipt> signals = new ArrayList<>(receipt.signals());
+      for (int i = 0; i < signals.size(); i++) {
+        if (left.id().equals(signals.get(i).instance())) {
+          signals.set(
+              i,
+              queries.locate(
+                  receipt.partition(), signals.get(i), new PassedSignals.Sought(key, id, i)));
+        }
+      }
+      return signals;
+    }
   }
 
   /** One request. At most one of its reads runs at a time. */
