@@ -42,6 +42,7 @@ def test_should_answer_signals_with_the_state(node):
     ]
 
     assert [it["state"]["balance"] for it in answers] == [90, 70, 40]
+    assert [it["signal_reply"]["paid"] for it in answers] == [10, 20, 30]
     assert {it["wait_outcome"] for it in answers} == {"used"}
     assert {it["signal_advice"] for it in answers} == {"done"}
     assert instances.state("loan", "L1")["state"] == {"balance": 40}

@@ -20,6 +20,7 @@ workflow loan {
   repeat rounds: until book.result.balance <= 0 with { max: 100, every: 1ms } {
     wait payment: signal("paid")
     task book: core.echo { balance: (rounds.result.book.balance ?? 100) - payment.result.amount } after payment
+    reply { paid: payment.result.amount }
   }
   state { balance: book.result.balance ?? 100 }
 }
@@ -67,6 +68,10 @@ test("signals and messages get the state as their answer", async () => {
     await client.send({ type: "paid", loan: "L1", amount: 30 }, wait),
   ];
 
+  assert.deepEqual(
+    answers.map((it) => it.signal_reply),
+    [{ paid: 10 }, { paid: 20 }, { paid: 30 }],
+  );
   assert.deepEqual(
     answers.map((it) => [it.wait_outcome, it.signal_advice, it.state]),
     [90, 70, 40].map((balance) => ["used", "done", { balance }]),
