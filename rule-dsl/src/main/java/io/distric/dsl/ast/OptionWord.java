@@ -293,7 +293,7 @@ public enum OptionWord {
     BATCH(false),
     /** A map from the names of labels to expressions. */
     LABELS(false),
-    /** A map from the inputs of a workflow to expressions. */
+    /** A map from names, such as the inputs of a workflow, to expressions. */
     INPUT(false),
     BOOLEAN(true),
     /** True, false, or {@code "all"}. */

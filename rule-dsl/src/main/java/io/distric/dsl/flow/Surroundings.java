@@ -2,13 +2,16 @@ package io.distric.dsl.flow;
 
 import io.distric.dsl.ast.Cell;
 import io.distric.dsl.ast.Decision;
+import io.distric.dsl.ast.Effect;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Model;
+import io.distric.dsl.ast.Rule;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.TaskConnection;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.value.Value;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -30,7 +33,17 @@ final class Surroundings {
 
   private final Map<String, FlowOrder> orders = new HashMap<>();
 
+  /** The workflows and names of the signals that rules send. */
+  private final Set<List<String>> signals = new HashSet<>();
+
   Surroundings(Model model) {
+    for (Rule rule : model.rules()) {
+      for (Effect effect : rule.effects()) {
+        if (effect instanceof Effect.Signal signal) {
+          signals.add(List.of(signal.workflow(), signal.name()));
+        }
+      }
+    }
     model.decisions().forEach(decision -> decisions.put(decision.name(), decision));
     model.workflows().forEach(workflow -> steps.put(workflow.id(), workflow.allSteps()));
     for (Workflow workflow : model.workflows()) {
@@ -48,6 +61,10 @@ final class Surroundings {
     }
   }
 
+  boolean isSentByRule(Workflow workflow, String signal) {
+    return signals.contains(List.of(workflow.id(), signal));
+  }
+
   boolean isChild(Workflow workflow) {
     return children.contains(workflow.id());
   }
@@ -60,18 +77,22 @@ final class Surroundings {
 
   /** Searches a step, the steps inside it, and its children. */
   Optional<Step> firstIn(Step outer, Predicate<Step> wanted) {
+    return allIn(outer).stream().filter(wanted).findFirst();
+  }
+
+  /** Returns a step, the steps inside it, and those of its children. */
+  List<Step> allIn(Step outer) {
+    List<Step> all = new ArrayList<>();
     Set<String> visited = new HashSet<>();
     ArrayDeque<Step> open = new ArrayDeque<>(Step.all(List.of(outer)));
     while (!open.isEmpty()) {
       Step step = open.remove();
-      if (wanted.test(step)) {
-        return Optional.of(step);
-      }
+      all.add(step);
       if (step instanceof Step.Child child && visited.add(child.workflow())) {
         open.addAll(steps.getOrDefault(child.workflow(), List.of()));
       }
     }
-    return Optional.empty();
+    return all;
   }
 
   /** Names a step that can delay the start of a workflow, in its starter or in one before that. */

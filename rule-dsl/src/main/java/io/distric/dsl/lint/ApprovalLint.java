@@ -58,8 +58,11 @@ final class ApprovalLint {
                     DiagnosticCode.ANSWER_KEPT,
                     Severity.WARNING,
                     signal.span(),
-                    ("rule '%s' keeps the signal '%s', so it can answer the approval '%s' in a"
-                            + " later instance with the same key")
+                    (wait.answer().approval().isPresent()
+                            ? "rule '%s' keeps the signal '%s', but the approval '%s' takes no"
+                                + " early answer"
+                            : "rule '%s' keeps the signal '%s', so it can answer the approval '%s'"
+                                + " in a later instance with the same key")
                         .formatted(rule.id(), signal.name(), wait.id()),
                     "remove 'keep'"));
   }

@@ -242,7 +242,10 @@ public enum DiagnosticCode {
   OTHER_ANSWER_UNREAD("R811", "a task also runs after an answer that is no consent"),
   START_SUGGESTED("R812", "a rule runs and signals a workflow without start"),
   BAD_READING_TASK("R816", "a task does not fit the built-in table.get or workers.list"),
-  EARLIER_MEANING("R820", "a stored item keeps the results of an earlier release");
+  EARLIER_MEANING("R820", "a stored item keeps the results of an earlier release"),
+  ANSWER_OF_ANOTHER("R840", "a wait can take the answer to another approval"),
+  SIGNAL_OF_ANOTHER_ELEMENT("R841", "a wait can take the signal of another element"),
+  ANSWER_OF_RULE_AMBIGUOUS("R842", "a rule cannot tell an approval which wait it answers");
 
   private final String code;
   private final String title;

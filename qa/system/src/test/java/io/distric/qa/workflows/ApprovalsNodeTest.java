@@ -41,6 +41,16 @@ final class ApprovalsNodeTest {
             - {id: refused, fail: not_approved, after: [approval], if: approval.result.ok == false}
             - {id: charge, task: core.noop, after: [refused]}
           output: {by: {ref: approval.sender}, limit: {ref: LIMIT}}
+        - id: refunds
+          tasks:
+            - id: each
+              foreach: {as: refund, in: {ref: input.refunds}}
+              tasks:
+                - id: review
+                  wait: {approval: approved}
+                  roles: [finance]
+                  separate: round
+                  show: {to: {ref: refund}}
       """;
   private static final String YES = "{\"name\": \"approved\", \"payload\": {\"ok\": true}}";
 
@@ -148,6 +158,63 @@ final class ApprovalsNodeTest {
     assertEquals(400, createKey("x", "finance").statusCode());
     assertEquals(400, createKey("x", "client", "finance,admin").statusCode());
     assertTrue(createKey("x", "client", "veiwer").body().contains("did you mean viewer?"));
+  }
+
+  @Test
+  void shouldAnswerOnlyTheListedWaitAndRecordItsValuesUntilTheirErasure() throws Exception {
+    // given
+    String id =
+        object(
+                post(
+                    "/api/v1/workflows/refunds/run?business_key=r",
+                    gateway,
+                    "{\"refunds\": [\"Ann Lee\", \"Bo Ek\"]}"))
+            .getJsonArray("instances")
+            .getString(0);
+    String open = "/api/v1/instances?workflow=refunds&approvals=true";
+    JsonObject element = get(open).getJsonArray("instances").getJsonObject(0);
+    JsonObject wait = element.getJsonArray("awaited_signals").getJsonObject(0);
+    assertEquals(JsonObject.of("to", "Ann Lee"), wait.getJsonObject("show"));
+    JsonObject viewer =
+        JsonObject.of(
+            "client", "vic", "roles", List.of("viewer"), "scope", JsonObject.of("hide_data", true));
+    String restricted = object(post("/api/v1/tokens", admin, viewer.encode())).getString("key");
+    String hidden = node.get(open, "X-API-Key", restricted).body();
+    assertTrue(hidden.contains(wait.getString("wait_id")) && !hidden.contains("Ann Lee"), hidden);
+    String answer = new JsonObject(YES).put("step", wait.getString("wait_id")).encode();
+    String byKey = "/api/v1/workflows/refunds/signals?business_key=r";
+
+    // when
+    assertEquals(200, post(byKey, maria, answer).statusCode());
+
+    // then
+    assertEquals(409, post(byKey, maria, answer).statusCode());
+    assertEquals(409, post(byKey, maria, YES).statusCode());
+    assertEquals(
+        409,
+        post(
+                "/api/v1/instances/" + element.getString("workflow_instance_id") + "/signals",
+                maria,
+                answer)
+            .statusCode());
+    JsonObject bulk =
+        new JsonObject(YES)
+            .put("action", "signal")
+            .put("step", "review")
+            .put("filter", JsonObject.of("workflow", "refunds", "waiting_for", "approved"));
+    assertEquals(200, post("/api/v1/bulk-actions", admin, bulk.encode()).statusCode());
+    assertEquals("completed", ended(id).getString("status"));
+    assertTrue(get("/api/v1/audit?limit=1000").encode().contains("Ann Lee"));
+    assertEquals(
+        200,
+        post(
+                "/api/v1/erasures",
+                admin,
+                JsonObject.of("workflow", "refunds", "business_key", "r").encode())
+            .statusCode());
+    LocalCluster.await(
+        "the values are erased",
+        () -> !get("/api/v1/audit?limit=1000").encode().contains("Ann Lee"));
   }
 
   private static int limit(String id) throws Exception {

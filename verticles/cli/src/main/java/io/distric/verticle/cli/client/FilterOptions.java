@@ -153,6 +153,10 @@ final class FilterOptions {
         .anyMatch(Objects::nonNull);
   }
 
+  boolean selectsWaits() {
+    return waitingFor != null;
+  }
+
   @Nullable String businessKey() {
     return businessKey;
   }

@@ -346,7 +346,7 @@ public final class WorkCommand implements CliCommand {
         withState
             ? new ItemList("workflow_instance_id", "workflow_id", "status", "business_key", "state")
             : columns;
-    printPage(terminal, found, shown);
+    printPage(terminal, found, filter.selectsWaits() && !isTask() ? shown.withWaits() : shown);
   }
 
   private void listOfWorker(Terminal terminal, Client client, String name) throws CliException {

@@ -6,6 +6,8 @@ import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Prints JSON objects as a table with a column for each field, as JSON, or only their ids. */
 public final class ItemList {
@@ -36,6 +38,19 @@ public final class ItemList {
     }
   }
 
+  /** Returns a printer for instances that also shows their open waits. */
+  public ItemList withWaits() {
+    return new ItemList(
+        Stream.concat(fields.stream(), Stream.of("awaited_signals")).toArray(String[]::new));
+  }
+
+  private static String waitText(JsonObject wait) {
+    return Stream.of("task_definition_id", "wait_id", "show")
+        .filter(wait::containsKey)
+        .map(it -> wait.getValue(it).toString())
+        .collect(Collectors.joining(" "));
+  }
+
   private static String text(JsonObject item, String field) {
     Object value = item.getValue(field);
     if (field.equals("error") && value instanceof JsonObject error) {
@@ -46,6 +61,12 @@ public final class ItemList {
     }
     if (field.equals("reason") && value instanceof JsonObject reason) {
       return reason.getString("message");
+    }
+    if (field.equals("awaited_signals") && value instanceof JsonArray waits) {
+      return waits.stream()
+          .map(it -> waitText((JsonObject) it))
+          .distinct()
+          .collect(Collectors.joining("; "));
     }
     return Objects.toString(value, "-");
   }
