@@ -23,7 +23,7 @@ record StoryWords(FileWords words, NameGraph graph, PossibleSchemas schemas) {
     for (Test.Given given : test.givens()) {
       words.at(given.span());
       if (given.direct().isPresent()) {
-        constants.assign(given.message(), direct(given.direct().get(), constants));
+        constants.assign(given.message(), direct(given.direct().get(), given.step(), constants));
       } else {
         last = message(given);
         messages.addAll(last);
@@ -50,13 +50,16 @@ record StoryWords(FileWords words, NameGraph graph, PossibleSchemas schemas) {
   }
 
   /** Returns the values that the map of a request fills. */
-  private Set<Name> direct(Test.Direct request, ExpressionWords scope) {
+  private Set<Name> direct(Test.Direct request, Optional<String> step, ExpressionWords scope) {
     return switch (request) {
       case Test.Direct.Start start -> Set.of(workflow(start.workflow()).input());
       case Test.Direct.Scheduled scheduled ->
           Set.of(words.use(Kind.SCHEDULE, scheduled.schedule()));
       case Test.Direct.Signal signal -> {
         signal.key().ifPresent(scope::read);
+        step.map(id -> Name.of(Kind.WORKFLOW, signal.workflow()).part(Kind.STEP, id))
+            .filter(graph::isDeclared)
+            .ifPresent(words::use);
         yield Set.of(words.use(workflow(signal.workflow()).part(Kind.SIGNAL, signal.name())));
       }
     };

@@ -202,8 +202,12 @@ public record StartingSignals(EngineState state, Headers headers) {
   }
 
   private @Nullable String refusal(Decision decision, InstanceState receiver, Signal signal) {
-    Outcome.Rejection refusal =
-        new SignalAdmission(receiver, state).refusal(signal, decision.context().language());
+    SignalAdmission admission = new SignalAdmission(receiver, state);
+    Outcome.Rejection refusal = admission.refusal(signal, decision.context().language());
+    if (refusal == null) {
+      refusal =
+          new WaitChoice(decision, receiver, signal, Long.MAX_VALUE).refusalAsAnswer(admission);
+    }
     return refusal == null ? null : refusal.message();
   }
 

@@ -75,6 +75,19 @@ final class StartingSignalsTest {
   }
 
   @Test
+  void shouldStartNothingForAnEarlyAnswer() {
+    // given
+    rig = new SignalRig("workflow main { wait got: approval(\"put\") }");
+
+    // when
+    SignalReceipt receipt = send(put(1));
+
+    // then
+    assertEquals(SignalStatus.REFUSED, receipt.status());
+    assertEquals(0, open());
+  }
+
+  @Test
   void shouldStartNothingForARefusedSignal() {
     // when
     SignalReceipt receipt = send(message("put", "'x'"));
