@@ -1,6 +1,7 @@
 package io.distric.dsl.ast;
 
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The options of a wait in the form {@code approval(…)}, which takes no early or ambiguous answer.
@@ -15,5 +16,21 @@ public record Approval(List<Expr.Entry> show, boolean separateInRound) {
 
   public Approval {
     show = List.copyOf(show);
+  }
+
+  /** Reads these options from a wait in either form. */
+  public sealed interface Holder permits Step.Answer {
+    /** Returns the options of {@code approval(…)}; empty for {@code signal(…)}. */
+    Optional<Approval> approval();
+
+    /** Returns the entries of the option {@code show}. */
+    default List<Expr.Entry> show() {
+      return approval().map(Approval::show).orElse(List.of());
+    }
+
+    /** Returns whether the wait has {@code separate: "round"}. */
+    default boolean separateInRound() {
+      return approval().filter(Approval::separateInRound).isPresent();
+    }
   }
 }

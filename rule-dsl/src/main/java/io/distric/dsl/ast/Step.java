@@ -8,7 +8,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** A step of a workflow. */
+/** A step of a workflow. The shorter constructors leave the other components empty or false. */
 public sealed interface Step {
 
   /** Id of the step, unique in its workflow. Later steps read its result under this name. */
@@ -49,7 +49,6 @@ public sealed interface Step {
    * Runs a task.
    *
    * @param type task type, such as {@code http.get}
-   * @param condition the task is skipped unless this is true; empty: always run
    * @param undo task that reverses this one during compensation
    */
   record Task(
@@ -96,7 +95,6 @@ public sealed interface Step {
       after = List.copyOf(after);
     }
 
-    /** Creates a step without a condition. */
     public Switch(
         String id, Expr on, List<Case> cases, List<Step> otherwise, List<String> after, Span span) {
       this(id, on, cases, otherwise, after, Optional.empty(), span);
@@ -139,7 +137,6 @@ public sealed interface Step {
       after = List.copyOf(after);
     }
 
-    /** Creates a step without a condition. */
     public Foreach(
         String id,
         String as,
@@ -152,7 +149,6 @@ public sealed interface Step {
       this(id, as, in, parallel, steps, after, optional, Optional.empty(), span);
     }
 
-    /** Creates a step whose failure ends the workflow. */
     public Foreach(
         String id,
         String as,
@@ -175,7 +171,6 @@ public sealed interface Step {
    *
    * @param every pause between two repetitions; zero if it is computed
    * @param computedEvery computes the pause after each repetition, unless it is a literal
-   * @param max maximum number of repetitions
    * @param carries the {@link #values}, with a hidden entry for the {@link #reply}
    * @param optional whether the workflow goes on if a round fails or the condition stays false
    */
@@ -206,7 +201,6 @@ public sealed interface Step {
       return every.equals(NO_PAUSE) ? Duration.ZERO : every;
     }
 
-    /** Creates a step that carries no values. */
     public Repeat(
         String id,
         Expr until,
@@ -222,7 +216,6 @@ public sealed interface Step {
           id, until, every, computedEvery, max, List.of(), steps, after, optional, condition, span);
     }
 
-    /** Creates a step whose pause is a literal. */
     public Repeat(
         String id,
         Expr until,
@@ -236,7 +229,6 @@ public sealed interface Step {
       this(id, until, every, Optional.empty(), max, steps, after, optional, condition, span);
     }
 
-    /** Creates a step without a condition. */
     public Repeat(
         String id,
         Expr until,
@@ -249,7 +241,6 @@ public sealed interface Step {
       this(id, until, every, max, steps, after, optional, Optional.empty(), span);
     }
 
-    /** Creates a step whose failure ends the workflow. */
     public Repeat(
         String id,
         Expr until,
@@ -281,7 +272,6 @@ public sealed interface Step {
    *
    * @param signal name of the first signal, or empty
    * @param length duration of the wait, or empty
-   * @param timeout maximum time to wait for the signal
    * @param optional whether the workflow goes on if the signal does not arrive in time
    * @param answer which signals complete the step
    * @param limit the limits of the wait that expressions give
@@ -304,7 +294,6 @@ public sealed interface Step {
       after = List.copyOf(after);
     }
 
-    /** Creates a step without computed limits and without steps of its own. */
     public Wait(
         String id,
         Optional<String> signal,
@@ -329,7 +318,6 @@ public sealed interface Step {
           span);
     }
 
-    /** Creates a step without a condition, which takes any signal with its name. */
     public Wait(
         String id,
         Optional<String> signal,
@@ -341,7 +329,6 @@ public sealed interface Step {
       this(id, signal, length, timeout, after, optional, Optional.empty(), Answer.ANY, span);
     }
 
-    /** Creates a step whose failure ends the workflow. */
     public Wait(
         String id,
         Optional<String> signal,
@@ -417,7 +404,8 @@ public sealed interface Step {
       Optional<Expr> where,
       List<String> roles,
       List<Schema.Field> payload,
-      boolean separate) {
+      boolean separate)
+      implements Approval.Holder {
     /** Any signal with the name of the step. */
     public static final Answer ANY = new Answer(List.of(), Optional.empty(), List.of(), List.of());
 
@@ -427,7 +415,6 @@ public sealed interface Step {
       payload = List.copyOf(payload);
     }
 
-    /** Creates the options of a wait without {@code separate}. */
     public Answer(
         List<String> others, Optional<Expr> where, List<String> roles, List<Schema.Field> payload) {
       this(others, where, roles, payload, false);
@@ -438,7 +425,7 @@ public sealed interface Step {
       return LaterClauses.ANSWER.withoutClauses(payload);
     }
 
-    /** Returns the options of the form {@code approval(…)}; empty for {@code signal(…)}. */
+    @Override
     public Optional<Approval> approval() {
       return LaterClauses.ANSWER.find(payload, LaterClauses.APPROVAL);
     }
@@ -450,16 +437,6 @@ public sealed interface Step {
       return new Answer(others, where, roles, fields, separate || inRound);
     }
 
-    /** Returns the entries of the option {@code show}. */
-    public List<Expr.Entry> show() {
-      return approval().map(Approval::show).orElse(List.of());
-    }
-
-    /** Returns whether the wait has {@code separate: "round"}. */
-    public boolean separateInRound() {
-      return approval().filter(Approval::separateInRound).isPresent();
-    }
-
     /** Returns whether the wait restricts who may answer, or has the form {@code approval(…)}. */
     public boolean isApproval() {
       return separate || !roles.isEmpty() || approval().isPresent();
@@ -469,7 +446,6 @@ public sealed interface Step {
   /**
    * Fails the workflow.
    *
-   * @param code code of the error
    * @param message message of the error; empty: one that names the step
    */
   record Fail(
@@ -526,7 +502,6 @@ public sealed interface Step {
       after = List.copyOf(after);
     }
 
-    /** Creates a step that starts its workflow in any case. */
     public Detached(
         String id,
         String workflow,
@@ -555,7 +530,6 @@ public sealed interface Step {
   /**
    * Runs another workflow.
    *
-   * @param condition the step is skipped unless this is true; empty: always run
    * @param optional whether this workflow goes on if the other one fails
    */
   record Child(
@@ -572,7 +546,6 @@ public sealed interface Step {
       after = List.copyOf(after);
     }
 
-    /** Creates a step whose failure ends the workflow. */
     public Child(
         String id,
         String workflow,

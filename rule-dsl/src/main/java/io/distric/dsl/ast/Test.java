@@ -125,17 +125,8 @@ public record Test(
         int times,
         List<String> roles,
         Span span) {
-      this(
-          schema,
-          endpoint,
-          message,
-          after,
-          times,
-          roles,
-          Optional.empty(),
-          Optional.empty(),
-          false,
-          span);
+      Optional<String> sender = Optional.empty();
+      this(schema, endpoint, message, after, times, roles, sender, Optional.empty(), false, span);
     }
 
     /** A single message without a pause, which is not from an endpoint. */
