@@ -112,15 +112,16 @@ final class FullPartitionTest {
   void shouldTakeASignalWithStartOnlyForAnInstanceThatExists(boolean windows) throws Exception {
     try (LocalNode node = full(windows ? SHOP + WINDOW : SHOP)) {
       // when
-      List<Integer> statuses = batch(node, "marked 4", "shipped 4", "marked 1");
+      List<Integer> statuses = batch(node, "marked 4", "shipped 4", "marked 5", "marked 1");
 
       // then
-      assertEquals(List.of(429, 429, 202), statuses);
+      assertEquals(List.of(429, 429, 429, 202), statuses);
       await("room", () -> node.send(json("marked 4")).statusCode() == 202);
       await("both ends", () -> node.count("completed") == 2);
       if (windows) {
+        // Windows have not counted the refused start.
         assertEquals(
-            2, object(node.send(json("count 4"))).getJsonObject("reply").getInteger("count"));
+            1, object(node.send(json("count 5"))).getJsonObject("reply").getInteger("count"));
       }
     }
   }

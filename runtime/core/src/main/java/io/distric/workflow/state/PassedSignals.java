@@ -44,9 +44,9 @@ public record PassedSignals(EngineState state) {
     if (earlier.counts() != null || (!kept && earlier.status() != SignalStatus.DELIVERED)) {
       return earlier;
     }
-    return Stream.ofNullable(signal.key)
-        .flatMap(key -> Stream.of(key, Spellings.ofNumber(key)))
-        .distinct()
+    String sent = signal.key;
+    Stream<String> keys = sent == null ? Stream.empty() : Stream.of(sent, Spellings.ofNumber(sent));
+    return keys.distinct()
         .flatMap(key -> waiting(earlier, signal, key).stream())
         .findFirst()
         .or(
