@@ -31,6 +31,7 @@ final class SignalReplyTest {
   private static final String CATALOG =
       """
       rule draw { when type == "draw"  signal tickets.drawn with { key: desk } }
+      rule any { when type == "any"  signal tickets.drawn with { key: desk, start: { desk: desk } } }
       workflow tickets {
         key input.desk
         repeat draws: until draws.number == 50 with { max: 50 } {
@@ -76,6 +77,24 @@ final class SignalReplyTest {
 
     // then
     assertEquals(IntStream.rangeClosed(1, 50).boxed().toList(), numbers.stream().sorted().toList());
+    assertEquals(numbers, numbers(calls));
+  }
+
+  @Test
+  void shouldReplyToSignalsThatStartAnInstanceOrPassToTheNextOne() throws Exception {
+    // given
+    List<Callable<JsonObject>> calls =
+        IntStream.range(0, 55)
+            .<Callable<JsonObject>>mapToObj(n -> () -> message("any", "e", n))
+            .toList();
+
+    // when
+    List<Integer> numbers = numbers(calls);
+
+    // then
+    assertEquals(
+        IntStream.range(0, 55).mapToObj(n -> n % 50 + 1).sorted().toList(),
+        numbers.stream().sorted().toList());
     assertEquals(numbers, numbers(calls));
   }
 

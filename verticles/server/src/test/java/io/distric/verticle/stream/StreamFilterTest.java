@@ -9,6 +9,8 @@ import io.distric.verticle.route.AdminServer;
 import io.distric.verticle.route.Samples;
 import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 final class StreamFilterTest {
@@ -60,6 +62,26 @@ final class StreamFilterTest {
       assertTrue(frame.getString("detail").endsWith("did you mean filter?"), frame::encode);
       assertEquals("/topic", reader.next().getJsonObject("error").getString("pointer"));
       assertEquals("subscribed", reader.next().getString("op"));
+    }
+  }
+
+  @Test
+  void shouldRefuseChildrenWithoutAParentOrAFinishedUpgrade() throws Exception {
+    try (AdminServer server = AdminServer.start(1);
+        StreamReader reader = server.stream()) {
+      // given
+      String filter = "{\"workflow_instance_id\":\"" + new UUID(1, 2) + "\",\"children\":%s}";
+
+      // when
+      reader.send(subscribe("{\"children\":true}"));
+      reader.send(subscribe(filter.formatted(1)));
+      reader.send(subscribe(filter.formatted(true)));
+
+      // then
+      for (String hint : List.of("of their parent", "true or false", "finish-upgrade")) {
+        String frame = reader.next().encode();
+        assertTrue(frame.contains(hint), frame);
+      }
     }
   }
 
