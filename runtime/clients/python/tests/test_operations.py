@@ -124,6 +124,7 @@ def test_should_find_and_repair_dead_letters(client):
     assert completed.preview_complete("divide", 1)
     assert "start" in [it["kind"] for it in discarded.preview_retry("divide")]
     assert discarded.preview_restart({"people": 2}, keep_detached=True)[-1]["kind"] == "start"
+    assert discarded.preview_restart({"people": 2}, resend_signals=True)[-1]["kind"] == "start"
     assert "warnings" not in skipped.accept_unrecorded_effects().skip("divide")
     completed.complete("divide", {"given": "all"})
 

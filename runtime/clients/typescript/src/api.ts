@@ -2941,6 +2941,7 @@ export interface components {
             completed_at: string | null;
             tasks: components["schemas"]["Task"][];
             standing_effects?: components["schemas"]["StandingEffects"];
+            uncounted_effects?: components["schemas"]["StandingEffects"];
             /** @description Failed attempts that were followed by another one, at most the last 50 */
             past_attempts?: components["schemas"]["PastAttempt"][];
             warnings?: components["schemas"]["Warnings"];
@@ -3427,15 +3428,17 @@ export interface components {
             undo?: boolean;
             /** @description true: confirms that detached instances stay as they are, although they depend on the changed input. Without it, such a restart is refused */
             keep_detached?: boolean;
+            /** @description true: the new instance also gets the repeated signals whose effects it repeats under other idempotency keys */
+            resend_signals?: boolean;
             /** @description true: only lists the effects */
             dry_run?: boolean;
         };
         MoveEffect: {
             /**
-             * @description parameters: a task behind an answered approval gets other parameters; key: the instance keeps a business key that the new version would not compute; undo: the undo of an effect is new or gets other parameters; remain: an effect cannot be undone any more, or cannot get its new undo; carry: a loop gets or drops a carried value; missing: the next round lacks a value of the last one; forget: a retry forgets rounds, values or signals; doubt: a risk that accept_unrecorded_effects accepts; repeat: an effect stands, and a new instance can have it again; compensate: a restart first undoes an effect; keep: a detached instance stays; outdated: it stays, although it depends on the changed input. Expect further kinds
+             * @description parameters: a task behind an answered approval gets other parameters; key: the instance keeps a business key that the new version would not compute; undo: the undo of an effect is new or gets other parameters; remain: an effect cannot be undone any more, or cannot get its new undo; carry: a loop gets or drops a carried value; missing: the next round lacks a value of the last one; forget: a retry forgets rounds, values or signals; doubt: a risk that accept_unrecorded_effects accepts; repeat: an effect stands, and a new instance can have it again; compensate: a restart first undoes an effect; keep: a detached instance stays; outdated: it stays, although it depends on the changed input; uncounted: an effect stands, but the carried values do not include its round; withheld: the new instance gets no repetition of this signal, because it would repeat this task. Expect further kinds
              * @enum {string}
              */
-            kind: "input" | "parameters" | "violation" | "key" | "timer" | "fire" | "skip" | "start" | "complete" | "fail" | "cancel" | "undo" | "remain" | "carry" | "missing" | "forget" | "doubt" | "repeat" | "compensate" | "keep" | "outdated" | "end" | "more";
+            kind: "input" | "parameters" | "violation" | "key" | "timer" | "fire" | "skip" | "start" | "complete" | "fail" | "cancel" | "undo" | "remain" | "carry" | "missing" | "forget" | "doubt" | "repeat" | "compensate" | "keep" | "outdated" | "end" | "more" | "uncounted" | "withheld";
             /** @description such as reminders[1].pause; absent for the instance itself */
             step?: string;
             /** @description name of the input or timer, changed parameters with their approvals, violation, kept business key, task type, error, change of an undo, why an effect remains, value of a loop, id of a detached instance, or status at the end */

@@ -149,6 +149,7 @@ test("dead letters are found, repaired, started again and discarded", async () =
   assert.ok((await completed.previewComplete("divide", 1)).some((it) => it.kind === "complete"));
   assert.ok((await restarted.previewRetry({ from: "divide" })).some((it) => it.kind === "start"));
   assert.equal((await restarted.previewRestart({ people: 2 }, { keepDetached: true })).at(-1)?.kind, "start");
+  assert.equal((await restarted.previewRestart({ people: 2 }, { resendSignals: true })).at(-1)?.kind, "start");
   const confirmed = { acceptUnrecordedEffects: true };
   assert.deepEqual(await restarted.previewRetry(confirmed), await restarted.previewRetry());
   assert.equal((await skipped.skip("divide", confirmed)).warnings, undefined);

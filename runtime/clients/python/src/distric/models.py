@@ -226,6 +226,7 @@ class Instance(TypedDict):
     completed_at: str | None
     tasks: list[Task]
     standing_effects: NotRequired[StandingEffects]
+    uncounted_effects: NotRequired[StandingEffects]
     past_attempts: NotRequired[list[PastAttempt]]
     warnings: NotRequired[list[str]]
 
@@ -282,7 +283,7 @@ class LogLine(TypedDict):
 
 
 MoveEffect = TypedDict("MoveEffect", {
-    "kind": "Literal['input', 'parameters', 'violation', 'key', 'timer', 'fire', 'skip', 'start', 'complete', 'fail', 'cancel', 'undo', 'remain', 'carry', 'missing', 'forget', 'doubt', 'repeat', 'compensate', 'keep', 'outdated', 'end', 'more']",
+    "kind": "Literal['input', 'parameters', 'violation', 'key', 'timer', 'fire', 'skip', 'start', 'complete', 'fail', 'cancel', 'undo', 'remain', 'carry', 'missing', 'forget', 'doubt', 'repeat', 'compensate', 'keep', 'outdated', 'end', 'more', 'uncounted', 'withheld']",
     "step": "NotRequired[str]",
     "detail": "NotRequired[str]",
     "from": "NotRequired[str]",

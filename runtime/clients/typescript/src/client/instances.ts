@@ -62,6 +62,8 @@ export interface ConfirmOptions extends CallOptions {
 export interface RestartOptions extends CallOptions {
   /** Confirms that detached instances stay as they are, although they depend on the changed input. */
   keepDetached?: boolean | undefined;
+  /** The new instance also gets the repeated signals whose effects stand. */
+  resendSignals?: boolean | undefined;
 }
 
 export interface MoveAllOptions extends Omit<MoveOptions, "retry"> {
@@ -342,8 +344,13 @@ function moveQuery({ to, run, carry = {}, ...others }: MoveOptions): Query {
 }
 
 /** Has only the flags that are set, because nodes of older releases refuse unknown fields. */
-function restartFields(input: object, { undo, keepDetached }: RestartOptions & { undo?: boolean }): object {
-  return { input, ...(undo && { undo }), ...(keepDetached && { keep_detached: true }) };
+function restartFields(input: object, options: RestartOptions & { undo?: boolean }): object {
+  return {
+    input,
+    ...(options.undo && { undo: true }),
+    ...(options.keepDetached && { keep_detached: true }),
+    ...(options.resendSignals && { resend_signals: true }),
+  };
 }
 
 function signalRequest(path: string, name: string, payload: unknown, options: SignalOptions): Request {

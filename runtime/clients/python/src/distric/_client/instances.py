@@ -169,7 +169,12 @@ class InstanceHandle:
         return self._preview_repair({"complete": step, "result": result})
 
     def restart(
-        self, input: object, *, undo: bool = False, keep_detached: bool = False
+        self,
+        input: object,
+        *,
+        undo: bool = False,
+        keep_detached: bool = False,
+        resend_signals: bool = False,
     ) -> "InstanceHandle":
         """Starts a failed, compensated or cancelled instance again with a whole new input.
 
@@ -177,16 +182,30 @@ class InstanceHandle:
         the failed one are undone. If undo tasks still run after 10 seconds, the call raises the
         problem DC-3008; repeat it to start the new instance. `keep_detached` confirms that
         detached instances stay as they are, although they depend on the changed input.
+        With `resend_signals`, the new instance also gets the repeated signals whose effects stand.
         """
-        body = _restart(input, undo=undo, keep_detached=keep_detached)
+        body = _restart(
+            input, undo=undo, keep_detached=keep_detached, resend_signals=resend_signals
+        )
         new = self._change(Request("POST", f"{self._path}/restart", body=body))
         return InstanceHandle(self._transport, new["workflow_instance_id"], new.get("position"))
 
     def preview_restart(
-        self, input: object, *, undo: bool = False, keep_detached: bool = False
+        self,
+        input: object,
+        *,
+        undo: bool = False,
+        keep_detached: bool = False,
+        resend_signals: bool = False,
     ) -> list[MoveEffect]:
         """Returns what `restart` would undo, repeat and keep, or raises its refusal."""
-        body = _restart(input, undo=undo, keep_detached=keep_detached, dry_run=True)
+        body = _restart(
+            input,
+            undo=undo,
+            keep_detached=keep_detached,
+            resend_signals=resend_signals,
+            dry_run=True,
+        )
         return self._effects(Request("POST", f"{self._path}/restart", body=body, repeatable=True))
 
     def _repair(self, repair: dict[str, object]) -> Instance:

@@ -2,6 +2,7 @@ package io.distric.dsl.check;
 
 import io.distric.dsl.ast.Schema;
 import io.distric.dsl.ast.Step;
+import io.distric.dsl.expand.WorkflowConstants;
 import io.distric.dsl.task.TaskDescription;
 import io.distric.dsl.task.TaskDescriptions;
 import java.util.HashMap;
@@ -30,6 +31,8 @@ final class StepShapes {
     if (step instanceof Step.Wait pause && pause.signal().isPresent()) {
       known.put("sender", TEXT);
       known.put("signal", new ValueShape.Words(pause.signals()));
+    } else if (step instanceof Step.Task) {
+      known.put(WorkflowConstants.EFFECT_STANDS, ValueShape.of(Kind.BOOLEAN));
     } else if (step instanceof Step.Repeat loop) {
       known.put("round", ValueShape.of(Kind.NUMBER));
       loop.values().forEach(carry -> known.putIfAbsent(carry.name(), ValueShape.Unknown.ANY));

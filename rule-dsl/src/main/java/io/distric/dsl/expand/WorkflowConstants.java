@@ -16,12 +16,17 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the constants and lists of a model that its workflows read. Not thread-safe. */
 public final class WorkflowConstants {
+
+  /** The field of a task that says whether its effect is certain or possible, and not undone. */
+  public static final String EFFECT_STANDS = "effect_stands";
+
   private static final List<String> FIXED_NAMES = List.of("input", "message", "instance", "error");
 
   private final Model model;
@@ -211,5 +216,18 @@ public final class WorkflowConstants {
             options.idempotencyKey().stream(),
             values(ComputedTimes.of(options)))
         .flatMap(values -> values);
+  }
+
+  /** Returns the ids of the tasks whose {@code effect_stands} an expression reads. */
+  public static SortedSet<String> askedEffects(Workflow workflow) {
+    Expr.Segment field = new Expr.Segment.Name(EFFECT_STANDS);
+    SortedSet<String> asked = new TreeSet<>();
+    expressions(workflow).stream()
+        .flatMap(expression -> ReadPaths.of(expression).stream())
+        .filter(path -> path.segments().indexOf(field) == 1)
+        .forEach(path -> asked.add(path.head()));
+    asked.retainAll(
+        workflow.allSteps().stream().filter(Step.Task.class::isInstance).map(Step::id).toList());
+    return asked;
   }
 }

@@ -46,6 +46,7 @@ public final class FlowWarnings {
     new EffectSlips(flow, reads, surroundings, slips).find(early);
     new StartSlips(flow, reads, surroundings, slips).find();
     new RoundSlips(flow, slips).find();
+    new BalanceSlips(flow, slips).find();
     new AnswerSlips(flow, surroundings, slips).find();
     return slips.list();
   }

@@ -243,6 +243,9 @@ public enum DiagnosticCode {
   START_SUGGESTED("R812", "a rule runs and signals a workflow without start"),
   BAD_READING_TASK("R816", "a task does not fit the built-in table.get or workers.list"),
   EARLIER_MEANING("R820", "a stored item keeps the results of an earlier release"),
+  FINISH_CUTS_ROUND("R835", "a finish stands between two tasks of a round with carry"),
+  STATUS_OF_UNDONE("R836", "the status of a task stays completed after its undo"),
+  CARRY_NOT_STRICT("R837", "a loop carries values without strict values"),
   ANSWER_OF_ANOTHER("R840", "a wait can take the answer to another approval"),
   SIGNAL_OF_ANOTHER_ELEMENT("R841", "a wait can take the signal of another element"),
   ANSWER_OF_RULE_AMBIGUOUS("R842", "a rule cannot tell an approval which wait it answers");

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.check.Checker;
 import io.distric.dsl.check.Sources;
+import io.distric.dsl.lint.LintBudget;
+import io.distric.dsl.lint.Linter;
 import io.distric.dsl.source.Diagnostic;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -59,6 +61,10 @@ final class PedanticWarningsTest {
           R807 | wait e: signal("end") with { undo_on: ["end"] } while { HOLD task t: bank.pay %s } | { n: 1 } | undo { task u: x.y }
           R807 | wait e: signal("end") while { workflow k: %s } | pays | holds
           R807 | wait e: signal("end") finish no: {} after e if e.result.last task s: x.y after no task t: bank.pay %s | { n: 1 } | after no
+          R835 | CARRY r.n + 1 PAID task t: %s after p finish no: {} after t if t.result.last task s: x.y after no } | x.y | core.echo { last: p.result.last }
+          R835 | CARRY r.n + 1 PAID task t: x.y after p %s } | finish no: {} after t if t.result.last task s: x.y after no | task s: x.y after t finish no: {} after s if t.result.last
+          R836 | CARRY r.n + (%s ? 1 : 0) wait e: signal("a", "b") with { undo_on: ["b"] } while { HOLD } } | hold.status == "completed" | hold.effect_stands
+          R836 | wait e: signal("a", "b") with { undo_on: ["b"] } while { HOLD } output { v: hold.status == "completed" and %s } | input.x | e.signal == "a"
           """)
   void shouldTellASlipFromItsCorrection(String code, String steps, String wrong, String right) {
     assertEquals(List.of(code), codes(steps.formatted(wrong)));
@@ -105,6 +111,16 @@ final class PedanticWarningsTest {
 
     assertEquals(List.of("R804"), codes(steps.formatted("R803")));
     assertEquals(List.of(), codes(steps.formatted("R804")));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, 1", "\"all\", 0"})
+  void shouldAskForStrictValuesBesideACarry(String strict, long expected) {
+    Model model = model("defaults { strict_values: " + strict + " } CARRY r.n + AMOUNT PAID }", "");
+
+    List<Diagnostic> found = Linter.lint(model, Sources.of("a.distric"), LintBudget.standard());
+
+    assertEquals(expected, found.stream().filter(it -> it.code().equals("R837")).count());
   }
 
   private static List<String> codes(String steps) {

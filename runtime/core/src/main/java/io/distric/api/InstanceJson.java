@@ -58,7 +58,7 @@ public final class InstanceJson {
         instance,
         waitingFor,
         AttemptLogs.of(instance),
-        more.andThen(_ -> effects(out, StandingEffects.of(instance))));
+        more.andThen(_ -> effects(out, instance)));
   }
 
   private void write(
@@ -128,11 +128,16 @@ public final class InstanceJson {
     out.endList();
   }
 
-  private static void effects(JsonText out, @Nullable StandingEffects effects) {
+  private static void effects(JsonText out, InstanceRecord instance) {
+    effects(out, "standing_effects", StandingEffects.of(instance));
+    effects(out, "uncounted_effects", StandingEffects.uncounted(instance));
+  }
+
+  private static void effects(JsonText out, String name, @Nullable StandingEffects effects) {
     if (effects == null) {
       return;
     }
-    out.name("standing_effects").object().name("listed").list();
+    out.name(name).object().name("listed").list();
     for (StandingEffects.Listed effect : effects.listed()) {
       out.object().name("step").text(effect.step());
       out.optional("idempotency_key", effect.key().isEmpty() ? null : effect.key());

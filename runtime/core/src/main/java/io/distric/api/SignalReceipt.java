@@ -25,6 +25,9 @@ public record SignalReceipt(
   /** The beginning of the reason for which a restart refuses a repeated answer. It is stored. */
   public static final String REPEATED_ANSWER = "a repetition does not answer an approval: ";
 
+  /** The beginning of the reason for which a restart does not get a signal whose effects stand. */
+  public static final String WITHHELD = "check_effects: ";
+
   private static final SignalStatus[] STATUSES = SignalStatus.values();
 
   /** Is stored instead of the status {@code REFUSED} if a reason follows. */
@@ -50,6 +53,11 @@ public record SignalReceipt(
   /** Returns whether a restart has refused the signal, because it would answer an approval. */
   public boolean isRepeatedAnswer() {
     return reason != null && reason.startsWith(REPEATED_ANSWER);
+  }
+
+  /** Returns whether a restart has not got the signal, because it would repeat an effect. */
+  public boolean isWithheld() {
+    return reason != null && reason.startsWith(WITHHELD);
   }
 
   /** Writes the signals of a receipt. Writes nothing if there are none. */

@@ -47,7 +47,15 @@ public record StandingEffects(List<Listed> listed, long more, boolean undoable) 
 
   /** Returns the effects of an instance; null if it has no record of them, and in lists. */
   public static @Nullable StandingEffects of(InstanceRecord instance) {
-    byte[] stored = instance.fields().bytes(TaggedFields.Field.EFFECTS);
+    return read(instance.fields().bytes(TaggedFields.Field.EFFECTS));
+  }
+
+  /** Returns those of the rounds that the carried values do not include; null if there are none. */
+  public static @Nullable StandingEffects uncounted(InstanceRecord instance) {
+    return read(instance.fields().bytes(TaggedFields.Field.UNCOUNTED_EFFECTS));
+  }
+
+  private static @Nullable StandingEffects read(byte @Nullable [] stored) {
     if (stored == null) {
       return null;
     }
@@ -66,6 +74,15 @@ public record StandingEffects(List<Listed> listed, long more, boolean undoable) 
 
   /** Adds the effects to the record of an instance. */
   public InstanceRecord addTo(InstanceRecord instance) {
+    return write(instance, TaggedFields.Field.EFFECTS);
+  }
+
+  /** Adds the effects to the record of an instance, for {@link #uncounted}. */
+  public InstanceRecord addAsUncounted(InstanceRecord instance) {
+    return write(instance, TaggedFields.Field.UNCOUNTED_EFFECTS);
+  }
+
+  private InstanceRecord write(InstanceRecord instance, TaggedFields.Field field) {
     WireWriter out = new WireWriter(16 + 64 * listed.size());
     out.varint(listed.size());
     for (Listed effect : listed) {
@@ -77,7 +94,6 @@ public record StandingEffects(List<Listed> listed, long more, boolean undoable) 
     }
     out.varint(more);
     out.flag(undoable);
-    return instance.with(
-        instance.fields().withBytes(TaggedFields.Field.EFFECTS, out.toByteArray()));
+    return instance.with(instance.fields().withBytes(field, out.toByteArray()));
   }
 }

@@ -104,7 +104,12 @@ public final class Starter {
             .with(Field.STARTER_UNIDENTIFIED, ended.text(Field.STARTER_UNIDENTIFIED))
             .with(Field.RETRIED_BY, retriedBy);
     for (Field field :
-        List.of(Field.PROTECTIONS, Field.BATCH_SENDERS, Field.DETACHED_STARTS, Field.KEY_OWNER)) {
+        List.of(
+            Field.PROTECTIONS,
+            Field.BATCH_SENDERS,
+            Field.DETACHED_STARTS,
+            Field.KEY_OWNER,
+            Field.SIGNAL_EFFECTS)) {
       byte[] value = ended.bytes(field);
       fields = value == null ? fields : fields.withBytes(field, value);
     }

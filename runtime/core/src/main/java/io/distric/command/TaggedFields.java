@@ -128,6 +128,16 @@ public final class TaggedFields {
     SENT_INPUTS(165),
     /** The effects of an instance that stand, see {@code StandingEffects}. */
     EFFECTS(180),
+    /** Those of its effects whose rounds the carried values do not include. */
+    UNCOUNTED_EFFECTS(330),
+    /** The effects of the signals of ended instances, see {@code SignalEffects}. */
+    SIGNAL_EFFECTS(331),
+    /** Present if a restart takes repeated signals although their effects stand. */
+    RESEND_SIGNALS(332),
+    /**
+     * Why the restart of an instance has not got a repeated signal, in the result of that signal.
+     */
+    WITHHELD_SIGNAL(333),
     /** The detached starts of an ended instance and of those before it, which a restart omits. */
     DETACHED_STARTS(190),
     /**

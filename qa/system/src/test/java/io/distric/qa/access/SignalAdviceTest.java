@@ -1,6 +1,7 @@
 package io.distric.qa.access;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.qa.fixtures.LocalCluster;
@@ -10,6 +11,7 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -63,6 +65,17 @@ final class SignalAdviceTest {
         wait ok: signal("signed") with { roles: ["admin"] }
         wait end: 1h after ok
         state { paid: 0 }
+      }
+      rule charged { when type == "charged"  signal card.paid { amount: amount } with { key: loan } }
+      workflow card {
+        key input.id
+        repeat rounds: until false with { max: 100 } {
+          carry paid: 0 then rounds.paid + payment.result.amount
+          wait payment: signal("paid")
+          task post: core.noop after payment undo { task back: core.noop }
+          fail unlucky: "13" after post if payment.result.amount == 13
+        }
+        state { paid: rounds.paid }
       }
       workflow outer { workflow account: loan { id: input.id, lucky: input.lucky } }
       """;
@@ -206,6 +219,61 @@ final class SignalAdviceTest {
       JsonObject answer = new JsonObject(api.run(0, api.admin, command).out());
       assertEquals(second, answer.getString("workflow_instance_id"));
       assertEquals(JsonObject.of("paid", 10), answer.getJsonObject("state"));
+    }
+  }
+
+  @Test
+  void shouldWithholdPaymentsWhoseBookingsStandUntilARestartAsksForThem() throws Exception {
+    // given
+    String first = open("card", "g");
+    Payer payer = new Payer("id", "g", first);
+    assertEquals("used done 10", payer.pay(10));
+    assertEquals("interrupted wait 10", send("charged", "g", 13, "g13"));
+    String restart = "instance restart %s -d {\"id\":\"g\"} ";
+    String preview = api.run(0, api.admin, restart.formatted(first) + "--dry-run").out();
+    assertTrue(preview.contains("withheld rounds[*].post (paid)"), preview);
+    assertTrue(preview.contains("forget rounds (the value rounds.paid)"), preview);
+    assertTrue(preview.contains("uncounted rounds[1].post"), preview);
+    assertFalse(
+        api.run(0, api.admin, restart.formatted(first) + "--undo --dry-run")
+            .out()
+            .contains("withheld"));
+
+    // when
+    var started = api.run(0, api.admin, restart.formatted(first) + "-o json");
+
+    // then
+    assertTrue(started.err().contains("check_effects: 'paid'"), started.err());
+    assertEquals("interrupted check_effects", payer.pay(10));
+    assertEquals("interrupted check_effects", send("charged", "g", 13, "g13"));
+    String signal = "instance signal " + first + " paid --idempotency-key g10 -d {\"amount\":10}";
+    assertTrue(api.run(0, api.admin, signal).err().contains("check_effects"));
+    String second = new JsonObject(started.out()).getString("workflow_instance_id");
+    api.run(0, api.admin, "instance cancel " + second);
+    api.run(0, api.admin, restart.formatted(second) + "--resend-signals");
+    assertEquals("used done 10", payer.pay(10));
+  }
+
+  @Test
+  void shouldNameTheBookingThatASkippedLoopDoesNotCount() throws Exception {
+    // given
+    String instance = open("card", "h");
+    assertEquals("interrupted wait 0", send("charged", "h", 13, "h13"));
+    String skip = "instance retry " + instance + " --skip ";
+    assertFalse(api.run(0, api.admin, skip + "unlucky --dry-run").out().contains("uncounted"));
+    assertTrue(
+        api.run(0, api.admin, skip + "rounds --dry-run")
+            .out()
+            .contains("uncounted rounds[0].post"));
+
+    // when
+    String warnings = api.run(0, api.admin, skip + "rounds").err();
+
+    // then
+    assertTrue(warnings.contains("their rounds: rounds[0].post"), warnings);
+    assertEquals("interrupted check_effects 0", send("charged", "h", 13, "h13"));
+    for (String command : List.of("instance show ", "instance why ")) {
+      assertTrue(api.run(0, api.admin, command + instance).out().contains("include their rounds"));
     }
   }
 

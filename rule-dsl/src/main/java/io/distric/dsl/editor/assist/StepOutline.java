@@ -131,7 +131,10 @@ record StepOutline(Phrase phrase, @Nullable StepOutline outer) {
     return Stream.concat(
         IntStream.range(0, in.size())
             .filter(i -> in.at(i + 1).is(".") && !in.at(i - 1).is("."))
-            .filter(i -> in.at(i + 2).is("result", "status", "error", "signal", "sender"))
+            .filter(
+                i ->
+                    in.at(i + 2)
+                        .is("result", "status", "error", "signal", "sender", "effect_stands"))
             .mapToObj(i -> in.at(i).name()),
         in.terms().stream().flatMap(it -> readSteps(it.inner())));
   }

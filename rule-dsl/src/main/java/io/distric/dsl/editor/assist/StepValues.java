@@ -32,6 +32,11 @@ record StepValues(Declarations declarations) {
     if (!step.signals().isEmpty()) {
       fields.add(new Field("signal", Shape.ofTexts(step.signals()), "The name of the signal."));
       fields.add(new Field("sender", "The client that sent the signal."));
+    } else if (step.is("task")) {
+      fields.add(
+          new Field(
+                  "effect_stands", "Whether its effect is certain or possible, and was not undone.")
+              .ranked(2));
     } else if (step.is("repeat")) {
       fields.add(new Field("round", "The number of the round."));
       step.inner()

@@ -31,7 +31,7 @@ final class NameProposalsTest {
       List.of(
           ("ok not-ok parcel.arrived rated pay refund answer route pause ship ask arrival a b c d e"
                   + " result status error sender signal round code message body task id started_by"
-                  + " yes note total days name labels lost_at")
+                  + " yes note total days name labels lost_at effect_stands")
               .split(" "));
 
   @ParameterizedTest

@@ -37,7 +37,9 @@ public final class InstanceHandle {
     /** First undoes the effects of the failed instance, as {@link #undoAndRestart} does. */
     UNDO,
     /** Confirms that detached instances stay as they are, although they depend on changed input. */
-    KEEP_DETACHED
+    KEEP_DETACHED,
+    /** The new instance also gets the repeated signals whose effects stand. */
+    RESEND_SIGNALS
   }
 
   InstanceHandle(Transport transport, String id) {

@@ -174,6 +174,11 @@ public record Construct(
               Schedule.class,
               it -> computesTime(it.options())),
           step(EngineFeature.CONDITIONS_AND_FAIL, "fail", Step.Fail.class::isInstance),
+          item(
+              EngineFeature.CUT_ROUNDS,
+              "effect_stands",
+              Workflow.class,
+              it -> !WorkflowConstants.askedEffects(it).isEmpty()),
           step(EngineFeature.FINISH, "finish", Step.Finish.class::isInstance),
           item(
               EngineFeature.ROUND_REPLIES,

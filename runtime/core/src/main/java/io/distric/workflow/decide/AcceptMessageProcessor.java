@@ -85,15 +85,27 @@ final class AcceptMessageProcessor {
   /** Returns the receipt of a repeated message, whose signals can reach restarts. */
   private Outcome sendAgain(RuleSignals sent, Outcome.Accepted first, Decider decider) {
     Outcome.Accepted receipt = sent.sendAgain(first, decider);
-    if (!receipt.equals(first)) {
+    Outcome.Accepted stored = withoutWithheld(first, receipt);
+    if (!stored.equals(first)) {
       var _ =
           decider.decide(
               decision ->
                   decision.change(
                       state.dedup,
-                      new DedupWindow.Resent(message.client(), message.messageId(), receipt)));
+                      new DedupWindow.Resent(message.client(), message.messageId(), stored)));
     }
     return receipt;
+  }
+
+  /** A withheld signal keeps its earlier result, because a later restart can ask for it. */
+  private static Outcome.Accepted withoutWithheld(Outcome.Accepted first, Outcome.Accepted again) {
+    Outcome.Accepted stored = again;
+    for (int i = 0; i < again.signals().size(); i++) {
+      if (again.signals().get(i).isWithheld()) {
+        stored = stored.withSignal(i, first.signals().get(i));
+      }
+    }
+    return stored;
   }
 
   private void decide(Decision decision) {

@@ -4,6 +4,7 @@ import io.distric.command.Command.SendSignal;
 import io.distric.command.EngineFeature;
 import io.distric.workflow.decide.draft.Decision;
 import io.distric.workflow.decide.draft.EntryContext;
+import io.distric.workflow.decide.effects.WithheldSignals;
 import io.distric.workflow.decide.signals.SignalAdmission;
 import io.distric.workflow.decide.signals.SignalDelivery;
 import io.distric.workflow.outcome.Outcome;
@@ -59,6 +60,9 @@ final class SignalProcessor {
         command.afterRestart() && decision.has(EngineFeature.SIGNAL_ADVICE)
             ? SignalAdmission.refusalAfterRestart(state, receiver, signal)
             : null;
+    if (refusal == null && command.afterRestart()) {
+      refusal = WithheldSignals.refusal(decision, receiver, signal.name(), signalId);
+    }
     if (refusal != null) {
       decision.reject(Outcome.Reason.NOT_POSSIBLE, refusal);
       return;

@@ -1,6 +1,10 @@
 package io.distric.workflow.outcome;
 
+import io.distric.api.StandingEffects;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Something that happens to an instance at a move, a repair, a retry or a restart.
@@ -49,6 +53,13 @@ public record MoveEffect(
     MISSING,
     /** A retry forgets rounds, carried values or signals. The detail names them. */
     FORGET,
+    /** An effect stands, but the carried values do not include its round. The detail is its key. */
+    UNCOUNTED,
+    /**
+     * A repeated signal does not reach the new instance, which would repeat this task. The detail
+     * is its name.
+     */
+    WITHHELD,
     /** The operator accepts a doubt about effects that have no record. The detail names it. */
     DOUBT,
     /** A new instance runs a task again whose effect stands. */
@@ -89,5 +100,18 @@ public record MoveEffect(
             + value
             + ", which is missing; a ?? after it gives its fallback, as in the first round";
     return new MoveEffect(Kind.MISSING, loop, detail, 0, 0, value);
+  }
+
+  /** Returns the effects of the kind {@link Kind#UNCOUNTED}. */
+  public static List<MoveEffect> uncounted(@Nullable StandingEffects effects) {
+    if (effects == null) {
+      return List.of();
+    }
+    List<MoveEffect> all = new ArrayList<>();
+    effects.listed().forEach(it -> all.add(new MoveEffect(Kind.UNCOUNTED, it.step(), it.key())));
+    if (effects.more() > 0) {
+      all.add(new MoveEffect(Kind.UNCOUNTED, "", effects.more() + " effects that are not listed"));
+    }
+    return all;
   }
 }

@@ -6,6 +6,7 @@ import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.Schema;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.compile.CompiledExpression;
+import io.distric.dsl.expand.WorkflowConstants;
 import io.distric.dsl.source.Span;
 import io.distric.dsl.task.SchedulingOptions;
 import io.distric.dsl.task.TaskDescriptions;
@@ -49,6 +50,9 @@ public final class WorkflowPlan {
 
   /** Whether an expression reads {@code message}. Only then, instances store the message. */
   public final boolean readsMessage;
+
+  /** The ids of the tasks whose {@code effect_stands} an expression reads. */
+  public final Set<String> askedEffects;
 
   /** Computes the output of a workflow, or the reply of a round. */
   public final @Nullable Binding output;
@@ -129,6 +133,7 @@ public final class WorkflowPlan {
     this.defaults = source.taskDefaults();
     this.compensates = source.onFailure().map(Workflow.OnFailure::compensate).orElse(false);
     this.readsMessage = readsMessage;
+    this.askedEffects = WorkflowConstants.askedEffects(source);
     this.output = output;
     this.values = values;
     this.state = state;

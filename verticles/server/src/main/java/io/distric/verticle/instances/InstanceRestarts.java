@@ -50,6 +50,7 @@ final class InstanceRestarts {
   private final InstanceQueries queries;
   private final byte[] input;
   private final boolean keepsDetached;
+  private final boolean resendsSignals;
   private final Client client;
   private final Consumer<String> warnings;
 
@@ -58,8 +59,9 @@ final class InstanceRestarts {
    *
    * @param input the whole input, a JSON object
    * @param keepsDetached whether detached instances may stay although they depend on changed input
+   * @param resendsSignals whether the new instance takes repeated signals whose effects stand
    */
-  record Order(byte[] input, boolean keepsDetached) {}
+  record Order(byte[] input, boolean keepsDetached, boolean resendsSignals) {}
 
   /**
    * Creates the restart.
@@ -78,6 +80,7 @@ final class InstanceRestarts {
     this.queries = queries;
     this.input = order.input();
     this.keepsDetached = order.keepsDetached();
+    this.resendsSignals = order.resendsSignals();
     this.client = client;
     this.warnings = warnings;
   }
@@ -148,7 +151,7 @@ final class InstanceRestarts {
           effects,
           instances.previewOfDeadLetter(ended.id(), new Retry.UndoOnly(), false, client));
     }
-    return effects.list(undo);
+    return effects.list(undo, resendsSignals);
   }
 
   private static void requireUndoable(
@@ -253,7 +256,14 @@ final class InstanceRestarts {
               "instance %s was not started again, because instance %s with its business key is open"
                   .formatted(source.id(), started.value().id())));
     }
-    effects.warnings().forEach(warnings);
+    boolean resends = started.value().fields().text(Field.RESEND_SIGNALS) != null;
+    if (resendsSignals && !resends) {
+      throw Instances.refused(
+          shown,
+          "was already started again without --resend-signals; cancel instance %s, and restart that one"
+              .formatted(started.value().id()));
+    }
+    effects.warnings(resends).forEach(warnings);
     return started;
   }
 
@@ -271,9 +281,16 @@ final class InstanceRestarts {
   }
 
   private Receipt send(InstanceRecord ended, TaggedFields more) {
+    if (resendsSignals && !queries.supports(EngineFeature.WITHHELD_SIGNALS)) {
+      throw Instances.refused(
+          ended,
+          "cannot use --resend-signals before 'distric cluster finish-upgrade'; until then, each"
+              + " restart gets all repeated signals");
+    }
+    TaggedFields fields = more.with(Field.RESEND_SIGNALS, resendsSignals ? "" : null);
     try {
       return instances.startAgain(
-          ended, input, more.withBytes(Field.EARLIER_INPUT, ended.input()), client);
+          ended, input, fields.withBytes(Field.EARLIER_INPUT, ended.input()), client);
     } catch (RefusedException e) {
       throw e.problem().code().equals(ProblemCode.KEY_REUSED.code())
           ? new RefusedException(

@@ -168,7 +168,12 @@ public final class InstanceRoutes implements Routes {
   static InstanceRecord visibleTo(Client client, InstanceRecord instance) {
     StandingEffects effects =
         client.scope().workflows().isLimited() ? StandingEffects.of(instance) : null;
-    return effects == null ? instance : effects.withoutChildren().addTo(instance);
+    if (effects == null) {
+      return instance;
+    }
+    InstanceRecord visible = effects.withoutChildren().addTo(instance);
+    StandingEffects uncounted = StandingEffects.uncounted(instance);
+    return uncounted == null ? visible : uncounted.withoutChildren().addAsUncounted(visible);
   }
 
   private WorkerSupply supply() {

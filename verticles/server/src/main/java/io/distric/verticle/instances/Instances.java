@@ -30,10 +30,12 @@ import io.distric.verticle.repair.RestartEffects;
 import io.distric.verticle.repair.UnrecordedEffects;
 import io.distric.workflow.DetachedInstances;
 import io.distric.workflow.InstanceQueries;
+import io.distric.workflow.RestartLosses;
 import io.distric.workflow.outcome.MoveEffect;
 import io.distric.workflow.outcome.MovePreview;
 import io.distric.workflow.state.instance.InstanceIds;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -245,7 +247,7 @@ public final class Instances {
       return previewOfDeadLetter(id, Retry.from(from), confirmed, client);
     }
     requireFirst(startAgain(failed, failed.input(), TRIAL, client), failed, "cannot start again");
-    return effectsOfNewStart(failed, failed, failed.input(), client).list(false);
+    return effectsOfNewStart(failed, failed, failed.input(), client).list(false, false);
   }
 
   private static boolean isUndone(InstanceRecord instance) {
@@ -315,7 +317,19 @@ public final class Instances {
             ? Set.of()
             : DetachedInstances.reachedBy(
                 workflows.apply(source.workflow()), DefinitionReader::read, source.input(), input);
-    return new RestartEffects(shown, InstanceRoutes.visibleTo(client, shown), detached, reached);
+    RestartLosses lost = losses(source);
+    List<MoveEffect> losses = new ArrayList<>(lost.forgotten());
+    if (queries.supports(EngineFeature.WITHHELD_SIGNALS)) {
+      losses.addAll(lost.withheld(input));
+    }
+    List<MoveEffect> named =
+        client.scope().workflows().isLimited() ? lost.withoutChildren(losses) : losses;
+    return new RestartEffects(
+        shown, InstanceRoutes.visibleTo(client, shown), detached, reached, named);
+  }
+
+  private RestartLosses losses(InstanceRecord ended) {
+    return new RestartLosses(ended, workflows.apply(ended.workflow()), DefinitionReader::read);
   }
 
   /** An engine of a lower level would take a {@link #TRIAL} for a real start. */
@@ -365,6 +379,9 @@ public final class Instances {
             .with(Field.KEY_LIMIT, ended.fields().text(Field.KEY_LIMIT));
     if (queries.supports(EngineFeature.ERASURE)) {
       fields = fields.with(Batch.ofRestart(ended.fields()));
+    }
+    if (RestartLosses.lacksTraces(ended) && queries.supports(EngineFeature.WITHHELD_SIGNALS)) {
+      fields = losses(ended).addTo(fields);
     }
     InboundMessage message =
         new InboundMessage(

@@ -50,6 +50,7 @@ record OperatorRoutes(
 
   private static final String DRY_RUN = "dry_run";
   private static final String KEEP_DETACHED = "keep_detached";
+  private static final String RESEND_SIGNALS = "resend_signals";
 
   @Override
   public void bind(Handlers handlers) {
@@ -92,7 +93,7 @@ record OperatorRoutes(
       InstanceRecord ended = instances.local(id);
       instances
           .effectsOfNewStart(ended, ended, ended.input(), call.client())
-          .warnings()
+          .warnings(false)
           .forEach(call.warnings()::add);
     }
     Losses.warnings(effects).forEach(call.warnings()::add);
@@ -219,7 +220,7 @@ record OperatorRoutes(
 
   private void restart(Call call) {
     UUID id = PathIds.parse(call.pathParam("id"));
-    Set<String> keys = Set.of("input", "undo", KEEP_DETACHED, DRY_RUN);
+    Set<String> keys = Set.of("input", "undo", KEEP_DETACHED, RESEND_SIGNALS, DRY_RUN);
     JsonBody.read(call, BYTES_MAX, keys, threads, body -> restart(call, id, body));
   }
 
@@ -231,7 +232,8 @@ record OperatorRoutes(
     InstanceRecord ended = instances.find(within(call, id));
     boolean undo = flag(body, "undo");
     InstanceRestarts.Order order =
-        new InstanceRestarts.Order(body.json("input"), flag(body, KEEP_DETACHED));
+        new InstanceRestarts.Order(
+            body.json("input"), flag(body, KEEP_DETACHED), flag(body, RESEND_SIGNALS));
     InstanceRestarts restart = instances.restarts(order, call.client(), call.warnings()::add);
     if (flag(body, DRY_RUN)) {
       List<MoveEffect> effects = restart.preview(id, undo);
@@ -243,7 +245,8 @@ record OperatorRoutes(
     warnings.ofRestart(ended).ifPresent(call.warningsWithoutData()::add);
     String what =
         "done: %s instance %s with a changed input as %s"
-            .formatted(undo ? "undo and restart" : "restart", id, started.value().id());
+                .formatted(undo ? "undo and restart" : "restart", id, started.value().id())
+            + (order.resendsSignals() ? ", with all repeated signals" : "");
     AuditedActions.describe(
         call, List.of(what + (order.keepsDetached() ? ", and keep its detached instances" : "")));
     return answers.json(call, started);

@@ -166,7 +166,7 @@ record SignalRoutes(
 
   private JsonText json(Call call, Changed<InstanceRecord> sent, StateWaits.Answer answer)
       throws IOException {
-    InstanceRecord instance = Objects.requireNonNull(answer.instance());
+    InstanceRecord instance = Objects.requireNonNullElse(answer.instance(), sent.value());
     return isReader(call)
         ? PositionJson.add(answers.json(call, instance, answer::writeTo), sent.position())
         : answers.plainJson(new Changed<>(withoutData(instance), sent.position()), answer::writeTo);

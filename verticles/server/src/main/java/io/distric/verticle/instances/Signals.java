@@ -4,9 +4,11 @@ import io.distric.access.NamePatterns;
 import io.distric.api.InstanceRecord;
 import io.distric.api.Problem;
 import io.distric.api.ProblemCode;
+import io.distric.api.SignalReceipt;
 import io.distric.api.Status;
 import io.distric.command.Command;
 import io.distric.command.EngineFeature;
+import io.distric.command.TaggedFields.Field;
 import io.distric.dsl.source.Suggestion;
 import io.distric.verticle.gateway.Changed;
 import io.distric.verticle.gateway.PartitionGateway;
@@ -126,7 +128,30 @@ public final class Signals {
         return new Changed<>(instances.local(id), position);
       }
     }
-    return repeat(receiver, signal);
+    try {
+      return repeat(receiver, signal);
+    } catch (RefusedException refused) {
+      return withheld(receiver, signal, refused);
+    }
+  }
+
+  /**
+   * A signal that a restart does not get is a duplicate, and no error that its sender could mend.
+   */
+  private Changed<InstanceRecord> withheld(
+      Receiver receiver, Signal signal, RefusedException refused) throws IOException {
+    String reason = refused.problem().detail();
+    if (!reason.startsWith(SignalReceipt.WITHHELD)) {
+      throw refused;
+    }
+    UUID last = lastReceiver(receiver, signal);
+    Optional<InstanceRecord> old = queries.find(last);
+    InstanceRecord got =
+        old.isPresent()
+            ? old.get()
+            : instances.local(RestartChain.restartsOf(queries, last).getLast());
+    return new Changed<>(
+        got.with(got.fields().with(Field.WITHHELD_SIGNAL, reason)), gateway.position());
   }
 
   /** Returns the instance that has got a repeated signal. A restart gets the signal once more. */
@@ -201,6 +226,10 @@ public final class Signals {
 
   /** Returns a warning if the instance that has got a signal was restarted without it. */
   Optional<String> warningOfRestart(InstanceRecord got) throws IOException {
+    String withheld = got.fields().text(Field.WITHHELD_SIGNAL);
+    if (withheld != null) {
+      return Optional.of(withheld);
+    }
     List<UUID> restarts =
         got.completedAt() == 0 ? List.of() : RestartChain.of(queries, got).restarts();
     return restarts.isEmpty()

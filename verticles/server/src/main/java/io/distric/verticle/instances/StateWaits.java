@@ -70,6 +70,10 @@ public final class StateWaits {
     /** The answer if this node cannot tell how far the instance is. */
     public static final Answer UNKNOWN = withoutInstance(TIMEOUT, SignalAdvice.WAIT);
 
+    /** The answer if a restart does not get a repeated signal, because its effects stand. */
+    private static final Answer WITHHELD =
+        withoutInstance("interrupted", SignalAdvice.CHECK_EFFECTS);
+
     private static Answer withoutInstance(String outcome, @Nullable SignalAdvice advice) {
       return new Answer(outcome, null, null, advice, List.of(), null);
     }
@@ -127,6 +131,9 @@ public final class StateWaits {
       String key,
       long timeoutMillis,
       BooleanSupplier abandoned) {
+    if (receiver.fields().text(Field.WITHHELD_SIGNAL) != null) {
+      return Future.succeededFuture(Answer.WITHHELD);
+    }
     Sent sent = sent(receiver, byKey, Signal.idOfKey(client.name(), key));
     return new Wait(client, sent, abandoned).begin(timeoutMillis);
   }
@@ -139,6 +146,9 @@ public final class StateWaits {
    */
   public Future<Answer> ofMessage(
       Client client, Receipt receipt, long timeoutMillis, BooleanSupplier abandoned) {
+    if (receipt.signals().stream().anyMatch(SignalReceipt::isWithheld)) {
+      return Future.succeededFuture(Answer.WITHHELD);
+    }
     MessageWait wait = new MessageWait(client, timeoutMillis, abandoned);
     wait.follow(receipt);
     return wait.answer.future();

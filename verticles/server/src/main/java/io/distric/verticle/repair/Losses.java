@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
@@ -51,11 +52,11 @@ public final class Losses {
 
   /** Returns the effects that add, drop or forget values of loops or signals, and the doubts. */
   public static List<MoveEffect> among(List<MoveEffect> effects) {
-    Set<Kind> kinds = EnumSet.of(Kind.CARRY, Kind.MISSING, Kind.FORGET, Kind.DOUBT);
+    Set<Kind> kinds = EnumSet.of(Kind.CARRY, Kind.MISSING, Kind.FORGET, Kind.DOUBT, Kind.UNCOUNTED);
     return effects.stream().filter(it -> kinds.contains(it.kind())).toList();
   }
 
-  /** Returns at most three warnings, since an answer has only room for a few. */
+  /** Returns at most four warnings, since an answer has only room for a few. */
   public static List<String> warnings(List<MoveEffect> effects) {
     List<String> warnings = new ArrayList<>();
     List<String> doubts = texts(effects, Kind.DOUBT, MoveEffect::detail);
@@ -78,7 +79,18 @@ public final class Losses {
               + joined(forgotten, "; ")
               + ". Forgotten signals need new keys or ids if you send them again");
     }
+    warningOfUncounted(effects).ifPresent(warnings::add);
     return warnings;
+  }
+
+  static Optional<String> warningOfUncounted(List<MoveEffect> effects) {
+    List<String> places =
+        texts(effects, Kind.UNCOUNTED, it -> it.step().isEmpty() ? it.detail() : it.step());
+    return places.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            "these effects stand, but the carried values do not include their rounds: "
+                + joined(places, ", "));
   }
 
   private static List<String> texts(

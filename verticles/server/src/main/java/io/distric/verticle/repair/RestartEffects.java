@@ -34,6 +34,9 @@ public final class RestartEffects {
 
   private final List<MoveEffect> kept;
 
+  /** The uncounted effects, forgotten values and withheld signals. */
+  private final List<MoveEffect> losses;
+
   /**
    * Describes a new start.
    *
@@ -41,10 +44,19 @@ public final class RestartEffects {
    * @param visible the same instance as the client may see it
    * @param detached the ids of its detached instances
    * @param reached the ids of the detached steps that the changed input reaches
+   * @param losses the values and signals that the new instance does not get
    */
   public RestartEffects(
-      InstanceRecord ended, InstanceRecord visible, List<String> detached, Set<String> reached) {
+      InstanceRecord ended,
+      InstanceRecord visible,
+      List<String> detached,
+      Set<String> reached,
+      List<MoveEffect> losses) {
     this.ended = ended;
+    this.losses =
+        Stream.concat(
+                MoveEffect.uncounted(StandingEffects.uncounted(visible)).stream(), losses.stream())
+            .toList();
     Set<String> ids = Set.copyOf(detached);
     StandingEffects all = StandingEffects.of(visible);
     this.standing =
@@ -99,8 +111,9 @@ public final class RestartEffects {
    * Returns the answer to a dry run.
    *
    * @param undo whether the undo tasks run first
+   * @param resends whether the new instance takes all repeated signals
    */
-  public List<MoveEffect> list(boolean undo) {
+  public List<MoveEffect> list(boolean undo, boolean resends) {
     List<MoveEffect> effects = new ArrayList<>(kept.stream().limit(LISTED_MAX).toList());
     if (kept.size() > LISTED_MAX) {
       effects.add(more((kept.size() - LISTED_MAX) + " more detached instances are not listed"));
@@ -113,8 +126,22 @@ public final class RestartEffects {
         effects.add(more(standing.more() + " more effects stand"));
       }
     }
+    losses.stream()
+        .filter(it -> !(resends && it.kind() == Kind.WITHHELD) && !(undo && isUndone(it)))
+        .forEach(effects::add);
     effects.add(new MoveEffect(Kind.START, "", "a new instance"));
     return effects;
+  }
+
+  /** Returns whether the undo before the new start removes the effects that a loss is about. */
+  private boolean isUndone(MoveEffect loss) {
+    List<StandingEffects.Listed> effects =
+        listed(standing).filter(it -> stepIds(it.step()).equals(stepIds(loss.step()))).toList();
+    return !effects.isEmpty() && effects.stream().noneMatch(it -> it.undo().isEmpty());
+  }
+
+  private static String stepIds(String place) {
+    return place.replaceAll("\\[[0-9*]+]", "");
   }
 
   private static MoveEffect effect(StandingEffects.Listed effect, boolean undo) {
@@ -156,16 +183,33 @@ public final class RestartEffects {
   }
 
   /** Returns the warnings for the answer to the new start. */
-  public List<String> warnings() {
+  public List<String> warnings(boolean resends) {
     return Stream.of(
             outdated()
                 .map(
                     list ->
                         "these detached instances stay, and do not get the changed input: " + list),
             listOf(Kind.KEEP).map(list -> "these detached instances stay as they are: " + list),
-            warningOfEffects())
+            warningOfEffects(),
+            warningOfSignals(resends),
+            Losses.warningOfUncounted(losses))
         .flatMap(Optional::stream)
         .toList();
+  }
+
+  private Optional<String> warningOfSignals(boolean resends) {
+    List<String> names =
+        losses.stream()
+            .filter(it -> it.kind() == Kind.WITHHELD)
+            .map(it -> "'" + it.detail() + "'")
+            .distinct()
+            .toList();
+    String text =
+        resends
+            ? "repetitions of these signals reach the new instance, although their effects stand: "
+            : "without --resend-signals, the new instance gets no repetitions of these signals if"
+                + " their effects stand; their senders get check_effects: ";
+    return names.isEmpty() ? Optional.empty() : Optional.of(text + Losses.joined(names, ", "));
   }
 
   private Optional<String> listOf(Kind kind) {

@@ -146,6 +146,13 @@ public record Instance(JsonMap json) implements View {
     return json.findObject("standing_effects").map(StandingEffects::new);
   }
 
+  /**
+   * The standing effects whose rounds the carried values do not include; empty if there are none.
+   */
+  public Optional<StandingEffects> uncountedEffects() {
+    return json.findObject("uncounted_effects").map(StandingEffects::new);
+  }
+
   /** In the answer to a change: the position that reads at other coordinators can wait for. */
   public Optional<String> position() {
     return json.findText("position");

@@ -78,7 +78,14 @@ public final class Causes {
    * because a wait around it has got one of the signals in its {@code undo_on}.
    */
   public static boolean compensates(InstanceDraft instance) {
-    boolean undoes = instance.header().compensates();
+    return instance.header().compensates() || isUndoneByWait(instance);
+  }
+
+  /**
+   * Returns whether a wait around an instance has got one of the signals in its {@code undo_on}.
+   */
+  public static boolean isUndoneByWait(InstanceDraft instance) {
+    boolean undoes = false;
     Nesting nesting = instance.header().nesting;
     while (!undoes && nesting != null && nesting.inBlock()) {
       InstanceState outer = instance.decision().instances.get(nesting.outer());

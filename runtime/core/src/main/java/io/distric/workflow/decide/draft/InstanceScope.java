@@ -89,6 +89,10 @@ public final class InstanceScope implements Scope, ChildPlans {
 
   @Override
   public Value lookup(String name) {
+    return StandingTasks.addTo(find(name), draft, name);
+  }
+
+  private Value find(String name) {
     Value value = known.get(name);
     if (value != null) {
       return value;

@@ -63,8 +63,9 @@ public final class LastRound {
   }
 
   /**
-   * Adds the steps of a round that its own {@code finish} has ended; reports of other stopped runs
-   * have none. A step that it has cancelled keeps its values from the round before.
+   * Adds the steps of a round that its own {@code finish} has ended, or that counts after a cut;
+   * reports of other stopped runs have none. A step that it has cancelled keeps its values from the
+   * round before.
    */
   public static NestedRuns keepFinished(
       NestedRuns runs, FollowUp.Ended end, WorkflowLanguage language) {

@@ -52,6 +52,8 @@ public final class Aborts {
       collect(nested, cause);
       Successors.supersede(nested);
       UndoValues.keepAll(nested);
+      UncountedRounds.mark(nested);
+      WithheldSignals.noteUnused(nested);
       HandOvers.add(instance, HandOvers.of(nested, null), nested.id());
     }
     if (instance.record().cause() == null) {

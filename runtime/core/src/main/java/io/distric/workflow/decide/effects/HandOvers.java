@@ -87,10 +87,14 @@ public final class HandOvers {
     EffectCounts counts = inner.counts();
     EndedRun old = record.ended().get(ended.place());
     if (old == null && inner.isEmpty() && !mayContinue(ended)) {
+      WithheldSignals.keep(outer, ended);
       return;
     }
     if (old == null ? isOnlyCounted(outer, ended) : isDoneForGood(outer, ended)) {
-      outer.keep(CountedRuns.add(outer, old == null ? record : record.without(old), ended));
+      outer.keep(
+          CountedRuns.add(outer, old == null ? record : record.without(old), ended)
+              .plusUncounted(counts.uncounted()));
+      WithheldSignals.keep(outer, ended);
       return;
     }
     // The position in the outer record from which an effect of the run has been waiting for its
@@ -161,7 +165,7 @@ public final class HandOvers {
             || outer.record().bytes() - outer.record().keyBytes()
                 > outer.decision().growth.recordRoom(outer) / 2;
     if (counts.needed() == 0) {
-      return full || run.place().kind() == RunPlace.Kind.ROUND;
+      return full || (run.place().kind() == RunPlace.Kind.ROUND && counts.uncounted() == 0);
     }
     return full
         && !outer.header().compensates()
@@ -191,7 +195,7 @@ public final class HandOvers {
     EndedRun earlier = outer.ended().get(place);
     return earlier == null
         ? outer.newInside(place)
-        : earlier.record().at(place).withCause(null).handled(false);
+        : earlier.record().at(place).withCause(null).handled(false).uncounted(false);
   }
 
   /** Returns the record with which a nested instance starts from its beginning. */

@@ -96,7 +96,8 @@ public final class MovedRecords {
       Pair outer = nesting == null ? null : pairs.get(nesting.outer());
       Pair pair = pair(outer, before, after, record, !record.isReopened());
       pairs.put(before.header.id(), pair);
-      family.set(i, new OpenInstances.Moved(before, after.with(move(pair, record))));
+      EffectRecord moved = WithheldSignals.moved(decision, pair, move(pair, record));
+      family.set(i, new OpenInstances.Moved(before, after.with(moved)));
     }
     if (obstacle == null) {
       decision.consequences.addAll(requests.repeated());

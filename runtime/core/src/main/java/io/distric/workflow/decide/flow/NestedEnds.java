@@ -13,6 +13,7 @@ import io.distric.workflow.decide.draft.LastRound;
 import io.distric.workflow.decide.draft.Turn;
 import io.distric.workflow.decide.effects.HandOvers;
 import io.distric.workflow.decide.effects.Successors;
+import io.distric.workflow.decide.effects.WithheldSignals;
 import io.distric.workflow.decide.values.RoundReplies;
 import io.distric.workflow.decide.values.RoundValues;
 import io.distric.workflow.decide.values.UndoValues;
@@ -52,15 +53,20 @@ public final class NestedEnds {
       UndoValues.keepAll(instance);
     }
     if (instance.plan().body == null) {
-      instance.amendEnd(EffectLists.of(instance.record())::addTo);
+      instance.amendEnd(ended -> EffectLists.addTo(ended, instance.record()));
     }
     if (nesting != null) {
       StoppedRun stopped = stopped(instance);
       FollowUp.Ended end = summary(instance, ending, stopped);
+      CutRounds.ended(instance, end.carried() != null);
+      WithheldSignals.noteUnused(instance);
       RoundReplies.plan(instance, end);
       instance.follow(new FollowUp.HandOver(end, HandOvers.of(instance, stopped)));
     } else if (status != Status.COMPLETED) {
       instance.amendEnd(ended -> StartedWorkflows.addTo(ended, instance.record()));
+      if (status != Status.FAILED) {
+        WithheldSignals.noteEnd(instance);
+      }
     }
   }
 
@@ -75,11 +81,16 @@ public final class NestedEnds {
     WorkflowPlan.Body body = instance.plan().body;
     boolean completed = ending.status() == Status.COMPLETED;
     CompiledExpression until = completed && body != null ? body.until() : null;
+    RoundValues next =
+        completed || hasFinishedLast(instance)
+            ? RoundValues.next(instance)
+            : CutRounds.next(instance);
+    boolean countsCut = !completed && next.json() != null;
     // Steps after a wait read the steps of its block, however it has ended.
     boolean readable =
-        !instance.isAborted() && (Blocks.isBlock(instance) || isFinishedRound(instance));
-    RoundValues next =
-        completed || hasFinishedLast(instance) ? RoundValues.next(instance) : RoundValues.NONE;
+        !instance.isAborted()
+            && (Blocks.isBlock(instance) || isFinishedRound(instance) || countsCut);
+
     return new FollowUp.Ended(
         nesting.outer(),
         nesting.ordinal(),

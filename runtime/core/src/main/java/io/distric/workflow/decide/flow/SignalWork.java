@@ -200,13 +200,23 @@ public final class SignalWork {
       return;
     }
     boolean losesAll = undoes || instance.error() != null;
+    if (losesAll || !CutRounds.canStillCount(instance)) {
+      interrupt(instance, step -> losesAll || losesWork(instance, step, finish));
+    }
+  }
+
+  /** Marks all signals on which a stopped instance has worked. */
+  static void losesAll(InstanceDraft instance) {
+    interrupt(instance, _ -> true);
+  }
+
+  /** Marks the signals whose waits are some steps of an instance, or are inside them. */
+  private static void interrupt(InstanceDraft instance, Predicate<String> steps) {
     List<InstanceState> chain = fromOutermost(instance.decision(), instance.toState());
     for (int depth = 0; depth < chain.size(); depth++) {
       List<Step> way = way(chain.subList(depth, chain.size()));
       Predicate<TakenSignals.Taken> lost =
-          it ->
-              isInside(way, it)
-                  && (losesAll || losesWork(instance, it.path().get(way.size()).id(), finish));
+          it -> isInside(way, it) && steps.test(it.path().get(way.size()).id());
       if (chain.get(depth).attempts.taken().all().stream().anyMatch(lost)) {
         InstanceDraft holder = instance.decision().draftOnce(chain.get(depth));
         holder.keep(holder.attempts().with(holder.attempts().taken().interrupted(lost)));

@@ -3,6 +3,7 @@ package io.distric.workflow.decide.repair;
 import io.distric.api.Event;
 import io.distric.api.InstanceRecord;
 import io.distric.api.InstanceRecord.TaskRecord;
+import io.distric.api.StandingEffects;
 import io.distric.api.Status;
 import io.distric.command.EngineFeature;
 import io.distric.command.PauseMark;
@@ -26,6 +27,7 @@ import io.distric.workflow.state.instance.InstanceState;
 import io.distric.workflow.state.instance.Lineage;
 import io.distric.workflow.state.instance.Phase;
 import io.distric.workflow.state.steps.TaskState;
+import io.distric.workflow.state.views.EffectLists;
 import io.distric.workflow.state.views.InstanceRecords;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -266,6 +268,7 @@ public final class MoveComparison {
     List<InstanceState> moved =
         instance == null ? List.of() : Families.of(instance, trial.instances);
     moved.forEach(this::add);
+    effects.addAll(0, MoveEffect.uncounted(uncounted(trial, instance)));
     // They come first, so that a long list cannot hide them.
     effects.addAll(
         0,
@@ -284,6 +287,17 @@ public final class MoveComparison {
       effects.add(new MoveEffect(Kind.MORE, "", "further timers fire at once"));
     }
     return effects;
+  }
+
+  /** A dead letter that only moves has lost no round: its retry continues the failed one. */
+  private @Nullable StandingEffects uncounted(EngineState trial, @Nullable InstanceState instance) {
+    if (instance == null) {
+      InstanceRecord end = after.get(outermost);
+      return end == null ? null : StandingEffects.uncounted(end);
+    }
+    return instance.effects == null || trial.instances.get(outermost) == null
+        ? null
+        : EffectLists.uncounted(EffectLists.withOpen(instance, trial.instances::get));
   }
 
   private void add(InstanceState instance) {

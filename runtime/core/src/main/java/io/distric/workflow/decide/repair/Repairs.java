@@ -1,5 +1,6 @@
 package io.distric.workflow.decide.repair;
 
+import io.distric.command.EngineFeature;
 import io.distric.command.Requester;
 import io.distric.command.Retry.Repair;
 import io.distric.workflow.decide.draft.Decision;
@@ -10,6 +11,7 @@ import io.distric.workflow.decide.draft.InstanceDraft;
 import io.distric.workflow.decide.draft.StepSet;
 import io.distric.workflow.decide.effects.FailedUndos;
 import io.distric.workflow.decide.effects.Requests;
+import io.distric.workflow.decide.effects.UncountedRounds;
 import io.distric.workflow.decide.guards.ApprovedValues;
 import io.distric.workflow.decide.guards.Guards;
 import io.distric.workflow.decide.guards.Interventions;
@@ -22,9 +24,13 @@ import io.distric.workflow.plan.PlanNode.Part;
 import io.distric.workflow.state.ClusterValues;
 import io.distric.workflow.state.effects.EffectRecord;
 import io.distric.workflow.state.instance.InstanceState;
+import io.distric.workflow.state.steps.NestedRuns;
+import io.distric.workflow.state.steps.TakenSignals;
 import io.distric.workflow.state.steps.TaskState;
 import io.distric.workflow.state.steps.TaskState.Stage;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
@@ -50,6 +56,9 @@ final class Repairs {
 
   private final SequencedSet<String> repaired = new LinkedHashSet<>();
 
+  /** The ways to the rounds with carried values that no retry continues after the repair. */
+  private final List<List<TakenSignals.Step>> droppedRounds = new ArrayList<>();
+
   private @Nullable String fault;
 
   /** The record after the repair; null if the instance has none. */
@@ -70,6 +79,9 @@ final class Repairs {
         instance.effects == null
             ? null
             : FailedUndos.doneByHand(instance.effects, "", this::isNamed);
+    if (decision.has(EngineFeature.CUT_ROUNDS)) {
+      own.edit(decision.view(instance).scope(), this::noteDroppedRound);
+    }
     own.edit(
         decision.view(instance).scope(), steps -> repairIn(steps, !undoes && continues(steps)));
     String refused = "instance " + instance.header.id() + " cannot be repaired: ";
@@ -93,8 +105,34 @@ final class Repairs {
       return null;
     }
     PendingAuditEntry.add(values, decision, instance.header, verdict);
-    changed = changed.with(changed.attempts.with(verdict.approvals()));
+    TakenSignals taken = changed.attempts.taken().interrupted(this::isInDroppedRound);
+    changed = changed.with(changed.attempts.with(verdict.approvals()).with(taken));
     return record == null ? changed : changed.with(record);
+  }
+
+  /** Marks a stopped round inside the repaired step. It can have failed at a lower engine level. */
+  private void noteDroppedRound(StepSet round) {
+    if (record == null || round.outer == null || !UncountedRounds.carries(round.plan)) {
+      return;
+    }
+    List<TakenSignals.Step> way = new ArrayList<>();
+    boolean dropped = false;
+    for (StepSet.Outer outer = round.outer; outer != null; outer = outer.steps().outer) {
+      String id = outer.node().id();
+      way.addFirst(new TakenSignals.Step(id, outer.number()));
+      dropped |= repair.step().equals(id) || repair.step().equals(outer.steps().prefix + id);
+    }
+    NestedRuns runs = NestedRuns.of(round.outer.steps().tasks[round.outer.node().ordinal()]);
+    boolean counts = runs != null && runs.carried() != null && runs.carried().afterFinish() != null;
+    if (dropped && !counts) {
+      droppedRounds.add(way);
+      record = inRun(record, round.outer.run().id(), it -> it.uncounted(true));
+    }
+  }
+
+  private boolean isInDroppedRound(TakenSignals.Taken signal) {
+    return droppedRounds.stream()
+        .anyMatch(way -> Collections.indexOfSubList(signal.path(), way) == 0);
   }
 
   /** Returns whether a retry continues some steps, and does not only repeat their undo tasks. */

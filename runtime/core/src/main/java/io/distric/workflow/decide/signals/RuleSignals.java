@@ -14,6 +14,7 @@ import io.distric.workflow.decide.draft.Decision;
 import io.distric.workflow.decide.draft.Failures;
 import io.distric.workflow.decide.draft.FollowUp;
 import io.distric.workflow.decide.draft.InstanceDraft;
+import io.distric.workflow.decide.effects.WithheldSignals;
 import io.distric.workflow.decide.values.InputChecks;
 import io.distric.workflow.outcome.Outcome;
 import io.distric.workflow.plan.DeclaredKey;
@@ -262,6 +263,9 @@ public final class RuleSignals {
   private @Nullable SignalReceipt deliverAgain(
       Decision decision, InstanceState receiver, RoutedSignal routed) {
     String refusal = SignalAdmission.refusalAfterRestart(state, receiver, routed.signal());
+    if (refusal == null) {
+      refusal = WithheldSignals.refusal(decision, receiver, routed.signal().name(), id(routed));
+    }
     if (refusal != null) {
       return report(decision, routed, SignalStatus.REFUSED, receiver.header.id(), refusal);
     }

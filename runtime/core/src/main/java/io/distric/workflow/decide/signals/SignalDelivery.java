@@ -3,6 +3,7 @@ package io.distric.workflow.decide.signals;
 import io.distric.command.EngineFeature;
 import io.distric.workflow.decide.draft.Decision;
 import io.distric.workflow.decide.draft.InstanceDraft;
+import io.distric.workflow.decide.effects.WithheldSignals;
 import io.distric.workflow.decide.flow.Flow;
 import io.distric.workflow.decide.flow.SignalWork;
 import io.distric.workflow.decide.guards.PendingAuditEntry;
@@ -162,6 +163,7 @@ public final class SignalDelivery {
       noteInRounds(instance, ordinal, wait.rule(), signal);
     }
     SignalWork.taken(instance, ordinal, signal);
+    WithheldSignals.taken(instance, ordinal, signal);
     String name = instance.has(EngineFeature.SIGNAL_CHOICE) ? signal.name() : "";
     instance.step(ordinal).takeSignal(signal.sender(), name);
     Flow.completed(instance, ordinal, signal.payload());

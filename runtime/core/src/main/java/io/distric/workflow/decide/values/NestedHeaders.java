@@ -142,6 +142,7 @@ public final class NestedHeaders {
         .without(Field.LABEL_FAULTS)
         .without(Field.PAUSE)
         .without(Field.DETACHED_STARTS)
+        .without(Field.SIGNAL_EFFECTS)
         .without(Field.CHILD_KEY);
   }
 

@@ -14,6 +14,7 @@ import io.distric.workflow.state.effects.EndedRun;
 import io.distric.workflow.state.effects.KeptValues;
 import io.distric.workflow.state.effects.Request;
 import io.distric.workflow.state.effects.RunPlace;
+import io.distric.workflow.state.effects.SignalTraces;
 import io.distric.workflow.state.effects.Undo;
 import io.distric.workflow.state.effects.Undoing;
 import io.distric.workflow.state.steps.TaskState;
@@ -33,6 +34,12 @@ final class EffectCodec {
 
   /** Flag of a record whose counted elements follow its counted effects. */
   private static final int ELEMENTS = 2;
+
+  /** Flag of a record whose signals follow its flags. */
+  private static final int SIGNALS = 4;
+
+  /** Flag of a record that has marks of uncounted rounds after its signals. */
+  private static final int UNCOUNTED = 8;
 
   /** Flag for {@link CountedEffects#changed}. */
   private static final int CHANGED = 1;
@@ -60,7 +67,7 @@ final class EffectCodec {
     out.u8(record.undoing().ordinal());
     out.flag(record.isHandled());
     List<CountedElements.Element> elements = record.elements().list();
-    out.u8((record.isReopened() ? REOPENED : 0) + (elements.isEmpty() ? 0 : ELEMENTS));
+    writeFlags(out, record, !elements.isEmpty());
     EffectRecord.Cause cause = record.cause();
     FailureCodec.write(out, cause == null ? null : cause.failure(), words);
     if (cause != null) {
@@ -96,6 +103,23 @@ final class EffectCodec {
       out.varint(run.since());
       NestedCodec.writeRun(out, run.steps(), tasks);
       out.bytesOrNull(run.input());
+    }
+  }
+
+  private static void writeFlags(WireWriter out, EffectRecord record, boolean hasElements) {
+    boolean hasSignals = !record.signals().isEmpty();
+    boolean uncounted = record.isUncounted() || record.moreUncounted() > 0;
+    out.u8(
+        (record.isReopened() ? REOPENED : 0)
+            + (hasElements ? ELEMENTS : 0)
+            + (hasSignals ? SIGNALS : 0)
+            + (uncounted ? UNCOUNTED : 0));
+    if (hasSignals) {
+      record.signals().writeTo(out);
+    }
+    if (uncounted) {
+      out.flag(record.isUncounted());
+      out.varint(record.moreUncounted());
     }
   }
 
@@ -185,8 +209,14 @@ final class EffectCodec {
             .withOwn(in.list(10, () -> readEffect(in, words)), number(in))
             .with(constant(in, Undoing.values()))
             .handled(in.flag());
-    int flags = in.varintIn(0, REOPENED + ELEMENTS);
+    int flags = in.varintIn(0, REOPENED + ELEMENTS + SIGNALS + UNCOUNTED);
     record = record.reopened((flags & REOPENED) != 0);
+    if ((flags & SIGNALS) != 0) {
+      record = record.with(SignalTraces.readFrom(in));
+    }
+    if ((flags & UNCOUNTED) != 0) {
+      record = record.uncounted(in.flag()).plusUncounted(in.varint());
+    }
     Event.Failure cause = FailureCodec.read(in, words);
     record = cause == null ? record : record.withCause(new EffectRecord.Cause(cause, words.get()));
     for (int left = in.count(2); left > 0; left--) {

@@ -14,6 +14,7 @@ package io.distric.workflow.state.effects;
  * @param repeated those that a retry has to continue
  * @param needed effects that must stay in the record, because undos, keys or starts depend on them
  * @param runs records of nested instances
+ * @param uncounted effects that stand, in rounds that the carried values do not include
  */
 public record EffectCounts(
     long standing,
@@ -26,9 +27,10 @@ public record EffectCounts(
     int blocking,
     int repeated,
     int needed,
-    int runs) {
+    int runs,
+    long uncounted) {
 
-  static final EffectCounts NONE = new EffectCounts(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
+  static final EffectCounts NONE = new EffectCounts(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
 
   static EffectCounts of(Effect effect) {
     int stands = effect.stands() ? 1 : 0;
@@ -45,12 +47,13 @@ public record EffectCounts(
         0,
         0,
         needed ? 1 : 0,
+        0,
         0);
   }
 
   static EffectCounts of(CountedEffects counted) {
     long uncompensated = counted.onFailure() ? 0 : counted.count();
-    return new EffectCounts(counted.count(), uncompensated, 0, 0, 0, 0, 0, 0, 0, 0, 0);
+    return new EffectCounts(counted.count(), uncompensated, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
   }
 
   /** Returns whether effects with an undo stand. */
@@ -71,11 +74,12 @@ public record EffectCounts(
         blocking + sign * other.blocking,
         repeated + sign * other.repeated,
         needed + sign * other.needed,
-        runs + sign * other.runs);
+        runs + sign * other.runs,
+        uncounted + sign * other.uncounted);
   }
 
   /** Returns the counts of a record with the state of its own compensation. */
-  EffectCounts with(Undoing own) {
+  EffectCounts with(Undoing own, long allUncounted) {
     boolean finished = own == Undoing.FINISHED;
     int open = own.isUnfinished() ? 1 : 0;
     return new EffectCounts(
@@ -89,7 +93,8 @@ public record EffectCounts(
         blocking + open,
         repeated + (own == Undoing.REPEATED ? 1 : 0),
         needed + open,
-        runs);
+        runs,
+        allUncounted);
   }
 
   /** Returns the counts of a nested instance as they add to those of the outer one. */
@@ -106,6 +111,7 @@ public record EffectCounts(
         place.kind() == RunPlace.Kind.BLOCK ? 0 : blocking,
         repeated,
         needed,
-        runs + 1);
+        runs + 1,
+        uncounted);
   }
 }

@@ -33,6 +33,9 @@ public final class EffectRecord {
   private SortedMap<String, Integer> undoneSince = Collections.emptySortedMap();
   private SortedMap<String, Long> clocks = Collections.emptySortedMap();
   private CountedElements elements = CountedElements.NONE;
+  private SignalTraces signals = SignalTraces.NONE;
+  private boolean uncounted;
+  private long moreUncounted;
   private int position;
   private Undoing undoing = Undoing.NONE;
   private @Nullable Cause cause;
@@ -87,6 +90,20 @@ public final class EffectRecord {
     return clocks;
   }
 
+  public SignalTraces signals() {
+    return signals;
+  }
+
+  /** Whether the instance is a round that has ended without changing the carried values. */
+  public boolean isUncounted() {
+    return uncounted;
+  }
+
+  /** The number of the effects of such rounds for whose details the record had no room. */
+  public long moreUncounted() {
+    return moreUncounted;
+  }
+
   /** The last position that was given out. Positions order everything in this record. */
   public int position() {
     return position;
@@ -131,7 +148,7 @@ public final class EffectRecord {
     for (CountedEffects effects : counted.values()) {
       sum = sum.plus(1, EffectCounts.of(effects));
     }
-    return sum.with(undoing);
+    return sum.with(undoing, uncounted ? sum.standing() : sum.uncounted() + moreUncounted);
   }
 
   /** Returns whether the undo of an effect has failed, at any depth. */
@@ -214,6 +231,18 @@ public final class EffectRecord {
 
   public EffectRecord with(Undoing state) {
     return change(copy -> copy.undoing = state);
+  }
+
+  public EffectRecord with(SignalTraces traces) {
+    return change(copy -> copy.signals = traces);
+  }
+
+  public EffectRecord uncounted(boolean is) {
+    return is == uncounted ? this : change(copy -> copy.uncounted = is);
+  }
+
+  public EffectRecord plusUncounted(long effects) {
+    return effects == 0 ? this : change(copy -> copy.moreUncounted += effects);
   }
 
   public EffectRecord withCause(@Nullable Cause other) {
@@ -311,6 +340,9 @@ public final class EffectRecord {
     copy.elements = elements;
     copy.undoneSince = undoneSince;
     copy.clocks = clocks;
+    copy.signals = signals;
+    copy.uncounted = uncounted;
+    copy.moreUncounted = moreUncounted;
     copy.position = position;
     copy.undoing = undoing;
     copy.cause = cause;
@@ -325,7 +357,7 @@ public final class EffectRecord {
     for (CountedEffects effects : copy.counted.values()) {
       ownKeys += effects.keys().bytes();
     }
-    copy.bytes += ownKeys;
+    copy.bytes += ownKeys + copy.signals.bytes();
     copy.keyBytes = ownKeys + copy.ended.keyBytes();
     return copy;
   }

@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
  * @param json an object with each value
  * @param rounds the number of the rounds that the values include. A retry continues after them
  * @param isLast whether the last of these rounds has met the condition of the loop
- * @param afterFinish the values after one more round, which a {@code finish} has ended; else null.
- *     They are separate because a retry can continue this round
+ * @param afterFinish the values after one more round, which was cut short; else null. They are
+ *     separate because a retry can continue this round
  */
 public record Carried(byte[] json, int rounds, boolean isLast, byte @Nullable [] afterFinish) {
 

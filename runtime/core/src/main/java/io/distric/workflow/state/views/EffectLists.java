@@ -25,10 +25,34 @@ public final class EffectLists {
   /** Adds the effects that stand to the record of an instance, if it has a record of effects. */
   static InstanceRecord addTo(
       InstanceRecord record, InstanceState instance, Function<UUID, @Nullable InstanceState> open) {
-    return instance.effects == null ? record : of(withOpen(instance, open)).addTo(record);
+    return instance.effects == null ? record : addTo(record, withOpen(instance, open));
   }
 
-  public static StandingEffects of(EffectRecord record) {
+  /** Adds the effects that stand, and those among them whose rounds have not counted. */
+  public static InstanceRecord addTo(InstanceRecord instance, EffectRecord record) {
+    InstanceRecord all = of(record).addTo(instance);
+    return record.counts().uncounted() == 0 ? all : uncounted(record).addAsUncounted(all);
+  }
+
+  /** Lists the effects of the rounds that the carried values do not include. */
+  public static StandingEffects uncounted(EffectRecord record) {
+    EffectLists list = new EffectLists();
+    var _ = list.addUncounted(record, "");
+    return new StandingEffects(
+        list.listed, record.counts().uncounted() - list.listed.size(), false);
+  }
+
+  private boolean addUncounted(EffectRecord record, String prefix) {
+    if (record.isUncounted()) {
+      return add(record, prefix, true) && add(record, prefix, false);
+    }
+    return record.counts().uncounted() == 0
+        || record
+            .ended()
+            .allMatch(run -> addUncounted(run.record(), prefix + run.place().name() + "."));
+  }
+
+  private static StandingEffects of(EffectRecord record) {
     EffectLists list = new EffectLists();
     if (record.hasFailedUndo()) {
       var _ = list.add(record, "", true);
@@ -40,7 +64,7 @@ public final class EffectLists {
   }
 
   /** Returns the record of an instance as if its open nested instances ended now. */
-  private static EffectRecord withOpen(
+  public static EffectRecord withOpen(
       InstanceState instance, Function<UUID, @Nullable InstanceState> open) {
     EffectRecord record = Objects.requireNonNull(instance.effects);
     for (InstanceState nested : instance.openNested(open)) {

@@ -31,13 +31,19 @@ final class MoveEffectText {
                   + " from its first value"),
           Map.entry(
               "forget",
-              "the step starts again without these rounds, values or signals; send those signals"
-                  + " that still apply with new keys or ids, because the old ones count as"
-                  + " duplicates"),
+              "the step starts again without these rounds, values or signals; in the same instance,"
+                  + " send those signals that still apply with new keys or ids, because the old"
+                  + " ones count as duplicates"),
           Map.entry(
               "doubt",
               "the effects of the instance have no record; check this in the other systems"),
           Map.entry("repeat", "this effect stands, and the new instance can have it a second time"),
+          Map.entry(
+              "uncounted", "this effect stands, but the carried values do not include its round"),
+          Map.entry(
+              "withheld",
+              "the new instance gets no repetition of a signal that has caused this effect, unless"
+                  + " you restart with --resend-signals"),
           Map.entry("compensate", "the undo task of this effect runs first"),
           Map.entry("keep", "this detached instance stays as it is"),
           Map.entry(

@@ -81,6 +81,11 @@ final class RepairOptions {
           "For restart: let detached instances stay, although they depend on changed input.")
   private boolean keepDetached;
 
+  @Option(
+      names = "--resend-signals",
+      description = "For restart: also take the repeated signals whose effects stand.")
+  private boolean resendSignals;
+
   @Option(names = ACCEPT_UNRECORDED, description = "For retry and move: " + ACCEPT_DESCRIPTION)
   private boolean acceptUnrecorded;
 
@@ -91,6 +96,9 @@ final class RepairOptions {
     }
     if (keepDetached && !isRestart) {
       throw CliException.usage("--keep-detached is only for 'distric instance restart'");
+    }
+    if (resendSignals && !isRestart) {
+      throw CliException.usage("--resend-signals is only for 'distric instance restart'");
     }
     if (acceptUnrecorded && !isMove && !isRetry) {
       throw CliException.usage(
@@ -225,6 +233,9 @@ final class RepairOptions {
     }
     if (keepDetached) {
       options.add(RestartOption.KEEP_DETACHED);
+    }
+    if (resendSignals) {
+      options.add(RestartOption.RESEND_SIGNALS);
     }
     return options;
   }

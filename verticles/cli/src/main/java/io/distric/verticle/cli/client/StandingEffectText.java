@@ -31,6 +31,23 @@ final class StandingEffectText {
     if (completed || effects.listed().isEmpty()) {
       return;
     }
+    printTable(terminal, effects);
+  }
+
+  /** Prints the effects whose rounds the carried values do not include, if there are any. */
+  static void printUncounted(Terminal terminal, Instance instance) {
+    StandingEffects effects = instance.uncountedEffects().orElse(null);
+    if (effects == null) {
+      return;
+    }
+    terminal.print("");
+    terminal.print(
+        "these effects stand, but the carried values do not include their rounds"
+            + (instance.status() == Status.FAILED ? "; a retry continues a failed round:" : ":"));
+    printTable(terminal, effects);
+  }
+
+  private static void printTable(Terminal terminal, StandingEffects effects) {
     Table table = new Table("STEP", "EFFECT", "IDEMPOTENCY KEY", "UNDO");
     for (StandingEffect effect : effects.listed()) {
       table.row(

@@ -443,7 +443,11 @@ public final class WorkCommand implements CliCommand {
     if (isTask()) {
       report.printTask(AnswerJson.of(client.instances().task(id())));
     } else {
-      report.printInstance(AnswerJson.of(instance(client).get()));
+      Instance instance = instance(client).get();
+      report.printInstance(AnswerJson.of(instance));
+      if (!output.json()) {
+        StandingEffectText.printUncounted(terminal, instance);
+      }
     }
   }
 
@@ -458,7 +462,7 @@ public final class WorkCommand implements CliCommand {
     JsonArray tasks = item.getJsonArray("tasks");
     boolean hasNested = NestedInstances.areIn(item);
     item.remove("tasks");
-    item.remove("standing_effects");
+    List.of("standing_effects", "uncounted_effects").forEach(item::remove);
     if (answer instanceof Task) {
       List.of("log", "log_dropped", "past_attempts").forEach(item::remove);
     }
@@ -479,6 +483,7 @@ public final class WorkCommand implements CliCommand {
     }
     if (answer instanceof Instance instance) {
       StandingEffectText.print(terminal, instance);
+      StandingEffectText.printUncounted(terminal, instance);
     }
     if (hasNested) {
       terminal

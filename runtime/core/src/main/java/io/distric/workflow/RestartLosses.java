@@ -1,0 +1,143 @@
+package io.distric.workflow;
+
+import io.distric.api.InstanceRecord;
+import io.distric.api.StandingEffects;
+import io.distric.command.Entry;
+import io.distric.command.TaggedFields;
+import io.distric.command.TaggedFields.Field;
+import io.distric.dsl.ast.Step;
+import io.distric.dsl.ast.Workflow;
+import io.distric.workflow.decide.effects.KeyRecipes;
+import io.distric.workflow.outcome.MoveEffect;
+import io.distric.workflow.outcome.MoveEffect.Kind;
+import io.distric.workflow.plan.BadDefinitionException;
+import io.distric.workflow.plan.WorkflowLanguage;
+import io.distric.workflow.state.DeepStack;
+import io.distric.workflow.state.effects.SignalEffects;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Says which values and signals of an ended instance its new start does not get. Immutable. */
+public final class RestartLosses {
+
+  private final InstanceRecord ended;
+  private final WorkflowLanguage language;
+  private final Map<String, Workflow> workflows = new TreeMap<>();
+
+  /**
+   * Reads the workflows of the new start.
+   *
+   * @param definitions the workflow, and those that it can start
+   */
+  public RestartLosses(
+      InstanceRecord ended, List<Entry.Definition> definitions, WorkflowLanguage language) {
+    this.ended = ended;
+    this.language = language;
+    try {
+      definitions.forEach(
+          it -> workflows.put(it.workflow(), DeepStack.get(() -> language.read(it))));
+    } catch (BadDefinitionException _) {
+      // The new instance fails, and reports the fault of its workflow.
+      workflows.clear();
+    }
+  }
+
+  /** Returns whether effects stand of an instance that ended before the engine traced signals. */
+  public static boolean lacksTraces(InstanceRecord ended) {
+    StandingEffects standing = StandingEffects.of(ended);
+    if (standing == null || ended.fields().bytes(Field.SIGNAL_EFFECTS) != null) {
+      return false;
+    }
+    List<String> detached = DetachedInstances.of(ended);
+    return standing.more() > 0
+        || standing.listed().stream().anyMatch(it -> !detached.contains(it.key()));
+  }
+
+  /** Adds the effects of the signals to the fields of the new start. */
+  public TaggedFields addTo(TaggedFields start) {
+    return signalEffects().addTo(start);
+  }
+
+  /** Without traces, each signal can have caused an effect. */
+  private SignalEffects signalEffects() {
+    if (!lacksTraces(ended)) {
+      return SignalEffects.of(ended.fields());
+    }
+    List<SignalEffects.Task> any = List.of(new SignalEffects.Task("", SignalEffects.NEW_KEY));
+    return new SignalEffects(
+        workflows.values().stream()
+            .flatMap(it -> it.allSteps().stream())
+            .flatMap(it -> it instanceof Step.Wait wait ? wait.signals().stream() : Stream.empty())
+            .distinct()
+            .map(name -> new SignalEffects.Group(name, any, new long[0]))
+            .toList());
+  }
+
+  /** Lists the signals whose repetitions a start with an input does not get, with their tasks. */
+  public List<MoveEffect> withheld(byte[] input) {
+    Workflow root = workflows.get(ended.workflow());
+    if (root == null) {
+      return List.of();
+    }
+    KeyRecipes recipes = new KeyRecipes(root, workflows::get, input, language);
+    return signalEffects().groups().stream()
+        .flatMap(
+            group ->
+                group.tasks().stream()
+                    .filter(recipes::differsFrom)
+                    .map(task -> new MoveEffect(Kind.WITHHELD, task.path(), group.name())))
+        .distinct()
+        .toList();
+  }
+
+  /**
+   * Lists the carried values in the steps that have started. They begin with their first values.
+   */
+  public List<MoveEffect> forgotten() {
+    Workflow root = workflows.get(ended.workflow());
+    List<String> started =
+        ended.tasks().stream().filter(it -> it.startedAt() != 0).map(it -> it.step()).toList();
+    List<MoveEffect> effects = new ArrayList<>();
+    for (Step step : root == null ? List.<Step>of() : root.allSteps()) {
+      if (started.contains(step.id())) {
+        carriedIn(step)
+            .forEach(it -> effects.add(new MoveEffect(Kind.FORGET, step.id(), "the value " + it)));
+      }
+    }
+    return effects;
+  }
+
+  private List<String> carriedIn(Step step) {
+    List<String> names = new ArrayList<>();
+    Map<String, Workflow> unvisited = new TreeMap<>(workflows);
+    ArrayDeque<Step> next = new ArrayDeque<>(Step.all(List.of(step)));
+    while (!next.isEmpty()) {
+      Step inner = next.remove();
+      if (inner instanceof Step.Repeat loop) {
+        loop.values().forEach(it -> names.add(loop.id() + "." + it.name()));
+      } else if (inner instanceof Step.Child child) {
+        Workflow called = unvisited.remove(child.workflow());
+        next.addAll(called == null ? List.of() : called.allSteps());
+      }
+    }
+    return names;
+  }
+
+  /** Removes the names of steps and values that can belong to child workflows. */
+  public List<MoveEffect> withoutChildren(List<MoveEffect> losses) {
+    return workflows.size() <= 1
+        ? losses
+        : losses.stream()
+            .map(
+                it ->
+                    it.kind() == Kind.WITHHELD
+                        ? new MoveEffect(it.kind(), "", it.detail())
+                        : new MoveEffect(it.kind(), it.step(), "its carried values"))
+            .distinct()
+            .toList();
+  }
+}

@@ -1,0 +1,153 @@
+package io.distric.workflow.decide.effects;
+
+import io.distric.api.SignalReceipt;
+import io.distric.command.EngineFeature;
+import io.distric.command.TaggedFields;
+import io.distric.workflow.decide.draft.Decision;
+import io.distric.workflow.decide.draft.InstanceDraft;
+import io.distric.workflow.plan.PlanNode;
+import io.distric.workflow.state.effects.Effect;
+import io.distric.workflow.state.effects.EffectRecord;
+import io.distric.workflow.state.effects.EndedRun;
+import io.distric.workflow.state.effects.SignalEffects;
+import io.distric.workflow.state.effects.SignalEffects.Group;
+import io.distric.workflow.state.effects.SignalTraces;
+import io.distric.workflow.state.effects.SignalTraces.Trace;
+import io.distric.workflow.state.instance.InstanceState;
+import io.distric.workflow.state.instance.Lineage;
+import io.distric.workflow.state.steps.Signal;
+import io.distric.workflow.state.views.EffectLists;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps a repeated signal from the restart of its instance if the restart would repeat a standing
+ * effect under another idempotency key. The record of effects has the signals that waits have
+ * taken. At the end of the instance, they become {@link SignalEffects}, which the restart gets.
+ */
+public final class WithheldSignals {
+
+  private WithheldSignals() {}
+
+  private static boolean applies(InstanceDraft instance) {
+    return instance.effects() != null && instance.has(EngineFeature.WITHHELD_SIGNALS);
+  }
+
+  /** Notes that a wait has taken a signal. */
+  public static void taken(InstanceDraft instance, int ordinal, Signal signal) {
+    note(instance, instance.node(ordinal).id(), signal);
+  }
+
+  /** Notes the signals that an instance has not used at its end. */
+  public static void noteUnused(InstanceDraft instance) {
+    instance.signals().forEach(signal -> note(instance, "", signal));
+  }
+
+  private static void note(InstanceDraft instance, String step, Signal signal) {
+    if (applies(instance) && signal.id() != Signal.NO_ID) {
+      add(instance, new Trace(step, signal.name(), signal.id()));
+    }
+  }
+
+  private static void add(InstanceDraft instance, Trace trace) {
+    instance.keep(instance.record().with(instance.record().signals().with(trace)));
+  }
+
+  /** Keeps the signals of a run whose details the outer record drops. */
+  static void keep(InstanceDraft outer, EndedRun run) {
+    if (applies(outer) && (!run.record().signals().isEmpty() || run.record().ended().runs() > 0)) {
+      new SignalCauses(outer.scope()).ofRun(run, outer.plan()).forEach(it -> add(outer, it));
+    }
+  }
+
+  /** Notes the tasks to which a move of an outermost instance gives other keys. */
+  static EffectRecord moved(Decision decision, MovedRecords.Pair pair, EffectRecord record) {
+    if (!decision.has(EngineFeature.WITHHELD_SIGNALS) || record.place() != null) {
+      return record;
+    }
+    KeyRecipes before = KeyRecipes.of(pair.old());
+    KeyRecipes after = KeyRecipes.of(pair.moved());
+    SortedSet<String> rekeyed =
+        SignalCauses.standing(EffectLists.withOpen(pair.old().toState(), decision.instances::get));
+    rekeyed.removeIf(it -> before.ofTask(it) == after.ofTask(it));
+    rekeyed.addAll(record.signals().rekeyed());
+    return record.with(new SignalTraces(record.signals().all(), List.copyOf(rekeyed)));
+  }
+
+  /** Adds the effects of its signals to the last record of an instance that can be restarted. */
+  public static void noteEnd(InstanceDraft outermost) {
+    SignalEffects earlier = SignalEffects.of(outermost.header().fields);
+    if (!applies(outermost)
+        || (outermost.record().counts().standing() == 0 && earlier.groups().isEmpty())) {
+      return;
+    }
+    noteUnused(outermost);
+    EffectRecord record = outermost.record();
+    SignalCauses causes = new SignalCauses(outermost.scope());
+    Function<String, SignalEffects.Task> task = tasks(outermost);
+    List<Group> groups = new ArrayList<>();
+    for (Trace trace : causes.of(record, outermost.plan())) {
+      groups.add(new Group(trace.name(), trace.tasks().stream().map(task).toList(), trace.ids()));
+    }
+    causes
+        .byName(outermost.plan(), SignalCauses.standing(record))
+        .forEach(
+            (name, paths) ->
+                groups.add(new Group(name, paths.stream().map(task).toList(), new long[0])));
+    SignalEffects all = new SignalEffects(groups).plus(earlier);
+    outermost.amendEnd(ended -> ended.with(all.addTo(ended.fields())));
+  }
+
+  /** A task sends its default key if its own key has no value. */
+  private static Function<String, SignalEffects.Task> tasks(InstanceDraft outermost) {
+    Set<String> withOtherKeys =
+        SignalCauses.standing(
+            outermost.record(),
+            it -> hasDefaultKey(outermost, it),
+            it -> it.keys().size() > 0 || it.lacksKeys());
+    withOtherKeys.addAll(outermost.record().signals().rekeyed());
+    KeyRecipes recipes = KeyRecipes.of(outermost);
+    return path ->
+        new SignalEffects.Task(
+            path, withOtherKeys.contains(path) ? SignalEffects.NEW_KEY : recipes.ofTask(path));
+  }
+
+  private static boolean hasDefaultKey(InstanceDraft outermost, Effect effect) {
+    String key = effect.request().key();
+    PlanNode node = outermost.plan().named(effect.step());
+    // An effect whose result an operator has supplied can have no key.
+    return key.isEmpty()
+        || key.startsWith(EarlierRuns.key(outermost.header()) + ":")
+        || (node != null && key.startsWith(outermost.header().taskId(node.ordinal()).toString()));
+  }
+
+  /** Returns why a receiver in a restart must not get a repeated signal, or null. */
+  public static @Nullable String refusal(
+      Decision decision, InstanceState receiver, String name, long id) {
+    InstanceState restart = Lineage.of(receiver, decision.instances::get).outermost();
+    TaggedFields fields = restart.header.fields;
+    if (!decision.has(EngineFeature.WITHHELD_SIGNALS)
+        || fields.text(TaggedFields.Field.RESEND_SIGNALS) != null) {
+      return null;
+    }
+    return SignalEffects.of(fields).after(name, id).stream()
+        .filter(KeyRecipes.of(decision.view(restart))::differsFrom)
+        .findFirst()
+        .map(
+            it ->
+                String.format(
+                    Locale.ROOT,
+                    "%sthe signal '%s' was sent before a restart, and instance %s would repeat its"
+                        + " effects under other idempotency keys; check them before you send it"
+                        + " with a new key or id",
+                    SignalReceipt.WITHHELD,
+                    name,
+                    restart.header.id()))
+        .orElse(null);
+  }
+}
