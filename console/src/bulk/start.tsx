@@ -38,7 +38,7 @@ function optionsOf(kind: Kind, value: Values) {
     case 'pause':
       return { reason: text('reason') };
     case 'signal':
-      return { name: text('name'), payload: readPayload({}, value) };
+      return { name: text('name'), step: text('step'), payload: readPayload({}, value) };
     case 'retry':
       return { from: text('from') };
     case 'move':
@@ -67,6 +67,9 @@ function Options({ kind }: { kind: Kind }) {
         <>
           <Field label="Name">
             <input name="name" required />
+          </Field>
+          <Field label="Step (optional)" hint="Only this wait takes the signal. It must be open.">
+            <input name="step" />
           </Field>
           <PayloadFields declared={{}} />
         </>

@@ -65,6 +65,8 @@ export const EFFECTS: Record<string, string> = {
   compensate: 'is undone first',
   keep: 'its instance stays',
   outdated: 'its instance keeps the old input',
+  uncounted: 'stands, but is not counted',
+  withheld: 'its signal is not sent again',
   end: 'the instance ends',
   more: 'further effects are not listed',
 };

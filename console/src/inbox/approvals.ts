@@ -40,7 +40,9 @@ function mayAnswer({ roles, allow_signal = [], separate_from }: Schema<'AwaitedS
 
 function approvalsOf(instance: Schema<'Instance'>): Approval[] {
   const waits = instance.awaited_signals?.filter(mayAnswer) ?? [];
-  const steps = Map.groupBy(waits, (it) => [instance.workflow_instance_id, it.task_definition_id, it.since].join());
+  const steps = Map.groupBy(waits, (it) =>
+    [instance.workflow_instance_id, it.task_definition_id, it.since, it.wait_id].join(),
+  );
   const inPart = 'parent_input' in instance;
   const data = {
     input: inPart ? instance.parent_input : instance.input,

@@ -2,6 +2,7 @@
 import { useRef, useState } from 'preact/hooks';
 import { idempotencyKey, PayloadFields, readPayload } from '../instances/fields.tsx';
 import { sendSignal } from '../instances/signal.tsx';
+import { ApiError } from '../shell/api.ts';
 import { useAction } from '../shell/load.ts';
 import { href } from '../shell/router.ts';
 import { useTypedForm, useUnsavedChanges } from '../shell/unsaved.ts';
@@ -21,8 +22,17 @@ const LOOKS = new Map<string, 'primary' | 'danger'>([
   [REJECT, 'danger'],
 ]);
 
-export function AnswerForm({ approval, gone, onDone }: { approval: Approval; gone: boolean; onDone: () => void }) {
-  const { instance } = approval;
+interface AnswerProps {
+  approval: Approval;
+  /** Whether the step has stopped waiting. */
+  gone: boolean;
+  onDone: () => void;
+  /** Called after each request, because a refusal can mean that the list is out of date. */
+  onSent: () => void;
+}
+
+export function AnswerForm({ approval, gone, onDone, onSent }: AnswerProps) {
+  const { instance, wait } = approval;
   const { answers, fields } = answersOf(approval);
   const several = answers.length > 1;
   const [key] = useState(idempotencyKey);
@@ -32,7 +42,8 @@ export function AnswerForm({ approval, gone, onDone }: { approval: Approval; gon
   const send = useAction(async (form: HTMLFormElement, { text, signal, sets }: Answer) => {
     const entered = fields ? readPayload(fields, formValues(form)) : {};
     const payload = sets ? { ...sets, ...(entered as object) } : entered;
-    await sendSignal(instance, signal, payload, key, several ? `Your answer "${text}"` : 'Your answer');
+    const what = several ? `Your answer "${text}"` : 'Your answer';
+    await sendSignal(instance, { name: signal, payload, step: wait.wait_id }, key, what).finally(onSent);
     onDone();
   });
   const buttons = answers.map((it) => (
@@ -63,16 +74,43 @@ export function AnswerForm({ approval, gone, onDone }: { approval: Approval; gon
       >
         {/* Enter in a field presses the first button. This one keeps it from choosing an answer. */}
         {several && <button type="submit" disabled hidden />}
-        <InputSummary input={approval.input} fieldsMax={FIELDS_MAX} />
-        <Values title="Element" of={approval.element} />
-        <Values title="State" of={approval.state} />
+        <Question approval={approval} />
         <Details approval={approval} />
-        {gone && <p class="callout warn">This step has stopped waiting. Somebody else may have answered.</p>}
         {!gone && fields && <PayloadFields declared={fields} />}
-        <Problem error={send.error} />
+        {gone ? <Gone error={send.error} /> : <Problem error={send.error} />}
         <div class="row dialog-buttons">{gone ? <Button onClick={onDone}>Next</Button> : buttons}</div>
       </form>
     </aside>
+  );
+}
+
+function Gone({ error }: { error: unknown }) {
+  const late = error instanceof ApiError && error.status === 409;
+  return (
+    <>
+      <p class="callout warn" role="alert">
+        {late && 'Your answer was not used. '}This step has stopped waiting. Somebody else may have answered.
+      </p>
+      {!late && <Problem error={error} />}
+    </>
+  );
+}
+
+/** The values of `show` are never shortened, because the answer approves all of them. */
+function Question({ approval: { input, state, element, wait } }: { approval: Approval }) {
+  if (wait.show) {
+    return (
+      <div role="group" aria-label="To decide">
+        <InputSummary input={wait.show} />
+      </div>
+    );
+  }
+  return (
+    <>
+      <InputSummary input={input} fieldsMax={FIELDS_MAX} />
+      <Values title="Element" of={element} />
+      <Values title="State" of={state} />
+    </>
   );
 }
 

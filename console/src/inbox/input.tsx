@@ -10,16 +10,17 @@ function fieldsOf(input: unknown): [string, string][] {
   return fields.map(([name, value]) => [name, typeof value === 'string' ? value : stringify(value)]);
 }
 
-/** Shows the first fields of an input in a few words, for people who do not read JSON. */
-export function InputSummary({ input, fieldsMax }: { input: unknown; fieldsMax: number }) {
+/** Shows an input for people who do not read JSON. With `fieldsMax`, shows the first fields and shortens their texts. */
+export function InputSummary({ input, fieldsMax = Infinity }: { input: unknown; fieldsMax?: number }) {
   if (dataHidden.value) return <span class="muted">The data is hidden.</span>;
   const fields = fieldsOf(input);
+  const lengthMax = fieldsMax === Infinity ? Infinity : TEXT_LENGTH_MAX;
   return (
     <span class="input-summary">
       {fields.slice(0, fieldsMax).map(([name, text]) => (
         <span key={name}>
           <span class="muted">{name}</span>{' '}
-          <span>{text.length > TEXT_LENGTH_MAX ? `${text.slice(0, TEXT_LENGTH_MAX)}…` : text}</span>
+          <span>{text.length > lengthMax ? `${text.slice(0, lengthMax)}…` : text}</span>
         </span>
       ))}
       {fields.length > fieldsMax && <span class="muted">and {fields.length - fieldsMax} more</span>}

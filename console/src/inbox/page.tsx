@@ -56,7 +56,7 @@ function matching(approvals: readonly Approval[], search: string): readonly Appr
   return approvals.filter(({ instance, wait, input, state, element }) => {
     const { workflow_id, workflow_instance_id, business_key, labels } = instance;
     const parts = [workflow_id, workflow_instance_id, business_key, wait.task_definition_id, labels, input, state, element];
-    const text = stringify(parts.filter((it) => it != null)).toLowerCase();
+    const text = stringify([...parts, wait.show].filter((it) => it != null)).toLowerCase();
     return words.every((word) => text.includes(word));
   });
 }
@@ -87,7 +87,6 @@ function Approvals({ approvals, onAnswer }: { approvals: readonly Approval[]; on
     setAnswered([...answered.filter((other) => approvals.some((it) => it.key === other)), key]);
     choose(undefined);
     setOpened(false);
-    onAnswer();
   };
   async function select(other: Approval): Promise<void> {
     if (other.key !== shown?.key && !(await mayDiscard('Open another approval?'))) return;
@@ -108,6 +107,7 @@ function Approvals({ approvals, onAnswer }: { approvals: readonly Approval[]; on
           approval={shown}
           gone={!open.some((it) => it.key === shown.key)}
           onDone={() => finish(shown)}
+          onSent={onAnswer}
         />
       )}
     </div>
@@ -146,8 +146,8 @@ function ApprovalCard({ approval, current, onClick }: { approval: Approval; curr
   return (
     <button class="card inbox-card" aria-current={current} onClick={onClick}>
       <span class="strong">{[instance.workflow_id, instance.business_key].filter(Boolean).join(' · ')}</span>
-      <InputSummary input={approval.input} fieldsMax={CARD_FIELDS_MAX} />
-      {approval.element != null && <InputSummary input={approval.element} fieldsMax={CARD_FIELDS_MAX} />}
+      <InputSummary input={wait.show ?? approval.input} fieldsMax={CARD_FIELDS_MAX} />
+      {!wait.show && approval.element != null && <InputSummary input={approval.element} fieldsMax={CARD_FIELDS_MAX} />}
       <span class="muted small">
         {wait.task_definition_id} · since {formatTime(wait.since)}
         {wait.until && ` · until ${formatTime(wait.until)}`}

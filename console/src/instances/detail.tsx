@@ -14,7 +14,7 @@ import { Status } from '../ui/status.tsx';
 import { Who } from '../ui/who.tsx';
 import { Actions } from './actions.tsx';
 import { useBlocks } from './blocks.ts';
-import { EffectsNote, StandingEffects } from './effects.tsx';
+import { EffectsNote, StandingEffects, UncountedNote } from './effects.tsx';
 import { Graph } from './graph.tsx';
 import { Labels } from './labels.tsx';
 import {
@@ -141,6 +141,7 @@ function State({ instance, steps }: { instance: Instance; steps: readonly Step[]
       <Failure of={instance.error} />
       {!isOpen(instance) && <InnerCause instance={instance} />}
       <EffectsNote instance={instance} onShow={() => setParameters({ view: 'effects' })} />
+      <UncountedNote instance={instance} />
       {discarded && <p class="callout neutral">The instance is not a dead letter any more, so it cannot be retried.</p>}
       {isOpen(instance) && <Reason instance={instance} steps={steps} />}
       {instance.violations?.map(({ pointer, reason }) => (

@@ -29,12 +29,24 @@ export function EffectsNote({ instance, onShow }: { instance: Instance; onShow: 
   );
 }
 
+/** Names the effects of rounds that were cut short. A completed instance can have them too. */
+export function UncountedNote({ instance }: { instance: Instance }) {
+  const names = firstNames(instance.uncounted_effects);
+  if (!names) return null;
+  return <p class="callout warn">These effects stand, but the carried values do not include their rounds: {names}.</p>;
+}
+
+function firstNames(effects: Instance['standing_effects']): string {
+  if (!effects) return '';
+  const named = effects.listed.slice(0, 5).map((it) => it.step);
+  const more = effects.listed.length + effects.more - named.length;
+  return (more > 0 ? [...named, formatCount(more, named.length > 0 ? 'further effect' : 'effect')] : named).join(', ');
+}
+
 /** Returns a sentence with the first effects that stand; empty if none does. */
 export function describeEffects(instance: Instance): string {
-  const named = (instance.standing_effects?.listed ?? []).slice(0, 5).map((it) => it.step);
-  const more = countOf(instance) - named.length;
-  const parts = more > 0 ? [...named, formatCount(more, named.length > 0 ? 'further effect' : 'effect')] : named;
-  return parts.length === 0 ? '' : `Not undone: ${parts.join(', ')}.`;
+  const names = firstNames(instance.standing_effects);
+  return names && `Not undone: ${names}.`;
 }
 
 export function StandingEffects({ instance }: { instance: Instance }) {

@@ -1,12 +1,14 @@
 // The ways to go on after a failure that a retry does not solve.
-import { useState } from 'preact/hooks';
+import { useEffect, useState } from 'preact/hooks';
 import { api } from '../shell/api.ts';
 import { formatJson, readJson } from '../shell/json.ts';
+import { useLoad } from '../shell/load.ts';
 import { navigate } from '../shell/router.ts';
 import { dataHidden, may } from '../shell/session.ts';
 import { Button, Field } from '../ui/controls.tsx';
 import { FormDialog } from '../ui/dialog.tsx';
 import { notify } from '../ui/feedback.tsx';
+import { DryRunEffects } from './dry-run.tsx';
 import { describeEffects } from './effects.tsx';
 import { isDeadLetter, runsNested, type Instance, type Step } from './model.ts';
 import { confirming } from './unrecorded.tsx';
@@ -72,19 +74,50 @@ function RepairDialog({
   );
 }
 
+const RESTART_KINDS = ['uncounted', 'withheld', 'forget'];
+
+/** Shows what a restart leaves behind, and offers the signals that it would withhold. */
+function RestartEffects({ instance, input, undo }: { instance: Instance; input: string; undo: boolean }) {
+  // The restart itself reports an input that is invalid or refused.
+  const { data = [], reload } = useLoad(async () => {
+    const body = { input: readJson(input, 'The input'), dry_run: true, keep_detached: true, undo };
+    const path = { id: instance.workflow_instance_id };
+    const { effects } = await api('post', '/api/v1/instances/{id}/restart', { path, body });
+    return effects?.filter((it) => RESTART_KINDS.includes(it.kind));
+  }, []);
+  useEffect(reload, [input, undo]);
+  return (
+    <>
+      <DryRunEffects of={data} />
+      {data.some((it) => it.kind === 'withheld') && (
+        <label class="row">
+          <input name="resend" type="checkbox" /> Take these signals again if their senders repeat them. Their effects
+          can then happen twice
+        </label>
+      )}
+    </>
+  );
+}
+
 export function StartAgainDialog({ instance, onClose }: { instance: Instance; onClose: () => void }) {
   const [first] = useState(() => (dataHidden.value ? '' : formatJson(instance.input)));
   // The status changes while the undo tasks run.
   const [failed] = useState(instance.status === 'failed');
   const [undo, setUndo] = useState(false);
+  const [entered, setEntered] = useState(first);
   const effects = describeEffects(instance);
   async function start(value: (name: string) => string): Promise<void> {
     const path = { id: instance.workflow_instance_id };
     const input = value('input') === '' ? undefined : readJson(value('input'), 'The input');
+    const resend = value('resend') !== '';
     // Nodes of older releases refuse fields that they do not know.
-    const flags = { ...(undo && { undo }), ...(value('keep') !== '' && { keep_detached: true }) };
+    const flags = {
+      ...(undo && { undo }),
+      ...(value('keep') !== '' && { keep_detached: true }),
+      ...(resend && { resend_signals: true }),
+    };
     const started =
-      failed || (input !== undefined && formatJson(input) !== first)
+      failed || resend || (input !== undefined && formatJson(input) !== first)
         ? await api('post', '/api/v1/instances/{id}/restart', { path, body: { input, ...flags } })
         : await api('post', '/api/v1/instances/{id}/retry', { path });
     started.warnings?.forEach(notify);
@@ -93,7 +126,7 @@ export function StartAgainDialog({ instance, onClose }: { instance: Instance; on
   const keepsHidden = dataHidden.value && !failed;
   const hiddenNote = dataHidden.value ? ' The old input is hidden, because you may not read data.' : '';
   return (
-    <FormDialog title="Start again" action="Start" onSubmit={start} onClose={onClose}>
+    <FormDialog wide title="Start again" action="Start" onSubmit={start} onClose={onClose}>
       <p>A new instance starts with this input. Its tasks run again, but detached instances stay as they are.</p>
       {!undo && (failed || effects) && (
         <p class="callout warn">
@@ -111,8 +144,16 @@ export function StartAgainDialog({ instance, onClose }: { instance: Instance; on
         <input name="keep" type="checkbox" /> Keep detached instances, also if they depend on changed values
       </label>
       <Field label="Input" hint={`A JSON object.${hiddenNote}${keepsHidden ? ' Leave this empty to use it.' : ''}`}>
-        <textarea name="input" required={!keepsHidden} rows={10} defaultValue={first} spellcheck={false} />
+        <textarea
+          name="input"
+          required={!keepsHidden}
+          rows={10}
+          defaultValue={first}
+          spellcheck={false}
+          onInput={(event) => setEntered(event.currentTarget.value)}
+        />
       </Field>
+      <RestartEffects instance={instance} input={entered} undo={undo} />
     </FormDialog>
   );
 }

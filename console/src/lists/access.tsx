@@ -5,9 +5,10 @@ import { ROWS_MAX, useLoad } from '../shell/load.ts';
 import { DEFAULT_NAMESPACE, namespace } from '../shell/namespace.ts';
 import { showsNamespaces } from '../shell/session.ts';
 import { Button, Field } from '../ui/controls.tsx';
+import { Dialog } from '../ui/dialog.tsx';
 import { Empty, Loaded } from '../ui/feedback.tsx';
 import { parseTime, Time } from '../ui/format.tsx';
-import { Page } from '../ui/page.tsx';
+import { Facts, Page } from '../ui/page.tsx';
 import { Table, type Column } from '../ui/table.tsx';
 import { Who } from '../ui/who.tsx';
 import { FormButton, removal, words } from './parts.tsx';
@@ -165,7 +166,26 @@ async function newestRecords(kind: AuditRecord['kind']): Promise<AuditRecord[]> 
   return records.reverse();
 }
 
+/** A row has one line, which is too short for the values that an approval has shown. */
+function RecordDialog({ record, onClose }: { record: AuditRecord; onClose: () => void }) {
+  const { number, created_at, who, what, details } = record;
+  return (
+    <Dialog wide title={`Record ${number}`} onClose={onClose}>
+      <Facts of={{ Time: <Time at={created_at} />, Who: <Who of={who} />, What: what, Details: details }} />
+      <div class="row dialog-buttons">
+        <Button onClick={onClose}>Close</Button>
+      </div>
+    </Dialog>
+  );
+}
+
 export function AuditPage() {
+  const [opened, open] = useState<AuditRecord>();
+  const opener: Column<AuditRecord> = {
+    title: 'Details',
+    width: 90,
+    cell: (it) => it.details && <Button onClick={() => open(it)}>Show</Button>,
+  };
   const [kind, setKind] = useState<AuditRecord['kind']>();
   const load = useLoad(() => newestRecords(kind), [kind]);
   const [search, setSearch] = useState('');
@@ -199,13 +219,14 @@ export function AuditPage() {
         {(records) => (
           <Table
             label="Audit log"
-            columns={[...AUDIT_COLUMNS, ...namespaceColumn<AuditRecord>()]}
+            columns={[...AUDIT_COLUMNS, ...namespaceColumn<AuditRecord>(), opener]}
             rows={records.filter(matches)}
             rowKey={(it) => it.number}
             empty={<Empty title="No records" />}
           />
         )}
       </Loaded>
+      {opened && <RecordDialog record={opened} onClose={() => open(undefined)} />}
     </Page>
   );
 }
