@@ -1,5 +1,6 @@
 package io.distric.dsl.ast;
 
+import io.distric.dsl.ast.Workflow.Approval;
 import io.distric.dsl.source.Span;
 import io.distric.dsl.value.Value;
 import java.util.ArrayList;

@@ -1,12 +1,12 @@
 package io.distric.dsl.print;
 
 import io.distric.dsl.ast.Allow;
-import io.distric.dsl.ast.Approval;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.StartOptions;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Workflow;
+import io.distric.dsl.ast.Workflow.Approval;
 import io.distric.dsl.value.Value;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,5 @@
 package io.distric.dsl.print;
 
-import io.distric.dsl.ast.Approval;
 import io.distric.dsl.ast.Chain;
 import io.distric.dsl.ast.Comments;
 import io.distric.dsl.ast.Effect;
@@ -18,6 +17,7 @@ import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Table;
 import io.distric.dsl.ast.Test;
 import io.distric.dsl.ast.Workflow;
+import io.distric.dsl.ast.Workflow.Approval;
 import io.distric.dsl.source.Span;
 import io.distric.dsl.value.Value;
 import java.time.Duration;

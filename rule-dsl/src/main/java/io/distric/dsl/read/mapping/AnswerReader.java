@@ -1,8 +1,8 @@
 package io.distric.dsl.read.mapping;
 
-import io.distric.dsl.ast.Approval;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Step;
+import io.distric.dsl.ast.Workflow.Approval;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.value.Value;
 import java.util.List;

@@ -43,7 +43,8 @@ final class OptionProposalsTest {
       labels = { customer: "a" }
       sign = github(secret("s"))
       ok = [200]
-      roles start signal read undo_on = ["go"]
+      roles signal read undo_on = ["go"]
+      start = ["go"] ; {} ; {}, key: "k"
       payload = { ok: "boolean" }
       backoff = fixed(1s)
       jitter = 10%
