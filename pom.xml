@@ -523,6 +523,8 @@
               <arg>-Werror</arg>
               <arg>-J-XX:TieredStopAtLevel=1</arg>
               <arg>-J-XX:+UseParallelGC</arg>
+              <!-- javac begins with a heap of 8 MB, and collects often while that grows. -->
+              <arg>-J-Xms768m</arg>
             </compilerArgs>
           </configuration>
         </plugin>

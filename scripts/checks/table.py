@@ -29,7 +29,7 @@ WITHOUT_SHARD = {
     "scripts/dmn-tck": "needs the cases of the DMN TCK, which belong to another project",
     "scripts/model-check": "needs XGBoost, LightGBM and a data set",
     "scripts/benchmark": "measures speed, which depends on the machine",
-    "scripts/conformance": "ConformanceIT runs this suite for each library",
+    "scripts/conformance": "WorkersIT runs this suite for each library",
     "scripts/crash-test": "runs CrashIT with a chosen number of rounds",
     "scripts/fault-test": "runs the tests of the lane faults with chosen rounds and rates",
 }
@@ -164,7 +164,7 @@ SHARDS = [
          "linux openssl python"),
     java("applications", "system", APPLICATIONS, FULL, f"{OF_SYSTEM} {NO_CONSOLE}",
          "npm python chromium cc make"),
-    java("nodes-random", "system", "qa/system", "-Dtest.all=true", f"{NODE} verticles",
+    java("nodes-random", "system", "qa/system", "-Dtest.all=true", f"{NODE} verticles qa/released",
          marker="Cases.of("),
     java("several-loops", "system", MESSAGES, f"{FULL} -Ddistric.severalLoops=true",
          f"{OF_SYSTEM} {NO_CONSOLE}", "npm"),
