@@ -62,6 +62,7 @@ APPLICATIONS = " ".join(
     f"qa/system/*/{name}IT.java" for name in ("Applications", "InitProjects", "VertxTutorial")
 )
 PROCESSES = "qa/faults/*/GrowthIT.java qa/faults/*/MemberFaultsIT.java qa/faults/*/RecoveryIT.java"
+NAMESPACES = "qa/faults/*/NamespaceCreationIT.java qa/faults/*/PlacementFaultsIT.java"
 CLUSTER_FAULTS = "qa/faults/*/ClusterFaultsIT.java"
 UPGRADE = "qa/faults/*/UpgradeIT.java"
 PROXY = "qa/faults/*/WorkersBehindNginxTest.java"
@@ -172,8 +173,9 @@ SHARDS = [
              f"rule-dsl {CORE} verticles,verticles/server,verticles/cli"),
 
     java("crashes", "faults",
-         "qa/faults " + without(f"{PROCESSES} {CLUSTER_FAULTS} {UPGRADE} {PROXY}"), FULL, NODE,
-         "linux"),
+         "qa/faults " + without(f"{NAMESPACES} {PROCESSES} {CLUSTER_FAULTS} {UPGRADE} {PROXY}"),
+         FULL, NODE, "linux"),
+    java("namespace-faults", "faults", NAMESPACES, FULL, NODE, "linux"),
     java("members", "faults", PROCESSES, FULL, NODE, "linux"),
     java("mistakes", "faults", CLUSTER_FAULTS, FULL, NODE, "linux"),
     faults("network", "SILENCE,DEAFNESS,PACKET_LOSS,CERTIFICATES"),

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("all")
 final class NamespaceCreationIT {
 
+  private static final int REPETITIONS_MAX = 2;
   private static final List<String> ALL = List.of("n0", "n1", "n2");
 
   /** Has a window, so that the namespace also creates the log {@code facts}. */
@@ -187,7 +188,17 @@ final class NamespaceCreationIT {
     if (!nodes.isEmpty()) {
       body.put("coordinators", nodes);
     }
-    return post(at, "default", "namespaces", body.encode());
+    return repeated(at, body.encode(), REPETITIONS_MAX);
+  }
+
+  /** On a busy machine, a creation can outlast its request, whose answer then asks for another. */
+  private static CompletableFuture<HttpResponse<String>> repeated(int at, String body, int left) {
+    return post(at, "default", "namespaces", body)
+        .thenCompose(
+            response ->
+                left > 0 && response.body().contains("Its creation continues")
+                    ? repeated(at, body, left - 1)
+                    : CompletableFuture.completedFuture(response));
   }
 
   private static CompletableFuture<HttpResponse<String>> post(

@@ -28,7 +28,8 @@ final class ReleasedRequestsTest {
       List.of("6c95112", "f94d094a", "d3f4183e", "a4f23fec", "c7aca5c92", "23f26993e");
 
   /** Most requests of the older releases are among those of the newest. */
-  private static final List<String> PLAYED = RELEASES.reversed().subList(0, Cases.of(1, RELEASES.size()));
+  private static final List<String> PLAYED =
+      RELEASES.reversed().subList(0, Cases.of(1, RELEASES.size()));
 
   private static final Map<String, Future<List<String>>> DIFFERENCES = new HashMap<>();
 
