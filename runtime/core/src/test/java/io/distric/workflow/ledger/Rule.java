@@ -48,6 +48,18 @@ enum Rule {
   LOOP_WENT_BACK,
   /** A move has another outcome than its dry run. */
   DRY_RUN_DIFFERS,
+  /** A payment has an answer that was given for another wait of its round. */
+  ANSWER_FOR_OTHER_STEP,
+  /** A payment has an answer that was given for another claim. */
+  ANSWER_FOR_OTHER_ROUND,
+  /** An accepted signal was not used, and no operator's action has dropped and reported it. */
+  SIGNAL_LOST,
+  /** Two waits have taken one signal, which was not repeated after a restart. */
+  SIGNAL_USED_TWICE,
+  /** A signal was used while an older one waited. */
+  SIGNAL_OVERTAKEN,
+  /** One claim has two standing payments with different keys. */
+  PAID_TWICE,
   /** The instance does not end although all requests succeed. */
   NO_END,
   INTERNAL_ERROR

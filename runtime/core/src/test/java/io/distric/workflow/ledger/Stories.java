@@ -54,6 +54,10 @@ final class Stories {
     return new Stories(level, level, random -> new Account(random, level));
   }
 
+  static Stories ofClaims(int level) {
+    return new Stories(level, level, random -> new Claims(random, level));
+  }
+
   /** Fails with the shortest story for each rule that a story has broken first. */
   void expectNoFault(long from, int count) {
     Long only = Long.getLong("distric.story");
