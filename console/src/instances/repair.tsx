@@ -85,7 +85,8 @@ function RestartEffects({ instance, input, undo }: { instance: Instance; input: 
     const { effects } = await api('post', '/api/v1/instances/{id}/restart', { path, body });
     return effects?.filter((it) => RESTART_KINDS.includes(it.kind));
   }, []);
-  useEffect(reload, [input, undo]);
+  // The clean-up reloads after a change, but not at the start: the audit log records each dry run.
+  useEffect(() => reload, [input, undo]);
   return (
     <>
       <DryRunEffects of={data} />
@@ -150,7 +151,7 @@ export function StartAgainDialog({ instance, onClose }: { instance: Instance; on
           rows={10}
           defaultValue={first}
           spellcheck={false}
-          onInput={(event) => setEntered(event.currentTarget.value)}
+          onBlur={(event) => setEntered(event.currentTarget.value)}
         />
       </Field>
       <RestartEffects instance={instance} input={entered} undo={undo} />
