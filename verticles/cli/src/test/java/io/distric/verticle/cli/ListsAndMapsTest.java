@@ -134,8 +134,10 @@ final class ListsAndMapsTest {
           sort(input.a, x => [x]) | cannot order by
           """)
   void shouldNameTheRightFunction(String expression, String hint) throws IOException {
-    String source = "workflow w {\n  task t: core.echo { l: [1] }\n  output {\n    v: %s\n  }\n}";
+    String source =
+        "workflow w {\n  task t: core.echo { l: [1] }\n  output {\n    v: %s\n  }\n}"
+            .formatted(expression);
 
-    assertHas(hint, run(1, "check --pedantic", "distric", source.formatted(expression)));
+    assertHas(hint, run(1, "check --pedantic", "distric", source));
   }
 }
