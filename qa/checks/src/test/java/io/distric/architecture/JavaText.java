@@ -43,6 +43,7 @@ import org.jspecify.annotations.Nullable;
 record JavaText(
     String path,
     long lines,
+    long javadocLines,
     int constants,
     List<Part> types,
     List<Part> undocumented,
@@ -75,12 +76,13 @@ record JavaText(
   private static JavaText read(
       CompilationUnitTree unit, Map<String, String> textByPath, Trees trees) {
     String path = unit.getSourceFile().toUri().getPath().substring(1);
-    long lines = requireNonNull(textByPath.get(path)).lines().count();
+    List<String> lines = requireNonNull(textByPath.get(path)).lines().map(String::strip).toList();
     Collector collector = new Collector(unit, trees);
     collector.scan(new TreePath(unit), null);
     return new JavaText(
         path,
-        lines,
+        lines.size(),
+        lines.stream().filter(it -> it.startsWith("/**") || it.startsWith("*")).count(),
         collector.constants,
         collector.types,
         collector.undocumented,

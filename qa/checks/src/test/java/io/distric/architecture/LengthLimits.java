@@ -11,10 +11,11 @@ final class LengthLimits {
   private static final int TABLE_CONSTANTS_MIN = 30;
   private static final long TABLE_METHOD_LINES_MAX = 100;
 
-  /** Programs name its nested records and call their older constructors, so it cannot be split. */
+  /**
+   * Programs name its nested records and call their older constructors, so it cannot be split. Its
+   * Javadoc does not count.
+   */
   private static final String RELEASED_RECORDS = "io/distric/dsl/ast/Step.java";
-
-  private static final long RELEASED_LINES_MAX = 560;
 
   private LengthLimits() {}
 
@@ -26,8 +27,8 @@ final class LengthLimits {
           file,
           1,
           "file",
-          file.lines(),
-          isReleased ? RELEASED_LINES_MAX : FILE_LINES_MAX,
+          isReleased ? file.lines() - file.javadocLines() : file.lines(),
+          FILE_LINES_MAX,
           findings);
     }
     for (JavaText.Method method : file.methods()) {

@@ -9,7 +9,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** A step of a workflow. The shorter constructors leave the other components empty or false. */
+/** A step of a workflow. */
 public sealed interface Step {
 
   /** Id of the step, unique in its workflow. Later steps read its result under this name. */
@@ -50,6 +50,7 @@ public sealed interface Step {
    * Runs a task.
    *
    * @param type task type, such as {@code http.get}
+   * @param condition the task is skipped unless this is true; empty: always run
    * @param undo task that reverses this one during compensation
    */
   record Task(
@@ -96,6 +97,7 @@ public sealed interface Step {
       after = List.copyOf(after);
     }
 
+    /** Creates a step without a condition. */
     public Switch(
         String id, Expr on, List<Case> cases, List<Step> otherwise, List<String> after, Span span) {
       this(id, on, cases, otherwise, after, Optional.empty(), span);
@@ -138,6 +140,7 @@ public sealed interface Step {
       after = List.copyOf(after);
     }
 
+    /** Creates a step without a condition. */
     public Foreach(
         String id,
         String as,
@@ -150,6 +153,7 @@ public sealed interface Step {
       this(id, as, in, parallel, steps, after, optional, Optional.empty(), span);
     }
 
+    /** Creates a step whose failure ends the workflow. */
     public Foreach(
         String id,
         String as,
@@ -172,6 +176,7 @@ public sealed interface Step {
    *
    * @param every pause between two repetitions; zero if it is computed
    * @param computedEvery computes the pause after each repetition, unless it is a literal
+   * @param max maximum number of repetitions
    * @param carries the {@link #values}, with a hidden entry for the {@link #reply}
    * @param optional whether the workflow goes on if a round fails or the condition stays false
    */
@@ -187,7 +192,7 @@ public sealed interface Step {
       boolean optional,
       Optional<Expr> condition,
       Span span)
-      implements Step, Workflow.RoundClauses {
+      implements Step {
     /** The {@code every} of a loop with {@code every: 0s}. Zero means that it has no literal. */
     public static final Duration NO_PAUSE = Duration.ofNanos(-1);
 
@@ -197,11 +202,27 @@ public sealed interface Step {
       after = List.copyOf(after);
     }
 
+    /** Returns the values that each round passes to the next one. */
+    public List<Carry> values() {
+      return LaterClauses.REPEAT.withoutClauses(carries);
+    }
+
+    /** Returns the reply to the senders of the signals that a round has taken. */
+    public Optional<Expr.MapOf> reply() {
+      return LaterClauses.REPEAT.find(carries, LaterClauses.REPLY);
+    }
+
+    /** Returns the {@link #carries} of a loop with these clauses. */
+    public static List<Carry> clauses(List<Carry> values, Optional<Expr.MapOf> reply) {
+      return LaterClauses.REPEAT.with(values, LaterClauses.REPLY, reply);
+    }
+
     /** Returns the literal pause between two rounds, or zero. */
     public Duration pause() {
       return every.equals(NO_PAUSE) ? Duration.ZERO : every;
     }
 
+    /** Creates a step that carries no values. */
     public Repeat(
         String id,
         Expr until,
@@ -217,6 +238,7 @@ public sealed interface Step {
           id, until, every, computedEvery, max, List.of(), steps, after, optional, condition, span);
     }
 
+    /** Creates a step whose pause is a literal. */
     public Repeat(
         String id,
         Expr until,
@@ -230,6 +252,7 @@ public sealed interface Step {
       this(id, until, every, Optional.empty(), max, steps, after, optional, condition, span);
     }
 
+    /** Creates a step without a condition. */
     public Repeat(
         String id,
         Expr until,
@@ -242,6 +265,7 @@ public sealed interface Step {
       this(id, until, every, max, steps, after, optional, Optional.empty(), span);
     }
 
+    /** Creates a step whose failure ends the workflow. */
     public Repeat(
         String id,
         Expr until,
@@ -273,6 +297,7 @@ public sealed interface Step {
    *
    * @param signal name of the first signal, or empty
    * @param length duration of the wait, or empty
+   * @param timeout maximum time to wait for the signal
    * @param optional whether the workflow goes on if the signal does not arrive in time
    * @param answer which signals complete the step
    * @param limit the limits of the wait that expressions give
@@ -295,6 +320,7 @@ public sealed interface Step {
       after = List.copyOf(after);
     }
 
+    /** Creates a step without computed limits and without steps of its own. */
     public Wait(
         String id,
         Optional<String> signal,
@@ -319,6 +345,7 @@ public sealed interface Step {
           span);
     }
 
+    /** Creates a step without a condition, which takes any signal with its name. */
     public Wait(
         String id,
         Optional<String> signal,
@@ -330,6 +357,7 @@ public sealed interface Step {
       this(id, signal, length, timeout, after, optional, Optional.empty(), Answer.ANY, span);
     }
 
+    /** Creates a step whose failure ends the workflow. */
     public Wait(
         String id,
         Optional<String> signal,
@@ -405,8 +433,7 @@ public sealed interface Step {
       Optional<Expr> where,
       List<String> roles,
       List<Schema.Field> payload,
-      boolean separate)
-      implements Approval.Holder {
+      boolean separate) {
     /** Any signal with the name of the step. */
     public static final Answer ANY = new Answer(List.of(), Optional.empty(), List.of(), List.of());
 
@@ -416,6 +443,7 @@ public sealed interface Step {
       payload = List.copyOf(payload);
     }
 
+    /** Creates the options of a wait without {@code separate}. */
     public Answer(
         List<String> others, Optional<Expr> where, List<String> roles, List<Schema.Field> payload) {
       this(others, where, roles, payload, false);
@@ -426,7 +454,7 @@ public sealed interface Step {
       return LaterClauses.ANSWER.withoutClauses(payload);
     }
 
-    @Override
+    /** Returns the options of the form {@code approval(…)}; empty for {@code signal(…)}. */
     public Optional<Approval> approval() {
       return LaterClauses.ANSWER.find(payload, LaterClauses.APPROVAL);
     }
@@ -438,6 +466,16 @@ public sealed interface Step {
       return new Answer(others, where, roles, fields, separate || inRound);
     }
 
+    /** Returns the entries of the option {@code show}. */
+    public List<Expr.Entry> show() {
+      return approval().map(Approval::show).orElse(List.of());
+    }
+
+    /** Returns whether the wait has {@code separate: "round"}. */
+    public boolean separateInRound() {
+      return approval().filter(Approval::separateInRound).isPresent();
+    }
+
     /** Returns whether the wait restricts who may answer, or has the form {@code approval(…)}. */
     public boolean isApproval() {
       return separate || !roles.isEmpty() || approval().isPresent();
@@ -447,6 +485,7 @@ public sealed interface Step {
   /**
    * Fails the workflow.
    *
+   * @param code code of the error
    * @param message message of the error; empty: one that names the step
    */
   record Fail(
@@ -503,6 +542,7 @@ public sealed interface Step {
       after = List.copyOf(after);
     }
 
+    /** Creates a step that starts its workflow in any case. */
     public Detached(
         String id,
         String workflow,
@@ -531,6 +571,7 @@ public sealed interface Step {
   /**
    * Runs another workflow.
    *
+   * @param condition the step is skipped unless this is true; empty: always run
    * @param optional whether this workflow goes on if the other one fails
    */
   record Child(
@@ -547,6 +588,7 @@ public sealed interface Step {
       after = List.copyOf(after);
     }
 
+    /** Creates a step whose failure ends the workflow. */
     public Child(
         String id,
         String workflow,

@@ -271,28 +271,6 @@ public record Workflow(
         .anyMatch(step -> step instanceof Step.Repeat loop && loop.reply().isPresent());
   }
 
-  /** The clauses that a {@link Step.Repeat} has beside its steps. */
-  public sealed interface RoundClauses permits Step.Repeat {
-
-    /** Returns all clauses as they are stored. Pass the list on unchanged to copy a loop. */
-    List<Step.Carry> carries();
-
-    /** Returns the values that each round passes to the next one. */
-    default List<Step.Carry> values() {
-      return LaterClauses.REPEAT.withoutClauses(carries());
-    }
-
-    /** Returns the reply to the senders of the signals that a round has taken. */
-    default Optional<Expr.MapOf> reply() {
-      return LaterClauses.REPEAT.find(carries(), LaterClauses.REPLY);
-    }
-
-    /** Returns the {@link #carries} of a loop with these clauses. */
-    static List<Step.Carry> of(List<Step.Carry> values, Optional<Expr.MapOf> reply) {
-      return LaterClauses.REPEAT.with(values, LaterClauses.REPLY, reply);
-    }
-  }
-
   /**
    * The options of a wait in the form {@code approval(…)}, which takes no early or ambiguous
    * answer.
@@ -307,22 +285,6 @@ public record Workflow(
 
     public Approval {
       show = List.copyOf(show);
-    }
-
-    /** Reads these options from a wait in either form. */
-    public sealed interface Holder permits Step.Answer {
-      /** Returns the options of {@code approval(…)}; empty for {@code signal(…)}. */
-      Optional<Approval> approval();
-
-      /** Returns the entries of the option {@code show}. */
-      default List<Expr.Entry> show() {
-        return approval().map(Approval::show).orElse(List.of());
-      }
-
-      /** Returns whether the wait has {@code separate: "round"}. */
-      default boolean separateInRound() {
-        return approval().filter(Approval::separateInRound).isPresent();
-      }
     }
   }
 }

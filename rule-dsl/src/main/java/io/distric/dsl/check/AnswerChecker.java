@@ -19,6 +19,13 @@ record AnswerChecker(ItemDiagnostics diagnostics) {
               .formatted(pause.id(), answer.separate() ? "separate" : "roles, payload or where"),
           "wait for a signal, and give the time as its timeout");
     }
+    if (answer.approval().isPresent() && answer.roles().isEmpty() && !answer.separate()) {
+      diagnostics.error(
+          DiagnosticCode.BAD_ROLE,
+          pause.span(),
+          "the approval '%s' does not say who may answer it".formatted(pause.id()),
+          "add roles, such as roles: [\"finance\"]; with [\"client\"], each client may answer");
+    }
     for (String role : answer.roles()) {
       if (!RoleNames.isValid(role)) {
         diagnostics.error(

@@ -172,7 +172,7 @@ public enum DiagnosticCode {
   BAD_CONNECTION("R424", "invalid setting of a connection"),
   BAD_PATH("R425", "the parameters connection and path do not fit"),
   SECRET_TO_ANY_HOST("R426", "data chooses the server that gets a secret"),
-  BAD_ROLE("R435", "invalid name of a role"),
+  BAD_ROLE("R435", "invalid or missing role"),
   WAIT_WITHOUT_SIGNAL("R436", "the option needs a wait for a signal"),
   WAIT_UNANSWERABLE("R470", "allow.signal refuses all signals of a wait"),
   WRONG_PAYLOAD("R471", "the payload of a signal does not fit its wait"),

@@ -48,7 +48,12 @@ final class LaterClausesTest {
         state { box: pack.result.box }
       }
 
-      workflow ask { wait ok: approval("ok") with { show: { box: 1 } } }
+      workflow ask {
+        repeat asks: until asks.round == 2 with { max: 2 } {
+          wait ok: approval("ok") with { roles: ["finance"], show: { box: 1 } }
+          reply { box: 1 }
+        }
+      }
 
       test "ships" {
         given { customer: "c", amount: 200 }

@@ -5,7 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.distric.dsl.check.Checker;
 import io.distric.dsl.check.Sources;
 import io.distric.dsl.source.Diagnostic;
+import io.distric.dsl.source.DiagnosticCode;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -25,11 +27,16 @@ final class AnswerSlipsTest {
           R840 | switch s: input.a { case 1 { workflow c: ask %s wait b: signal("ok") } } | '' | } else {
           R841 | foreach f: x in input.xs with { parallel: %s } { wait a: signal("ok") } | 2 | 1
           R841 | foreach f: x in input.xs with { parallel: 2 } { wait a: signal("ok") %s } | '' | with { where: a.result.id == x }
-          R842 | foreach f: x in input.xs { wait a: approval("sent") %s } | ROLES | with { where: a.result.id == x }
+          R842 | foreach f: x in input.xs { wait a: approval("sent") %s } | ROLES | with { separate: true, where: a.result.id == x }
           """)
   void shouldWarnOfAnAmbiguousSignal(String code, String steps, String wrong, String right) {
     assertEquals(List.of(code), codes(steps.formatted(wrong)));
     assertEquals(List.of(), codes(steps.formatted(right)));
+  }
+
+  @Test
+  void shouldRefuseAnApprovalThatNoInboxWouldShow() {
+    assertEquals(List.of(DiagnosticCode.BAD_ROLE.code()), codes("wait a: approval(\"ok\")"));
   }
 
   private static List<String> codes(String steps) {

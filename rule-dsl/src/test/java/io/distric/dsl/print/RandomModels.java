@@ -348,7 +348,7 @@ final class RandomModels {
               random.nextBoolean() ? length() : Duration.ZERO,
               Optional.empty(),
               1 + random.nextInt(9),
-              Workflow.RoundClauses.of(
+              Step.Repeat.clauses(
                   carries(), maybe(() -> new Expr.MapOf(exprs.entries(2), Span.NONE))),
               steps(depth - 1),
               after,

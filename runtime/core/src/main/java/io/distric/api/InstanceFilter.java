@@ -163,7 +163,8 @@ public record InstanceFilter(
   private static boolean fits(Value wait, String signal) {
     return wait instanceof Value.Fields(var fields)
         && (signal.equals(APPROVAL)
-            ? fields.get("roles") instanceof Value.Items(var roles) && !roles.isEmpty()
+            ? fields.containsKey("separate_from")
+                || (fields.get("roles") instanceof Value.Items(var roles) && !roles.isEmpty())
             : new Value.Text(signal).equals(fields.get("name")));
   }
 }

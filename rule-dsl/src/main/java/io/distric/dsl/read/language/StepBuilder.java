@@ -5,7 +5,6 @@ import io.distric.dsl.ast.OptionWord;
 import io.distric.dsl.ast.OptionWord.Place;
 import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.Step;
-import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.read.expression.ExpressionBuilder;
 import io.distric.dsl.read.mapping.AnswerReader;
 import io.distric.dsl.read.mapping.CheckedMap;
@@ -180,7 +179,7 @@ record StepBuilder(ClauseParts parts, ClauseComments comments) {
         with.pause("every").orElse(Duration.ZERO),
         with.computed("every"),
         with.count("max").orElse(1),
-        Workflow.RoundClauses.of(
+        Step.Repeat.clauses(
             carries(tree.block().carry(), place + "/carry/"),
             reply(tree.block().roundReply(), place + "/reply")),
         steps(tree.block().step(), place + "/tasks/"),

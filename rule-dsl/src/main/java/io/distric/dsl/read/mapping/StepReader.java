@@ -5,7 +5,6 @@ import io.distric.dsl.ast.OptionWord;
 import io.distric.dsl.ast.OptionWord.Place;
 import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.Step;
-import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.Span;
 import io.distric.dsl.value.Value;
@@ -196,7 +195,7 @@ record StepReader(
         head.flatMap(s -> s.require("max", "repeat"))
             .map(n -> context.integer(n, "max", 1, Integer.MAX_VALUE))
             .orElse(1),
-        Workflow.RoundClauses.of(
+        Step.Repeat.clauses(
             section.get("carry").map(this::carries).orElse(List.of()),
             section
                 .get("reply")

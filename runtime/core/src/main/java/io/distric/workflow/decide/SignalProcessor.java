@@ -7,6 +7,7 @@ import io.distric.workflow.decide.draft.EntryContext;
 import io.distric.workflow.decide.effects.WithheldSignals;
 import io.distric.workflow.decide.signals.SignalAdmission;
 import io.distric.workflow.decide.signals.SignalDelivery;
+import io.distric.workflow.decide.signals.SignalDelivery.Address;
 import io.distric.workflow.outcome.Outcome;
 import io.distric.workflow.state.EngineState;
 import io.distric.workflow.state.instance.InstanceState;
@@ -72,10 +73,11 @@ final class SignalProcessor {
       decision.reject(Outcome.Reason.OVERLOADED, backlog);
       return;
     }
+    Address address = command.businessKey() == null ? Address.ID : Address.KEY;
     if (command.step() == null) {
-      SignalDelivery.deliver(state, decision, receiver, signal);
+      SignalDelivery.deliver(state, decision, receiver, signal, address);
     } else {
-      SignalDelivery.deliverTo(state, decision, receiver, signal, command.step());
+      SignalDelivery.deliverTo(state, decision, receiver, signal, address, command.step());
     }
     if (decision.outcome() == Outcome.Done.DONE) {
       ids.forEach(id -> decision.change(state.dedup, record(decision.context(), command, id)));

@@ -163,9 +163,10 @@ public enum SignalProgress {
   }
 
   private static Stream<InstanceState> nested(@Nullable TaskState task, InstanceTable instances) {
-    return Stream.ofNullable(NestedRuns.of(task))
-        .flatMap(runs -> runs.open().stream())
-        .flatMap(id -> Stream.ofNullable(instances.get(id)));
+    NestedRuns runs = NestedRuns.of(task);
+    return runs == null
+        ? Stream.empty()
+        : runs.open().stream().flatMap(id -> Stream.ofNullable(instances.get(id)));
   }
 
   /** Returns whether all open steps wait, also in nested instances, and no pause holds one back. */

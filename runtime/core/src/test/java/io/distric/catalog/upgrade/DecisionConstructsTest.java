@@ -25,6 +25,7 @@ import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -244,6 +245,22 @@ final class DecisionConstructsTest {
   void shouldRefuseToBuildListsAndMapsUntilTheUpgradeIsFinished(String call) {
     String yaml = "rules: [{id: r, when: 'length(%s) > 1', actions: [{emit: e}]}]".formatted(call);
     assertNeedsLevel(10, yaml, "the function " + call.substring(0, call.indexOf('(')));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          approval | {id: a, wait: {approval: ok}, roles: [finance]} |
+          effect_stands | {id: t, task: core.echo}, {id: u, task: core.echo, after: [t], params: {a: {expr: t.effect_stands}}} |
+          in a repeat | {id: l, repeat: {until: {expr: a.result.ok}, max: 3}, reply: {n: 1}, tasks: [{id: a, wait: {signal: ok}}]} |
+          in a signal | {id: a, wait: {signal: ok}} | {id: r, when: 'id > 0', actions: [{signal: w.ok, key: {expr: id}, start: {}}]}
+          """)
+  void shouldRefuseApprovalsRepliesAndStartsUntilTheUpgradeIsFinished(
+      String use, String steps, @Nullable String rule) {
+    String yaml = "workflows: [{id: w, tasks: [" + steps + "]}]\n";
+    assertNeedsLevel(10, rule == null ? yaml : yaml + "rules: [" + rule + "]", use);
   }
 
   @Test

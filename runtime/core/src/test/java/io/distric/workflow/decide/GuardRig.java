@@ -143,24 +143,27 @@ public final class GuardRig {
 
   /** Returns an instance, element or child in which a step waits for the signal. */
   public InstanceRecord waiting() {
-    InstanceFilter filter =
-        new InstanceFilter(
-            Set.of(),
-            null,
-            null,
-            null,
-            null,
-            0,
-            Long.MAX_VALUE,
-            Set.of(),
-            null,
-            null,
-            "approved",
-            Labels.NONE,
-            null,
-            false);
+    InstanceFilter filter = waitingFor("approved");
     UUID last = new UUID(Long.MAX_VALUE, Long.MAX_VALUE);
     return world.rig.engine.lists().candidates(filter, last, 1).findFirst().orElseThrow();
+  }
+
+  public static InstanceFilter waitingFor(String signal) {
+    return new InstanceFilter(
+        Set.of(),
+        null,
+        null,
+        null,
+        null,
+        0,
+        Long.MAX_VALUE,
+        Set.of(),
+        null,
+        null,
+        signal,
+        Labels.NONE,
+        null,
+        false);
   }
 
   private String apply(Command command) {

@@ -186,6 +186,47 @@ final class RoundRepliesTest {
     assertEquals("failed down {\"sum\":7,\"last\":4}", world.status() + " " + state(world));
   }
 
+  @Test
+  void shouldStoreALargeReplyOnlyForTheLatestSignalsOfARound() {
+    // given
+    TestWorld world =
+        started(
+            """
+            repeat r: until true with { max: 1 } {
+              repeat i: until i.round == 18 with { max: 18 } { wait p: signal("paid") }
+              task book: t.book { n: 1 } after i
+              reply { a: book.result.a }
+            }
+            """,
+            "");
+    world.reads.put("book 1", "{'a':'" + "x".repeat(65_000) + "'}");
+
+    // when
+    IntStream.rangeClosed(1, 18).forEach(n -> pay(world, n));
+
+    // then
+    assertEquals("USED " + SignalReply.TOO_MANY_COPIES.error(), response(world, 2));
+    assertTrue(response(world, 3).startsWith("USED {\"a\":"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void shouldReplyFromACutRoundOnlyIfItCounts(boolean counts) {
+    // given
+    String rest =
+        "undo { task back: t.back } wait rest: 1h after book"
+            + (counts ? "" : " task mail: t.mail after rest");
+    TestWorld world = started("wait month: 1s while { " + LOOP.formatted(rest) + " }", "");
+    pay(world, 4);
+
+    // when
+    world.advance(1000);
+
+    // then
+    assertEquals("completed", world.status());
+    assertEquals(counts ? "USED {\"sum\":4}" : "INTERRUPTED", response(world, 4));
+  }
+
   private static String withState(String later) {
     return LOOP.formatted(later).replace("reply { sum: r.sum }", "") + " state { sum: r.sum } ";
   }

@@ -30,7 +30,6 @@ import io.distric.workflow.state.instance.KeyHistory;
 import io.distric.workflow.state.instance.Lineage;
 import io.distric.workflow.state.instance.Nesting;
 import io.distric.workflow.state.instance.Phase;
-import io.distric.workflow.state.steps.ApprovalHistory;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.List;
@@ -199,8 +198,7 @@ public final class DetachedStarts {
     outer.decision().growth.requireRoom(outer, 0);
     outer.decision().growth.keep(outer, header.input.length);
     InstanceDraft started = outer.decision().draft(header);
-    ApprovalHistory before = lineage.outermost().attempts.approvals();
-    started.keep(new ApprovalHistory(before.answers(), List.of(), before.unidentified()));
+    started.keep(lineage.outermost().attempts.approvals().forDetached());
     Starts.begin(started);
   }
 

@@ -13,6 +13,7 @@ import io.distric.workflow.state.instance.InstanceState;
 import io.distric.workflow.state.instance.Lineage;
 import io.distric.workflow.state.instance.Nesting;
 import io.distric.workflow.state.messages.DedupWindow;
+import io.distric.workflow.state.messages.SignalReply;
 import io.distric.workflow.state.steps.Signal;
 import io.distric.workflow.state.steps.TakenSignals;
 import io.distric.workflow.state.steps.TakenSignals.Step;
@@ -106,8 +107,10 @@ public final class SignalWork {
       }
       List<UUID> instances =
           Stream.of(holder.header.id(), outer.header.workflowInstance()).distinct().toList();
-      for (TakenSignals.Taken signal : own) {
-        decision.change(dedup, round.reply().toRecord(instances, signal.id(), decision.now()));
+      int firstWithCopy = own.size() - round.reply().copiesMax();
+      for (int i = 0; i < own.size(); i++) {
+        SignalReply reply = i < firstWithCopy ? SignalReply.TOO_MANY_COPIES : round.reply();
+        decision.change(dedup, reply.toRecord(instances, own.get(i).id(), decision.now()));
       }
       decision.draft(holder).keep(holder.attempts.with(taken.used(it -> isInside(way, it))));
     }

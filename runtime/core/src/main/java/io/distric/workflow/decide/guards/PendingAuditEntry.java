@@ -4,6 +4,8 @@ import io.distric.access.AuditText;
 import io.distric.codec.WireReader;
 import io.distric.codec.WireWriter;
 import io.distric.command.Command;
+import io.distric.dsl.value.Json;
+import io.distric.dsl.value.Value;
 import io.distric.workflow.decide.draft.Decision;
 import io.distric.workflow.decide.draft.Failures;
 import io.distric.workflow.decide.draft.InstanceDraft;
@@ -40,6 +42,7 @@ public record PendingAuditEntry(String key, String who, String what) {
 
   private static final int PAYLOAD_CHARS_MAX = 500;
   private static final int SHOWN_CHARS_MAX = 2000;
+  private static final int VALUE_CHARS_MIN = 40;
   private static final int WEAKENING_CHARS_MAX = 700;
 
   /** Returns the oldest answers among the values of a partition. */
@@ -156,9 +159,34 @@ public record PendingAuditEntry(String key, String who, String what) {
   }
 
   private static String shown(byte @Nullable [] json) {
-    return json == null
-        ? ""
-        : " shown: "
-            + Failures.shortened(new String(json, StandardCharsets.UTF_8), SHOWN_CHARS_MAX);
+    if (json == null) {
+      return "";
+    }
+    String whole = new String(json, StandardCharsets.UTF_8);
+    return " shown: "
+        + (whole.length() > SHOWN_CHARS_MAX && Json.trusted(json) instanceof Value.Fields all
+            ? withEachField(all, SHOWN_CHARS_MAX)
+            : whole);
+  }
+
+  /** Gives each field the same share, so that a long value does not displace the others. */
+  private static String withEachField(Value.Fields object, int chars) {
+    int share = Math.max(VALUE_CHARS_MIN, chars / object.fields().size());
+    return object.fields().entrySet().stream()
+        .map(
+            it ->
+                shortened(new Value.Text(it.getKey()), share)
+                    + ":"
+                    + shortened(it.getValue(), share))
+        .collect(Collectors.joining(",", "{", "}"));
+  }
+
+  private static String shortened(Value value, int chars) {
+    String whole = Json.text(value);
+    return whole.length() > chars
+            && value instanceof Value.Fields object
+            && object.fields().size() * VALUE_CHARS_MIN <= chars
+        ? withEachField(object, chars)
+        : Failures.shortened(whole, chars);
   }
 }

@@ -12,6 +12,7 @@ import io.distric.workflow.decide.draft.Families;
 import io.distric.workflow.decide.draft.InstanceDraft;
 import io.distric.workflow.decide.draft.StepSet;
 import io.distric.workflow.decide.guards.Interventions;
+import io.distric.workflow.decide.guards.UnknownSenders;
 import io.distric.workflow.decide.values.InputChecks;
 import io.distric.workflow.decide.values.NestedHeaders;
 import io.distric.workflow.decide.values.SentValues;
@@ -130,6 +131,9 @@ final class MovedFamily {
     updateSteps(old, moved);
     SentValues.keepChanged(old, moved);
     InstanceState after = moved.toState();
+    if (decision.has(EngineFeature.NAMED_WAITS)) {
+      refuse(before, new UnknownSenders(decision).obstacle(before, after));
+    }
     next.instances.put(after);
     members.add(new OpenInstances.Moved(before, after));
     for (PlanNode node : before.header.plan.nodes) {

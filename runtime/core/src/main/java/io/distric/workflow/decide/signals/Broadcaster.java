@@ -215,7 +215,13 @@ public final class Broadcaster {
       new Cancellations(state).byRule(decision, instance, routed);
     } else {
       // A broadcast has no keep, so it expires at the time of its message.
-      SignalDelivery.deliver(state, decision, instance, routed.signal(), routed.expiresAt());
+      SignalDelivery.deliver(
+          state,
+          decision,
+          instance,
+          routed.signal(),
+          SignalDelivery.Address.LABELS,
+          routed.expiresAt());
     }
     if (!(decision.outcome() instanceof Outcome.Rejection)) {
       decision.events.addFirst(

@@ -44,7 +44,7 @@ import org.jspecify.annotations.Nullable;
 public final class RuleSignals {
 
   /** Maximum number of instances with the same business key among which a receiver is chosen. */
-  private static final int CANDIDATES_MAX = 100;
+  static final int CANDIDATES_MAX = 100;
 
   private final EngineState state;
   private final StartingSignals starting;
@@ -278,7 +278,7 @@ public final class RuleSignals {
 
   private boolean isFull(Decision decision, InstanceState receiver, RoutedSignal routed) {
     return !SignalDelivery.hasRoom(state, receiver, routed.signal())
-        && !SignalDelivery.isAwaited(decision, receiver, routed.signal());
+        && !SignalDelivery.isAwaited(state, decision, receiver, routed.signal());
   }
 
   /** Returns the cancellations that the message is going to send. */
@@ -329,7 +329,7 @@ public final class RuleSignals {
       return open.isEmpty() ? null : open.getFirst();
     }
     return open.stream()
-        .filter(instance -> SignalDelivery.isAwaited(decision, instance, routed.signal()))
+        .filter(instance -> SignalDelivery.isAwaited(state, decision, instance, routed.signal()))
         .findFirst()
         .or(
             () ->
@@ -424,7 +424,7 @@ public final class RuleSignals {
     if (decision.has(EngineFeature.SHOWN_STATE)) {
       signal = signal.withId(id(routed));
     }
-    SignalDelivery.deliver(state, decision, receiver, signal);
+    SignalDelivery.deliver(state, decision, receiver, signal, SignalDelivery.Address.KEY);
     UUID id = receiver.header.id();
     if (decision.outcome() instanceof Outcome.Rejection(var _, String reason)) {
       decision.answer(Outcome.Done.DONE);

@@ -130,11 +130,13 @@ public final class SignalAdmission {
     return new Outcome.Rejection(Outcome.Reason.ROLE_MISSING, subject + reason(named, sender));
   }
 
-  /** Returns whether a wait in the form {@code signal(…)} accepts the sender and the payload. */
-  boolean fitsBufferingWait(Signal signal, WorkflowLanguage language) {
+  /** Returns the rules of the waits with {@code signal(…)} that accept the sender and payload. */
+  List<AnswerRule> buffering(Signal signal, WorkflowLanguage language) {
     return named(signal).stream()
         .filter(it -> !it.rule().exact() && refusal(it, signal.requester()) == null)
-        .anyMatch(it -> it.rule().violations(signal.payload(), language).isEmpty());
+        .map(Reachable::rule)
+        .filter(it -> it.violations(signal.payload(), language).isEmpty())
+        .toList();
   }
 
   /** Returns the beginning of a refusal. */

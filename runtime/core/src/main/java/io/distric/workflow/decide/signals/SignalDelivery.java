@@ -28,6 +28,13 @@ import java.util.UUID;
  */
 public final class SignalDelivery {
 
+  /** How the sender has named the receiver. */
+  public enum Address {
+    ID,
+    KEY,
+    LABELS
+  }
+
   private SignalDelivery() {}
 
   /**
@@ -35,14 +42,23 @@ public final class SignalDelivery {
    * command and changes nothing.
    */
   public static void deliver(
-      EngineState state, Decision decision, InstanceState receiver, Signal signal) {
-    deliver(state, decision, receiver, signal, Long.MAX_VALUE);
+      EngineState state,
+      Decision decision,
+      InstanceState receiver,
+      Signal signal,
+      Address address) {
+    deliver(state, decision, receiver, signal, address, Long.MAX_VALUE);
   }
 
   /** Does the same for a signal that was accepted at an earlier engine time. */
   static void deliver(
-      EngineState state, Decision decision, InstanceState receiver, Signal signal, long sentAt) {
-    WaitChoice choice = new WaitChoice(decision, receiver, signal, sentAt);
+      EngineState state,
+      Decision decision,
+      InstanceState receiver,
+      Signal signal,
+      Address address,
+      long sentAt) {
+    WaitChoice choice = new WaitChoice(state, decision, receiver, signal, address, sentAt);
     OpenWait waiting = choice.oldest();
     if (waiting != null) {
       give(state, decision, waiting, signal);
@@ -50,7 +66,7 @@ public final class SignalDelivery {
     }
     SignalAdmission admission = new SignalAdmission(receiver, state);
     Outcome.Rejection refusal = admission.refusal(signal, decision.context().language());
-    if (refusal == null && decision.has(EngineFeature.NAMED_WAITS)) {
+    if (refusal == null) {
       refusal = choice.refusalAsAnswer(admission);
     }
     if (refusal != null) {
@@ -64,8 +80,13 @@ public final class SignalDelivery {
 
   /** Gives a signal to the wait that it names, or else rejects the command. */
   public static void deliverTo(
-      EngineState state, Decision decision, InstanceState receiver, Signal signal, String step) {
-    OpenWait waiting = new WaitChoice(decision, receiver, signal, Long.MAX_VALUE).named(step);
+      EngineState state,
+      Decision decision,
+      InstanceState receiver,
+      Signal signal,
+      Address address,
+      String step) {
+    OpenWait waiting = new WaitChoice(state, decision, receiver, signal, address).named(step);
     if (waiting != null) {
       give(state, decision, waiting, signal);
     }
@@ -133,9 +154,10 @@ public final class SignalDelivery {
     }
   }
 
-  /** Returns whether a step in an instance or in its nested ones would take a signal at once. */
-  static boolean isAwaited(Decision decision, InstanceState instance, Signal signal) {
-    return new WaitChoice(decision, instance, signal, Long.MAX_VALUE).oldest() != null;
+  /** Returns whether a signal fits an open wait in an instance or in its nested ones. */
+  static boolean isAwaited(
+      EngineState state, Decision decision, InstanceState instance, Signal signal) {
+    return new WaitChoice(state, decision, instance, signal, Address.ID).isAwaited();
   }
 
   /** Completes a waiting step with a signal. */

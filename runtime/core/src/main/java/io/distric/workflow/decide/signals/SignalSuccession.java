@@ -137,7 +137,8 @@ public record SignalSuccession(InstanceState ended, boolean forRestart) {
     } else if (state.instances.slot(receiver.header.id()) == null) {
       rejectIf(decision, starts.keepIn(decision, receiver, signal));
     } else {
-      SignalDelivery.deliver(state, decision, receiver, routed.signal());
+      SignalDelivery.deliver(
+          state, decision, receiver, routed.signal(), SignalDelivery.Address.KEY);
       if (decision.outcome() == Outcome.Done.DONE) {
         arrived(state, decision, receiver, routed.signal());
       }

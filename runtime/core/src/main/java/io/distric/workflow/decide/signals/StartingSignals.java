@@ -206,7 +206,8 @@ public record StartingSignals(EngineState state, Headers headers) {
     Outcome.Rejection refusal = admission.refusal(signal, decision.context().language());
     if (refusal == null) {
       refusal =
-          new WaitChoice(decision, receiver, signal, Long.MAX_VALUE).refusalAsAnswer(admission);
+          new WaitChoice(state, decision, receiver, signal, SignalDelivery.Address.KEY)
+              .refusalAsAnswer(admission);
     }
     return refusal == null ? null : refusal.message();
   }

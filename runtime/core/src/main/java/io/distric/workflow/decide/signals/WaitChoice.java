@@ -1,14 +1,22 @@
 package io.distric.workflow.decide.signals;
 
+import io.distric.command.EngineFeature;
 import io.distric.workflow.decide.draft.Decision;
 import io.distric.workflow.decide.draft.Failures;
 import io.distric.workflow.decide.guards.Senders;
+import io.distric.workflow.decide.signals.SignalDelivery.Address;
 import io.distric.workflow.outcome.Outcome;
+import io.distric.workflow.plan.AnswerRule;
+import io.distric.workflow.plan.PlanNode;
+import io.distric.workflow.state.EngineState;
 import io.distric.workflow.state.instance.InstanceState;
 import io.distric.workflow.state.instance.Lineage;
 import io.distric.workflow.state.steps.Signal;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,44 +24,102 @@ import org.jspecify.annotations.Nullable;
  *
  * @param sentAt engine time at which the signal was accepted
  */
-record WaitChoice(Decision decision, InstanceState receiver, Signal signal, long sentAt) {
+record WaitChoice(
+    EngineState state,
+    Decision decision,
+    InstanceState receiver,
+    Signal signal,
+    Address address,
+    long sentAt) {
 
   private static final int STEP_CHARS_MAX = 130;
 
+  WaitChoice(
+      EngineState state,
+      Decision decision,
+      InstanceState receiver,
+      Signal signal,
+      Address address) {
+    this(state, decision, receiver, signal, address, Long.MAX_VALUE);
+  }
+
   /** Returns the step that has waited longest among those that take the signal, or null. */
   @Nullable OpenWait oldest() {
-    List<OpenWait> fitting = awaiting().stream().filter(it -> it.fits(decision, signal)).toList();
-    return fitting.stream()
-        .filter(it -> !it.isExact() || (fitting.size() == 1 && isOnlyMeaning(it)))
-        .min(Comparator.comparingLong(it -> it.task().startedAt()))
-        .orElse(null);
+    List<OpenWait> fitting = fitting(receiver);
+    return fitting.isEmpty() || isAmbiguous(fitting)
+        ? null
+        : Collections.min(fitting, Comparator.comparingLong(it -> it.task().startedAt()));
   }
 
-  private List<OpenWait> awaiting() {
-    return OpenWait.in(decision, receiver).stream()
-        .filter(it -> it.awaits(signal) && !it.isEarly(decision, sentAt))
-        .toList();
+  /**
+   * Returns whether the signal fits an open wait. Then it is taken or refused, and not buffered.
+   */
+  boolean isAwaited() {
+    return !fitting(receiver).isEmpty();
   }
 
-  private boolean isOnlyMeaning(OpenWait approval) {
-    return approval.work().where() != null
-        || WaitCount.of(decision, receiver, it -> it.signals().contains(signal.name())) == 1;
+  private List<OpenWait> fitting(InstanceState instance) {
+    return awaiting(instance).filter(it -> it.fits(decision, signal)).toList();
+  }
+
+  private Stream<OpenWait> awaiting(InstanceState instance) {
+    return OpenWait.in(decision, instance).stream()
+        .filter(it -> it.awaits(signal) && !it.isEarly(decision, sentAt));
+  }
+
+  /** Returns whether the signal could mean an approval, and another wait too. */
+  private boolean isAmbiguous(List<OpenWait> fitting) {
+    if (fitting.stream().noneMatch(OpenWait::isExact)) {
+      return address == Address.KEY
+          && hasApproval()
+          && fittingElsewhere().anyMatch(OpenWait::isExact);
+    }
+    OpenWait approval = fitting.getFirst();
+    return fitting.size() > 1
+        || mayMeanAnotherInstance(approval)
+        || (approval.work().where() == null && WaitCount.of(decision, receiver, this::hasName) > 1);
+  }
+
+  /** An earlier run of a child workflow can have had the same business key or labels. */
+  private boolean mayMeanAnotherInstance(OpenWait approval) {
+    if (address == Address.ID) {
+      return false;
+    }
+    if (approval.work().where() != null) {
+      return fittingElsewhere().findAny().isPresent();
+    }
+    InstanceState outermost = Lineage.of(receiver, decision.instances::get).outermost();
+    return othersWithKey().findAny().isPresent()
+        || WaitCount.runs(decision, outermost, receiver.header.plan.workflow) > 1;
+  }
+
+  private Stream<OpenWait> fittingElsewhere() {
+    return othersWithKey().flatMap(it -> fitting(it).stream());
+  }
+
+  private Stream<InstanceState> othersWithKey() {
+    String key = receiver.header.start.key();
+    if (address != Address.KEY || key == null) {
+      return Stream.empty();
+    }
+    return state.keys.first(receiver.header.plan.workflow, key, RuleSignals.CANDIDATES_MAX).stream()
+        .filter(it -> !it.id().equals(receiver.header.id()))
+        .map(it -> Objects.requireNonNull(state.instances.get(it.id())));
   }
 
   /** Returns why a signal that no wait takes must not be buffered, or null. */
   Outcome.@Nullable Rejection refusalAsAnswer(SignalAdmission admission) {
-    if (!hasWait(true)) {
+    if (!hasApproval()) {
       return null;
     }
-    List<OpenWait> open = awaiting().stream().filter(OpenWait::isExact).toList();
-    if (open.stream().anyMatch(it -> it.fits(decision, signal))) {
-      return conflict(
-          "could answer more than one wait; set 'step' to the wait_id that the list of approvals"
-              + " gives, or give the approval a 'where' that fits only its own answer");
+    if (isAwaited()) {
+      return ambiguous();
     }
-    if (hasWait(false) && admission.fitsBufferingWait(signal, decision.context().language())) {
+    List<AnswerRule> buffering = admission.buffering(signal, decision.context().language());
+    if (WaitCount.remains(decision, receiver, it -> hasName(it) && buffering.contains(it.rule()))) {
       return null;
     }
+    List<OpenWait> open = awaiting(receiver).filter(OpenWait::isExact).toList();
     if (open.isEmpty()) {
       return conflict(
           "answers an approval that is not open: it has not begun, or has ended. The signal was not"
@@ -66,12 +132,19 @@ record WaitChoice(Decision decision, InstanceState receiver, Signal signal, long
             .orElse(open.getFirst()));
   }
 
-  private boolean hasWait(boolean exact) {
-    return WaitCount.of(
-            decision,
-            receiver,
-            it -> it.rule().exact() == exact && it.signals().contains(signal.name()))
-        > 0;
+  private boolean hasApproval() {
+    return decision.has(EngineFeature.NAMED_WAITS)
+        && WaitCount.of(decision, receiver, it -> it.rule().exact() && hasName(it)) > 0;
+  }
+
+  private boolean hasName(PlanNode.Wait wait) {
+    return wait.signals().contains(signal.name());
+  }
+
+  private Outcome.Rejection ambiguous() {
+    return conflict(
+        "could answer more than one wait; set 'step' to the wait_id that the list of approvals"
+            + " gives, or give the approval a 'where' that fits only its own answer");
   }
 
   /** Returns the wait that a signal names if it takes the signal. Otherwise rejects the command. */
@@ -82,6 +155,10 @@ record WaitChoice(Decision decision, InstanceState receiver, Signal signal, long
             .findFirst()
             .orElse(null);
     if (wait != null && wait.fits(decision, signal)) {
+      if (wait.isExact() && wait.step().equals(step) && mayMeanAnotherInstance(wait)) {
+        decision.answer(ambiguous());
+        return null;
+      }
       return wait;
     }
     String closed =

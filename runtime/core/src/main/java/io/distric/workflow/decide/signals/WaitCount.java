@@ -5,6 +5,7 @@ import io.distric.workflow.plan.ChildPlans;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.plan.WorkflowPlan;
 import io.distric.workflow.state.instance.InstanceState;
+import io.distric.workflow.state.steps.NestedRuns;
 import io.distric.workflow.state.steps.TaskState;
 import java.util.Map;
 import java.util.TreeMap;
@@ -17,31 +18,65 @@ final class WaitCount {
   static final int SEVERAL = 2;
 
   private final ChildPlans children;
-  private final Predicate<PlanNode.Wait> wanted;
+  private final Predicate<PlanNode> wanted;
   private final Map<String, Integer> ofChildren = new TreeMap<>();
 
-  private WaitCount(ChildPlans children, Predicate<PlanNode.Wait> wanted) {
-    this.children = children;
+  private WaitCount(Decision decision, InstanceState instance, Predicate<PlanNode> wanted) {
+    this.children = decision.context().definitions().childrenOf(instance.header.fields);
     this.wanted = wanted;
   }
 
   /** Returns 0, 1 or {@link #SEVERAL}. Steps that the instance has skipped do not count. */
   static int of(Decision decision, InstanceState instance, Predicate<PlanNode.Wait> wanted) {
-    WaitCount count =
-        new WaitCount(decision.context().definitions().childrenOf(instance.header.fields), wanted);
+    return new WaitCount(decision, instance, waits(wanted)).inLife(instance);
+  }
+
+  /** Counts the runs of a child workflow in the same way. */
+  static int runs(Decision decision, InstanceState instance, String workflow) {
+    Predicate<PlanNode> runs =
+        it -> it.work() instanceof PlanNode.RunWorkflow child && child.workflow().equals(workflow);
+    return new WaitCount(decision, instance, runs).inLife(instance);
+  }
+
+  /** Returns whether such a wait is open, or can still open without a retry. */
+  static boolean remains(
+      Decision decision, InstanceState instance, Predicate<PlanNode.Wait> wanted) {
+    WaitCount count = new WaitCount(decision, instance, waits(wanted));
+    for (PlanNode node : instance.header.plan.nodes) {
+      TaskState task = instance.tasks[node.ordinal()];
+      if (task != null && task.stage().ended()) {
+        continue;
+      }
+      NestedRuns runs = node.isLoop() ? null : NestedRuns.of(task);
+      InstanceState inner =
+          runs == null || runs.open().isEmpty()
+              ? null
+              : decision.instances.get(runs.open().getFirst());
+      if (inner == null ? count.in(node) > 0 : remains(decision, inner, wanted)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private static Predicate<PlanNode> waits(Predicate<PlanNode.Wait> wanted) {
+    return it -> it.work() instanceof PlanNode.Wait wait && wanted.test(wait);
+  }
+
+  private int inLife(InstanceState instance) {
     int sum = 0;
     for (PlanNode node : instance.header.plan.nodes) {
       TaskState task = instance.tasks[node.ordinal()];
       if (task == null || task.stage() != TaskState.Stage.SKIPPED || task.startedAt() != 0) {
-        sum += count.in(node);
+        sum += in(node);
       }
     }
     return Math.min(sum, SEVERAL);
   }
 
   private int in(PlanNode node) {
-    if (node.work() instanceof PlanNode.Wait wait) {
-      return wanted.test(wait) ? 1 : 0;
+    if (wanted.test(node)) {
+      return 1;
     }
     WorkflowPlan inner = node.innerPlan(children);
     if (inner == null) {

@@ -1,6 +1,7 @@
 package io.distric.workflow.state.messages;
 
 import io.distric.workflow.outcome.Outcome;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -17,6 +18,14 @@ public record SignalReply(@Nullable String json, @Nullable String error) {
 
   /** Maximum size of the object in bytes. */
   public static final int BYTES_MAX = 64 << 10;
+
+  /** The reply to the signals of a round that exceed {@link #copiesMax}. */
+  public static final SignalReply TOO_MANY_COPIES =
+      new SignalReply(
+          null,
+          "the replies of the round have more than 1 MiB together; reply with smaller values");
+
+  private static final int ROUND_BYTES_MAX = 1 << 20;
 
   private static final String CLIENT = SentSignal.client("\nreply");
 
@@ -40,6 +49,13 @@ public record SignalReply(@Nullable String json, @Nullable String error) {
         new Outcome.Accepted(
             0, errors, instances, 0, 0, false, List.of(), json, List.of(), List.of());
     return new DedupRecord(CLIENT, id(instances.getFirst(), signal), 1, now, receipt);
+  }
+
+  /** Returns for how many signals of one round the reply may be stored. */
+  public int copiesMax() {
+    return json == null
+        ? Integer.MAX_VALUE
+        : ROUND_BYTES_MAX / json.getBytes(StandardCharsets.UTF_8).length;
   }
 
   private static String id(UUID instance, long signal) {

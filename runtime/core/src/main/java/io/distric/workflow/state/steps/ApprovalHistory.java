@@ -5,7 +5,11 @@ import io.distric.codec.WireWriter;
 import io.distric.command.Requester;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -41,7 +45,7 @@ public record ApprovalHistory(
   private static final String TAKEN_ANSWER = TAKEN + "answer ";
   private static final String TAKEN_REQUEST = TAKEN + "request ";
 
-  /** Maximum number of these places with their senders. Beyond it, the oldest is forgotten. */
+  /** Maximum number of the taken signals, and of the answers in rounds. */
   private static final int TAKEN_MAX = 1000;
 
   /**
@@ -85,7 +89,7 @@ public record ApprovalHistory(
 
   /** Returns a copy with an answer to such a wait. Further rounds add nothing for this sender. */
   public ApprovalHistory withRoundAnswer(String sender, String eachRound) {
-    return with(sender, ONE_ROUND + eachRound);
+    return withLatest(new Answer(sender, ONE_ROUND + eachRound), ONE_ROUND);
   }
 
   /** Returns the senders whose operations count as an answer in each round of another wait. */
@@ -98,13 +102,34 @@ public record ApprovalHistory(
   /** Returns a copy with a signal that a step, or a wait inside it, has taken. */
   public ApprovalHistory withTaken(Requester sender, String step, boolean isAnswer) {
     Answer added = new Answer(sender.name(), (isAnswer ? TAKEN_ANSWER : TAKEN_REQUEST) + step);
-    List<Answer> all = new ArrayList<>(joined(answers, List.of(added)));
-    List<Answer> taken = all.stream().filter(it -> it.place.startsWith(TAKEN)).toList();
-    if (taken.size() > TAKEN_MAX) {
-      all.remove(taken.getFirst());
-    }
-    ApprovalHistory more = new ApprovalHistory(all, passed, unidentified);
+    ApprovalHistory more = withLatest(added, TAKEN);
     return sender.isUnidentified() ? more.withUnidentified(added.place) : more;
+  }
+
+  /**
+   * At the limit of a kind of places, the step with the most senders forgets its oldest one. So a
+   * busy step does not displace the sender of a claim.
+   */
+  private ApprovalHistory withLatest(Answer added, String kind) {
+    List<Answer> all = new ArrayList<>(answers);
+    all.remove(added);
+    all.add(added);
+    List<Answer> same = all.stream().filter(it -> it.place.startsWith(kind)).toList();
+    if (same.size() > TAKEN_MAX) {
+      var byPlace =
+          same.stream()
+              .collect(Collectors.groupingBy(Answer::place, TreeMap::new, Collectors.toList()));
+      all.remove(Collections.max(byPlace.values(), Comparator.comparingInt(List::size)).getFirst());
+    }
+    return new ApprovalHistory(all, passed, unidentified);
+  }
+
+  /** Returns the part that a detached workflow inherits. It belongs to no round of its starter. */
+  public ApprovalHistory forDetached() {
+    return new ApprovalHistory(
+        answers.stream().filter(it -> !it.place.startsWith(TAKEN)).toList(),
+        List.of(),
+        unidentified.stream().filter(it -> !it.startsWith(TAKEN)).toList());
   }
 
   /** Returns the signals that the other steps have taken. */

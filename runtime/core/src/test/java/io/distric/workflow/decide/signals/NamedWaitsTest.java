@@ -125,7 +125,7 @@ final class NamedWaitsTest {
                 """
                 workflow main {
                   foreach each: n in [1, 2, 2] with { parallel: 3 } {
-                    wait review: approval("approved") with { where: review.result.n == n }
+                    wait review: approval("approved") with { roles: ["finance"], where: review.result.n == n }
                   }
                 }
                 """)
@@ -287,7 +287,9 @@ final class NamedWaitsTest {
             """
             workflow main {
               defaults { strict_values: "all" }
-              wait r: approval("approved") with { optional: true, timeout: 1h, show: { a: input.a } }
+              wait r: approval("approved") with {
+                roles: ["finance"], optional: true, timeout: 1h, show: { a: input.a }
+              }
             }
             """);
 
@@ -315,12 +317,12 @@ final class NamedWaitsTest {
     return ONE.replace("approval(", "signal(").replace(", show: { amount: input.amount }", "");
   }
 
-  private static void claim(GuardRig rig, Requester sender, int amount) {
+  static void claim(GuardRig rig, Requester sender, int amount) {
     rig.world.advance(1);
     assertEquals(DONE, send(rig, sender, "claimed", "{'amount':" + amount + "}", null, null));
   }
 
-  private static String answer(GuardRig rig, Requester sender, String step) {
+  static String answer(GuardRig rig, Requester sender, String step) {
     return send(rig, sender, "approved", OK, step, null);
   }
 
@@ -343,7 +345,7 @@ final class NamedWaitsTest {
     return GuardRig.text(rig.world.run(signal.at(step)).outcomes().getFirst());
   }
 
-  private static String id(GuardRig rig) {
+  static String id(GuardRig rig) {
     return field(rig.waiting(), "wait_id").replace("\"", "");
   }
 

@@ -77,7 +77,9 @@ final class StartingSignalsTest {
   @Test
   void shouldStartNothingForAnEarlyAnswer() {
     // given
-    rig = new SignalRig("workflow main { wait got: approval(\"put\") }");
+    rig =
+        new SignalRig(
+            "workflow main { wait got: approval(\"put\") with { roles: [\"finance\"] } }");
 
     // when
     SignalReceipt receipt = send(put(1));
