@@ -255,7 +255,7 @@ final class DecisionConstructsTest {
           approval | {id: a, wait: {approval: ok}, roles: [finance]} |
           effect_stands | {id: t, task: core.echo}, {id: u, task: core.echo, after: [t], params: {a: {expr: t.effect_stands}}} |
           in a repeat | {id: l, repeat: {until: {expr: a.result.ok}, max: 3}, reply: {n: 1}, tasks: [{id: a, wait: {signal: ok}}]} |
-          in a signal | {id: a, wait: {signal: ok}} | {id: r, when: 'id > 0', actions: [{signal: w.ok, key: {expr: id}, start: {}}]}
+          in a signal | {id: a, wait: {signal: ok}} | {id: r, when: 'id > 0', actions: [{signal: ok, to: w, key: {ref: id}, start: {}}]}
           """)
   void shouldRefuseApprovalsRepliesAndStartsUntilTheUpgradeIsFinished(
       String use, String steps, @Nullable String rule) {

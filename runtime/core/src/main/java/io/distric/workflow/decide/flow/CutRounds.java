@@ -128,7 +128,9 @@ final class CutRounds {
     }
     UncountedRounds.mark(round);
     if (Causes.isStopping(round)
-        && (round.record().counts().standing() > 0 || hasTriedUndoable(round.record()))) {
+        && (round.plan().replies()
+            || round.record().counts().standing() > 0
+            || hasTriedUndoable(round.record()))) {
       SignalWork.losesAll(round);
     }
   }
@@ -138,9 +140,13 @@ final class CutRounds {
         || !record.ended().allMatch(run -> !hasTriedUndoable(run.record()));
   }
 
-  /** Returns whether a stop lets a task of a round finish, so that the round can still count. */
+  /**
+   * Returns whether the end of a stopped round decides about its signals: it can still finish a
+   * task, or reply.
+   */
   static boolean canStillCount(InstanceDraft round) {
-    return UncountedRounds.isCarrying(round) && runsUndoable(round.toState(), round.decision());
+    return UncountedRounds.isCarrying(round)
+        && (round.plan().replies() || runsUndoable(round.toState(), round.decision()));
   }
 
   private static boolean runsUndoable(InstanceState instance, Decision decision) {
