@@ -18,6 +18,7 @@ import io.distric.workflow.state.messages.DedupRecord;
 import io.distric.workflow.state.messages.KeptSignals;
 import io.distric.workflow.state.messages.RoutedSignal;
 import io.distric.workflow.state.messages.SentSignal;
+import io.distric.workflow.state.steps.SignalStart;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -249,9 +250,11 @@ public final class ErasureSearch {
    */
   private boolean belongs(RoutedSignal kept) {
     String key = String.valueOf(kept.key());
+    SignalStart start = kept.signal().start();
     boolean selected =
         erasure.selectsKey(kept.workflow(), key)
             || erasure.selectsMessage(kept.signal().sender(), kept.messageId())
+            || (start != null && subject.fields.test(start.origin().fields()))
             || isOwnKey(List.of(kept.workflow(), key));
     return namedMessages.contains(name(kept))
         || selection.earlier.has(FoundIds.Kind.SIGNAL, id(kept))

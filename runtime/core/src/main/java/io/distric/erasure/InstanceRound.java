@@ -157,10 +157,15 @@ final class InstanceRound {
 
   /** No event names the instance to which a signal with {@code start} has passed. */
   private void nameIfHolder(InstanceState instance) {
+    String workflow = instance.header.plan.workflow;
+    String key = String.valueOf(instance.header.start.key());
     for (Signal signal : instance.signals) {
       SignalStart start = signal.start();
       if (start != null
           && (erasure.selectsMessage(signal.sender(), start.origin().messageId())
+              || (signal.hasPassed()
+                  && start.origin().receivedAt() <= erasure.time()
+                  && selection.hasKey(List.of(workflow, key)))
               || hasSubject.test(start.origin().fields()))) {
         selection.leave(Remainder.RECEIVER, instance.header.id());
       }

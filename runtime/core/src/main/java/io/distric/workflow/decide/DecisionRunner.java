@@ -16,6 +16,7 @@ import io.distric.workflow.decide.flow.Endings;
 import io.distric.workflow.decide.flow.NestedSteps;
 import io.distric.workflow.decide.guards.Guards;
 import io.distric.workflow.decide.pauses.PauseMarks;
+import io.distric.workflow.decide.signals.RestartHolds;
 import io.distric.workflow.decide.signals.RuleSignals;
 import io.distric.workflow.decide.signals.SignalSuccession;
 import io.distric.workflow.decide.signals.StartingSignals;
@@ -228,6 +229,7 @@ final class DecisionRunner implements Decider {
     if (state.keptSignals.size() > 0) {
       RuleSignals.planHandOvers(decision, state);
     }
+    new RestartHolds(state).release(decision);
     new PauseMarks(state, decision).planReviews();
     applier.apply(decision);
     growth.count(decision);

@@ -18,6 +18,8 @@ import io.distric.workflow.decide.repair.Retries;
 import io.distric.workflow.decide.signals.Broadcaster;
 import io.distric.workflow.decide.signals.Cancellations;
 import io.distric.workflow.decide.signals.RuleSignals;
+import io.distric.workflow.decide.signals.StartingSignals;
+import io.distric.workflow.decide.starts.StartHeaders;
 import io.distric.workflow.outcome.Applied;
 import io.distric.workflow.outcome.MoveEffect;
 import io.distric.workflow.outcome.Outcome;
@@ -154,6 +156,7 @@ public final class EntryProcessor {
     new Broadcaster(state, runner.budget, runner).resume();
     if (state.keptSignals.nextExpiry() <= state.now) {
       var _ = decide(d -> RuleSignals.expireDue(d, state));
+      endWaitsForRestarts();
     }
     Expiry expiry = new Expiry(state);
     if (expiry.next() <= state.now) {
@@ -170,6 +173,16 @@ public final class EntryProcessor {
     }
     fireTimers();
     return Outcome.Done.DONE;
+  }
+
+  private void endWaitsForRestarts() {
+    StartingSignals starts = new StartingSignals(state, StartHeaders::ofOnlyRun);
+    int end = runner.followed() + FollowUp.ENTRY_MAX;
+    for (var kept : state.keptSignals.expired(state.now, state.limits.timersPerAdvance())) {
+      if (runner.followed() < end) {
+        starts.endWait(kept, runner);
+      }
+    }
   }
 
   private void fireTimers() {

@@ -5,6 +5,7 @@ import io.distric.command.TaggedFields;
 import io.distric.command.TaskOwners;
 import io.distric.dsl.meaning.Meaning;
 import io.distric.workflow.decide.draft.Decision;
+import io.distric.workflow.decide.effects.WithheldSignals;
 import io.distric.workflow.plan.WorkflowPlan;
 import io.distric.workflow.state.DefinitionTable;
 import io.distric.workflow.state.EngineState;
@@ -41,6 +42,11 @@ final class LevelProcessor {
         state.header, new StateHeader.LevelRaised(level, List.copyOf(plans.values()), instances));
     keepMeaning(decision, state, level);
     keepDefaultKeys(decision, state, level);
+    if (EngineFeature.WITHHELD_SIGNALS.isIn(level)
+        && !state.has(EngineFeature.WITHHELD_SIGNALS)
+        && state.has(EngineFeature.EFFECT_RECORD)) {
+      decision.change(state.values, WithheldSignals.tracedFrom(state.nextSequence));
+    }
     for (TaskOwners.Group group : TaskOwners.GROUPS) {
       if (group.feature().isIn(level) && !state.has(group.feature())) {
         markOwnTaskTypes(decision, state, group);

@@ -82,6 +82,7 @@ public final class HandOvers {
 
   /** Adds what the nested instance with an id has left to the record of the outer one. */
   public static void add(InstanceDraft outer, EndedRun ended, UUID id) {
+    WithheldSignals.noteRound(outer, ended);
     EffectRecord record = outer.record();
     EffectRecord inner = ended.record();
     EffectCounts counts = inner.counts();

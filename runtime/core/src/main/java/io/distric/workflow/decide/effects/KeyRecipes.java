@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Tells whether two instances give a task the same idempotency key for the same signal. They do if
  * its key has the same <i>recipe</i> in both: a hash of the expression, and of the constants and
- * inputs that it reads. A key that reads anything else but signals has {@link
+ * inputs that it reads. A key that reads anything else but this signal has {@link
  * SignalEffects#NEW_KEY}. Not thread-safe.
  */
 public final class KeyRecipes {
@@ -43,6 +43,9 @@ public final class KeyRecipes {
   private final WorkflowLanguage language;
   private final Map<String, Long> known = new TreeMap<>();
   private int expressions;
+
+  /** The only wait whose result a key may read; null: any. */
+  private @Nullable String taker;
 
   /**
    * The surroundings of an expression.
@@ -82,10 +85,16 @@ public final class KeyRecipes {
 
   /** Returns the recipe of the task with a path such as {@code rounds[*].post}. */
   long ofTask(String path) {
-    return known.computeIfAbsent(path, this::compute);
+    return known.computeIfAbsent(path, it -> compute(it, null));
   }
 
-  private long compute(String path) {
+  /** Does the same for one signal. The other waits can take other signals after a restart. */
+  long ofCause(SignalCause cause) {
+    return compute(cause.path(), cause.taker());
+  }
+
+  private long compute(String path, @Nullable String onlyWait) {
+    taker = onlyWait;
     expressions = 0;
     Place place = new Place(outermost, null, null);
     for (String id : CountedEffects.steps(path)) {
@@ -148,7 +157,10 @@ public final class KeyRecipes {
     }
     return switch (step(place.workflow, head)) {
       case null -> ofEntry(place.workflow.constants(), head, place);
-      case Step.Wait wait when !wait.signals().isEmpty() -> hash(head);
+      case Step.Wait wait when !wait.signals().isEmpty() ->
+          taker == null || taker.equals(SignalCause.taker(place.workflow, head))
+              ? hash(head)
+              : NEW_KEY;
       case Step.Task task when task.type().equals("core.echo") ->
           ofEntry(task.params(), name(path, 2), place);
       default -> NEW_KEY;

@@ -1,5 +1,6 @@
 package io.distric.workflow.decide.effects;
 
+import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.expand.ReadPaths;
 import io.distric.dsl.expand.WorkflowConstants;
@@ -13,12 +14,14 @@ import io.distric.workflow.state.effects.EffectRecord;
 import io.distric.workflow.state.effects.EndedRun;
 import io.distric.workflow.state.effects.SignalTraces;
 import io.distric.workflow.state.effects.SignalTraces.Trace;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -30,8 +33,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the standing effects that signals have caused: those of the tasks behind their waits. A
- * task is named by its path, such as {@code rounds[*].post}.
+ * Finds the standing effects that signals have caused: those of the tasks behind their waits, and
+ * of the tasks in later rounds that read carried values. A task is named by its path, such as
+ * {@code rounds[*].post}, and in a trace by a {@link SignalCause}.
  */
 record SignalCauses(ChildPlans children) {
 
@@ -68,6 +72,23 @@ record SignalCauses(ChildPlans children) {
     return paths;
   }
 
+  /** Returns the paths of all tasks in a step, whether they have run or not. */
+  static List<String> tasksIn(@Nullable PlanNode node, ChildPlans children) {
+    WorkflowPlan inner = node == null ? null : node.innerPlan(children);
+    if (node == null || inner == null) {
+      return node != null && node.work() instanceof PlanNode.RunTask
+          ? List.of(node.id())
+          : List.of();
+    }
+    return inside(
+        node.id(),
+        Arrays.stream(inner.nodes).flatMap(it -> tasksIn(it, children).stream()).toList());
+  }
+
+  static List<String> standingIn(EndedRun run) {
+    return inside(run.place().step(), standing(run.record()));
+  }
+
   private static List<String> inside(String step, Collection<String> paths) {
     return paths.stream().map(it -> step + INSIDE + it).toList();
   }
@@ -79,9 +100,14 @@ record SignalCauses(ChildPlans children) {
    */
   List<Trace> of(EffectRecord record, @Nullable WorkflowPlan plan) {
     List<Trace> found = new ArrayList<>();
+    SortedSet<String> later = new TreeSet<>();
     for (EndedRun run : record.ended().list().reversed()) {
       if (found.size() < SignalTraces.SIGNALS_MAX) {
-        found.addAll(ofRun(run, plan));
+        record.counted().entrySet().stream()
+            .filter(it -> it.getValue().order() >= run.order())
+            .forEach(it -> later.add(it.getKey()));
+        ofRun(run, plan).forEach(it -> found.add(withLaterRounds(it, plan, later)));
+        later.addAll(standingIn(run));
       }
     }
     SignalTraces traces = record.signals();
@@ -105,13 +131,26 @@ record SignalCauses(ChildPlans children) {
         .toList();
   }
 
+  /** Adds those tasks of later rounds that can have got a signal through carried values. */
+  static Trace withLaterRounds(Trace trace, @Nullable WorkflowPlan plan, Collection<String> later) {
+    PlanNode loop = plan == null || trace.step().isEmpty() ? null : plan.named(trace.step());
+    List<String> own = trace.tasks().stream().map(it -> SignalCause.of(it).path()).toList();
+    Stream<String> added =
+        later.stream().filter(it -> loop != null && !own.contains(it) && usesLastRound(loop, it));
+    List<String> tasks = Stream.concat(trace.tasks().stream(), added).sorted().toList();
+    return new Trace(trace.step(), trace.name(), tasks, trace.ids());
+  }
+
   private Trace completed(Trace trace, @Nullable WorkflowPlan plan, Set<String> standing) {
     if (trace.step().isEmpty()) {
       return trace;
     }
     SortedSet<String> tasks = new TreeSet<>(trace.tasks());
+    // The effect of a later round can have been undone since.
+    tasks.removeIf(it -> SignalCause.of(it).taker().isEmpty() && !standing.contains(it));
     PlanNode node = plan == null ? null : plan.named(trace.step());
-    tasks.addAll(plan == null || node == null ? standing : behind(plan, node, standing));
+    tasks.addAll(
+        plan == null || node == null ? standing : behind(plan, node, trace.name(), standing));
     return new Trace(trace.step(), trace.name(), List.copyOf(tasks), trace.ids());
   }
 
@@ -121,7 +160,14 @@ record SignalCauses(ChildPlans children) {
     BiConsumer<String, List<String>> add =
         (name, tasks) -> found.computeIfAbsent(name, _ -> new TreeSet<>()).addAll(tasks);
     for (PlanNode node : plan.nodes) {
-      signals(node).forEach(name -> add.accept(name, behind(plan, node, standing)));
+      for (String name : signals(node)) {
+        add.accept(name, behind(plan, node, name, standing));
+        add.accept(
+            name,
+            standing.stream()
+                .filter(it -> usesLastRound(node, it) && !alwaysFollows(node, name, it))
+                .toList());
+      }
       WorkflowPlan inner = node.innerPlan(children);
       String prefix = node.id() + INSIDE;
       List<String> within =
@@ -147,7 +193,8 @@ record SignalCauses(ChildPlans children) {
   }
 
   /** Returns the tasks behind a step. A task that a move has removed can have been anywhere. */
-  private List<String> behind(WorkflowPlan plan, PlanNode node, Collection<String> standing) {
+  private List<String> behind(
+      WorkflowPlan plan, PlanNode node, String name, Collection<String> standing) {
     BitSet later = plan.followers(node.ordinal());
     later.clear(node.ordinal());
     if (node.work() instanceof PlanNode.Wait wait && wait.block() >= 0) {
@@ -157,37 +204,66 @@ record SignalCauses(ChildPlans children) {
     for (String path : standing) {
       List<String> steps = CountedEffects.steps(path);
       PlanNode first = plan.named(steps.getFirst());
-      if (first == null
-          || !first.id().equals(steps.getFirst())
-          || later.get(first.ordinal())
-          || (first.ordinal() == node.ordinal()
-              && steps.size() > 1
-              && usesLastRound(node, steps.get(1)))) {
-        tasks.add(path);
+      if (first == null || !first.id().equals(steps.getFirst()) || later.get(first.ordinal())) {
+        tasks.add(new SignalCause(path, taker(plan, node, name)).toText());
       }
     }
     return tasks;
   }
 
-  /** Returns whether a step in a loop waits for no signal, but reads values of the round before. */
-  private boolean usesLastRound(PlanNode loop, String id) {
-    if (!(loop.work() instanceof PlanNode.Repeat repeat)) {
+  /** Behind a loop, the result of a wait can be another signal. */
+  private String taker(WorkflowPlan plan, PlanNode node, String name) {
+    if (node.work() instanceof PlanNode.Block block) {
+      List<PlanNode> takers =
+          Arrays.stream(block.body().nodes).filter(it -> signals(it).contains(name)).toList();
+      return takers.size() == 1 ? taker(block.body(), takers.getFirst(), name) : "";
+    }
+    return node.work() instanceof PlanNode.Wait ? SignalCause.taker(plan.source, node.id()) : "";
+  }
+
+  /** Returns whether each round that takes a signal runs a task behind its wait. */
+  private boolean alwaysFollows(PlanNode loop, String name, String path) {
+    List<String> steps = CountedEffects.steps(path);
+    WorkflowPlan body = Objects.requireNonNull(loop.innerPlan(children));
+    PlanNode task = body.named(steps.get(1));
+    return task != null
+        && steps.size() == 2
+        && task.condition() == null
+        && task.within() == null
+        && Arrays.stream(body.nodes)
+            .filter(it -> signals(it).contains(name))
+            .allMatch(it -> body.followers(it.ordinal()).get(task.ordinal()));
+  }
+
+  /**
+   * Returns whether a task in a loop reads values of the round before, also through other steps.
+   */
+  private static boolean usesLastRound(PlanNode loop, String path) {
+    if (!(loop.work() instanceof PlanNode.Repeat repeat) || !path.startsWith(loop.id() + INSIDE)) {
       return false;
     }
-    WorkflowPlan body = repeat.body();
-    PlanNode node = body.named(id);
-    Step step = KeyRecipes.step(body.source, id);
-    return node != null
-        && step != null
-        && Arrays.stream(body.nodes)
-            .noneMatch(
-                it -> !signals(it).isEmpty() && body.followers(it.ordinal()).get(node.ordinal()))
-        && Step.all(List.of(step)).stream()
-            .flatMap(WorkflowConstants::expressions)
-            .flatMap(it -> ReadPaths.of(it).stream())
-            .anyMatch(
-                it ->
-                    it.head().equals(loop.id())
-                        && !KeyRecipes.name(it, 1).equals(InstanceScope.ROUND));
+    Set<String> seen = new TreeSet<>(List.of(loop.id()));
+    ArrayDeque<String> next = new ArrayDeque<>(CountedEffects.steps(path));
+    while (!next.isEmpty()) {
+      String id = next.remove();
+      Step step = seen.add(id) ? KeyRecipes.step(repeat.body().source, id) : null;
+      for (Expr.Path read : step == null ? List.<Expr.Path>of() : reads(step)) {
+        if (read.head().equals(loop.id())
+            && !KeyRecipes.name(read, 1).equals(InstanceScope.ROUND)) {
+          return true;
+        }
+        next.add(read.head());
+      }
+    }
+    return false;
+  }
+
+  /** The values that a wait shows or compares are no part of its result. */
+  private static List<Expr.Path> reads(Step step) {
+    return Step.all(List.of(step)).stream()
+        .filter(it -> !(it instanceof Step.Wait))
+        .flatMap(WorkflowConstants::expressions)
+        .flatMap(it -> ReadPaths.of(it).stream())
+        .toList();
   }
 }

@@ -1,6 +1,7 @@
 package io.distric.workflow.decide.effects;
 
 import io.distric.api.SignalReceipt;
+import io.distric.command.Command;
 import io.distric.command.EngineFeature;
 import io.distric.command.TaggedFields;
 import io.distric.workflow.decide.draft.Decision;
@@ -9,6 +10,7 @@ import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.state.effects.Effect;
 import io.distric.workflow.state.effects.EffectRecord;
 import io.distric.workflow.state.effects.EndedRun;
+import io.distric.workflow.state.effects.RunPlace;
 import io.distric.workflow.state.effects.SignalEffects;
 import io.distric.workflow.state.effects.SignalEffects.Group;
 import io.distric.workflow.state.effects.SignalTraces;
@@ -17,12 +19,14 @@ import io.distric.workflow.state.instance.InstanceState;
 import io.distric.workflow.state.instance.Lineage;
 import io.distric.workflow.state.steps.Signal;
 import io.distric.workflow.state.views.EffectLists;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,7 +36,21 @@ import org.jspecify.annotations.Nullable;
  */
 public final class WithheldSignals {
 
+  /** The value of a partition with the number of the first instance that has traced all moves. */
+  private static final String TRACED_FROM = "traces/first-instance";
+
   private WithheldSignals() {}
+
+  /** Returns the value to store when the engine begins to trace signals and moves. */
+  public static Command.SetValue tracedFrom(long sequence) {
+    return new Command.SetValue(
+        TRACED_FROM, ByteBuffer.allocate(Long.BYTES).putLong(sequence).array(), null);
+  }
+
+  private static boolean beganUntraced(InstanceDraft outermost) {
+    byte[] first = outermost.context().values().get(TRACED_FROM);
+    return first != null && outermost.header().sequence < ByteBuffer.wrap(first).getLong();
+  }
 
   private static boolean applies(InstanceDraft instance) {
     return instance.effects() != null && instance.has(EngineFeature.WITHHELD_SIGNALS);
@@ -58,10 +76,34 @@ public final class WithheldSignals {
     instance.keep(instance.record().with(instance.record().signals().with(trace)));
   }
 
+  /** Adds the effects of a round to the signals of earlier rounds that have no details. */
+  static void noteRound(InstanceDraft outer, EndedRun run) {
+    SignalTraces traces = outer.record().signals();
+    if (traces.isEmpty()
+        || run.place().kind() != RunPlace.Kind.ROUND
+        || run.counts().standing() == 0
+        || run.record().isReopened()) {
+      return;
+    }
+    List<String> standing = SignalCauses.standingIn(run);
+    SignalTraces next = new SignalTraces(List.of(), traces.rekeyed());
+    for (Trace trace : traces.all()) {
+      next = next.with(SignalCauses.withLaterRounds(trace, outer.plan(), standing));
+    }
+    outer.keep(outer.record().with(next));
+  }
+
   /** Keeps the signals of a run whose details the outer record drops. */
   static void keep(InstanceDraft outer, EndedRun run) {
     if (applies(outer) && (!run.record().signals().isEmpty() || run.record().ended().runs() > 0)) {
-      new SignalCauses(outer.scope()).ofRun(run, outer.plan()).forEach(it -> add(outer, it));
+      // A run that has opened again for its undos can be older than others.
+      List<String> later =
+          run.record().isReopened()
+              ? SignalCauses.tasksIn(run.place().in(outer.plan()), outer.scope())
+              : List.of();
+      new SignalCauses(outer.scope())
+          .ofRun(run, outer.plan())
+          .forEach(it -> add(outer, SignalCauses.withLaterRounds(it, outer.plan(), later)));
     }
   }
 
@@ -74,6 +116,9 @@ public final class WithheldSignals {
     KeyRecipes after = KeyRecipes.of(pair.moved());
     SortedSet<String> rekeyed =
         SignalCauses.standing(EffectLists.withOpen(pair.old().toState(), decision.instances::get));
+    SignalEffects.of(pair.old().header().fields)
+        .groups()
+        .forEach(group -> group.tasks().forEach(it -> rekeyed.add(it.path())));
     rekeyed.removeIf(it -> before.ofTask(it) == after.ofTask(it));
     rekeyed.addAll(record.signals().rekeyed());
     return record.with(new SignalTraces(record.signals().all(), List.copyOf(rekeyed)));
@@ -94,13 +139,30 @@ public final class WithheldSignals {
     for (Trace trace : causes.of(record, outermost.plan())) {
       groups.add(new Group(trace.name(), trace.tasks().stream().map(task).toList(), trace.ids()));
     }
+    // A move of which there is no record can have changed the keys of signals without a trace.
+    Function<String, SignalEffects.Task> untraced =
+        beganUntraced(outermost)
+            ? it -> new SignalEffects.Task(SignalCause.of(it).path(), SignalEffects.NEW_KEY)
+            : task;
     causes
         .byName(outermost.plan(), SignalCauses.standing(record))
         .forEach(
             (name, paths) ->
-                groups.add(new Group(name, paths.stream().map(task).toList(), new long[0])));
-    SignalEffects all = new SignalEffects(groups).plus(earlier);
+                groups.add(new Group(name, paths.stream().map(untraced).toList(), new long[0])));
+    SignalEffects all = new SignalEffects(groups).plus(earlier, withheld(outermost));
     outermost.amendEnd(ended -> ended.with(all.addTo(ended.fields())));
+  }
+
+  /** Tells the earlier effects whose signals an instance cannot have got at any time. */
+  private static Predicate<SignalEffects.Task> withheld(InstanceDraft outermost) {
+    if (outermost.header().fields.text(TaggedFields.Field.RESEND_SIGNALS) != null) {
+      return _ -> false;
+    }
+    KeyRecipes recipes = KeyRecipes.of(outermost);
+    List<String> rekeyed = outermost.record().signals().rekeyed();
+    return it ->
+        it.recipe() == SignalEffects.NEW_KEY
+            || (!rekeyed.contains(it.path()) && recipes.differsFrom(it));
   }
 
   /** A task sends its default key if its own key has no value. */
@@ -112,9 +174,12 @@ public final class WithheldSignals {
             it -> it.keys().size() > 0 || it.lacksKeys());
     withOtherKeys.addAll(outermost.record().signals().rekeyed());
     KeyRecipes recipes = KeyRecipes.of(outermost);
-    return path ->
-        new SignalEffects.Task(
-            path, withOtherKeys.contains(path) ? SignalEffects.NEW_KEY : recipes.ofTask(path));
+    return text -> {
+      SignalCause cause = SignalCause.of(text);
+      boolean differs = withOtherKeys.contains(cause.path());
+      return new SignalEffects.Task(
+          cause.path(), differs ? SignalEffects.NEW_KEY : recipes.ofCause(cause));
+    };
   }
 
   private static boolean hasDefaultKey(InstanceDraft outermost, Effect effect) {

@@ -121,19 +121,34 @@ public final class Attempts {
     if (hasAttemptsLeft(instance, ordinal)) {
       retry(instance, ordinal, cause, waitMillisMin);
     } else {
+      if (allowsRetry(instance, ordinal)) {
+        notePreventedAttempt(instance, ordinal, cause);
+      }
       Flow.failed(instance, ordinal, cause);
     }
   }
 
+  /** Lets {@link CutRounds} tell a stopped optional task from one that has failed for good. */
+  private static void notePreventedAttempt(
+      InstanceDraft instance, int ordinal, Event.Failure cause) {
+    if (instance.has(EngineFeature.CUT_ROUNDS)
+        && instance.node(ordinal).tolerates(cause)
+        && instance.isIn(ordinal, TaskState.Stage.RUNNING)) {
+      instance.step(ordinal).delay(instance.now());
+    }
+  }
+
   private static boolean hasAttemptsLeft(InstanceDraft instance, int ordinal) {
+    // An instance in the phase SETTLING is ending, and only waits for its running tasks.
+    return instance.phase() != Phase.SETTLING && allowsRetry(instance, ordinal);
+  }
+
+  private static boolean allowsRetry(InstanceDraft instance, int ordinal) {
     int attemptsMax =
         Math.min(
             instance.header().policy(ordinal).retry().attempts(),
             instance.context().limits().attemptsMax());
-    // An instance in the phase SETTLING is ending, and only waits for its running tasks.
-    return instance.task(ordinal).failures() + 1 < attemptsMax
-        && instance.phase() != Phase.SETTLING
-        && !startsOnce(instance, ordinal);
+    return instance.task(ordinal).failures() + 1 < attemptsMax && !startsOnce(instance, ordinal);
   }
 
   private static void retry(
@@ -182,6 +197,7 @@ public final class Attempts {
           .schedule(Objects.requireNonNullElse(task.scheduling(), Scheduling.NONE).with(turn));
     }
     if (instance.phase() == Phase.SETTLING) {
+      notePreventedAttempt(instance, ordinal, cause);
       lostTooOften(instance, ordinal, cause, leaseMillis);
       return;
     }

@@ -97,8 +97,8 @@ final class CutRounds {
       return true;
     }
     if (task != null && task.stage() == Stage.FAILED) {
-      // The cut awaits the attempt of a task with an undo, but prevents its retries.
-      return task.isFinished(node) && node.undo() < 0;
+      // The cut awaits the attempt of a task with an undo. The mark is a retry that it prevented.
+      return task.isFinished(node) && (node.undo() < 0 || task.mark() == 0);
     }
     if (task != null && task.isFinished(node)) {
       return true;

@@ -371,7 +371,7 @@ public final class RuleSignals {
     if (first == null) {
       return;
     }
-    if (first.routed().expiresAt() <= decision.now()) {
+    if (first.routed().expiresAt() <= decision.now() && first.routed().signal().start() == null) {
       expire(decision, state, first);
     } else {
       decision.change(kept, new KeptSignals.Removed(first));
@@ -380,15 +380,14 @@ public final class RuleSignals {
     decision.followUps.add(new FollowUp.TakeKept(receiver.header.id()));
   }
 
-  /** Removes kept signals whose time has passed. */
+  /** Removes kept signals whose time has passed, except for those with {@code start}. */
   public static void expireDue(Decision decision, EngineState state) {
-    state
-        .keptSignals
-        .expired(decision.now(), state.limits.timersPerAdvance())
+    state.keptSignals.expired(decision.now(), state.limits.timersPerAdvance()).stream()
+        .filter(kept -> kept.routed().signal().start() == null)
         .forEach(kept -> expire(decision, state, kept));
   }
 
-  private static void expire(Decision decision, EngineState state, KeptSignals.Kept kept) {
+  static void expire(Decision decision, EngineState state, KeptSignals.Kept kept) {
     decision.change(state.keptSignals, new KeptSignals.Removed(kept));
     decision.events.add(kept.routed().expiry(decision.now()));
     RoutedSignal routed = kept.routed();

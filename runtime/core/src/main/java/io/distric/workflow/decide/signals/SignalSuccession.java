@@ -33,13 +33,12 @@ import org.jspecify.annotations.Nullable;
  *
  * @param forRestart whether an operator has undone the instance in order to restart it
  */
-public record SignalSuccession(InstanceState ended, boolean forRestart) {
+public record SignalSuccession(InstanceState ended, Status status, boolean forRestart) {
 
-  /** Returns the succession if an instance ends in a way that passes its signals on, or null. */
+  /** Returns the succession if an instance ends with signals or for a restart, or null. */
   public static @Nullable SignalSuccession of(InstanceDraft instance) {
     InstanceRecord end = instance.finished();
     if (end == null
-        || instance.signals().isEmpty()
         || instance.header().start.key() == null
         || !instance.has(EngineFeature.STARTING_SIGNALS)) {
       return null;
@@ -48,13 +47,34 @@ public record SignalSuccession(InstanceState ended, boolean forRestart) {
         end.status() == Status.CANCELLED
             && !instance.isAborted()
             && instance.header().fields.text(Field.UNDO) != null;
-    return forRestart || end.status() == Status.COMPLETED || end.status() == Status.COMPENSATED
-        ? new SignalSuccession(instance.toState(), forRestart)
+    return forRestart || !instance.signals().isEmpty()
+        ? new SignalSuccession(instance.toState(), end.status(), forRestart)
         : null;
   }
 
   /** Passes the signals on. Call it after the follow-ups of the end. */
   public void passOn(StartingSignals starts, Decider decider, Turn turn) {
+    EngineState state = starts.state();
+    if (forRestart && owner(state) == null) {
+      var _ = decider.decide(it -> new RestartHolds(state).begin(it, ended.header));
+    }
+    if (forRestart || status == Status.COMPLETED || status == Status.COMPENSATED) {
+      passAll(starts, decider, turn);
+    }
+    // The way of these signals can end here, so their repetitions must find this instance.
+    List<Signal> rest =
+        status == Status.FAILED ? ended.signals : state.unusedSignals.leftBy(ended.header.id());
+    if (rest.stream().anyMatch(Signal::hasPassed)) {
+      var _ = decider.decide(it -> rest.forEach(signal -> link(state, it, ended, signal)));
+    }
+  }
+
+  private @Nullable UUID owner(EngineState state) {
+    return state.openOrFailedWithKey(
+        ended.header.plan.workflow, Objects.requireNonNull(ended.header.start.key()));
+  }
+
+  private void passAll(StartingSignals starts, Decider decider, Turn turn) {
     EngineState state = starts.state();
     List<Signal> left =
         passable(state, ended, state.unusedSignals.leftBy(ended.header.id())).stream()
@@ -63,15 +83,14 @@ public record SignalSuccession(InstanceState ended, boolean forRestart) {
     for (int i = 0; i < left.size(); i++) {
       Signal next = left.get(i);
       List<Signal> rest = left.subList(i, left.size());
-      UUID owner =
-          state.openOrFailedWithKey(
-              ended.header.plan.workflow, Objects.requireNonNull(ended.header.start.key()));
+      UUID owner = owner(state);
       if (owner == null && !forRestart) {
         if (decider.decide(it -> startNext(starts, it, rest, turn)) == Outcome.Done.DONE) {
           state.unusedSignals.passedOn(ended.header.id(), rest);
           return;
         }
-      } else if (decider.decide(it -> give(starts, it, next, owner)) == Outcome.Done.DONE) {
+      } else if (decider.decide(it -> give(starts, it, leaving(state, next), owner))
+          == Outcome.Done.DONE) {
         state.unusedSignals.passedOn(ended.header.id(), List.of(next));
       }
     }
@@ -127,15 +146,21 @@ public record SignalSuccession(InstanceState ended, boolean forRestart) {
                 .with(Field.CHILD_WORKFLOWS, last.fields.text(Field.CHILD_WORKFLOWS)));
   }
 
-  private void give(
-      StartingSignals starts, Decision decision, Signal signal, @Nullable UUID owner) {
+  private RoutedSignal leaving(EngineState state, Signal signal) {
+    SignalStart start = signal.passed().requireStart();
+    return RoutedSignal.from(
+        ended.header, signal.with(start.with(withVersion(state, start.run()))), 0);
+  }
+
+  /** Gives a signal to the owner of its key. Without an owner, it waits for the restart. */
+  static void give(
+      StartingSignals starts, Decision decision, RoutedSignal routed, @Nullable UUID owner) {
     EngineState state = starts.state();
-    RoutedSignal routed = RoutedSignal.from(ended.header, signal.passed(), 0);
     InstanceState receiver = owner == null ? null : state.openOrFailed(owner);
     if (receiver == null) {
       starts.keepForRestart(decision, routed);
     } else if (state.instances.slot(receiver.header.id()) == null) {
-      rejectIf(decision, starts.keepIn(decision, receiver, signal));
+      rejectIf(decision, starts.keepIn(decision, receiver, routed.signal()));
     } else {
       SignalDelivery.deliver(
           state, decision, receiver, routed.signal(), SignalDelivery.Address.KEY);
@@ -145,7 +170,7 @@ public record SignalSuccession(InstanceState ended, boolean forRestart) {
     }
   }
 
-  private static void rejectIf(Decision decision, @Nullable String refusal) {
+  static void rejectIf(Decision decision, @Nullable String refusal) {
     if (refusal != null) {
       decision.reject(Outcome.Reason.NOT_POSSIBLE, refusal);
     }

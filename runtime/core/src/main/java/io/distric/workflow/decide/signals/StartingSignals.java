@@ -7,6 +7,7 @@ import io.distric.command.Command;
 import io.distric.command.KeyLimit;
 import io.distric.command.TaggedFields.Field;
 import io.distric.message.StartKeys;
+import io.distric.workflow.decide.draft.Decider;
 import io.distric.workflow.decide.draft.Decision;
 import io.distric.workflow.decide.draft.EntryContext;
 import io.distric.workflow.decide.draft.InstanceDraft;
@@ -23,6 +24,7 @@ import io.distric.workflow.state.instance.InstanceHeader;
 import io.distric.workflow.state.instance.InstanceIds;
 import io.distric.workflow.state.instance.InstanceState;
 import io.distric.workflow.state.instance.Phase;
+import io.distric.workflow.state.messages.KeptSignals;
 import io.distric.workflow.state.messages.RoutedSignal;
 import io.distric.workflow.state.steps.Signal;
 import io.distric.workflow.state.steps.SignalStart;
@@ -37,9 +39,6 @@ import org.jspecify.annotations.Nullable;
  * the repair of a failed instance with its key, or else starts an instance.
  */
 public record StartingSignals(EngineState state, Headers headers) {
-
-  /** How long signals wait for the restart of a dead letter after its undos. */
-  static final long RESTART_MILLIS = 24 * 3_600_000L;
 
   /** Keeps a retry or a restart from running beside a newer instance with the same key. */
   private static final String ONLY_ONE = new KeyLimit(KeyLimit.OnRunning.SKIP, 1).toText();
@@ -115,7 +114,7 @@ public record StartingSignals(EngineState state, Headers headers) {
   }
 
   private boolean awaitsRestart(RoutedSignal routed) {
-    return !state.keptSignals.withStart(routed.workflow(), key(routed)).isEmpty();
+    return new RestartHolds(state).deadline(routed.workflow(), key(routed)).isPresent();
   }
 
   /** Adds a signal to those of a dead letter. Returns why that is not possible, or null. */
@@ -141,9 +140,35 @@ public record StartingSignals(EngineState state, Headers headers) {
             routed.ruleId(),
             routed.workflow(),
             routed.key(),
-            decision.now() + RESTART_MILLIS);
+            new RestartHolds(state).deadline(routed.workflow(), key(routed)).orElse(state.now));
     decision.change(
         state.keptSignals, state.keptSignals.keeping(kept, signal.requireStart().place()));
+  }
+
+  /** Lets a signal that has waited for a restart in vain start the next instance. */
+  public void endWait(KeptSignals.Kept kept, Decider decider) {
+    // The instance of an earlier signal has taken all that wait for its key.
+    if (kept.routed().signal().start() != null
+        && state.keptSignals.contains(kept)
+        && decider.decide(it -> startAfterWait(it, kept)) != Outcome.Done.DONE) {
+      var _ = decider.decide(it -> RuleSignals.expire(it, state, kept));
+    }
+  }
+
+  private void startAfterWait(Decision decision, KeptSignals.Kept kept) {
+    RoutedSignal routed = kept.routed();
+    Signal signal = routed.signal();
+    UUID owner = state.openOrFailedWithKey(routed.workflow(), key(routed));
+    if (owner == null) {
+      Signal first = signal.with(signal.requireStart().at(SignalStart.Stage.LAST));
+      SignalSuccession.rejectIf(
+          decision, start(decision, routed.with(first), List.of(), Turn.NEXT_ENTRY));
+    } else {
+      SignalSuccession.give(this, decision, routed, owner);
+    }
+    if (decision.outcome() == Outcome.Done.DONE) {
+      decision.change(state.keptSignals, new KeptSignals.Removed(kept));
+    }
   }
 
   /**

@@ -6,7 +6,12 @@ import io.distric.command.TaggedFields;
 import io.distric.command.TaggedFields.Field;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /**
  * The standing effects to which the signals of an ended instance have led, and those of the
@@ -54,10 +59,15 @@ public record SignalEffects(List<Group> groups) {
         .stream().flatMap(it -> it.tasks.stream()).distinct().toList();
   }
 
-  /** Adds the effects of earlier instances. Their ids stay only if there is room for all. */
-  public SignalEffects plus(SignalEffects earlier) {
+  /**
+   * Adds the effects of earlier instances. Their ids stay only if there is room for all.
+   *
+   * @param withheld tells the earlier effects whose signals this instance cannot have got
+   */
+  public SignalEffects plus(SignalEffects earlier, Predicate<Task> withheld) {
     boolean fits = signals() + earlier.signals() < SignalTraces.SIGNALS_MAX;
-    List<Group> all = new ArrayList<>(groups);
+    List<Group> all = new ArrayList<>();
+    groups.forEach(it -> all.addAll(earlier.addedTo(it, withheld)));
     for (Group old : earlier.groups) {
       if (fits && old.ids.length > 0) {
         all.add(old);
@@ -67,6 +77,26 @@ public record SignalEffects(List<Group> groups) {
       }
     }
     return new SignalEffects(List.copyOf(all));
+  }
+
+  /** Splits a group of the restart, so that each of its signals keeps its effects from here. */
+  private List<Group> addedTo(Group later, Predicate<Task> withheld) {
+    if (later.ids.length == 0 || groups.isEmpty()) {
+      return List.of(later);
+    }
+    Map<List<Task>, LongStream.Builder> byTasks = new LinkedHashMap<>();
+    for (long id : later.ids) {
+      List<Task> before = after(later.name, id);
+      boolean isNew = before.stream().anyMatch(withheld);
+      List<Task> tasks =
+          isNew
+              ? later.tasks
+              : Stream.concat(later.tasks.stream(), before.stream()).distinct().toList();
+      byTasks.computeIfAbsent(tasks, _ -> LongStream.builder()).add(id);
+    }
+    return byTasks.entrySet().stream()
+        .map(it -> new Group(later.name, it.getKey(), it.getValue().build().toArray()))
+        .toList();
   }
 
   private int signals() {

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
@@ -120,6 +121,18 @@ public final class KeptSignals implements StatePart<KeptSignals.Change> {
         .map(it -> it.routed.signal())
         .filter(it -> it.start() != null)
         .toList();
+  }
+
+  /** Returns the time until which these signals wait, if there are any. */
+  public OptionalLong deadlineOfStarts(String workflow, String key) {
+    return of(workflow, key).values().stream()
+        .filter(it -> it.routed.signal().start() != null)
+        .mapToLong(it -> it.routed.expiresAt())
+        .findFirst();
+  }
+
+  public boolean contains(Kept kept) {
+    return kept.equals(byKey.get(kept.position));
   }
 
   /** Puts the standard spelling in front of a key that has another one. */

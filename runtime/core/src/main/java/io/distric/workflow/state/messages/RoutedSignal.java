@@ -88,7 +88,11 @@ public record RoutedSignal(
   public Event.SignalChanged expiry(long now) {
     return signal.start() == null
         ? event(now, SignalStatus.EXPIRED, null, null)
-        : event(now, SignalStatus.UNUSED, null, "the undone instance was not restarted in time");
+        : event(
+            now,
+            SignalStatus.UNUSED,
+            null,
+            "the undone instance was not restarted, and no other could take it");
   }
 
   void writeTo(WireWriter out) {

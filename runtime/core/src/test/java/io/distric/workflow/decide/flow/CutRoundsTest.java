@@ -176,6 +176,29 @@ final class CutRoundsTest {
         world.output());
   }
 
+  @ParameterizedTest
+  @CsvSource({"false, false, 30", "true, false, 30", "true, true, 0"})
+  void shouldCountARoundWhoseOptionalTaskHasFailedForGood(
+      boolean afterCut, boolean retryable, String sum) {
+    // given
+    String rest =
+        """
+        task fee: t.fee after post with { optional: true, retry: { attempts: 3 } } undo { task free: t.free }
+        wait rest: 1h after fee
+        """;
+    start(10, "wait m: signal(\"end\") while {" + LOOP.formatted(POST + " " + rest) + "}");
+    Assignment post = world.rig.apply(signal("paid")).assignments().getFirst();
+    Assignment fee = world.rig.apply(EngineRig.completion(post, "{}")).assignments().getFirst();
+    Command failure = new Command.FailTask(fee.task(), fee.attempt(), "declined", "no", retryable);
+
+    // when
+    world.run(afterCut ? signal("end") : failure);
+    world.run(afterCut ? failure : signal("end"));
+
+    // then
+    assertEquals(sum, outcome().substring(0, outcome().indexOf(' ')));
+  }
+
   private void start(int level, String steps) {
     world = new TestWorld("workflow main { " + steps + " state { sum: r.sum } }", level);
     world.start("{}");

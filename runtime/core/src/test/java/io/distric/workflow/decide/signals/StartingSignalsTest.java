@@ -27,6 +27,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 final class StartingSignalsTest {
 
+  private static final long HOUR = 3_600_000;
+
   private static final String SINGLE =
       """
       workflow main {
@@ -251,6 +253,66 @@ final class StartingSignalsTest {
     // then
     assertNotEquals(300, ended.getFirst());
     assertEquals(300, ended.stream().mapToInt(it -> it).sum());
+  }
+
+  @Test
+  void shouldStartTheNextInstanceADayAfterAnUndoWithoutARestart() {
+    // given
+    undoneAccount();
+    rig.world.advance(23 * HOUR);
+    List<Command> waiting = List.of(put(2), put(3));
+    waiting.forEach(it -> assertEquals(SignalStatus.KEPT, send(it).status()));
+
+    // when
+    rig.world.advance(HOUR);
+    send(put(4));
+    IntStream.range(0, 3).forEach(_ -> afterASecond());
+
+    // then
+    waiting.forEach(it -> assertEquals(SignalStatus.DELIVERED, send(it).status()));
+    assertEquals(List.of("open", "book 2", "book 3", "book 4"), rig.world.requests);
+    assertEquals(0, rig.kept());
+  }
+
+  @Test
+  void shouldHoldTheKeyOfAnUndoneInstanceOnlyUntilItsRestart() {
+    // given
+    UUID undone = undoneAccount();
+    assertEquals(SignalStatus.KEPT, send(put(2)).status());
+
+    // when
+    cancel(restart(undone));
+
+    // then
+    assertEquals(List.of("open", "book 2"), rig.world.requests);
+    assertEquals(SignalStatus.DELIVERED, send(put(3)).status());
+  }
+
+  @Test
+  void shouldGiveARepetitionToTheRestartOfTheInstanceThatDroppedIt() {
+    // given
+    send(put(1));
+    Command second = put(2);
+    Command third = put(3);
+    send(second);
+    send(third);
+    rig.world.advance(1000);
+    UUID holder = Objects.requireNonNull(send(second).instance());
+    assertEquals(List.of("signal-2"), dropped(cancel(holder)));
+
+    // when
+    UUID restart = restart(holder);
+
+    // then
+    assertEquals(restart, send(third).instance());
+    assertEquals(List.of(), rig.world.run(third).events());
+  }
+
+  private UUID undoneAccount() {
+    UUID failed = failedAccount();
+    rig.world.run(new Command.RetryInstance(failed, Requester.UNKNOWN, new Retry.UndoOnly()));
+    rig.world.requests.clear();
+    return failed;
   }
 
   private UUID failedAccount() {

@@ -18,11 +18,14 @@ import io.distric.workflow.SignalRig;
 import io.distric.workflow.TestWorld;
 import io.distric.workflow.outcome.Applied;
 import io.distric.workflow.outcome.Outcome;
+import io.distric.workflow.state.effects.SignalEffects;
+import io.distric.workflow.state.effects.SignalEffects.Group;
 import io.distric.workflow.state.effects.SignalTraces;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -182,14 +185,71 @@ final class WithheldSignalsTest {
     assertEquals("the value r.sum", losses.forgotten().getFirst().detail());
   }
 
-  @Test
-  void shouldRememberThatAMoveHasChangedTheKey() {
+  @ParameterizedTest
+  @CsvSource({"p.result.n, delivered", "p.result.n + q.result.n, withheld"})
+  void shouldTrustOnlyTheWaitThatTookTheSignal(String key, String expected) {
     // given
-    rig = new SignalRig(withKey("p.result.n"));
+    String steps = "wait q: signal(\"paid\") after p task book: t.book after q";
+    rig = new SignalRig(ACCOUNT.formatted(steps + " with { idempotency_key: " + key + " }", ""));
+    start();
+    Command first = pay(1);
+    Command second = pay(2);
+
+    // when
+    restart("a", TaggedFields.NONE);
+
+    // then
+    assertEquals(List.of(expected, "withheld"), List.of(repeat(first), repeat(second)));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"r.sum", "total.result.n"})
+  void shouldWithholdTheItemsThatALaterSignalHasSettled(String amount) {
+    // given
+    String steps =
+        """
+        task total: core.echo { n: r.sum } after p if p.result.n == 0
+        task book: t.book { n: %s } after total if p.result.n == 0 with { idempotency_key: p.result.n }
+        """
+            .formatted(amount);
+    rig = new SignalRig(ACCOUNT.formatted(steps, ""));
+    start();
+    List<Command> signals = List.of(pay(5), pay(0), pay(7));
+
+    // when
+    restart("a", TaggedFields.NONE);
+
+    // then
+    assertEquals(
+        List.of("withheld", "delivered", "delivered"), signals.stream().map(this::repeat).toList());
+  }
+
+  @Test
+  void shouldKeepTheEffectsOfARepeatedSignalBeyondTheLimit() {
+    // given
+    List<SignalEffects.Task> paid = List.of(new SignalEffects.Task("book", 7));
+    long[] ids = LongStream.rangeClosed(1, SignalTraces.SIGNALS_MAX).toArray();
+    var first = new SignalEffects(List.of(new Group("paid", paid, ids)));
+    var second = new SignalEffects(List.of(new Group("paid", List.of(), new long[] {1, -1})));
+
+    // when
+    SignalEffects both = second.plus(first, _ -> false);
+
+    // then
+    assertEquals(List.of(paid, paid), List.of(both.after("paid", 1), both.after("paid", -1)));
+    assertEquals(List.of(), second.plus(first, _ -> true).after("paid", -1));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"9", "10"})
+  void shouldRememberThatAMoveHasChangedTheKey(int level) {
+    // given
+    rig = new SignalRig(new TestWorld(withKey("p.result.n"), level));
     start();
     Command payment = pay(30);
     List<Entry.Definition> next = rig.world.nextVersion(withKey("p.result.n + 1"));
     rig.world.run(new Command.MoveInstance(instance, 2, next, Requester.UNKNOWN, MoveOptions.NONE));
+    rig.world.run(new Command.RaiseLevel(10));
 
     // when
     restart("a", TaggedFields.NONE);
