@@ -65,7 +65,7 @@ export const EFFECTS: Record<string, string> = {
   compensate: 'is undone first',
   keep: 'its instance stays',
   outdated: 'its instance keeps the old input',
-  uncounted: 'stands, but is not counted',
+  uncounted: 'stands, but one loop has not counted it',
   withheld: 'its signal is not sent again',
   end: 'the instance ends',
   more: 'further effects are not listed',

@@ -33,7 +33,12 @@ export function EffectsNote({ instance, onShow }: { instance: Instance; onShow: 
 export function UncountedNote({ instance }: { instance: Instance }) {
   const names = firstNames(instance.uncounted_effects);
   if (!names) return null;
-  return <p class="callout warn">These effects stand, but the carried values do not include their rounds: {names}.</p>;
+  return (
+    <p class="callout warn">
+      These effects stand, but the carried values of one loop do not include their rounds: {names}. An inner loop may
+      have counted them, so check the state before you correct a balance.
+    </p>
+  );
 }
 
 function firstNames(effects: Instance['standing_effects']): string {

@@ -359,7 +359,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Stops an open workflow instance and undoes its tasks */
+        /** Stops an open workflow instance, and undoes its tasks if the workflow has compensate */
         post: operations["cancelInstance"];
         delete?: never;
         options?: never;
@@ -3031,7 +3031,7 @@ export interface components {
          */
         WaitOutcome: "used" | "unused" | "interrupted" | "timeout" | "pending" | "no_state";
         /**
-         * @description only with wait=state: what the sender has to do. done: the signal was used. wait: it can still be used; repeat the request to learn more. resend_same_id: the instance was restarted; repeat the request when the new one runs. resend_new_id: it will not be used; send it with a new idempotency key or message id. check_effects: it will not be used, but may have had effects; check them first. Repeat a request only within coordinate.dedupWindow of the first one; later it is a second signal, so read the state instead. Missing with no_state, for a message without a signal, for a repeated approval that a restart refuses, and for a signal by labels that has receivers
+         * @description only with wait=state: what the sender has to do. done: the signal was used. wait: it can still be used; repeat the request to learn more. resend_same_id: the instance was restarted; repeat the request when the new one runs. resend_new_id: it will not be used; correct it if it was refused, and send it with a new idempotency key or message id. check_effects: it will not be used, but may have had effects; check them first. Repeat a request only within coordinate.dedupWindow of the first one; later it is a second signal, so read the state instead. Missing with no_state, for a message without a signal, for a repeated approval that a restart refuses, and for a signal by labels that has receivers
          * @enum {string}
          */
         SignalAdvice: "done" | "wait" | "resend_same_id" | "resend_new_id" | "check_effects";
@@ -3435,7 +3435,7 @@ export interface components {
         };
         MoveEffect: {
             /**
-             * @description parameters: a task behind an answered approval gets other parameters; key: the instance keeps a business key that the new version would not compute; undo: the undo of an effect is new or gets other parameters; remain: an effect cannot be undone any more, or cannot get its new undo; carry: a loop gets or drops a carried value; missing: the next round lacks a value of the last one; forget: a retry forgets rounds, values or signals; doubt: a risk that accept_unrecorded_effects accepts; repeat: an effect stands, and a new instance can have it again; compensate: a restart first undoes an effect; keep: a detached instance stays; outdated: it stays, although it depends on the changed input; uncounted: an effect stands, but the carried values do not include its round; withheld: the new instance gets no repetition of this signal, because it would repeat this task. Expect further kinds
+             * @description parameters: a task behind an answered approval gets other parameters; key: the instance keeps a business key that the new version would not compute; undo: the undo of an effect is new or gets other parameters; remain: an effect cannot be undone any more, or cannot get its new undo; carry: a loop gets or drops a carried value; missing: the next round lacks a value of the last one; forget: a retry forgets rounds, values or signals; doubt: a risk that accept_unrecorded_effects accepts; repeat: an effect stands, and a new instance can have it again; compensate: a restart first undoes an effect; keep: a detached instance stays; outdated: it stays, although it depends on the changed input; uncounted: an effect stands, but the carried values of one loop do not include its round, although those of an inner loop may; withheld: the new instance gets no repetition of this signal, because it would repeat this task. Expect further kinds
              * @enum {string}
              */
             kind: "input" | "parameters" | "violation" | "key" | "timer" | "fire" | "skip" | "start" | "complete" | "fail" | "cancel" | "undo" | "remain" | "carry" | "missing" | "forget" | "doubt" | "repeat" | "compensate" | "keep" | "outdated" | "end" | "more" | "uncounted" | "withheld";

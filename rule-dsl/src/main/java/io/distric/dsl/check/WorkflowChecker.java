@@ -9,6 +9,7 @@ import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.expand.Calls;
 import io.distric.dsl.expand.ReadPaths;
 import io.distric.dsl.expand.ResultReads;
+import io.distric.dsl.flow.Accounts;
 import io.distric.dsl.print.ExpressionPrinter;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.Span;
@@ -235,7 +236,9 @@ final class WorkflowChecker {
 
   private void checkUndoRuns(Step.Task task) {
     boolean bySignal = graph.around(task.id()).stream().anyMatch(WorkflowCalls::undoesOnSignal);
-    if (!bySignal && !declared.isCompensated(workflow.id())) {
+    if (!bySignal
+        && !Accounts.isInside(graph.around(task.id()))
+        && !declared.isCompensated(workflow.id())) {
       diagnostics.warning(
           DiagnosticCode.WITHOUT_EFFECT,
           task.span(),

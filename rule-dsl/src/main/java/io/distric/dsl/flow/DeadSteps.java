@@ -172,7 +172,9 @@ final class DeadSteps {
             it ->
                 it.source instanceof Step.Task task
                     && task.undo().isPresent()
-                    && wait.equals(waitAround(it)))
+                    && wait.equals(waitAround(it))
+                    && !Accounts.isInside(
+                        it.owners().reversed().stream().map(owner -> owner.source).toList()))
         .findFirst()
         .ifPresent(
             task ->

@@ -99,6 +99,15 @@ final class PedanticWarningsTest {
   }
 
   @Test
+  void shouldNotAdviseToReverseTheBookingsOfAnAccount() {
+    String account =
+        "wait e: signal(\"end\") while { CARRY r.n + 1 PAID task t: bank.pay after p %s } }";
+
+    assertEquals(List.of("R807"), codes(account.formatted("")));
+    assertEquals(List.of(), codes(account.formatted("FREE")));
+  }
+
+  @Test
   void shouldAcceptASlipThatIsMarkedAsIntended() {
     String steps =
         """

@@ -4,6 +4,7 @@ import io.distric.api.InstanceRecord;
 import io.distric.api.Status;
 import io.distric.command.TaggedFields;
 import io.distric.command.TaggedFields.Field;
+import io.distric.dsl.ast.Step;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.state.instance.InstanceState;
 import io.distric.workflow.state.instance.Phase;
@@ -51,7 +52,46 @@ public enum SignalProgress {
         has(held(open.signals), signal)
             || taken.all().stream()
                 .anyMatch(it -> it.id() == signal && it.isOpen() && hasWork(open, it, instances));
-    return pending ? PENDING : USED;
+    return pending || (open.header.plan.source.replies() && turnsOver(open, instances))
+        ? PENDING
+        : USED;
+  }
+
+  /**
+   * Returns whether a loop around a loop with a reply is about to begin its next round. Until then,
+   * the state has the last inner values twice: in the inner loop, and in what the outer one
+   * carries.
+   */
+  private static boolean turnsOver(InstanceState instance, InstanceTable instances) {
+    if (instance.phase != Phase.MAIN || instance.header.isStopped()) {
+      return false;
+    }
+    for (PlanNode node : instance.header.plan.nodes) {
+      TaskState task = instance.tasks[node.ordinal()];
+      if (task == null || task.stage() != TaskState.Stage.NESTED) {
+        continue;
+      }
+      boolean repeats = node.work() instanceof PlanNode.Repeat;
+      if (repeats && isBusy(node, task) && hasInnerReply(instance, node.id())) {
+        return true;
+      }
+      if ((repeats || node.work() instanceof PlanNode.Block)
+          && nested(task, instances).anyMatch(it -> turnsOver(it, instances))) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private static boolean hasInnerReply(InstanceState instance, String loop) {
+    return instance.header.plan.source.allSteps().stream()
+        .filter(it -> it.id().equals(loop))
+        .flatMap(it -> Step.all(List.of(it)).stream())
+        .anyMatch(
+            it ->
+                it instanceof Step.Repeat inner
+                    && !inner.id().equals(loop)
+                    && inner.reply().isPresent());
   }
 
   /** Returns the progress in a dead letter, or in a nested instance that was stopped. */

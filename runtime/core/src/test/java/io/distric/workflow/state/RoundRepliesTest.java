@@ -227,6 +227,35 @@ final class RoundRepliesTest {
     assertEquals(counts ? "USED {\"sum\":4}" : "INTERRUPTED", response(world, 4));
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void shouldNotAnswerWhileTwoLoopsHaveTheSamePayment(boolean isCut) {
+    // given
+    String inner =
+        LOOP.formatted("wait later: signal(\"%s\") after book".formatted(isCut ? "never" : "end"));
+    String month = isCut ? "wait e: signal(\"end\") while { " + inner + " }" : inner;
+    TestWorld world =
+        started(
+            "repeat o: until o.total > 9999 with { max: 9 } { carry total: 0 then o.total + (r.sum"
+                + " ?? 0) "
+                + month
+                + " } state { total: o.total, month: r.sum }",
+            "");
+    pay(world, 2000);
+
+    // when
+    world.run(
+        new Command.SendSignal(
+            world.instance(), "end", TestWorld.json("{}"), "ann", "e", null, List.of()));
+
+    // then
+    assertEquals("{\"total\":2000,\"month\":2000}", state(world));
+    assertEquals("PENDING {\"sum\":2000}", response(world, 2000));
+    world.advance(1);
+    assertEquals("USED {\"sum\":2000}", response(world, 2000));
+    assertEquals("{\"total\":2000,\"month\":0}", state(world));
+  }
+
   private static String withState(String later) {
     return LOOP.formatted(later).replace("reply { sum: r.sum }", "") + " state { sum: r.sum } ";
   }

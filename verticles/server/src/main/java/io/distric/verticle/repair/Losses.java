@@ -89,8 +89,10 @@ public final class Losses {
     return places.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            "these effects stand, but the carried values do not include their rounds: "
-                + joined(places, ", "));
+            "these effects stand, but the carried values of one loop do not include their rounds: "
+                + joined(places, ", ")
+                + ". An inner loop may have counted them, so check the state before you correct a"
+                + " balance");
   }
 
   private static List<String> texts(

@@ -223,7 +223,7 @@ public final class RestartEffects {
 
   private Optional<String> warningOfEffects() {
     String tasks = kept.isEmpty() ? "all tasks" : "the tasks outside the detached instances";
-    String again = tasks + " run again with new idempotency keys";
+    String again = tasks + " run again (with new idempotency keys, unless they set their own)";
     if (standing != null) {
       return standing.listed().isEmpty() && standing.more() == 0
           ? Optional.empty()

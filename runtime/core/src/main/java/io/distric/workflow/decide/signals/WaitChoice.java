@@ -11,6 +11,7 @@ import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.state.EngineState;
 import io.distric.workflow.state.instance.InstanceState;
 import io.distric.workflow.state.instance.Lineage;
+import io.distric.workflow.state.instance.WaitIds;
 import io.distric.workflow.state.steps.Signal;
 import java.util.Collections;
 import java.util.Comparator;
@@ -178,8 +179,10 @@ record WaitChoice(
             + Failures.shortened(step, STEP_CHARS_MAX)
             + "', which is no open wait of instance "
             + receiver.header.id()
-            + ". The signal was not stored; look at the open waits again. A wait in a loop or child"
-            + " needs its wait_id");
+            + ". The signal was not stored; look at the open waits again. "
+            + (WaitIds.isId(step)
+                ? "The wait with this id has ended, or belongs to another instance"
+                : "A wait in a loop or child needs its wait_id"));
   }
 
   private Outcome.Rejection refusal(OpenWait wait) {

@@ -10,7 +10,14 @@ public final class WaitIds {
 
   private static final int OPENINGS = (1 << 27) - 1;
 
+  private static final String PREFIX = "wait-";
+
   private WaitIds() {}
+
+  /** Returns whether a text is meant as an id, and not as the name of a step. */
+  public static boolean isId(String text) {
+    return text.startsWith(PREFIX);
+  }
 
   /** Returns the {@link TaskState#opening} of the waits that a log entry opens. It is not 0. */
   public static int opening(long index) {
@@ -22,6 +29,6 @@ public final class WaitIds {
     InstanceHeader header = instance.header;
     TaskState task = Objects.requireNonNull(instance.tasks[ordinal]);
     String identity = header.id() + " " + task.opening() + " " + header.plan.node(ordinal).id();
-    return "wait-" + HexFormat.of().toHexDigits(Mix.mix(Mix.mix(1, task.startedAt()), identity));
+    return PREFIX + HexFormat.of().toHexDigits(Mix.mix(Mix.mix(1, task.startedAt()), identity));
   }
 }

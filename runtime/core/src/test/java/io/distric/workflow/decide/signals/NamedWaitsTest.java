@@ -104,6 +104,7 @@ final class NamedWaitsTest {
     assertEquals(DONE, send(rig, MARIA, "approved", OK, first, "k"));
     assertRefused(KEY_REUSED, "'k'", send(rig, MARIA, "approved", OK, id(rig), "k"));
     assertRefused(NOT_POSSIBLE, "no open wait", answer(rig, TOM, first));
+    assertRefused(NOT_POSSIBLE, "this id has ended", answer(rig, TOM, first));
     assertRefused(NOT_POSSIBLE, "needs its wait_id", answer(rig, TOM, "review"));
     assertRefused(NOT_POSSIBLE, "more than one wait", rig.approve(TOM));
     assertRefused(ROLE_MISSING, "finance", answer(rig, OTTO, id(rig)));

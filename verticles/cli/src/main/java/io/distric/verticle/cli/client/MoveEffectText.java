@@ -39,7 +39,8 @@ final class MoveEffectText {
               "the effects of the instance have no record; check this in the other systems"),
           Map.entry("repeat", "this effect stands, and the new instance can have it a second time"),
           Map.entry(
-              "uncounted", "this effect stands, but the carried values do not include its round"),
+              "uncounted",
+              "this effect stands, but one loop has not counted it; an inner loop may have"),
           Map.entry(
               "withheld",
               "the new instance gets no repetition of a signal that has caused this effect, unless"

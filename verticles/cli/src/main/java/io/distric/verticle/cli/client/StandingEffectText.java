@@ -42,9 +42,11 @@ final class StandingEffectText {
     }
     terminal.print("");
     terminal.print(
-        "these effects stand, but the carried values do not include their rounds"
+        "these effects stand, but the carried values of one loop do not include their rounds"
             + (instance.status() == Status.FAILED ? "; a retry continues a failed round:" : ":"));
     printTable(terminal, effects);
+    terminal.print(
+        "an inner loop may have counted them, so check the state before you correct a balance");
   }
 
   private static void printTable(Terminal terminal, StandingEffects effects) {

@@ -44,7 +44,7 @@ import picocli.CommandLine.Parameters;
       "task list --worker NAME: lists the running tasks of a worker.",
       "task release: lets an attempt that hangs count for no limit any longer.",
       "why: shows what an instance or task waits for, and its attempts.",
-      "instance cancel: stops an instance and undoes its tasks.",
+      "instance cancel: stops an instance, and undoes its tasks if the workflow has compensate.",
       "instance retry: continues a failed instance; it can skip or complete the failed step.",
       "instance restart: starts an ended instance again with the input in --body or --file. Its"
           + " tasks run again; only --undo undoes their effects first. Detached instances stay.",
@@ -69,7 +69,8 @@ public final class WorkCommand implements CliCommand {
           "the instance was restarted; when the new one runs, send the signal with the same key"
               + " or id",
           "resend_new_id",
-          "the signal will not be used; when an instance runs, send it with a new key or id",
+          "the signal will not be used; when an instance runs, send it with a new key or id."
+              + " If it was refused, correct it first",
           "check_effects",
           "the signal may have had effects; check them before you send it with a new key or"
               + " id");
