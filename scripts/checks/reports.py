@@ -28,6 +28,13 @@ def forget(root: Path, classes: list[str]) -> None:
             file.unlink()
 
 
+def forget_failures(root: Path, poms: list[str]) -> None:
+    """Failsafe adds to the summary of its earlier runs, and would fail for their tests."""
+    for pom in poms:
+        summary = (root / pom).parent / "target/failsafe-reports/failsafe-summary.xml"
+        summary.unlink(missing_ok=True)
+
+
 def collect(root: Path, classes: list[str], run: Path) -> Report:
     """Also writes the times of the classes, and the output of failed ones, to the run's folder."""
     log = (run / "log").read_text("utf-8", "replace")

@@ -36,6 +36,7 @@ class Runner:
         print(f"{shard.name} runs; its output is in {folder / 'log'}", flush=True)
         classes = self._tree.test_classes(shard)
         reports.forget(root, classes)
+        reports.forget_failures(root, self._tree.select("*pom.xml"))
         earlier = [str(self.records.runs(other)[-1]) for other in self.records.before(shard)]
         began = time.monotonic()
         succeeded = process.run(

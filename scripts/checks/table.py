@@ -186,9 +186,10 @@ SHARDS = [
          f'{FULL} "-Ddistric.fault.jar=$({NEEDS["previous-release"]})"', NODE,
          "linux previous-release"),
     java("proxy", "faults", PROXY, FULL, f"{NODE} docs/connect docs/reference", "nginx"),
-    java("other-servers", "faults", OPTIONAL_PACKAGES, f"{FULL} {COVERED} -T1", NODE,
-         "postgresql mosquitto seaweedfs"),
-    coverage("faults", "other-servers", OPTIONAL_PACKAGES),
+    java("databases", "faults", "runtime/history", f"{FULL} {COVERED}", NODE, "postgresql"),
+    java("other-servers", "faults", "runtime/sources runtime/s3", f"{FULL} {COVERED} -T1", NODE,
+         "mosquitto seaweedfs"),
+    coverage("faults", "databases other-servers", OPTIONAL_PACKAGES),
 
     Shard("alerts", "packages", "scripts/check-monitoring",
           "deploy/monitoring scripts/check-monitoring config/tools", "promtool"),

@@ -190,3 +190,11 @@ def test_judges_java_tests_by_the_reports_of_this_run(project, report, code):
     write = f"echo '{report}' >{file}" if report else "true"
     project.add("one", f'test "$MODULES $UNIT" = "a io/distric/ATest.java"; {write}', tests="a")
     assert project.check() == (code, "one")
+
+
+def test_fails_no_shard_for_the_integration_tests_of_an_earlier_one(project):
+    summary = "ab/target/failsafe-reports/failsafe-summary.xml"
+    project.write("ab/pom.xml", "")
+    project.write(summary, "<failures>1</failures>")
+    project.add("one", f"test ! -e {summary}")
+    assert project.check() == (0, "one")
