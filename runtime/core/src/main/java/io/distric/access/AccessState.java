@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param logins logouts, and the names of people
  * @param archive changes that are older than the records in {@code audit}
  * @param namespaceList the namespaces; empty in the state of a namespace other than {@code default}
+ * @param revocations revoked certificates; also empty there
  */
 public record AccessState(
     Map<String, Token> tokens,
@@ -30,7 +31,8 @@ public record AccessState(
     Approvals approvals,
     Logins logins,
     AuditArchive archive,
-    NamespaceList namespaceList) {
+    NamespaceList namespaceList,
+    Revocations revocations) {
 
   /** Maximum size of {@code audit}. A constant, because all replicas must behave the same. */
   public static final int AUDIT_MAX = 20_000;
@@ -43,7 +45,8 @@ public record AccessState(
           Approvals.NONE,
           Logins.NONE,
           AuditArchive.CLOSED,
-          NamespaceList.NONE);
+          NamespaceList.NONE,
+          Revocations.NONE);
 
   public AccessState {
     tokens = Collections.unmodifiableMap(new LinkedHashMap<>(tokens));
@@ -73,6 +76,7 @@ public record AccessState(
         && approvals.equals(Approvals.NONE)
         && logins.equals(Logins.NONE)
         && !archive.open()
+        && revocations.isEmpty()
         && !namespaceList.isUsed();
   }
 
@@ -99,7 +103,7 @@ public record AccessState(
         records.size() > AUDIT_MAX
             ? archive.with(records.removeFirst(), namespaceList.isUsed())
             : archive;
-    return new AccessState(tokens, records, approvals, logins, older, namespaceList);
+    return new AccessState(tokens, records, approvals, logins, older, namespaceList, revocations);
   }
 
   /** Returns all stored records of the audit log, the oldest first. */
@@ -114,12 +118,18 @@ public record AccessState(
     AuditArchive older =
         new AuditArchive(archive.open(), archive.records().stream().map(changed).toList());
     return new AccessState(
-        tokens, audit.stream().map(changed).toList(), approvals, logins, older, namespaceList);
+        tokens,
+        audit.stream().map(changed).toList(),
+        approvals,
+        logins,
+        older,
+        namespaceList,
+        revocations);
   }
 
   /** Replaces the archive. */
   public AccessState with(AuditArchive changed) {
-    return new AccessState(tokens, audit, approvals, logins, changed, namespaceList);
+    return new AccessState(tokens, audit, approvals, logins, changed, namespaceList, revocations);
   }
 
   /** Adds a record of a change that created no catalog version. */
@@ -135,17 +145,23 @@ public record AccessState(
 
   /** Replaces the proposals. */
   public AccessState with(Approvals changed) {
-    return new AccessState(tokens, audit, changed, logins, archive, namespaceList);
+    return new AccessState(tokens, audit, changed, logins, archive, namespaceList, revocations);
   }
 
   /** Replaces the data about logins. */
   public AccessState with(Logins changed) {
-    return new AccessState(tokens, audit, approvals, changed, archive, namespaceList);
+    return new AccessState(tokens, audit, approvals, changed, archive, namespaceList, revocations);
   }
 
   /** Replaces the namespaces. */
   public AccessState with(NamespaceList changed) {
-    return new AccessState(tokens, audit, approvals, logins, archive, changed);
+    return new AccessState(tokens, audit, approvals, logins, archive, changed, revocations);
+  }
+
+  /** Adds revoked certificates. */
+  public AccessState with(Revocations added) {
+    return new AccessState(
+        tokens, audit, approvals, logins, archive, namespaceList, revocations.with(added));
   }
 
   /** Returns why a change is not possible, or null. */
@@ -153,6 +169,9 @@ public record AccessState(
     if (change instanceof TokenChange.Create(Token token)
         && namespaceName(token.namespaceId()).isEmpty()) {
       return NamespaceList.deleted();
+    }
+    if (change instanceof TokenChange.RevokeCertificates(Revocations added)) {
+      return revocations.refusal(added);
     }
     return change instanceof TokenChange.OfNamespace each ? namespaceList.refusal(each) : null;
   }
@@ -167,7 +186,8 @@ public record AccessState(
       case TokenChange.Detailed(AuditDetails details) -> {
         List<AuditRecord> records = new ArrayList<>(audit);
         records.add(records.removeLast().with(details));
-        return new AccessState(tokens, records, approvals, logins, archive, namespaceList);
+        return new AccessState(
+            tokens, records, approvals, logins, archive, namespaceList, revocations);
       }
       case TokenChange.EraseDetails(List<Long> numbers) -> {
         return withDetails(
@@ -184,19 +204,23 @@ public record AccessState(
       case TokenChange.NamePerson person -> {
         return with(logins.withName(person.client(), person.name()));
       }
+      case TokenChange.RevokeCertificates(Revocations added) -> {
+        return with(added);
+      }
       case TokenChange.CopyRecords copy -> {
         return copied(copy);
       }
       case TokenChange.DeleteNamespace delete -> {
         next.values().removeIf(token -> token.namespaceId().equals(delete.id()));
-        return new AccessState(next, audit, approvals, logins, archive, namespaceList.with(delete));
+        return new AccessState(
+            next, audit, approvals, logins, archive, namespaceList.with(delete), revocations);
       }
       case TokenChange.RestoreNamespace restore -> {
         next.replaceAll(
             (_, token) ->
                 token.namespaceId().equals(restore.id()) ? token.in(restore.restoredId()) : token);
         return new AccessState(
-            next, audit, approvals, logins, archive, namespaceList.with(restore));
+            next, audit, approvals, logins, archive, namespaceList.with(restore), revocations);
       }
       case TokenChange.OfNamespace other -> {
         return with(namespaceList.with(other));
@@ -208,7 +232,7 @@ public record AccessState(
           next.replaceAll(
               (hash, token) -> token.id().equals(use.id()) ? token.used(use.when()) : token);
     }
-    return new AccessState(next, audit, approvals, logins, archive, namespaceList);
+    return new AccessState(next, audit, approvals, logins, archive, namespaceList, revocations);
   }
 
   private AccessState copied(TokenChange.CopyRecords copy) {

@@ -65,7 +65,7 @@ public record AuditRecord(
   public enum Kind {
     /** A version of the catalog, or a step in the approval of changes. */
     CATALOG,
-    /** The creation or revocation of an access key. */
+    /** The creation or revocation of an access key, or the revocation of certificates. */
     KEYS,
     /** An action of an operator or administrator, or an answer to a wait. */
     ACTION;
@@ -95,7 +95,9 @@ public record AuditRecord(
         || what.startsWith("require approval ")) {
       return Kind.CATALOG;
     }
-    return what.startsWith("create key ") || what.startsWith("revoke key ")
+    return what.startsWith("create key ")
+            || what.startsWith("revoke key ")
+            || what.startsWith("revoke certificates ")
         ? Kind.KEYS
         : Kind.ACTION;
   }

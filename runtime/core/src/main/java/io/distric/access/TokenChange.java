@@ -8,7 +8,7 @@ public sealed interface TokenChange {
   /** Returns whether the audit log gets a record. Viewers must not be able to fill the log. */
   default boolean isAudited() {
     return switch (this) {
-      case None _, Detailed _, Create _, Revoke _, OfNamespace _ -> true;
+      case None _, Detailed _, Create _, Revoke _, RevokeCertificates _, OfNamespace _ -> true;
       case Use _, EndLogin _, NamePerson _, OpenArchive _, CopyRecords _, EraseDetails _ -> false;
     };
   }
@@ -34,6 +34,9 @@ public sealed interface TokenChange {
 
   /** A key becomes invalid. */
   record Revoke(String id) implements TokenChange {}
+
+  /** Certificates of workers become invalid. */
+  record RevokeCertificates(Revocations added) implements TokenChange {}
 
   /**
    * A key was used.

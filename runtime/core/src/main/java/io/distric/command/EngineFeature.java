@@ -611,6 +611,9 @@ public enum EngineFeature {
   /** The free texts in audit records and bulk actions are erased with their customer. */
   ERASED_REASONS(9),
 
+  /** Coordinators obey the certificates of agents, and the catalog's log stores revocations. */
+  HOST_AGENTS(10),
+
   /** A signal can name its wait, and workflows can use {@code approval}. */
   NAMED_WAITS(10),
 

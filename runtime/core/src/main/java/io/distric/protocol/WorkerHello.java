@@ -1,5 +1,6 @@
 package io.distric.protocol;
 
+import io.distric.access.WorkerCertificate;
 import io.distric.api.NodeResources;
 import io.distric.api.WorkerFeature;
 import io.distric.task.api.TaskSignature;
@@ -64,10 +65,23 @@ public record WorkerHello(
    * @param certificateEnd when the certificate of the connection expires, in milliseconds since the
    *     epoch; 0: it has no TLS
    */
-  public record Origin(String host, String version, long certificateEnd) {
+  public record Origin(
+      String host, String version, long certificateEnd, WorkerCertificate certificate) {
 
     /** Has neither a host nor a version. */
     public static final Origin UNKNOWN = new Origin("", "", 0);
+
+    /** Creates an origin without the name of a certificate. */
+    public Origin(String host, String version, long certificateEnd) {
+      this(host, version, certificateEnd, WorkerCertificate.NONE);
+    }
+  }
+
+  /** Returns the same heartbeat with the certificate of its connection. */
+  public WorkerHello with(WorkerCertificate certificate) {
+    Origin checked = new Origin(origin.host, origin.version, origin.certificateEnd, certificate);
+    return new WorkerHello(
+        worker, session, address, tasks, capacity, instances, labels, resources, checked);
   }
 
   /** Returns the name of the worker's machine, or else its address; empty if neither is known. */
@@ -147,6 +161,11 @@ public record WorkerHello(
     return !tasks.isEmpty() && tasks.getFirst().features.contains(WorkerFeature.CONFIRMED_ENDS);
   }
 
+  /** Returns whether the worker runs a type. Without a list it runs all, unless it is an agent. */
+  public boolean offers(String type) {
+    return tasks.isEmpty() ? !isAgent() : types().contains(type);
+  }
+
   /** Returns the task types that the worker runs. */
   public List<String> types() {
     return tasks.stream().map(Slots::type).toList();
@@ -171,6 +190,7 @@ public record WorkerHello(
 
   private static final char SEPARATOR = '/';
   private static final String SCOPE = "+scope-";
+  private static final String AGENT = SCOPE + "agent-";
   private static final String COORDINATOR = "+coordinator";
 
   /** Returns the worker id under which a coordinator runs tasks such as {@code message.send}. */
@@ -186,6 +206,23 @@ public record WorkerHello(
   /** Returns the id of a run with the mark of a key that allows only some task types. */
   public static String scopedRun(String run, String keyMark) {
     return run + SCOPE + keyMark;
+  }
+
+  /** Returns the id of a run with the mark of an agent's certificate, which is also its scope. */
+  public static String agentRun(String run, String name) {
+    return run + AGENT + name;
+  }
+
+  /**
+   * Returns whether a session belongs to an agent. Coordinators refuse the mark from all others.
+   */
+  public static boolean isAgent(String session) {
+    return session.contains(AGENT) && scopeOf(session).startsWith(AGENT);
+  }
+
+  /** Returns whether the certificate of the worker fixes its name, labels and task types. */
+  public boolean isAgent() {
+    return isAgent(session);
   }
 
   /** Returns the end that all sessions with the same scoped key have; empty for other keys. */

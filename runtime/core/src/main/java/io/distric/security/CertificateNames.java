@@ -41,8 +41,13 @@ final class CertificateNames {
     return names;
   }
 
+  static boolean isAgent(List<String> names) {
+    return names.stream().anyMatch(AgentIdentity::isUri);
+  }
+
   /**
-   * Whether one of the names matches one of the patterns.
+   * Whether one of the names matches one of the patterns. Those of an agent match none, so that a
+   * wide pattern cannot give it another role.
    *
    * @param patterns names with {@code *} as a wildcard
    */
@@ -50,7 +55,7 @@ final class CertificateNames {
     for (String pattern : patterns) {
       for (String name : names) {
         if (matches(pattern.toLowerCase(Locale.ROOT), name.toLowerCase(Locale.ROOT))) {
-          return true;
+          return !isAgent(names);
         }
       }
     }

@@ -43,6 +43,7 @@ public final class NodeTls {
   private final CertificateFiles files;
 
   private final List<ClientRole> clients;
+  private final WorkerCertificates workers;
   private final Refusals refusals = new Refusals(InstantSource.system());
 
   /** Clients with a name that matches the pattern have the role. */
@@ -52,6 +53,7 @@ public final class NodeTls {
     this.config = config;
     this.files = files;
     this.clients = clients;
+    this.workers = new WorkerCertificates(config);
   }
 
   /**
@@ -150,6 +152,11 @@ public final class NodeTls {
     return refusals;
   }
 
+  /** Knows which certificates of workers are revoked. */
+  public WorkerCertificates workers() {
+    return workers;
+  }
+
   /** Reports that the names in the certificate of the other side do not allow its request. */
   public void refuseRole(@Nullable String peer, NodePort port, @Nullable SSLSession session) {
     List<X509Certificate> chain = chain(session);
@@ -196,7 +203,16 @@ public final class NodeTls {
    * @param session session of the connection; null if it has no TLS
    */
   public boolean isWorker(@Nullable SSLSession session) {
-    return isCoordinator(session) || CertificateNames.match(config.workerNames(), names(session));
+    List<String> names =
+        agent(session)
+            .map(it -> List.of(it.name(), "urn:distric:worker:" + it.name()))
+            .orElseGet(() -> names(session));
+    return isCoordinator(session) || CertificateNames.match(config.workerNames(), names);
+  }
+
+  /** Returns the claims that the certificate of the other side fixes, if it is an agent. */
+  public static Optional<AgentIdentity> agent(@Nullable SSLSession session) {
+    return AgentIdentity.among(names(session));
   }
 
   /**
@@ -207,6 +223,12 @@ public final class NodeTls {
    */
   public @Nullable Client client(@Nullable SSLSession session) {
     List<String> names = names(session);
+    if (workers.isRevoked(session)) {
+      return null;
+    }
+    if (CertificateNames.isAgent(names)) {
+      return agent(session).filter(_ -> isWorker(session)).map(NodeTls::asClient).orElse(null);
+    }
     List<String> roles = new ArrayList<>();
     // Sorted, because a renewed certificate can have the same names in another order.
     SortedSet<String> matching = new TreeSet<>();
@@ -230,6 +252,11 @@ public final class NodeTls {
     return chosen.isEmpty() ? null : Client.person(chosen.getFirst(), chosen.getFirst(), roles, "");
   }
 
+  private static Client asClient(AgentIdentity agent) {
+    GrantedRole role = new GrantedRole(agent.namespace(), Role.WORKER.word(), false);
+    return Client.person(agent.name(), agent.name(), List.of(role.word()), "");
+  }
+
   /** The names in the certificate of the other side. */
   public static List<String> names(@Nullable SSLSession session) {
     List<X509Certificate> chain = chain(session);
@@ -245,7 +272,7 @@ public final class NodeTls {
     return chain.isEmpty() ? 0 : chain.getFirst().getNotAfter().toInstant().toEpochMilli();
   }
 
-  private static List<X509Certificate> chain(@Nullable SSLSession session) {
+  static List<X509Certificate> chain(@Nullable SSLSession session) {
     if (session == null) {
       return List.of();
     }

@@ -146,7 +146,7 @@ final class EntrancesTest {
           pauseWorkflow resumeWorkflow pauseInstance
           releaseTask previewRetry
           limitTasks removeTaskLimit finishUpgrade releaseCluster createWebhook deleteWebhook createToken
-          revokeToken createTicket Subscribe openStream advanceClock
+          revokeToken revokeCertificates createTicket Subscribe openStream advanceClock
           createNamespace placeNamespace limitNamespace recoverNamespace deleteNamespace
           """
               .strip()

@@ -174,6 +174,7 @@ final class OpenApiAnswersTest {
       200 POST /api/v1/tickets {"path": "/api/v1/stream"}
       200 POST /api/v1/tokens {"client": "orders", "roles": ["client"]}
       200 GET /api/v1/tokens
+      400 POST /api/v1/cluster/revocations {"names": ["w1"]}
       200 GET /api/v1/proposals
       200 POST /api/v1/webhooks {"url": "SERVER/hook", "types": ["node.conflict"]}
       200 GET /api/v1/webhooks

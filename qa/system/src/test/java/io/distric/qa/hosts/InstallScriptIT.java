@@ -69,6 +69,24 @@ final class InstallScriptIT {
   }
 
   @Test
+  void shouldInstallAnAgentWithoutKeysOfGossip() throws Exception {
+    try (Shell shell = cluster()) {
+      // given
+      machine(shell, "192.0.2.7");
+      shell.run("distric cluster add-host web1");
+
+      // when
+      shell.run(INSTALL.formatted("web1"));
+
+      // then
+      assertEquals("enable --now distric-agent\n", Files.readString(dir.resolve("calls")));
+      assertEquals(
+          "agent.yaml 640\nauthorities.pem 644\nnode.key 600\nnode.pem 644\n",
+          shell.run("cd 'a root/etc/distric'; stat -c '%n %a' *.*"));
+    }
+  }
+
+  @Test
   void shouldStartTheServiceOnlyOnce() throws Exception {
     try (Shell shell = cluster()) {
       // given

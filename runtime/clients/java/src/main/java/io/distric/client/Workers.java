@@ -6,6 +6,7 @@ import io.distric.client.model.TaskLimit;
 import io.distric.client.model.TaskType;
 import io.distric.client.model.Worker;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Shows and scales workers, and limits the tasks of a type. */
@@ -34,6 +35,17 @@ public final class Workers {
   public Worker scale(String worker, int instances) {
     Request request = Request.post("/workers/{}/scale", worker).query("instances", instances);
     return transport.call(request.repeatable(), Worker::new);
+  }
+
+  /**
+   * Revokes the certificates of hosts or workers in the whole cluster.
+   *
+   * @param force whether to accept names that the coordinator has not seen
+   */
+  public List<Worker.Revocation> revoke(List<String> certificates, boolean force) {
+    Request request =
+        Request.post("/cluster/revocations").json(Map.of("names", certificates, "force", force));
+    return transport.list(request.repeatable(), "revoked", Worker.Revocation::new);
   }
 
   /** Lets the attempts of a task that hang count for no limit any longer. Does not stop them. */

@@ -191,6 +191,7 @@ final class ApiContractTest {
         client.namespaces().place("n", List.of("c")),
         client.namespaces().limit("n", new Namespaces.Limits(1, 2)),
         client.workers().list(),
+        client.workers().revoke(List.of("w"), true),
         client.workers().scale("w", 2),
         client.workers().release("t"),
         client.workers().limits(),

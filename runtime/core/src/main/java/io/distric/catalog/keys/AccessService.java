@@ -152,12 +152,20 @@ public final class AccessService {
         && !upgrade.allowsErasure()) {
       return Optional.of(upgradeUnfinished("keys with the role " + Role.ERASER.word()));
     }
+    if (change instanceof TokenChange.RevokeCertificates && !allowsAgents()) {
+      return Optional.of(upgradeUnfinished("revoked certificates"));
+    }
     // All other changes of namespaces, and their keys, need a namespace that exists.
     if (change instanceof TokenChange.CreateNamespace && !allowsNamespaces()) {
       return Optional.of(upgradeUnfinished("namespaces"));
     }
     Problem refusal = allowsNamespaces() ? null : state().refusal(change);
     return refusal == null ? write(author, what, change) : Optional.of(refusal);
+  }
+
+  /** Returns whether all coordinators know the certificates of agents, and revocations. */
+  public boolean allowsAgents() {
+    return upgrade.allowsAgents();
   }
 
   /** Returns whether all coordinators know namespaces. */

@@ -7,6 +7,7 @@ import io.distric.access.AuditDetails;
 import io.distric.access.AuditRecord;
 import io.distric.access.Logins;
 import io.distric.access.NamespaceList;
+import io.distric.access.Revocations;
 import io.distric.access.Role;
 import io.distric.access.Token;
 import io.distric.access.TokenChange;
@@ -36,6 +37,7 @@ final class AccessCodec {
   private static final int NAME_PERSON = 5;
   private static final int OF_NAMESPACE = 6;
   private static final int COPY_RECORDS = 7;
+  private static final int REVOKE_CERTIFICATES = 8;
   private static final int OPEN_ARCHIVE = 119;
   private static final int DETAILED = 120;
   private static final int ERASE_DETAILS = 121;
@@ -66,7 +68,8 @@ final class AccessCodec {
         Approvals.NONE,
         Logins.NONE,
         AuditArchive.CLOSED,
-        NamespaceList.NONE);
+        NamespaceList.NONE,
+        Revocations.NONE);
   }
 
   /** Writes an open archive. */
@@ -109,6 +112,10 @@ final class AccessCodec {
         out.writeByte(REVOKE);
         FieldCodec.write(out, revoke.id());
       }
+      case TokenChange.RevokeCertificates revoke -> {
+        out.writeByte(REVOKE_CERTIFICATES);
+        writeRevocations(out, revoke.added());
+      }
       case TokenChange.Use use -> {
         out.writeByte(USE);
         FieldCodec.write(out, use.id());
@@ -144,6 +151,7 @@ final class AccessCodec {
               FieldCodec.read(in));
       case CREATE -> new TokenChange.Create(readToken(in));
       case REVOKE -> new TokenChange.Revoke(FieldCodec.read(in));
+      case REVOKE_CERTIFICATES -> new TokenChange.RevokeCertificates(readRevocations(in));
       case USE -> new TokenChange.Use(FieldCodec.read(in), in.readLong());
       case END_LOGIN -> new TokenChange.EndLogin(LoginCodec.readLogout(in), in.readLong());
       case NAME_PERSON -> new TokenChange.NamePerson(FieldCodec.read(in), FieldCodec.read(in));
@@ -201,6 +209,22 @@ final class AccessCodec {
         named,
         ScopeWords.read(words),
         namespaceId);
+  }
+
+  static void writeRevocations(DataOutputStream out, Revocations revocations) throws IOException {
+    out.writeInt(revocations.until().size());
+    for (Map.Entry<String, Long> each : revocations.until().entrySet()) {
+      FieldCodec.write(out, each.getKey());
+      out.writeLong(each.getValue());
+    }
+  }
+
+  static Revocations readRevocations(DataInputStream in) throws IOException {
+    Map<String, Long> until = new LinkedHashMap<>();
+    for (int left = in.readInt(); left > 0; left--) {
+      until.put(FieldCodec.read(in), in.readLong());
+    }
+    return new Revocations(until);
   }
 
   /** Writes the details of records, with their numbers. */

@@ -50,6 +50,8 @@ public record CatalogView(
 
   private static final int NAMESPACES = 7;
 
+  private static final int REVOCATIONS = 8;
+
   private static final int AUDIT_ARCHIVE = 119;
 
   /** Follows the archive, because its records can have details too. */
@@ -105,8 +107,14 @@ public record CatalogView(
     boolean namespaces = access.namespaceList().isUsed();
     List<AuditRecord> detailed =
         access.auditWithArchive().filter(it -> !it.details().isEmpty()).toList();
+    boolean revoked = !access.revocations().isEmpty();
     boolean sections =
-        approvals || namespaces || logins || access.archive().open() || !detailed.isEmpty();
+        approvals
+            || namespaces
+            || logins
+            || revoked
+            || access.archive().open()
+            || !detailed.isEmpty();
     int withAccess = sections ? FORMAT_WITH_SECTIONS : FORMAT_WITH_ACCESS;
     out.writeByte(access.isEmpty() ? FORMAT : withAccess);
     FieldCodec.writeAll(out, versions, CatalogView::write);
@@ -133,6 +141,10 @@ public record CatalogView(
     if (namespaces) {
       out.writeInt(NAMESPACES);
       NamespaceCodec.write(out, access.namespaceList());
+    }
+    if (revoked) {
+      out.writeInt(REVOCATIONS);
+      AccessCodec.writeRevocations(out, access.revocations());
     }
     if (sections) {
       out.writeInt(END);
@@ -169,6 +181,7 @@ public record CatalogView(
             case APPROVALS -> all.with(ReviewCodec.readApprovals(in));
             case LOGINS -> all.with(LoginCodec.readLogins(in));
             case NAMESPACES -> all.with(NamespaceCodec.readList(in));
+            case REVOCATIONS -> all.with(AccessCodec.readRevocations(in));
             case AUDIT_ARCHIVE -> all.with(AccessCodec.readArchive(in));
             case AUDIT_DETAILS -> all.withDetails(AccessCodec.readAllDetails(in));
             default ->

@@ -63,6 +63,11 @@ public final class UpgradeGate {
     return available.test(EngineFeature.ERASURE);
   }
 
+  /** Returns whether all coordinators know the certificates of agents, and revocations. */
+  public boolean allowsAgents() {
+    return available.test(EngineFeature.HOST_AGENTS);
+  }
+
   /** Returns whether all coordinators know namespaces. */
   public boolean allowsNamespaces() {
     return available.test(EngineFeature.NAMESPACES);

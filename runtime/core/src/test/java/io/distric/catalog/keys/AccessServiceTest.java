@@ -18,6 +18,7 @@ import io.distric.access.Membership;
 import io.distric.access.NamePatterns;
 import io.distric.access.NamespaceList;
 import io.distric.access.People;
+import io.distric.access.Revocations;
 import io.distric.access.Role;
 import io.distric.access.Sha256;
 import io.distric.access.Token;
@@ -228,7 +229,8 @@ final class AccessServiceTest {
                 state.approvals(),
                 state.logins(),
                 state.archive(),
-                NamespaceList.NONE)
+                NamespaceList.NONE,
+                state.revocations())
             .recorded(1, "anna", "requested: drain coordinator n1", "");
 
     // then
@@ -281,6 +283,28 @@ final class AccessServiceTest {
     // then
     assertEquals(ProblemCode.UPGRADE_UNFINISHED.code(), refused.code());
     assertEquals(1, snapshot[0]);
+  }
+
+  @Test
+  void shouldKeepRevocationsInSnapshotsWhenTheUpgradeIsFinished() throws Exception {
+    // given
+    harness.level = 9;
+    assertEquals(ProblemCode.UPGRADE_UNFINISHED.code(), revokeUntil(9).orElseThrow().code());
+    harness.level = 10;
+
+    // when
+    assertEquals(Optional.empty(), revokeUntil(5));
+    assertEquals(Optional.empty(), revokeUntil(3));
+
+    // then
+    AccessState restored = CatalogHarness.restored(harness.machine).access();
+    assertEquals(Map.of("web1", 5L), restored.revocations().until());
+    assertEquals(AuditRecord.Kind.KEYS, restored.audit().getLast().kind());
+  }
+
+  private Optional<Problem> revokeUntil(long time) throws InterruptedException {
+    TokenChange change = new TokenChange.RevokeCertificates(new Revocations(Map.of("web1", time)));
+    return access.change(AUTHOR, "revoke certificates of web1", change);
   }
 
   @Test

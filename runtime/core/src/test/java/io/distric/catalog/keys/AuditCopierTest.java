@@ -166,7 +166,8 @@ final class AuditCopierTest {
             state.approvals(),
             state.logins(),
             state.archive(),
-            state.namespaceList());
+            state.namespaceList(),
+            state.revocations());
 
     // when
     AccessState later = full.with(new CopyRecords("1", "", log.subList(1, 4), ""));

@@ -8,8 +8,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.distric.config.ConfigException;
 import io.distric.config.ConfigLoader;
 import io.distric.config.NodeConfig;
+import io.distric.security.AgentIdentity;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -230,6 +232,66 @@ final class HostCommandsTest {
 
     // when
     int code = change("renew");
+
+    // then
+    assertNotEquals(0, code);
+    assertTrue(console.err().contains(error), console.err());
+    assertEquals(before, files());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"UTF-8", "UTF-16LE"})
+  void shouldFixTheClaimsOfManyAgentsAndKeepThemInARenewal(String charset) throws Exception {
+    // given
+    init("n1.a.test");
+    Path list = dir.resolve("hosts.txt");
+    Files.writeString(
+        list,
+        "\uFEFF# hosts\r\n\r\nDB1.a.test role=db site=Köln&Bonn # old\r\n",
+        Charset.forName(charset));
+
+    // when
+    assertEquals(
+        0,
+        change("add-host", "web1.a.test", "--label", "role=web", "--from", list.toString()),
+        console.err());
+    assertEquals(0, change("renew"), console.err());
+    assertEquals(0, change("add-coordinator", "n2.a.test"), console.err());
+
+    // then
+    assertEquals(
+        "[[6, urn:distric:agent:web1.a.test?namespace=default&label.host=web1.a.test&label.role=web&type=host.*]]",
+        certificate("web1.a.test/node.pem").getSubjectAlternativeNames().toString());
+    assertEquals(
+        Map.of("host", "db1.a.test", "role", "db", "site", "Köln&Bonn"),
+        AgentIdentity.of(certificate("db1.a.test/node.pem")).orElseThrow().labels());
+    assertEquals(
+        "n1.a.test:9090,n2.a.test:9090", config("db1.a.test/agent.yaml").cluster().coordinators());
+    for (String secret : List.of("admin.key", "gossip.keys")) {
+      assertFalse(holders(files(), secret).toString().contains("web1"));
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "--label a=b, has got 0 hosts",
+    "a b a, twice",
+    "a n1, already a coordinator",
+    "a b --label host=x, would both have the label host=x",
+    "a --label role, has no value",
+    "a --label role=, is invalid",
+    "a --label a=1 --label a=2, given twice",
+    "a --task-types *, is invalid",
+    "a --namespace A/b, is invalid",
+    "a --from missing.txt, missing.txt"
+  })
+  void shouldAddNoAgentIfOneIsWrong(String arguments, String error) throws IOException {
+    // given
+    init("n1");
+    Map<String, String> before = files();
+
+    // when
+    int code = change(("add-host " + arguments).split(" "));
 
     // then
     assertNotEquals(0, code);

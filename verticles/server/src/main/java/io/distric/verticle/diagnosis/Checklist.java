@@ -2,14 +2,19 @@ package io.distric.verticle.diagnosis;
 
 import io.distric.access.Role;
 import io.distric.access.Token;
+import io.distric.access.VisibleText;
+import io.distric.access.WorkerCertificate;
 import io.distric.config.NodeConfig;
 import io.distric.config.OidcConfig;
 import io.distric.dsl.ast.Endpoint;
+import io.distric.protocol.WorkerHello;
+import io.distric.security.AgentIdentity;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
@@ -54,6 +59,44 @@ public final class Checklist {
         "keys have no scope",
         "replace them by keys with --workflows, --task-types or --tables");
     return List.copyOf(list.findings);
+  }
+
+  /** Checks the claims of the connected workers. */
+  public static List<Finding> ofWorkers(Collection<WorkerHello> workers) {
+    Checklist list = new Checklist();
+    list.hintOfNames(
+        workers.stream().filter(Checklist::canClaimAnything).map(Checklist::describe).toList(),
+        "workers can claim any name, label and task type",
+        "replace them by agents from 'distric cluster add-host', or give them keys with"
+            + " --task-types");
+    Map<String, List<String>> byHost = new TreeMap<>();
+    for (WorkerHello worker : workers) {
+      String host = worker.labels().get(AgentIdentity.HOST);
+      if (host != null && worker.capacity() != 0) {
+        byHost.computeIfAbsent(host, _ -> new ArrayList<>()).add(describe(worker));
+      }
+    }
+    byHost.values().removeIf(names -> names.size() == 1);
+    byHost.forEach(
+        (host, names) ->
+            list.hintOfNames(
+                names,
+                "several workers have the label host=%s, and share its tasks"
+                    .formatted(VisibleText.of(host)),
+                "correct their labels, or shut one out with 'distric cluster revoke'"));
+    return List.copyOf(list.findings);
+  }
+
+  private static boolean canClaimAnything(WorkerHello worker) {
+    return !worker.origin().equals(WorkerHello.Origin.UNKNOWN)
+        && worker.origin().certificate().kind() == WorkerCertificate.Kind.WORKER
+        && WorkerHello.scopeOf(worker.session()).isEmpty();
+  }
+
+  private static String describe(WorkerHello worker) {
+    String certificate = worker.origin().certificate().name();
+    boolean differs = !certificate.isEmpty() && !certificate.equals(worker.worker());
+    return VisibleText.of(worker.worker() + (differs ? " (certificate " + certificate + ")" : ""));
   }
 
   /** Checks what authors can do with endpoints at one coordinator. */
@@ -162,6 +205,10 @@ public final class Checklist {
             .map(key -> key.id() + " (" + key.client() + ")")
             .sorted()
             .toList();
+    hintOfNames(names, what, advice);
+  }
+
+  private void hintOfNames(List<String> names, String what, String advice) {
     int shown = Math.min(names.size(), NAMES_SHOWN_MAX);
     String more = names.size() > shown ? " and " + (names.size() - shown) + " more" : "";
     hintIf(shown > 0, what + ": " + String.join(", ", names.subList(0, shown)) + more, advice);

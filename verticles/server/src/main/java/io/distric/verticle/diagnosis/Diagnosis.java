@@ -293,7 +293,7 @@ public final class Diagnosis {
     Set<String> offered = new TreeSet<>();
     for (JsonObject worker : reports.stream().flatMap(it -> objects(it.workers())).toList()) {
       JsonArray types = worker.getJsonArray("task_types", new JsonArray());
-      if (types.isEmpty()) {
+      if (types.isEmpty() && !worker.getBoolean("agent", false)) {
         // A worker without a list runs all types.
         return;
       }

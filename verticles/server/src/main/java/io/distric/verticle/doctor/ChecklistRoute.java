@@ -9,12 +9,13 @@ import io.distric.verticle.diagnosis.Finding;
 import io.distric.verticle.route.Handlers;
 import io.distric.verticle.route.Routes;
 import io.distric.verticle.running.RunningNamespace;
+import io.distric.verticle.workers.ConnectedWorkers;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 
 /** The route with the open points of the checklist for production, for this coordinator. */
-record ChecklistRoute(RunningNamespace namespace) implements Routes {
+record ChecklistRoute(RunningNamespace namespace, ConnectedWorkers workers) implements Routes {
 
   @Override
   public void bind(Handlers handlers) {
@@ -32,6 +33,7 @@ record ChecklistRoute(RunningNamespace namespace) implements Routes {
         namespace.model().endpoints().stream().map(EndpointSettings::of).toList();
     open.addAll(Checklist.ofEndpoints(nodeId, namespace.config, endpoints));
     open.addAll(Checklist.ofKeys(keys));
+    open.addAll(Checklist.ofWorkers(workers.all(System.nanoTime())));
     open.addAll(Checklist.ofApproval(access.own().state().approvals().required()));
     return open;
   }

@@ -99,6 +99,8 @@ record DoctorRoute(
                     JsonObject.of(
                         "worker",
                         it.worker(),
+                        "agent",
+                        it.isAgent(),
                         "stuck",
                         it.stuck(),
                         "task_types",

@@ -25,7 +25,7 @@ public record DoctorSubject(
   @Override
   public List<Routes> routes() {
     return List.of(
-        new ChecklistRoute(namespace),
+        new ChecklistRoute(namespace, workers.connected()),
         new DoctorRoute(namespace, monitoring.own(), members, secrets, workers, pauses, oldCopies));
   }
 }

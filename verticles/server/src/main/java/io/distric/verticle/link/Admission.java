@@ -1,19 +1,25 @@
 package io.distric.verticle.link;
 
 import io.distric.access.Client;
+import io.distric.access.NamespaceInfo;
 import io.distric.access.Role;
+import io.distric.access.VisibleText;
+import io.distric.access.WorkerCertificate;
 import io.distric.api.Problem;
 import io.distric.api.ProblemCode;
 import io.distric.grpc.v1.CoordinatorMessage;
 import io.distric.grpc.v1.WorkerMessage;
+import io.distric.security.AgentIdentity;
 import io.distric.security.NodePort;
 import io.distric.security.NodeTls;
 import io.distric.verticle.refusal.GrpcResponses;
+import io.vertx.core.MultiMap;
 import io.vertx.grpc.common.GrpcStatus;
 import io.vertx.grpc.server.GrpcServerRequest;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import javax.net.ssl.SSLSession;
@@ -26,6 +32,10 @@ import org.jspecify.annotations.Nullable;
 final class Admission {
 
   private static final Client WITH_CLUSTER_KEY = new Client(Client.WITH_NODE_KEY, Role.all());
+
+  private static final String REVOKED =
+      "the certificate was revoked, and renewing it does not help; create a new one, see"
+          + " docs/reference/hosts.md";
 
   private final String key;
   private final @Nullable NodeTls tls;
@@ -74,12 +84,18 @@ final class Admission {
       return;
     }
     Client client = worker(request);
-    Problem refusal = refusal(client);
+    SSLSession session = request.connection().sslSession();
+    WorkerCertificate certificate =
+        tls == null ? WorkerCertificate.NONE : tls.workers().note(session);
+    Optional<String> delay = tls == null ? Optional.empty() : tls.workers().delay(certificate);
+    Problem refusal =
+        delay.isPresent() ? ProblemCode.NOT_READY.retry(delay.get(), 1) : refusal(client);
     if (refusal == null) {
       streams.accept(
           request,
           bytesRead,
-          new WorkerScope(Objects.requireNonNull(client)),
+          new WorkerScope(
+              Objects.requireNonNull(client), certificate, NodeTls.agent(session).orElse(null)),
           () -> isRevoked(request));
     } else {
       GrpcResponses.problem(request.response(), refusal);
@@ -89,11 +105,35 @@ final class Admission {
   /** Returns whether the certificate of a worker is accepted. Otherwise refuses the request. */
   boolean acceptsCertificate(GrpcServerRequest<?, ?> request) {
     SSLSession session = request.connection().sslSession();
-    boolean accepted = tls == null || tls.isWorker(session);
-    if (!accepted) {
-      refuse(request, session, "tls.workers");
+    if (tls == null) {
+      return true;
     }
-    return accepted;
+    if (!tls.isWorker(session)) {
+      refuse(request, session, "tls.workers");
+      return false;
+    }
+    Optional<String> refusal =
+        tls.workers().isRevoked(session)
+            ? Optional.of(REVOKED)
+            : NodeTls.agent(session).flatMap(agent -> refusalOfAgent(agent, request.headers()));
+    refusal.ifPresent(
+        why -> GrpcResponses.end(request.response(), GrpcStatus.PERMISSION_DENIED, why));
+    return refusal.isEmpty();
+  }
+
+  /** A key would take the place of the certificate, and could lead into another namespace. */
+  private static Optional<String> refusalOfAgent(AgentIdentity agent, MultiMap headers) {
+    if (headers.contains("authorization") || headers.contains("x-api-key")) {
+      return Optional.of(
+          "an agent has the rights of its certificate, and cannot use a key; remove http.key");
+    }
+    String named =
+        Objects.requireNonNullElse(headers.get(NamespaceStreams.NAME), NamespaceInfo.DEFAULT);
+    return named.equals(agent.namespace())
+        ? Optional.empty()
+        : Optional.of(
+            "the certificate is for the namespace '%s', not for '%s'; correct cluster.namespace"
+                .formatted(agent.namespace(), VisibleText.of(named)));
   }
 
   private @Nullable Client worker(GrpcServerRequest<?, ?> request) {
@@ -116,9 +156,10 @@ final class Admission {
         : client.refusal(Role.WORKERS);
   }
 
-  /** Returns whether the key of an open stream has expired or was revoked. */
+  /** Returns whether the key or the certificate of an open stream has become invalid. */
   private boolean isRevoked(GrpcServerRequest<?, ?> request) {
-    return !Client.isStillValid(worker(request));
+    return (tls != null && tls.workers().isRevoked(request.connection().sslSession()))
+        || !Client.isStillValid(worker(request));
   }
 
   private void refuse(

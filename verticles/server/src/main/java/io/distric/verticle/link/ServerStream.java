@@ -36,6 +36,10 @@ final class ServerStream<Q, A> {
         });
   }
 
+  boolean isClosed() {
+    return closed;
+  }
+
   /** Sends a message. If the stream has ended, the message is lost. */
   void send(A message) {
     if (closed) {

@@ -4,16 +4,21 @@ import io.distric.access.Client;
 import io.distric.access.KeyScope;
 import io.distric.access.Sha256;
 import io.distric.access.VisibleText;
-import io.distric.api.Problem;
+import io.distric.access.WorkerCertificate;
 import io.distric.grpc.v1.Hello;
 import io.distric.grpc.v1.TaskType;
 import io.distric.protocol.WorkerHello;
+import io.distric.security.AgentIdentity;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Limits the heartbeats on a stream to the task types of its key. Confined to the link. */
+/**
+ * Limits the heartbeats on a stream to the task types of its key, or to the claims in the
+ * certificate of an agent. Confined to the link.
+ */
 final class WorkerScope {
 
   private static final Logger LOG = LoggerFactory.getLogger(WorkerScope.class);
@@ -21,51 +26,85 @@ final class WorkerScope {
   private static final int LOGGED_TYPES_MAX = 50;
 
   private final KeyScope scope;
+  private final WorkerCertificate certificate;
+  private final @Nullable AgentIdentity agent;
   private final String mark;
   private boolean logged;
 
+  /** Creates the scope of a connection without TLS. */
   WorkerScope(Client worker) {
-    scope = worker.scope();
-    mark = Sha256.hex(worker.name() + "\n" + scope.taskTypes()).substring(0, MARK_CHARS);
+    this(worker, WorkerCertificate.NONE, null);
   }
 
-  /** Returns an error if no task type would be left, which would mean all types. */
-  @Nullable Problem refusal(Hello hello) {
+  WorkerScope(Client worker, WorkerCertificate certificate, @Nullable AgentIdentity agent) {
+    this.scope = worker.scope();
+    this.certificate = certificate;
+    this.agent = agent;
+    this.mark = Sha256.hex(worker.name() + "\n" + scope.taskTypes()).substring(0, MARK_CHARS);
+  }
+
+  WorkerCertificate certificate() {
+    return certificate;
+  }
+
+  /**
+   * Returns why a heartbeat is refused: a false claim of an agent, or no type that a key allows.
+   */
+  Optional<String> refusal(Hello hello) {
+    if (agent != null) {
+      // The name of a session's worker ends at the last slash.
+      return hello.getBoot().contains("/")
+          ? Optional.of("the field boot of an agent must not contain a slash")
+          : agent.refusal(
+              hello.getWorker(), WorkerHello.withZone(hello.getLabelsMap(), hello.getZone()));
+    }
+    if (WorkerHello.isAgent(WorkerHello.session(hello.getWorker(), hello.getBoot()))) {
+      return Optional.of("the field boot ends like that of an agent; use a random id");
+    }
     return scope.taskTypes().isLimited()
             && hello.getTaskTypesList().stream().noneMatch(this::allows)
-        ? scope.refusal("each task type of the worker")
-        : null;
+        ? Optional.of(scope.refusal("each task type of the worker").detail())
+        : Optional.empty();
   }
 
   /**
    * Removes the other task types. Also marks the session, so that the worker cannot continue the
-   * session of another key, and the leader checks its reports.
+   * session of another key or agent, and the leader checks its reports.
    */
   Hello limit(Hello hello) {
-    if (!scope.taskTypes().isLimited()) {
+    if (agent == null && !scope.taskTypes().isLimited()) {
       return hello;
     }
     List<TaskType> allowed = hello.getTaskTypesList().stream().filter(this::allows).toList();
     if (!logged && allowed.size() < hello.getTaskTypesCount()) {
       logged = true;
       LOG.info(
-          "Worker '{}' gets no tasks of the types {}, because its key allows only {}",
+          "Worker '{}' gets no tasks of the types {}, because its {} allows only {}",
           VisibleText.of(hello.getWorker()),
           hello.getTaskTypesList().stream()
               .filter(type -> !allows(type))
               .limit(LOGGED_TYPES_MAX)
               .map(type -> VisibleText.of(type.getName()))
               .toList(),
-          scope.taskTypes());
+          agent == null ? "key" : "certificate",
+          agent == null ? scope.taskTypes() : agent.types());
     }
-    return hello.toBuilder()
-        .setBoot(WorkerHello.scopedRun(hello.getBoot(), mark))
+    Hello.Builder limited = hello.toBuilder();
+    if (agent != null) {
+      limited.putAllLabels(agent.labels());
+      limited.getResourcesBuilder().setHostName(agent.name());
+    }
+    return limited
+        .setBoot(
+            agent == null
+                ? WorkerHello.scopedRun(hello.getBoot(), mark)
+                : WorkerHello.agentRun(hello.getBoot(), agent.name()))
         .clearTaskTypes()
         .addAllTaskTypes(allowed)
         .build();
   }
 
   private boolean allows(TaskType type) {
-    return scope.taskTypes().allows(type.getName());
+    return agent == null ? scope.taskTypes().allows(type.getName()) : agent.allows(type.getName());
   }
 }

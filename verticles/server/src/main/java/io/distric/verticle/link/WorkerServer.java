@@ -1,6 +1,5 @@
 package io.distric.verticle.link;
 
-import io.distric.api.Problem;
 import io.distric.command.Command;
 import io.distric.grpc.v1.Acknowledgement;
 import io.distric.grpc.v1.CoordinatorMessage;
@@ -35,6 +34,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
@@ -163,6 +163,10 @@ final class WorkerServer {
   }
 
   private void received(WorkerMessage message) {
+    if (stream.isClosed()) {
+      // A refusal ends only this side of the stream. The worker can go on sending.
+      return;
+    }
     silence.heard(System.nanoTime());
     silent = false;
     sendHeld();
@@ -182,9 +186,9 @@ final class WorkerServer {
       stream.refuse("Hello needs the fields worker and boot");
       return;
     }
-    Problem outside = scope.refusal(offer);
-    if (outside != null) {
-      stream.refuse(GrpcStatus.PERMISSION_DENIED, outside.detail());
+    Optional<String> outside = scope.refusal(offer);
+    if (outside.isPresent()) {
+      stream.refuse(GrpcStatus.PERMISSION_DENIED, outside.get());
       return;
     }
     Hello hello = scope.limit(offer);
@@ -218,7 +222,8 @@ final class WorkerServer {
         .eventBus()
         .publish(
             Addresses.WORKERS,
-            WorkerMessages.decode(hello, address(), host, certificateEnd, signatures),
+            WorkerMessages.decode(hello, address(), host, certificateEnd, signatures)
+                .with(scope.certificate()),
             Delivery.LOCAL);
   }
 
@@ -238,7 +243,11 @@ final class WorkerServer {
     if (now - keyCheckedAt >= KEY_CHECK_NANOS) {
       keyCheckedAt = now;
       if (revoked.getAsBoolean()) {
-        stream.refuse(GrpcStatus.UNAUTHENTICATED, "the key has expired or was revoked");
+        stream.refuse(
+            GrpcStatus.UNAUTHENTICATED,
+            scope.certificate().name().isEmpty()
+                ? "the key has expired or was revoked"
+                : "the certificate or the key was revoked, or the key has expired");
         return;
       }
     }

@@ -54,10 +54,7 @@ final class OfferedTypes implements TaskTypes {
   @Override
   public boolean isOffered(String type) {
     removeSilent();
-    // A worker without a list runs all types.
-    return workers.values().stream()
-        .map(heartbeat -> heartbeat.hello.types())
-        .anyMatch(types -> types.isEmpty() || types.contains(type));
+    return workers.values().stream().anyMatch(heartbeat -> heartbeat.hello.offers(type));
   }
 
   @Override

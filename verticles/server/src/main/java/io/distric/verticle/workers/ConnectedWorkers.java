@@ -163,7 +163,7 @@ public final class ConnectedWorkers {
       return Optional.empty();
     }
     String type = task.type();
-    List<WorkerHello> offers = workers.stream().filter(hello -> offers(hello, type)).toList();
+    List<WorkerHello> offers = workers.stream().filter(hello -> hello.offers(type)).toList();
     if (offers.isEmpty()) {
       return Optional.of("a worker that can run the task type '" + type + "'");
     }
@@ -207,7 +207,7 @@ public final class ConnectedWorkers {
     }
     List<String> candidates = new ArrayList<>(leader.missingWorkers());
     for (WorkerHello hello : all(nanos)) {
-      if (!offers(hello, task.type())
+      if (!hello.offers(task.type())
           || !supports(hello, demand)
           || !demand.allows(hello.labels())) {
         candidates.remove(hello.worker());
@@ -234,7 +234,7 @@ public final class ConnectedWorkers {
         .filter(hello -> !unusable.contains(hello.worker()) && !silent.contains(hello.worker()))
         .noneMatch(
             hello ->
-                offers(hello, demand.type())
+                hello.offers(demand.type())
                     && supports(hello, demand)
                     && demand.allows(hello.labels()));
   }
@@ -262,12 +262,8 @@ public final class ConnectedWorkers {
                     .min(Comparator.comparingInt(List::size))
                     .orElseThrow()
                     .stream()
-                    .noneMatch(it -> demand.allows(it.labels()) && offers(it, demand.type())))
+                    .noneMatch(it -> demand.allows(it.labels()) && it.offers(demand.type())))
         .toList();
-  }
-
-  private static boolean offers(WorkerHello hello, String type) {
-    return hello.types().isEmpty() || hello.types().contains(type);
   }
 
   private static boolean supports(WorkerHello hello, TaskDemand demand) {

@@ -1,5 +1,6 @@
 package io.distric.verticle.workers;
 
+import io.distric.access.WorkerCertificate;
 import io.distric.codec.WireReader;
 import io.distric.codec.WireWriter;
 import io.distric.protocol.WorkerHello;
@@ -12,15 +13,27 @@ import java.util.TreeMap;
  *
  * @param labels sorted by name
  * @param lostAt milliseconds since the epoch; 0 while it is connected
+ * @param certifiedAt when the certificate of an agent was issued; 0 for other workers
  */
-record KnownWorker(String hostName, Map<String, String> labels, long lostAt) {
+record KnownWorker(String hostName, Map<String, String> labels, long lostAt, long certifiedAt) {
 
   KnownWorker {
     labels = Collections.unmodifiableMap(new TreeMap<>(labels));
   }
 
+  /** Creates a worker that is not an agent. */
+  KnownWorker(String hostName, Map<String, String> labels, long lostAt) {
+    this(hostName, labels, lostAt, 0);
+  }
+
   static KnownWorker of(WorkerHello hello, long lostAt) {
-    return new KnownWorker(hello.hostName(), hello.labels(), lostAt);
+    WorkerCertificate certificate = hello.origin().certificate();
+    long certifiedAt = hello.isAgent() ? Math.max(1, certificate.issuedAt()) : 0;
+    return new KnownWorker(hello.hostName(), hello.labels(), lostAt, certifiedAt);
+  }
+
+  boolean isAgent() {
+    return certifiedAt != 0;
   }
 
   boolean isAbsent() {
@@ -28,7 +41,7 @@ record KnownWorker(String hostName, Map<String, String> labels, long lostAt) {
   }
 
   KnownWorker withLostAt(long millis) {
-    return new KnownWorker(hostName, labels, millis);
+    return new KnownWorker(hostName, labels, millis, certifiedAt);
   }
 
   byte[] toBytes() {
@@ -41,6 +54,9 @@ record KnownWorker(String hostName, Map<String, String> labels, long lostAt) {
           out.text(name);
           out.text(value);
         });
+    if (isAgent()) {
+      out.varint(certifiedAt);
+    }
     return out.toByteArray();
   }
 
@@ -53,6 +69,6 @@ record KnownWorker(String hostName, Map<String, String> labels, long lostAt) {
     for (long left = in.varint(); left > 0; left--) {
       labels.put(in.text(), in.text());
     }
-    return new KnownWorker(hostName, labels, lostAt);
+    return new KnownWorker(hostName, labels, lostAt, in.remaining() > 0 ? in.varint() : 0);
   }
 }

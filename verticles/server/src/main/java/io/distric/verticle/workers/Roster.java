@@ -1,5 +1,6 @@
 package io.distric.verticle.workers;
 
+import io.distric.access.Revocations;
 import io.distric.command.Command.SetValue;
 import io.distric.verticle.workers.ConnectedWorkers.Presence;
 import java.time.Duration;
@@ -68,14 +69,27 @@ record Roster(SortedMap<String, KnownWorker> workers) {
         (name, it) ->
             next.put(name, KnownWorker.of(it.hello(), it.takesTasks() ? 0 : lostAt(name, now))));
     removeReplaced(next, heard);
-    next.values().removeIf(it -> it.isAbsent() && now - it.lostAt() >= ABSENCE_MAX.toMillis());
+    next.values()
+        .removeIf(
+            it -> it.isAbsent() && !it.isAgent() && now - it.lostAt() >= ABSENCE_MAX.toMillis());
     next.entrySet().stream()
-        .filter(it -> it.getValue().isAbsent())
+        .filter(it -> it.getValue().isAbsent() && !it.getValue().isAgent())
         .sorted(Comparator.comparingLong(it -> -it.getValue().lostAt()))
         .skip(ABSENT_MAX)
         .map(Map.Entry::getKey)
         .toList()
         .forEach(next::remove);
+    return new Roster(next);
+  }
+
+  /** Removes the revoked agents. Other agents stay, however long they are absent. */
+  Roster without(Revocations revoked) {
+    SortedMap<String, KnownWorker> next = new TreeMap<>(workers);
+    next.entrySet()
+        .removeIf(
+            it ->
+                it.getValue().isAgent()
+                    && revoked.includes(it.getKey(), it.getValue().certifiedAt()));
     return new Roster(next);
   }
 

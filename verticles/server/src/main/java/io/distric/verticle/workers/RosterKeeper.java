@@ -1,5 +1,6 @@
 package io.distric.verticle.workers;
 
+import io.distric.access.Revocations;
 import io.distric.command.Command.SetValue;
 import io.distric.command.EngineFeature;
 import io.distric.verticle.data.Partitions;
@@ -55,7 +56,7 @@ final class RosterKeeper {
     }
     Roster stored = Roster.read(table.values());
     Roster next = stored.update(connected.presences(nanos), hasWaited(nanos), clock.millis());
-    List<SetValue> changes = stored.changesTo(next);
+    List<SetValue> changes = stored.changesTo(next.without(revocations()));
     if (!changes.isEmpty()) {
       var _ = table.put(changes);
     }
@@ -76,7 +77,7 @@ final class RosterKeeper {
     boolean hasWaited = hasWaited(nanos);
     long now = clock.millis();
     Roster all = Roster.read(namespace.table.values()).update(heard, hasWaited, now);
-    SortedMap<String, KnownWorker> found = new TreeMap<>(all.workers());
+    SortedMap<String, KnownWorker> found = new TreeMap<>(all.without(revocations()).workers());
     found.values().removeIf(it -> !it.labels().entrySet().containsAll(labels.entrySet()));
 
     boolean hearsOwn =
@@ -85,6 +86,10 @@ final class RosterKeeper {
     Roster result = new Roster(found);
     boolean hearsAll = hearsOwn && !result.expectsOthersThan(heard.keySet(), now);
     return hearsAll || hasWaited ? Optional.of(result) : Optional.empty();
+  }
+
+  private Revocations revocations() {
+    return namespace.clients.service().state().revocations();
   }
 
   /** After the start of this node, or a pause of its process, workers get a lease to connect. */

@@ -1,5 +1,6 @@
 package io.distric.verticle.workers;
 
+import io.distric.access.WorkerCertificate;
 import io.distric.api.ProblemCode;
 import io.distric.codec.JsonText;
 import io.distric.config.ExecuteConfig;
@@ -121,6 +122,10 @@ record WorkerRoutes(ConnectedWorkers workers) implements Routes {
     out.name("host_name").text(worker.hostName());
     boolean inThisProcess = worker.origin().equals(WorkerHello.Origin.UNKNOWN);
     out.name("version").text(inThisProcess ? ProductVersion.text() : worker.origin().version());
+    WorkerCertificate certificate = worker.origin().certificate();
+    if (!certificate.name().isEmpty()) {
+      out.name("certificate").text(certificate.name()).name("agent").bool(certificate.isAgent());
+    }
     out.name("instances");
     if (worker.instances() == null) {
       out.nothing();

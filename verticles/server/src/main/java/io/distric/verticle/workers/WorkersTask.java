@@ -89,6 +89,9 @@ record WorkersTask(RosterKeeper roster) implements HideableTask {
     Map<String, Object> fields = new LinkedHashMap<>();
     fields.put("name", name);
     fields.put(LABELS, worker.labels());
+    if (worker.isAgent()) {
+      fields.put("agent", true);
+    }
     if (worker.isAbsent()) {
       fields.put("lost_at", Instant.ofEpochMilli(worker.lostAt()).toString());
     }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.distric.access.Revocations;
 import io.distric.command.Command.SetValue;
 import io.distric.protocol.WorkerHello;
 import java.time.Duration;
@@ -47,6 +48,17 @@ final class RosterTest {
     Map<String, Long> losses = new TreeMap<>();
     Roster.read(values).workers().forEach((name, it) -> losses.put(name, it.lostAt() / 1000));
     return losses.toString();
+  }
+
+  @Test
+  void shouldRememberALostAgentUntilItIsRevoked() {
+    values.put("worker/a", new KnownWorker("a", Map.of(), 2000, 7).toBytes());
+
+    assertEquals("{a=2}", store(Duration.ofDays(30).toSeconds()));
+
+    Roster roster = Roster.read(values);
+    assertEquals(roster, roster.without(new Revocations(Map.of("a", 6L))));
+    assertEquals(Map.of(), roster.without(new Revocations(Map.of("a", 7L))).workers());
   }
 
   @Test

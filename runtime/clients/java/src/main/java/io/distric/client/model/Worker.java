@@ -1,6 +1,7 @@
 package io.distric.client.model;
 
 import io.distric.client.json.JsonMap;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -62,5 +63,37 @@ public record Worker(JsonMap json) implements View {
 
   public List<String> taskTypes() {
     return json.texts("task_types");
+  }
+
+  /** The name in the certificate with which the worker has connected; empty without TLS. */
+  public Optional<String> certificate() {
+    return json.findText("certificate");
+  }
+
+  /** Whether its certificate fixes its name, labels and task types. */
+  public boolean agent() {
+    return json.flag("agent");
+  }
+
+  /**
+   * The revocation of the certificates with one name.
+   *
+   * @param json the object as the node sent it
+   */
+  public record Revocation(JsonMap json) implements View {
+
+    public String certificate() {
+      return json.text("certificate");
+    }
+
+    /** Certificates that were issued until this time are invalid. */
+    public Instant issuedUntil() {
+      return Instant.parse(json.text("issued_until"));
+    }
+
+    /** Whether the coordinator knows the name as that of an agent. */
+    public boolean agent() {
+      return json.flag("agent");
+    }
   }
 }

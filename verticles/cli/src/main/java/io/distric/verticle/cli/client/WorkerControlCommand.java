@@ -88,7 +88,15 @@ public final class WorkerControlCommand implements CliCommand {
           case SCALE -> scale(required(instances, "--instances, such as --instances 2"));
           case REMOVE -> scale(0);
         };
-    new ItemList("worker", "instances", "slots", "running", "silent", "host_name", "version")
+    new ItemList(
+            "worker",
+            "instances",
+            "slots",
+            "running",
+            "silent",
+            "host_name",
+            "version",
+            "certificate")
         .print(session.terminal(), output, workers);
     return ExitCode.OK;
   }

@@ -1,5 +1,6 @@
 package io.distric.verticle.cli.hosts;
 
+import io.distric.security.WorkerCertificates;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.security.GeneralSecurityException;
@@ -51,9 +52,6 @@ record Authority(X509Certificate certificate, PrivateKey key) {
 
   static final int DAYS = 3650;
 
-  /** A certificate begins before its creation, because the clock of a host can be late. */
-  private static final Duration CLOCK_DIFFERENCE_MAX = Duration.ofHours(1);
-
   private static final String SIGNATURE = "SHA256withECDSA";
   private static final int SERIAL_BITS = 127;
   private static final int KEY_ID_BYTES = 20;
@@ -64,7 +62,7 @@ record Authority(X509Certificate certificate, PrivateKey key) {
     KeyPair keys = newKeys();
     // A client can trust several clusters, and some find an authority only by its name.
     String id = HexFormat.of().formatHex(keyId(keys.getPublic()), 0, NAME_ID_BYTES);
-    X500Name name = new X500Name("O=DistriC,CN=DistriC authority " + id);
+    X500Name name = new X500Name("O=DistriC,CN=" + WorkerCertificates.OWN_AUTHORITY + id);
     ExtensionsGenerator extensions = new ExtensionsGenerator();
     extensions.addExtension(Extension.basicConstraints, true, new BasicConstraints(0));
     extensions.addExtension(
@@ -85,21 +83,42 @@ record Authority(X509Certificate certificate, PrivateKey key) {
   /** Creates the certificate of a host. It ends with that of the authority at the latest. */
   X509Certificate issue(Host host, PublicKey hostKey, Instant now, Duration validity)
       throws GeneralSecurityException, IOException {
+    return certify(host, hostKey, now, endOf(now, validity));
+  }
+
+  /** Keeps the key and the beginning of a certificate, so that a revoked one stays revoked. */
+  X509Certificate renew(Host host, X509Certificate old, Instant now, Duration validity)
+      throws GeneralSecurityException, IOException {
+    Instant issued = old.getNotBefore().toInstant().plus(WorkerCertificates.BACKDATED);
+    return certify(
+        host, old.getPublicKey(), issued.isBefore(now) ? issued : now, endOf(now, validity));
+  }
+
+  private X509Certificate certify(Host host, PublicKey hostKey, Instant issued, Instant end)
+      throws GeneralSecurityException, IOException {
     ExtensionsGenerator extensions = new ExtensionsGenerator();
     extensions.addExtension(Extension.basicConstraints, true, new BasicConstraints(false));
     extensions.addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.digitalSignature));
     KeyPurposeId[] purposes = {KeyPurposeId.id_kp_serverAuth, KeyPurposeId.id_kp_clientAuth};
-    extensions.addExtension(Extension.extendedKeyUsage, false, new ExtendedKeyUsage(purposes));
-    GeneralName[] names = {
-      new GeneralName(host.isAddress() ? GeneralName.iPAddress : GeneralName.dNSName, host.name()),
-      new GeneralName(GeneralName.uniformResourceIdentifier, host.uri())
-    };
+    extensions.addExtension(
+        Extension.extendedKeyUsage,
+        false,
+        host.agent() == null
+            ? new ExtendedKeyUsage(purposes)
+            : new ExtendedKeyUsage(KeyPurposeId.id_kp_clientAuth));
+    GeneralName address =
+        new GeneralName(
+            host.isAddress() ? GeneralName.iPAddress : GeneralName.dNSName, host.name());
+    GeneralName uri = new GeneralName(GeneralName.uniformResourceIdentifier, host.uri());
+    // An older coordinator could take an agent with a host name for a worker without limits.
+    GeneralName[] names =
+        host.agent() == null ? new GeneralName[] {address, uri} : new GeneralName[] {uri};
     extensions.addExtension(Extension.subjectAlternativeName, false, new GeneralNames(names));
     extensions.addExtension(
         Extension.authorityKeyIdentifier,
         false,
         new AuthorityKeyIdentifier(keyId(certificate.getPublicKey())));
-    V3TBSCertificateGenerator content = content(hostKey, extensions, now, endOf(now, validity));
+    V3TBSCertificateGenerator content = content(hostKey, extensions, issued, end);
     content.setSubject(new X500Name("O=DistriC,CN=" + host.name()));
     content.setIssuer(X500Name.getInstance(certificate.getSubjectX500Principal().getEncoded()));
     return sign(content, key);
@@ -150,7 +169,7 @@ record Authority(X509Certificate certificate, PrivateKey key) {
     V3TBSCertificateGenerator content = new V3TBSCertificateGenerator();
     content.setSerialNumber(new ASN1Integer(new BigInteger(SERIAL_BITS, RANDOM).setBit(0)));
     content.setSignature(new AlgorithmIdentifier(X9ObjectIdentifiers.ecdsa_with_SHA256));
-    content.setStartDate(new Time(Date.from(now.minus(CLOCK_DIFFERENCE_MAX)), Locale.US));
+    content.setStartDate(new Time(Date.from(now.minus(WorkerCertificates.BACKDATED)), Locale.US));
     content.setEndDate(new Time(Date.from(end), Locale.US));
     content.setSubjectPublicKeyInfo(SubjectPublicKeyInfo.getInstance(subjectKey.getEncoded()));
     content.setExtensions(extensions.generate());

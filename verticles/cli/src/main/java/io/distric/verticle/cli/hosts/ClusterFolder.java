@@ -1,6 +1,7 @@
 package io.distric.verticle.cli.hosts;
 
 import io.distric.membership.packet.KeyRing;
+import io.distric.security.AgentIdentity;
 import io.distric.verticle.cli.session.CliException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -55,7 +56,7 @@ final class ClusterFolder {
     if (Files.exists(dir, LinkOption.NOFOLLOW_LINKS)) {
       throw CliException.usage(
           ("'%s' exists, and init overwrites nothing; give a new folder as --out. To change a"
-                  + " cluster, use distric cluster add-worker, add-coordinator or renew")
+                  + " cluster, use distric cluster add-host, add-worker, add-coordinator or renew")
               .formatted(dir));
     }
     Authority authority = Authority.create(now);
@@ -127,17 +128,7 @@ final class ClusterFolder {
    */
   List<Path> add(Host added, Duration validity)
       throws CliException, IOException, GeneralSecurityException {
-    requireNew(added, hosts);
-    Path folder = dir.resolve(added.name());
-    if (Files.exists(folder, LinkOption.NOFOLLOW_LINKS)) {
-      throw CliException.usage(
-          "'%s' exists, but has no certificate; move it away".formatted(folder));
-    }
-    if (hosts.stream().noneMatch(Host::isCoordinator)) {
-      throw CliException.usage(
-          "'%s' has no folder of a coordinator; restore these from your backup".formatted(dir));
-    }
-    List<Host> all = Stream.concat(hosts.stream(), Stream.of(added)).toList();
+    List<Host> all = with(List.of(added));
     String gossipKeys = Files.readString(dir.resolve(HostFiles.GOSSIP_KEYS));
     String adminKey = added.isCoordinator() ? adminKey() : "";
     List<Path> missed = new ArrayList<>();
@@ -152,11 +143,44 @@ final class ClusterFolder {
         }
       }
       HostFiles templates = new HostFiles(authority, adminKey, gossipKeys, all);
-      draft.create(folder, templates.of(added, now, validity));
+      draft.create(dir.resolve(added.name()), templates.of(added, now, validity));
       draft.publish();
     }
     hosts.add(added);
     return missed;
+  }
+
+  /** Writes the folders of new agents, or none. */
+  void addAgents(List<Host> added, Duration validity)
+      throws CliException, IOException, GeneralSecurityException {
+    var _ = with(added);
+    HostFiles templates = new HostFiles(authority, "", "", hosts);
+    try (Draft draft = new Draft(dir)) {
+      for (Host host : added) {
+        draft.create(dir.resolve(host.name()), templates.of(host, now, validity));
+      }
+      draft.publish();
+    }
+    hosts.addAll(added);
+  }
+
+  /** Checks new hosts, and returns them after the present ones. */
+  private List<Host> with(List<Host> added) throws CliException {
+    List<Host> all = new ArrayList<>(hosts);
+    for (Host host : added) {
+      requireNew(host, all);
+      Path folder = dir.resolve(host.name());
+      if (Files.exists(folder, LinkOption.NOFOLLOW_LINKS)) {
+        throw CliException.usage(
+            "'%s' exists, but has no certificate; move it away".formatted(folder));
+      }
+      all.add(host);
+    }
+    if (hosts.stream().noneMatch(Host::isCoordinator)) {
+      throw CliException.usage(
+          "'%s' has no folder of a coordinator; restore these from your backup".formatted(dir));
+    }
+    return all;
   }
 
   /** Replaces the certificates of hosts, which keep their keys. Returns the end of the new ones. */
@@ -166,7 +190,7 @@ final class ClusterFolder {
       for (Host host : renewed) {
         Path file = dir.resolve(host.name()).resolve(HostFiles.CERTIFICATE);
         X509Certificate old = Pem.certificate(file);
-        draft.replace(file, Pem.of(authority.issue(host, old.getPublicKey(), now, validity)));
+        draft.replace(file, Pem.of(authority.renew(host, old, now, validity)));
       }
       draft.publish();
     }
@@ -178,8 +202,11 @@ final class ClusterFolder {
     X509Certificate certificate = Pem.certificate(folder.resolve(HostFiles.CERTIFICATE));
     Collection<List<?>> names =
         Objects.requireNonNullElse(certificate.getSubjectAlternativeNames(), List.of());
+    String hostName = String.valueOf(folder.getFileName());
+    AgentIdentity agent =
+        AgentIdentity.of(certificate).filter(it -> it.name().equals(hostName)).orElse(null);
     for (Host.Kind kind : Host.Kind.values()) {
-      Host host = new Host(String.valueOf(folder.getFileName()), kind);
+      Host host = new Host(hostName, kind, kind == Host.Kind.AGENT ? agent : null);
       if (Files.exists(folder.resolve(kind.settings()))
           && names.stream().anyMatch(name -> name.get(1).equals(host.uri()))
           && authority.hasSigned(certificate)) {

@@ -1,17 +1,20 @@
 package io.distric.verticle.cli.hosts;
 
 import io.distric.access.VisibleText;
+import io.distric.security.AgentIdentity;
 import io.distric.verticle.cli.session.CliException;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A machine of a cluster.
  *
  * @param name host name in lower case, or IPv4 address; it needs no quotes in a shell or a path
+ * @param agent the claims in the certificate of an agent; null for other kinds
  */
-record Host(String name, Kind kind) {
+record Host(String name, Kind kind, @Nullable AgentIdentity agent) {
 
   /** Limit of the name, which can become the node id and the common name of a certificate. */
   static final int NAME_CHARS_MAX = 64;
@@ -27,6 +30,7 @@ record Host(String name, Kind kind) {
   enum Kind {
     COORDINATOR("coordinator", "distric.yaml"),
     WORKER("worker", "worker.yaml"),
+    AGENT("agent", "agent.yaml"),
     LIBRARY("worker", "worker.env");
 
     private final String role;
@@ -64,7 +68,7 @@ record Host(String name, Kind kind) {
           "the %s '%s' is not a host name or an IPv4 address; %s"
               .formatted(kind.role(), VisibleText.of(text), advice));
     }
-    return new Host(name, kind);
+    return new Host(name, kind, null);
   }
 
   /** Returns a name as folders and certificates have it: in lower case, without a final dot. */
@@ -82,11 +86,17 @@ record Host(String name, Kind kind) {
 
   /** The name in its certificate by which other nodes know its role. */
   String uri() {
-    return "urn:distric:" + kind.role() + ":" + name;
+    return agent == null ? "urn:distric:" + kind.role() + ":" + name : agent.uri();
   }
 
-  /** Returns the first label of the name, or the whole name if another host has that label too. */
+  /**
+   * Returns the first label of the name, or the whole name if another host has that label too. An
+   * agent always has its whole name.
+   */
   String nodeId(List<Host> all) {
+    if (kind == Kind.AGENT) {
+      return name;
+    }
     boolean shared = all.stream().anyMatch(it -> !it.equals(this) && it.label().equals(label()));
     return shared ? name : label();
   }
@@ -95,24 +105,41 @@ record Host(String name, Kind kind) {
   void requireOther(Host other) throws CliException {
     if (name.equals(other.name) && kind == other.kind) {
       throw CliException.usage(
-          "the cluster would have the %s '%s' twice; name each host once"
-              .formatted(kind.role(), name));
+          "the cluster would have the %s '%s' twice; name each host once%s"
+              .formatted(
+                  kind.role(),
+                  name,
+                  isCoordinator()
+                      ? ""
+                      : ". To replace a host, revoke it and delete its folder first"));
     }
     if (name.equals(other.name)) {
       throw CliException.usage(
-          "the host '%s' is already a %s, and a host runs one node; name another host. %s"
+          "the host '%s' is already %s, and a host runs one node; name another host. %s"
               .formatted(
                   name,
-                  other.kind.role(),
-                  kind.role().equals(other.kind.role())
+                  (other.kind == Kind.AGENT ? "an " : "a ") + other.kind.role(),
+                  !isCoordinator() && !other.isCoordinator()
                       ? "To change the kind of a worker, delete its folder first"
                       : "A coordinator also runs tasks if you set its execute.capacity"));
     }
-    if (name.equals(other.label()) || other.name.equals(label())) {
+    if (agent != null
+        && other.agent != null
+        && agent.host().equals(other.agent.host())
+        && agent.namespace().equals(other.agent.namespace())) {
+      throw CliException.usage(
+          "'%s' and '%s' would both have the label host=%s, and share its tasks; leave out this label"
+              .formatted(other.name, name, agent.host()));
+    }
+    if (isLabelOf(other) || other.isLabelOf(this)) {
       throw CliException.usage(
           "'%s' and '%s' can be the same host; give the full name of each host"
               .formatted(other.name, name));
     }
+  }
+
+  private boolean isLabelOf(Host other) {
+    return other.name.startsWith(name) && name.equals(other.label());
   }
 
   private String label() {

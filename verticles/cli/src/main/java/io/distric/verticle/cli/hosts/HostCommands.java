@@ -6,7 +6,7 @@ import java.util.List;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 
-/** The subcommands of {@code distric cluster} that write the folders of hosts. */
+/** The subcommands of {@code distric cluster} that write the folders of hosts, and revoke them. */
 public final class HostCommands {
 
   static final String PACKAGE = "distric_VERSION_amd64.deb";
@@ -22,7 +22,9 @@ public final class HostCommands {
         .addSubcommand("init", new InitClusterCommand())
         .addSubcommand("add-coordinator", new AddCoordinatorCommand())
         .addSubcommand("add-worker", new AddWorkerCommand())
-        .addSubcommand("renew", new RenewCommand());
+        .addSubcommand("add-host", new AddHostCommand())
+        .addSubcommand("renew", new RenewCommand())
+        .addSubcommand("revoke", new RevokeCommand());
   }
 
   /** The name of a subcommand counts only as the first word, because it can also be a node id. */

@@ -50,13 +50,14 @@ final class HostFiles {
     files.put(CERTIFICATE, Pem.of(authority.issue(host, keys.getPublic(), now, validity)));
     files.put(AUTHORITIES, Pem.of(authority.certificate()));
     files.put("install", resource("install"));
-    if (host.kind() != Host.Kind.LIBRARY) {
+    if (host.isCoordinator() || host.kind() == Host.Kind.WORKER) {
       files.put(GOSSIP_KEYS, gossipKeys);
     }
     files.put(
         host.kind().settings(),
         resource(host.kind().settings() + ".template")
             .replace("{host}", host.name())
+            .replace("{namespace}", host.agent() == null ? "" : host.agent().namespace())
             .replace("{id}", host.nodeId(hosts))
             .replace("{coordinators}", addresses(hosts, GRPC_PORT))
             .replace("{seeds}", addresses(hosts, GOSSIP_PORT))
