@@ -10,6 +10,7 @@ import {
   type Log,
   type LogLine,
   type Outcome,
+  PROGRESS,
   toNumber,
 } from "./protocol.js";
 
@@ -134,7 +135,8 @@ export class Attempts {
       if (!condition(attempt)) continue;
       const message = `the attempt was interrupted: ${reason}; the task has at_most_once, so it does not start again`;
       const lost = { failed: { code: "worker_lost", message, retryable: false } };
-      this.#interrupt(attempt, "cancelled", attempt.assignment.atMostOnce ? lost : { released: { reason } });
+      const released = { reason, progress: PROGRESS.begun };
+      this.#interrupt(attempt, "cancelled", attempt.assignment.atMostOnce ? lost : { released });
     }
   }
 
@@ -206,7 +208,8 @@ export class Attempts {
       this.#post({ kind: "log", level: "warn", text });
     }
     if (type.running >= this.offered(type.slots)) {
-      return { released: { reason: this.draining ? "the worker stops" : `no free slot for '${name}'` } };
+      const reason = this.draining ? "the worker stops" : `no free slot for '${name}'`;
+      return { released: { reason, progress: PROGRESS.refused } };
     }
     type.running++;
     return undefined;

@@ -50,10 +50,13 @@ export interface Signature {
   results?: { name: string; shape: number }[];
 }
 
+/** The values of `Released.Progress`. */
+export const PROGRESS = { refused: 1, begun: 2 } as const;
+
 export interface Outcome {
   completed?: Buffer;
   failed?: Failure;
-  released?: { reason: string };
+  released?: { reason: string; progress: number };
   ended?: object;
 }
 

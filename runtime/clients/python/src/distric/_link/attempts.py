@@ -213,7 +213,7 @@ class Attempts:
             return _pipe.Failure("unknown_type", f"this worker has no task '{name}'")
         if self.busy[name] >= self.slots(name):
             reason = "the worker stops" if self.draining else f"no free slot for '{name}'"
-            return protocol.Released(reason=reason)
+            return protocol.Released(reason=reason, progress="PROGRESS_REFUSED")
         if assignment.HasField("isolation"):
             problem = (
                 f"The task '{name}' asks for isolation, which workers in Python do not provide"
@@ -241,7 +241,7 @@ class Attempts:
     def _give_back(self, attempt: _Attempt, reason: str) -> None:
         self._interrupt(attempt)
         if not attempt.at_most_once:
-            self._report(attempt, protocol.Released(reason=reason))
+            self._report(attempt, protocol.Released(reason=reason, progress="PROGRESS_BEGUN"))
             return
         message = f"the attempt was interrupted: {reason}; with at_most_once, it is not repeated"
         self._report(attempt, _pipe.Failure("worker_lost", message))

@@ -48,7 +48,7 @@ public enum OptionWord {
   START_TIMEOUT(
       Form.DURATION_VALUE,
       "Longest wait for a worker, a slot or a limit: `2m`. The attempt then fails with"
-          + " `not_started`.",
+          + " `not_started`. At a task or undo, `false` switches it off.",
       Place.DEFAULTS),
   CONCURRENCY(
       Form.VALUE,
@@ -153,7 +153,8 @@ public enum OptionWord {
   SIGN(Form.VALUE, "For `notify.webhook`: signs the request.", Place.TASK, Place.UNDO),
   OK(
       Form.VALUE,
-      "For `notify.webhook`: the statuses with which it completes.",
+      "For `notify.webhook`: the statuses with which it completes. For a command: further exit"
+          + " codes, such as `[1, 2]`.",
       Place.TASK,
       Place.UNDO),
   WHERE(

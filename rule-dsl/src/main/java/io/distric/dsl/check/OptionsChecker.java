@@ -13,6 +13,7 @@ import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.Span;
 import io.distric.dsl.source.Suggestion;
 import io.distric.dsl.task.SchedulingOptions;
+import io.distric.dsl.task.TaskDescriptions;
 import io.distric.dsl.value.Times;
 import io.distric.dsl.value.Value;
 import java.math.BigDecimal;
@@ -55,6 +56,11 @@ record OptionsChecker(ExpressionChecker expressions, ItemDiagnostics diagnostics
         checkOfType(option, type);
         continue;
       }
+      if (option.key().equals(Options.START_TIMEOUT)
+          && !type.isEmpty()
+          && SchedulingOptions.hasNoStartLimit(options)) {
+        continue;
+      }
       if (Options.SCHEDULING.contains(option.key())) {
         checkScheduling(option);
         continue;
@@ -82,15 +88,30 @@ record OptionsChecker(ExpressionChecker expressions, ItemDiagnostics diagnostics
       diagnostics.error(
           DiagnosticCode.FOREIGN_OPTION,
           option.value().span(),
-          "only notify.webhook has the option '%s'".formatted(option.key()),
+          option.key().equals(TaskSettings.OK)
+              ? "only notify.webhook and commands have the option 'ok'"
+              : "only notify.webhook has the option '%s'".formatted(option.key()),
           option.key().equals(TaskSettings.OK)
               ? "other HTTP tasks have ok among their parameters"
               : "use notify.webhook, or remove this option");
     } else if (option.key().equals(TaskSettings.SIGN)) {
       new SignChecker(expressions, diagnostics).check(option.value());
-    } else {
+    } else if (TaskDescriptions.of(type).isPresent()) {
       expressions.kind(option.value());
+    } else if (!(option.value() instanceof Expr.ListOf(List<Expr> codes, _)
+        && codes.stream().allMatch(OptionsChecker::isExitCode))) {
+      error(
+          option.value(),
+          "ok must list exit codes from 0 to 255, written as numbers",
+          "write ok: [1, 2]");
     }
+  }
+
+  private static boolean isExitCode(Expr value) {
+    return value instanceof Expr.Literal(Value.Num(BigDecimal code), _)
+        && code.signum() >= 0
+        && code.stripTrailingZeros().scale() <= 0
+        && code.compareTo(BigDecimal.valueOf(TaskSettings.EXIT_CODE_MAX)) <= 0;
   }
 
   private void checkEffect(Expr.Entry option) {

@@ -22,8 +22,11 @@ public final class TaskSettings {
   /** The option that signs a request. */
   public static final String SIGN = "sign";
 
-  /** The option with the statuses with which the task completes. */
+  /** The option with the statuses or exit codes with which the task completes. */
   public static final String OK = "ok";
+
+  /** The highest exit code of a command. */
+  public static final int EXIT_CODE_MAX = 255;
 
   private TaskSettings() {}
 
@@ -34,7 +37,14 @@ public final class TaskSettings {
 
   /** Returns whether tasks of a type read an option. */
   public static boolean reads(String type, String option) {
-    return TaskDescriptions.of(type).filter(task -> task.hasOption(option)).isPresent();
+    return TaskDescriptions.of(type)
+        .map(task -> task.hasOption(option))
+        .orElse(!type.isEmpty() && option.equals(OK));
+  }
+
+  /** Returns whether a task accepts exit codes, and so must be a command. */
+  public static boolean acceptsExitCodes(String type, Options options) {
+    return TaskDescriptions.of(type).isEmpty() && !of(type, options).isEmpty();
   }
 
   /** Returns the parameters of a valid task, followed by its settings if it has any. */

@@ -75,6 +75,11 @@ public final class SchedulingOptions {
         : Options.SCHEDULING.contains(option.key());
   }
 
+  /** Returns whether a task switches an inherited {@code start_timeout} off, with {@code false}. */
+  public static boolean hasNoStartLimit(Options own) {
+    return !own.find(Options.START_TIMEOUT).flatMap(Options::constant).orElse(true);
+  }
+
   /** Returns the expression of any option. */
   public static Expr expression(Expr.Entry option) {
     return option.key().equals(Locality.OPTION)

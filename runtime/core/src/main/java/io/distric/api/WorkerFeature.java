@@ -10,7 +10,13 @@ public enum WorkerFeature {
   CONNECTIONS,
 
   /** The worker confirms the end of an attempt that the leader has given up. */
-  CONFIRMED_ENDS;
+  CONFIRMED_ENDS,
+  /** The type is a command, and the worker applies the option {@code ok} to it. */
+  COMMAND,
+  /** The worker is the agent of a host. Coordinators take this from its certificate. */
+  AGENT,
+  /** An attempt outlives the worker's process, and the next process continues it. */
+  DETACHED;
 
   /** Returns the name for users. Log entries contain it, so it must not change. */
   public String word() {

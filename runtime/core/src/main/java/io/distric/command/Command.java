@@ -212,12 +212,25 @@ public sealed interface Command {
   }
 
   /**
-   * Reports that a worker has not started an attempt. The task can be assigned again, and this does
-   * not count as a failure.
+   * Reports that a worker hands an attempt back. The task can be assigned again, and this does not
+   * count as a failure.
    *
    * @param attempt number of the attempt; reports of earlier attempts are rejected
    */
-  record ReleaseTask(UUID task, int attempt) implements Command {}
+  record ReleaseTask(UUID task, int attempt, Progress progress) implements Command {
+
+    /** How far the attempt has come. Log entries contain the names. */
+    public enum Progress {
+      REFUSED,
+      BEGUN,
+      COMMAND_STOPPED
+    }
+
+    /** Refuses an attempt before its code has begun. */
+    public ReleaseTask(UUID task, int attempt) {
+      this(task, attempt, Progress.REFUSED);
+    }
+  }
 
   /**
    * Reports that an attempt which the engine has given up does not run any longer. Its worker sends

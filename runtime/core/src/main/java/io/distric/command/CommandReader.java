@@ -2,6 +2,7 @@ package io.distric.command;
 
 import io.distric.codec.Repeated;
 import io.distric.codec.WireReader;
+import io.distric.command.Command.ReleaseTask.Progress;
 import io.distric.dsl.ast.Options;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,6 +34,8 @@ final class CommandReader {
     return switch (tag) {
       case CommandWriter.ACCEPT -> accept(false);
       case CommandWriter.ACCEPT_CHANGED -> accept(true);
+      case CommandWriter.RELEASE ->
+          new Command.ReleaseTask(in.uuid(), number(), progress(fields()));
       case CommandWriter.LOSE -> new Command.LoseWorkers(words(), leaseMillis(fields()));
       case CommandWriter.SIGNAL -> signal(in.uuid(), word(), in.bytes(), word(), fields());
       case CommandWriter.CANCEL, CommandWriter.CANCEL_NOW ->
@@ -68,7 +71,6 @@ final class CommandReader {
       case CommandWriter.FAIL_RETRY_AFTER ->
           new Command.FailTask(
               in.uuid(), number(), word(), word(), in.text(), in.flag(), in.varint(), "");
-      case CommandWriter.RELEASE -> new Command.ReleaseTask(in.uuid(), number());
       case CommandWriter.CONFIRM_END -> new Command.ConfirmEnd(in.uuid(), number());
       case CommandWriter.KEEP_LOG -> new Command.KeepLog(in.uuid(), number(), LogLines.NONE);
       case CommandWriter.ADVANCE -> new Command.Advance();
@@ -157,7 +159,17 @@ final class CommandReader {
   }
 
   private Entry.SlotReservation reservation() {
-    return new Entry.SlotReservation(word(), word(), words(), number(), leaseMillis(fields()));
+    Entry.SlotReservation slots = new Entry.SlotReservation(word(), word(), words(), number());
+    TaggedFields more = fields();
+    return slots.withLease(leaseMillis(more)).with(Entry.Offer.of(more));
+  }
+
+  private static Progress progress(TaggedFields fields) {
+    String name = fields.text(TaggedFields.Field.PROGRESS);
+    if (name == null) {
+      return Progress.REFUSED;
+    }
+    return name.equals(Progress.COMMAND_STOPPED.name()) ? Progress.COMMAND_STOPPED : Progress.BEGUN;
   }
 
   List<Entry.Definition> definitions() {

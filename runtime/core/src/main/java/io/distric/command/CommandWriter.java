@@ -2,6 +2,7 @@ package io.distric.command;
 
 import io.distric.codec.Repeated;
 import io.distric.codec.WireWriter;
+import io.distric.command.Command.ReleaseTask.Progress;
 import io.distric.dsl.ast.Options;
 import java.util.List;
 import java.util.UUID;
@@ -92,6 +93,10 @@ final class CommandWriter {
   private static TaggedFields fieldsOf(Command command) {
     if (command instanceof Command.LoseWorkers lose) {
       return lease(lose.leaseMillis());
+    }
+    if (command instanceof Command.ReleaseTask(_, _, Progress progress)
+        && progress != Progress.REFUSED) {
+      return TaggedFields.NONE.with(TaggedFields.Field.PROGRESS, progress.name());
     }
     if (command instanceof Command.FailTask fail && !fail.details().isEmpty()) {
       return logOf(fail).with(TaggedFields.Field.ERROR_DETAILS, fail.details());
@@ -214,7 +219,8 @@ final class CommandWriter {
       word(reservation.session());
       writeWords(reservation.types());
       out.varint(reservation.slots());
-      fields(reservation.leaseMillis() == 0 ? TaggedFields.NONE : lease(reservation.leaseMillis()));
+      long millis = reservation.leaseMillis();
+      fields(reservation.offer().addTo(millis == 0 ? TaggedFields.NONE : lease(millis)));
     }
   }
 

@@ -614,6 +614,12 @@ public enum EngineFeature {
   /** Coordinators obey the certificates of agents, and the catalog's log stores revocations. */
   HOST_AGENTS(10),
 
+  /** An attempt that its worker hands back after its code began has a possible effect. */
+  HANDED_BACK(10),
+
+  /** Commands can outlive their agent, accept exit codes, and keep their undos on their host. */
+  AGENT_COMMANDS(10),
+
   /** A signal can name its wait, and workflows can use {@code approval}. */
   NAMED_WAITS(10),
 

@@ -31,9 +31,16 @@ public record Entry(
    *     empty: all task types
    * @param leaseMillis the lease of the worker if it confirms the ends of attempts, see {@link
    *     EngineFeature#CONFIRMED_ENDS}; else 0
+   * @param offer needs {@link EngineFeature#AGENT_COMMANDS}
    */
   public record SlotReservation(
-      String worker, String session, List<String> types, int slots, long leaseMillis) {
+      String worker, String session, List<String> types, int slots, long leaseMillis, Offer offer) {
+
+    /** Reserves slots of a worker that is no agent. */
+    public SlotReservation(
+        String worker, String session, List<String> types, int slots, long leaseMillis) {
+      this(worker, session, types, slots, leaseMillis, Offer.NONE);
+    }
 
     /** Reserves slots of a worker that confirms no ends. */
     public SlotReservation(String worker, String session, List<String> types, int slots) {
@@ -42,7 +49,40 @@ public record Entry(
 
     /** Returns the same slots of a worker that confirms ends. */
     public SlotReservation withLease(long millis) {
-      return new SlotReservation(worker, session, types, slots, millis);
+      return new SlotReservation(worker, session, types, slots, millis, offer);
+    }
+
+    public SlotReservation with(Offer offered) {
+      return new SlotReservation(worker, session, types, slots, leaseMillis, offered);
+    }
+  }
+
+  /**
+   * The commands of an agent. Each text has task types, separated by spaces, so that all agents
+   * with the same commands share it.
+   *
+   * @param commands empty if the worker is no agent
+   * @param detached the types whose attempts outlive the process of the worker
+   */
+  public record Offer(String commands, String detached) {
+
+    public static final Offer NONE = new Offer("", "");
+
+    /** Returns whether one of these texts has a type. */
+    public static boolean has(String types, String type) {
+      return !types.isEmpty() && (' ' + types + ' ').contains(' ' + type + ' ');
+    }
+
+    static Offer of(TaggedFields fields) {
+      return new Offer(
+          fields.textOrEmpty(TaggedFields.Field.AGENT_COMMANDS),
+          fields.textOrEmpty(TaggedFields.Field.DETACHED_COMMANDS));
+    }
+
+    TaggedFields addTo(TaggedFields fields) {
+      return fields
+          .with(TaggedFields.Field.AGENT_COMMANDS, commands.isEmpty() ? null : commands)
+          .with(TaggedFields.Field.DETACHED_COMMANDS, detached.isEmpty() ? null : detached);
     }
   }
 

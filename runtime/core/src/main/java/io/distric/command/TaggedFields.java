@@ -34,6 +34,12 @@ public final class TaggedFields {
     PARENT(5),
     /** Lease of lost workers in milliseconds. Only exclusive tasks need it. */
     LEASE(6),
+    /** How far an attempt has come that was handed back, unless it was refused. */
+    PROGRESS(300),
+    /** The commands of an agent with reserved slots. */
+    AGENT_COMMANDS(301, true),
+    /** The detached task types of a worker with reserved slots. */
+    DETACHED_COMMANDS(302, true),
     /** Earlier attempts of the tasks, as a JSON list. */
     PAST_ATTEMPTS(10),
     /** The maximum number of running instances with the same business key, see {@link KeyLimit}. */

@@ -96,7 +96,9 @@ final class Attempt implements Context {
         "the attempt was interrupted: "
             + reason
             + "; the task does not start again, because it has the option at_most_once";
-    return assignment.getAtMostOnce() ? failed("worker_lost", lost, false) : released(reason);
+    return assignment.getAtMostOnce()
+        ? failed("worker_lost", lost, false)
+        : released(reason, Released.Progress.PROGRESS_BEGUN);
   }
 
   Report completed(ByteString result) {
@@ -111,8 +113,15 @@ final class Attempt implements Context {
     return failed(Failure.newBuilder().setCode(code).setMessage(message).setRetryable(retryable));
   }
 
+  /** Returns the report of an attempt whose code has not begun. */
   Report released(String reason) {
-    return report().setReleased(Released.newBuilder().setReason(reason)).build();
+    return released(reason, Released.Progress.PROGRESS_REFUSED);
+  }
+
+  private Report released(String reason, Released.Progress progress) {
+    return report()
+        .setReleased(Released.newBuilder().setReason(reason).setProgress(progress))
+        .build();
   }
 
   private Report.Builder report() {

@@ -156,7 +156,15 @@ public record Construct(
               "a key of several columns",
               Table.class,
               table -> table.keys().size() > 1),
-          step(EngineFeature.TASK_SETTINGS, "the option 'sign' or 'ok'", Construct::hasSettings),
+          task(
+              EngineFeature.TASK_SETTINGS,
+              "the option 'sign' or 'ok'",
+              (type, options) -> !TaskSettings.of(type, options).isEmpty()),
+          task(EngineFeature.AGENT_COMMANDS, "'ok' at a command", TaskSettings::acceptsExitCodes),
+          task(
+              EngineFeature.AGENT_COMMANDS,
+              "start_timeout: false",
+              (_, options) -> SchedulingOptions.hasNoStartLimit(options)),
           step(EngineFeature.ALL_STEPS, "foreach", Step.Foreach.class::isInstance),
           step(EngineFeature.ALL_STEPS, "repeat", Step.Repeat.class::isInstance),
           step(EngineFeature.ALL_STEPS, "wait", Step.Wait.class::isInstance),
@@ -388,11 +396,16 @@ public record Construct(
     return !ComputedTimes.of(options).isEmpty();
   }
 
-  private static boolean hasSettings(Step step) {
-    return step instanceof Step.Task task
-        && !(TaskSettings.of(task.type(), task.options()).isEmpty()
-            && task.undo().stream()
-                .allMatch(it -> TaskSettings.of(it.type(), it.options()).isEmpty()));
+  /** A part of tasks and undos, which their type and options show. */
+  private static Construct task(
+      EngineFeature feature, String name, BiPredicate<String, Options> uses) {
+    return step(
+        feature,
+        name,
+        step ->
+            step instanceof Step.Task task
+                && (uses.test(task.type(), task.options())
+                    || task.undo().filter(it -> uses.test(it.type(), it.options())).isPresent()));
   }
 
   /** An option of {@code run} in a rule. */

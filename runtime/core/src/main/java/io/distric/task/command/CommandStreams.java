@@ -109,16 +109,19 @@ final class CommandStreams {
     outputBytes += length;
   }
 
-  /** Progress bars end their lines with CR alone. */
+  /** Text after a CR replaces its line, so that a progress bar does not fill the log. */
   private synchronized void addErrors(byte[] bytes, int length) {
     for (int i = 0; i < length; i++) {
       byte next = bytes[i];
-      if (next == '\r' || next == '\n') {
-        if (line.size() > 0 || (next == '\n' && !afterReturn)) {
-          endLine();
+      if (next == '\n') {
+        endLine();
+      } else if (next != '\r') {
+        if (afterReturn) {
+          line.reset();
         }
-      } else if (line.size() < LINE_BYTES_MAX) {
-        line.write(next);
+        if (line.size() < LINE_BYTES_MAX) {
+          line.write(next);
+        }
       }
       afterReturn = next == '\r';
     }

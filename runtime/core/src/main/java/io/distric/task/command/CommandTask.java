@@ -27,7 +27,9 @@ public final class CommandTask implements TaskPlugin {
       TaskSignature.of("Runs a command of the worker.")
           .acceptingOthers()
           .result("stdout", TaskSignature.Shape.TEXT)
-          .result("json", TaskSignature.Shape.ANY);
+          .result("json", TaskSignature.Shape.ANY)
+          .result("exit_code", TaskSignature.Shape.NUMBER)
+          .result("stderr", TaskSignature.Shape.TEXT);
 
   private static final String EXIT = "exit_";
   private static final String NOT_RUN = "command_unavailable";
@@ -122,7 +124,8 @@ public final class CommandTask implements TaskPlugin {
   }
 
   private TaskOutcome outcome(int exit, CommandStreams streams, TaskContext context) {
-    if (exit != 0) {
+    CommandAttempt accepting = context instanceof CommandAttempt it && it.accepts(exit) ? it : null;
+    if (exit != 0 && accepting == null) {
       logOutput(streams, context.log());
       String line = streams.lastLine();
       String quoted = line.isEmpty() || line.length() > QUOTED_CHARS_MAX ? "" : ": " + line;
@@ -134,7 +137,12 @@ public final class CommandTask implements TaskPlugin {
           "%s has written %d bytes to its standard output, but execute.resultBytesMax allows %d; write them to standard error or to a file"
               .formatted(type, streams.outputBytes(), context.resultBytesMax()));
     }
-    return TaskOutcome.completed(result(streams.output(), context.log()));
+    Map<String, Object> result = result(streams.output(), context.log());
+    if (accepting != null) {
+      result.put("exit_code", exit);
+      result.put("stderr", accepting.errors());
+    }
+    return TaskOutcome.completed(result);
   }
 
   /** An attempt that fails has no result, and many programs explain their errors here. */

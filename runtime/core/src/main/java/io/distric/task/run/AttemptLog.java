@@ -6,6 +6,7 @@ import io.distric.secret.Mask;
 import io.distric.task.api.TaskLog;
 import java.time.InstantSource;
 import java.util.Objects;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Collects the lines that one attempt logs, without the values of its secrets. Thread-safe. */
@@ -43,6 +44,16 @@ public final class AttemptLog implements TaskLog {
   /** Returns the lines so far. */
   public synchronized LogLines lines() {
     return lines == null ? LogLines.NONE : lines.build();
+  }
+
+  /** Returns the lines of the level {@code info} as one text. */
+  String text() {
+    LogLines kept = lines();
+    String gap = kept.dropped() == 0 ? "" : "[" + kept.dropped() + " earlier lines are left out]\n";
+    return kept.lines().stream()
+        .filter(line -> line.level() == Level.INFO)
+        .map(line -> line.text() + '\n')
+        .collect(Collectors.joining("", gap, ""));
   }
 
   /** Returns the number of lines so far, including the dropped ones. */

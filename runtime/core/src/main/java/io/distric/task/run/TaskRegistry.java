@@ -222,6 +222,11 @@ public final class TaskRegistry {
     return hideable.contains(type) && !commands().containsKey(type);
   }
 
+  /** Returns whether a type runs an executable file. */
+  public boolean isCommand(String type) {
+    return find(type) instanceof CommandTask;
+  }
+
   /** Returns whether a type is one of the built-in HTTP tasks. */
   boolean isHttp(String type) {
     TaskPlugin plugin = find(type);
@@ -230,6 +235,9 @@ public final class TaskRegistry {
 
   /** Returns what this worker supports for the tasks of a type. */
   public List<WorkerFeature> features(String type) {
+    if (isCommand(type)) {
+      return List.of(WorkerFeature.SECRETS, WorkerFeature.COMMAND);
+    }
     return isHttp(type)
         ? List.of(WorkerFeature.SECRETS, WorkerFeature.CONNECTIONS)
         : List.of(WorkerFeature.SECRETS);

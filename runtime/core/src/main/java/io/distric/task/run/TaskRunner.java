@@ -3,6 +3,7 @@ package io.distric.task.run;
 import io.distric.command.Command;
 import io.distric.command.TraceContext;
 import io.distric.dsl.ast.TaskError;
+import io.distric.dsl.expand.TaskSettings;
 import io.distric.packages.PackageFaults;
 import io.distric.protocol.Assignment;
 import io.distric.secret.Mask;
@@ -12,6 +13,7 @@ import io.distric.task.api.TaskContext;
 import io.distric.task.api.TaskLog;
 import io.distric.task.api.TaskOutcome;
 import io.distric.task.api.TaskPlugin;
+import io.distric.task.command.CommandAttempt;
 import io.distric.task.command.CommandTask;
 import io.distric.task.http.HttpAccess;
 import io.distric.task.http.HttpAttempt;
@@ -24,6 +26,8 @@ import io.opentelemetry.api.trace.StatusCode;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -136,6 +140,9 @@ public final class TaskRunner {
       context.access = access;
       context.log = log;
       log.hide(access.mask());
+      if (plugin instanceof CommandTask) {
+        context.takeExitCodes();
+      }
       TaskOutcome outcome = plugin.execute(context);
       Command report = report(assignment, outcome, context.retryAfter);
       if (report instanceof Command.FailTask failed && !context.details.isEmpty()) {
@@ -254,7 +261,7 @@ public final class TaskRunner {
   }
 
   /** The context of an attempt. Parses the input when the task reads it for the first time. */
-  private static final class Context implements TaskContext, HttpAttempt {
+  private static final class Context implements TaskContext, HttpAttempt, CommandAttempt {
 
     private final Assignment assignment;
     private final Tracing tracing;
@@ -264,6 +271,7 @@ public final class TaskRunner {
     private HttpAccess access = HttpAccess.PLAIN;
     private TaskLog log = TaskLog.NONE;
     private boolean effectPossible;
+    private @Nullable List<?> exitCodes;
     private @Nullable Map<String, Object> input;
     private Duration retryAfter = Duration.ZERO;
     private String details = "";
@@ -274,6 +282,29 @@ public final class TaskRunner {
       this.span = span;
       this.event = event;
       this.resultBytesMax = resultBytesMax;
+    }
+
+    /** The option {@code ok} travels in the input, but is no parameter of the command. */
+    void takeExitCodes() {
+      Map<String, Object> parameters = new LinkedHashMap<>(input());
+      if (parameters.remove(TaskSettings.KEY) instanceof Map<?, ?> settings
+          && settings.get(TaskSettings.OK) instanceof List<?> codes) {
+        exitCodes = codes;
+        input = parameters;
+      }
+    }
+
+    @Override
+    public boolean accepts(int exitCode) {
+      return exitCodes != null
+          && (exitCode == 0
+              || exitCodes.stream()
+                  .anyMatch(it -> it instanceof Number code && code.intValue() == exitCode));
+    }
+
+    @Override
+    public String errors() {
+      return log instanceof AttemptLog kept ? kept.text() : "";
     }
 
     @Override

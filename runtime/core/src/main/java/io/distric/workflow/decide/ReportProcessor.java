@@ -98,7 +98,7 @@ final class ReportProcessor {
   static void decide(Decision decision, Command.ReleaseTask report) {
     InstanceDraft instance = running(decision, "release", report.task(), report.attempt());
     if (instance != null) {
-      Attempts.released(instance, InstanceIds.ordinalOf(report.task()));
+      Attempts.released(instance, InstanceIds.ordinalOf(report.task()), report.progress());
     }
   }
 

@@ -2,6 +2,7 @@ package io.distric.workflow.decide;
 
 import io.distric.api.TaskDemand;
 import io.distric.command.Entry;
+import io.distric.protocol.HostSession;
 import io.distric.workflow.plan.Mix;
 import io.distric.workflow.state.queue.ReadyQueue;
 import io.distric.workflow.state.queue.Sessions;
@@ -31,6 +32,9 @@ final class ReservedSlots implements ReadyQueue.Slots {
    * are never returned, so that the reservations before it need not be searched again.
    */
   private final Map<String, Integer> firstByKey = new LinkedHashMap<>();
+
+  /** The worker that gets a task. */
+  record Slot(WorkerRef worker, Entry.Offer offer) {}
 
   ReservedSlots(List<Entry.SlotReservation> reservations) {
     this.reservations = reservations;
@@ -72,7 +76,7 @@ final class ReservedSlots implements ReadyQueue.Slots {
    *
    * @param affinity tasks with the same text use the same worker if it has a free slot; empty: none
    */
-  WorkerRef take(TaskDemand demand, String affinity, Sessions sessions) {
+  Slot take(TaskDemand demand, String affinity, Sessions sessions) {
     String anyParameters = demand.taking(null).key();
     String key = accepts(anyParameters) ? anyParameters : demand.key();
     int at = affinity.isEmpty() ? first(key) : preferred(key, affinity);
@@ -87,7 +91,12 @@ final class ReservedSlots implements ReadyQueue.Slots {
       worker = sessions.worker(reservations.get(at));
       workers[at] = worker;
     }
-    return worker;
+    Entry.Offer offer = reservations.get(at).offer();
+    return new Slot(
+        Entry.Offer.has(offer.detached(), demand.type())
+            ? new WorkerRef(worker.worker(), HostSession.of(worker.session()), worker.leaseMillis())
+            : worker,
+        offer);
   }
 
   /**

@@ -35,7 +35,8 @@ final class StartTaskProcessor {
 
   private StartTaskProcessor() {}
 
-  static void decide(Decision decision, InstanceState state, int ordinal, WorkerRef worker) {
+  static void decide(Decision decision, InstanceState state, int ordinal, ReservedSlots.Slot slot) {
+    WorkerRef worker = slot.worker();
     InstanceDraft instance = decision.draft(state);
     decision.processes(ordinal);
     PlanNode node = instance.node(ordinal);
@@ -44,6 +45,9 @@ final class StartTaskProcessor {
     instance.step(ordinal).startAttempt(worker, timesOut);
     byte[] input = TaskInputs.of(instance, node);
     Requests.started(instance, node, input);
+    if (!slot.offer().commands().isEmpty()) {
+      Requests.startedAtAgent(instance, node, slot.offer().commands());
+    }
     decision.assign(assignment(instance, node, input, worker));
   }
 

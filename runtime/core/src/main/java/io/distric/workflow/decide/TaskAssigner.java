@@ -10,7 +10,6 @@ import io.distric.workflow.state.EngineState;
 import io.distric.workflow.state.instance.InstanceState;
 import io.distric.workflow.state.queue.WaitingTask;
 import io.distric.workflow.state.steps.TaskState;
-import io.distric.workflow.state.steps.WorkerRef;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
@@ -62,10 +61,10 @@ record TaskAssigner(EngineState state, DecisionRunner runner, PauseProcessor pau
     TaskState task = Objects.requireNonNull(instance.tasks[ordinal]);
     TaskDemand demand = state.demand(instance.header, ordinal, task);
     String affinity = demand.affinity() ? affinity(instance, ordinal) : "";
-    WorkerRef worker = slots.take(demand, affinity, state.sessions);
+    ReservedSlots.Slot slot = slots.take(demand, affinity, state.sessions);
     state.taskLimits.started(demand.type(), state.now);
     state.connectionLimits.started(instance.header.connection(ordinal, task), state.now);
-    runner.decideOrFail(instance, d -> StartTaskProcessor.decide(d, instance, ordinal, worker));
+    runner.decideOrFail(instance, d -> StartTaskProcessor.decide(d, instance, ordinal, slot));
   }
 
   /** Returns the affinity of a task, or an empty text if it has no value or cannot be computed. */

@@ -372,7 +372,7 @@ public final class PlanBuilder {
         type.equals(TaskDescriptions.WORKERS_LIST)
             ? expressions.addWithNulls(hidden, "labels")
             : null;
-    Supplier<ReferencePlan> references = ReferencePlan.add(type, params, expressions);
+    Supplier<ReferencePlan> references = ReferencePlan.add(type, params, options, expressions);
     @Nullable Supplier<CompiledExpression> key = compile(draft, options.idempotencyKey());
     ComputedOptions computed =
         new ComputedOptions(options, workflow.taskDefaults(), level, draft, ownNames, expressions);

@@ -2,6 +2,7 @@ package io.distric.workflow.plan;
 
 import io.distric.api.WorkerFeature;
 import io.distric.dsl.ast.Expr;
+import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.TaskConnection;
 import io.distric.dsl.compile.CompiledExpression;
 import io.distric.dsl.expand.SecretCalls;
@@ -41,7 +42,7 @@ public record ReferencePlan(
 
   /** Adds the expressions of a task. Call the supplier only after {@link Expressions#compile}. */
   static Supplier<ReferencePlan> add(
-      String type, List<Expr.Entry> params, Expressions expressions) {
+      String type, List<Expr.Entry> params, Options options, Expressions expressions) {
     List<String> names = SecretCalls.names(params);
     Optional<Supplier<CompiledExpression>> connection =
         expressions.add(TaskConnection.of(type, params));
@@ -53,6 +54,9 @@ public record ReferencePlan(
     List<WorkerFeature> needs = new ArrayList<>();
     if (!names.isEmpty() || settings) {
       needs.add(WorkerFeature.SECRETS);
+    }
+    if (TaskSettings.acceptsExitCodes(type, options)) {
+      needs.add(WorkerFeature.COMMAND);
     }
     if (connection.isPresent() && TaskConnection.needsSupport(type, params)) {
       needs.add(WorkerFeature.CONNECTIONS);

@@ -343,12 +343,19 @@ public final class CoordinateVerticle extends VerticleBase {
 
   /** Replaces the reports that older coordinators could not read from the log. */
   private ReportBatch withinLevel(ReportBatch batch) {
-    return EngineFeature.CONFIRMED_ENDS.isIn(machine.gauges().level())
+    int level = machine.gauges().level();
+    return EngineFeature.HANDED_BACK.isIn(level)
         ? batch
-        : batch.with(
-            batch.reports().stream()
-                .map(it -> it instanceof Command.ConfirmEnd ? new Command.Advance() : it)
-                .toList());
+        : batch.with(batch.reports().stream().map(it -> withinLevel(it, level)).toList());
+  }
+
+  private static Command withinLevel(Command report, int level) {
+    return switch (report) {
+      case Command.ConfirmEnd _ when !EngineFeature.CONFIRMED_ENDS.isIn(level) ->
+          new Command.Advance();
+      case Command.ReleaseTask it -> new Command.ReleaseTask(it.task(), it.attempt());
+      default -> report;
+    };
   }
 
   /** A new partition gets its level without an operator, when all coordinators have answered. */

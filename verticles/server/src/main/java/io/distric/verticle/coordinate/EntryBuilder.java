@@ -175,9 +175,10 @@ final class EntryBuilder {
     List<Entry.Definition> added = List.copyOf(definitions.values());
     long seed = random.nextLong();
     boolean confirms = EngineFeature.CONFIRMED_ENDS.isIn(state.level());
+    List<Entry.SlotReservation> slots = confirms ? workers.withLeases(reservations) : reservations;
+    boolean hasAgents = EngineFeature.AGENT_COMMANDS.isIn(state.level());
     byte[] bytes =
-        encoder.finish(
-            clock.now(), seed, confirms ? workers.withLeases(reservations) : reservations, added);
+        encoder.finish(clock.now(), seed, hasAgents ? workers.withOffers(slots) : slots, added);
     return new ProposedEntry(
         seed,
         bytes,

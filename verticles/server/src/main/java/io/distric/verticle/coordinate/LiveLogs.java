@@ -5,6 +5,7 @@ import io.distric.command.EngineFeature;
 import io.distric.command.LogLines;
 import io.distric.protocol.Assignment;
 import io.distric.protocol.AttemptId;
+import io.distric.protocol.HostSession;
 import io.distric.protocol.LiveLogBatch;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -50,7 +51,9 @@ final class LiveLogs {
 
   private boolean add(AttemptId id, String session, LogLines lines) {
     Running known = byTask.get(id.task());
-    if (known == null || known.attempt != id.attempt() || !known.session.equals(session)) {
+    if (known == null
+        || known.attempt != id.attempt()
+        || !(known.session.equals(session) || known.session.equals(HostSession.of(session)))) {
       return false;
     }
     LogLines joined = known.log.join(lines);

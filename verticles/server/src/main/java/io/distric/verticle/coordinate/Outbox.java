@@ -7,6 +7,7 @@ import io.distric.protocol.Addresses;
 import io.distric.protocol.Assignment;
 import io.distric.protocol.AssignmentBatch;
 import io.distric.protocol.EventBatch;
+import io.distric.protocol.HostSession;
 import io.distric.protocol.TaskReferences;
 import io.distric.verticle.vertx.Delivery;
 import io.distric.workflow.outcome.Applied;
@@ -17,9 +18,10 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Executors;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -119,7 +121,9 @@ final class Outbox {
   private void sendRunning(
       List<String> sessions, PartitionMachine machine, long term, boolean mayWait) {
     machine.running(
-        Set.copyOf(sessions),
+        sessions.stream()
+            .flatMap(it -> Stream.of(it, HostSession.of(it)))
+            .collect(Collectors.toSet()),
         query ->
             context
                 .executeBlocking(Executors.callable(query))
@@ -139,7 +143,7 @@ final class Outbox {
     Map<String, Orders> bySession = new LinkedHashMap<>();
     sessions.forEach(session -> bySession.put(session, new Orders()));
     for (Assignment assignment : running) {
-      Orders orders = bySession.get(assignment.session());
+      Orders orders = bySession.get(workers.process(assignment.session()));
       if (orders != null && workers.started(assignment) != null) {
         add(assignment, orders, mayWait);
       }

@@ -10,20 +10,24 @@ import io.distric.placement.WorkerContacts;
 import io.distric.placement.WorkerIndex;
 import io.distric.placement.WorkerLoads;
 import io.distric.protocol.Assignment;
+import io.distric.protocol.HostSession;
 import io.distric.protocol.WorkerHello;
 import io.distric.task.api.PlacementStrategy;
 import io.distric.workflow.state.EngineGauges;
 import io.distric.workflow.state.queue.WaitingDemands;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,6 +43,10 @@ final class Workers {
 
   private final long leaseNanos;
   private final Map<String, Session> sessions = new LinkedHashMap<>();
+
+  /** The session that each {@link HostSession} stands for at present. */
+  private final Map<String, String> byHost = new HashMap<>();
+
   private final WorkerLoads loads;
   private volatile Map<String, String> paused = Map.of();
   private WorkerContacts contacts = WorkerContacts.UNKNOWN;
@@ -66,6 +74,7 @@ final class Workers {
     /** Null until the first heartbeat: the session is only known from the replicated state. */
     private @Nullable WorkerHello heartbeat;
 
+    private Entry.Offer offer = Entry.Offer.NONE;
     private long heardAt;
     private long leaseUntil;
 
@@ -143,7 +152,7 @@ final class Workers {
     List<String> ended = new ArrayList<>();
     for (String session : running) {
       String worker = WorkerHello.workerOf(session);
-      if (!sessions.containsKey(session)) {
+      if (isUnknown(session)) {
         if (hasHeartbeat(worker)) {
           ended.add(session);
         } else {
@@ -173,14 +182,30 @@ final class Workers {
     Session session = extendLease(heartbeat.worker(), heartbeat.session(), nanos);
     boolean first = session.heartbeat == null;
     session.heartbeat = heartbeat;
+    session.offer =
+        new Entry.Offer(
+            types(heartbeat, WorkerFeature.AGENT), types(heartbeat, WorkerFeature.DETACHED));
     gainedFreeSlots |= offerSlots(heartbeat);
     if (!first) {
       // The first heartbeat has removed the older sessions.
       return List.of();
     }
+    byHost.put(HostSession.of(session.name), session.name);
     return removeIf(
         other ->
             other.worker.equals(heartbeat.worker()) && !other.name.equals(heartbeat.session()));
+  }
+
+  private static String types(WorkerHello heartbeat, WorkerFeature feature) {
+    return heartbeat.tasks().stream()
+        .filter(it -> it.features().contains(feature))
+        .map(WorkerHello.Slots::type)
+        .collect(Collectors.joining(" "));
+  }
+
+  /** Returns the session of the process that runs the attempts of a session. */
+  String process(String session) {
+    return byHost.getOrDefault(session, session);
   }
 
   /** Whether a heartbeat is the first one over a connection. */
@@ -239,7 +264,11 @@ final class Workers {
 
   /** Returns the given sessions that are not known here, because they have ended. */
   List<String> unknownSessions(Collection<String> names) {
-    return names.stream().filter(session -> !sessions.containsKey(session)).toList();
+    return names.stream().filter(this::isUnknown).toList();
+  }
+
+  private boolean isUnknown(String session) {
+    return !sessions.containsKey(session) && !HostSession.is(session);
   }
 
   /** Ends pauses of workers whose tasks failed. Call it several times a second. */
@@ -302,6 +331,13 @@ final class Workers {
         .toList();
   }
 
+  /** Tells the engine the commands of the agents with reserved slots. */
+  List<Entry.SlotReservation> withOffers(List<Entry.SlotReservation> reservations) {
+    return reservations.stream()
+        .map(it -> it.with(Objects.requireNonNull(sessions.get(it.session())).offer))
+        .toList();
+  }
+
   private boolean confirmsEnds(String name) {
     Session known = sessions.get(name);
     return known != null && known.heartbeat != null && known.heartbeat.confirmsEnds();
@@ -321,7 +357,7 @@ final class Workers {
     loads.started(
         assignment.task(),
         assignment.attempt(),
-        assignment.session(),
+        process(assignment.session()),
         assignment.type(),
         assignment.isolation() != null);
     return address(assignment.session());
@@ -356,7 +392,7 @@ final class Workers {
 
   /** Whether the worker of an assignment has announced a feature for its task type. */
   boolean supports(Assignment assignment, WorkerFeature feature) {
-    Session known = sessions.get(assignment.session());
+    Session known = sessions.get(process(assignment.session()));
     return known != null
         && known.heartbeat != null
         && known.heartbeat.features(assignment.type()).contains(feature);
@@ -364,7 +400,7 @@ final class Workers {
 
   /** Event-bus address of a session; null if it is unknown or has not sent a heartbeat. */
   @Nullable String address(String session) {
-    Session known = sessions.get(session);
+    Session known = sessions.get(process(session));
     return known == null || known.heartbeat == null ? null : known.heartbeat.address();
   }
 
@@ -397,6 +433,7 @@ final class Workers {
         sessions.values().stream().filter(condition).map(session -> session.name).toList();
     removed.forEach(sessions::remove);
     removed.forEach(loads::leave);
+    removed.forEach(name -> byHost.remove(HostSession.of(name), name));
     return removed;
   }
 }

@@ -2,6 +2,7 @@ package io.distric.verticle.execute;
 
 import io.distric.api.WorkerFeature;
 import io.distric.command.Command;
+import io.distric.command.Command.ReleaseTask.Progress;
 import io.distric.command.LogLines;
 import io.distric.config.ExecuteConfig;
 import io.distric.config.MemorySize;
@@ -299,34 +300,16 @@ public final class ExecuteVerticle extends VerticleBase {
                         + " ends tasks with the option 'exclusive'"));
   }
 
-  /**
-   * Returns a task that was interrupted. A task with {@code at_most_once} fails, because it may
-   * have had its effect.
-   */
+  /** Returns a task that was interrupted. */
   private void giveBack(Assignment assignment, String reason) {
-    if (!assignment.atMostOnce()) {
-      release(assignment, reason);
-      return;
-    }
     ended.add(assignment.task(), assignment.attempt(), System.nanoTime());
-    String message =
-        "attempt "
-            + assignment.attempt()
-            + " was interrupted: "
-            + reason
-            + "; the task does not start again, because it has the option at_most_once";
-    reports.add(
-        assignment.partition(),
-        new Command.FailTask(
-            assignment.task(), assignment.attempt(), TaskError.WORKER_LOST.code(), message, false));
+    reports.giveBack(assignment, reason, draining && registry.isCommand(assignment.type()));
   }
 
-  /**
-   * Returns a task to its coordinator. It starts again elsewhere, and the attempt is not counted.
-   */
+  /** Refuses a task whose code has not begun. It starts again elsewhere. */
   private void release(Assignment assignment, String reason) {
     ended.add(assignment.task(), assignment.attempt(), System.nanoTime());
-    reports.release(assignment, reason);
+    reports.release(assignment, reason, Progress.REFUSED);
   }
 
   private void start(Assignment assignment) {

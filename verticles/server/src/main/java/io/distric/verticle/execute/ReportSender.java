@@ -1,6 +1,8 @@
 package io.distric.verticle.execute;
 
 import io.distric.command.Command;
+import io.distric.command.Command.ReleaseTask.Progress;
+import io.distric.dsl.ast.TaskError;
 import io.distric.protocol.Addresses;
 import io.distric.protocol.Assignment;
 import io.distric.protocol.AttemptId;
@@ -88,9 +90,34 @@ final class ReportSender {
   }
 
   /** Returns a task to its coordinator, which gives it to another worker. */
-  void release(Assignment assignment, String reason) {
+  void release(Assignment assignment, String reason, Progress progress) {
     releaseReason = reason;
-    add(assignment.partition(), new Command.ReleaseTask(assignment.task(), assignment.attempt()));
+    add(
+        assignment.partition(),
+        new Command.ReleaseTask(assignment.task(), assignment.attempt(), progress));
+  }
+
+  /**
+   * Returns a task that was interrupted. A task with {@code at_most_once} fails, because it may
+   * have had its effect.
+   *
+   * @param stopsCommand whether the task is a command, and the worker stops
+   */
+  void giveBack(Assignment assignment, String reason, boolean stopsCommand) {
+    if (!assignment.atMostOnce()) {
+      release(assignment, reason, stopsCommand ? Progress.COMMAND_STOPPED : Progress.BEGUN);
+      return;
+    }
+    String message =
+        "attempt "
+            + assignment.attempt()
+            + " was interrupted: "
+            + reason
+            + "; the task does not start again, because it has the option at_most_once";
+    add(
+        assignment.partition(),
+        new Command.FailTask(
+            assignment.task(), assignment.attempt(), TaskError.WORKER_LOST.code(), message, false));
   }
 
   private void sendWaiting() {

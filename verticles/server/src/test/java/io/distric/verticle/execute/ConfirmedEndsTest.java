@@ -151,7 +151,8 @@ final class ConfirmedEndsTest {
     assign(1);
     assertEquals("started 1", next(events));
     vertx.eventBus().publish(Addresses.ISOLATED, 0, Delivery.LOCAL);
-    assertEquals(new Command.ReleaseTask(TASK, 1), next(reports));
+    assertEquals(
+        new Command.ReleaseTask(TASK, 1, Command.ReleaseTask.Progress.BEGUN), next(reports));
 
     // when
     ask(TASK, 1);

@@ -4,6 +4,7 @@ import io.distric.api.Event;
 import io.distric.api.Status;
 import io.distric.command.EngineFeature;
 import io.distric.protocol.AttemptId;
+import io.distric.protocol.HostSession;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.plan.UrlTemplate;
 import io.distric.workflow.state.instance.InstanceHeader;
@@ -25,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 public final class StepDraft {
 
   private static final long NEVER = Long.MAX_VALUE;
+  private static final long KILL_MILLIS = 2000;
 
   private final InstanceDraft instance;
   private final int ordinal;
@@ -130,7 +132,12 @@ public final class StepDraft {
                 KeyClaims.ofUnended(header, ordinal, task),
                 undo < 0 ? 0 : KeyClaims.ofStep(KeyClaims.Kind.UNDO, header, undo),
                 undo < 0 ? NEVER : instance.now() + undoMillis,
-                stoppedAt));
+                HostSession.is(worker.session()) ? killedAt(task, worker) : stoppedAt));
+  }
+
+  /** The host ends a detached attempt at its time limit, also while its agent is away. */
+  private long killedAt(TaskState task, WorkerRef worker) {
+    return Math.max(instance.now(), task.mark()) + worker.leaseMillis() + KILL_MILLIS;
   }
 
   /** Stores whether the attempt that just ended without a result may have had an effect. */
@@ -157,7 +164,8 @@ public final class StepDraft {
     publish(Status.PENDING, cause);
   }
 
-  private void keepAttempt(Event.Failure cause) {
+  /** Lists the current attempt among the past ones. */
+  public void keepAttempt(Event.Failure cause) {
     if (instance.has(EngineFeature.PAST_ATTEMPTS)) {
       instance.keep(instance.attempts().withPast(node().id(), state(), instance.now(), cause));
     }

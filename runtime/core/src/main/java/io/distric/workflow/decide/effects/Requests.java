@@ -1,6 +1,7 @@
 package io.distric.workflow.decide.effects;
 
 import io.distric.command.TaskOwners;
+import io.distric.dsl.ast.Locality;
 import io.distric.dsl.ast.TaskError;
 import io.distric.workflow.decide.draft.EntryContext;
 import io.distric.workflow.decide.draft.InstanceDraft;
@@ -11,6 +12,7 @@ import io.distric.workflow.state.effects.Effect;
 import io.distric.workflow.state.effects.EffectRecord;
 import io.distric.workflow.state.effects.KeptValues;
 import io.distric.workflow.state.effects.Request;
+import io.distric.workflow.state.effects.Site;
 import io.distric.workflow.state.effects.Undo;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -65,6 +67,19 @@ public final class Requests {
       record = record.with(last.with(last.values().with(outcome(node, NO_RESULT))));
     }
     instance.keep(record.with(effect));
+  }
+
+  /** Records that an agent with some commands has got the attempt that has just started. */
+  public static void startedAtAgent(InstanceDraft instance, PlanNode node, String commands) {
+    EffectRecord record = instance.effects();
+    Locality labels =
+        instance.header().demand(node.ordinal(), instance.task(node.ordinal()), false).locality();
+    if (record != null && node.part() == Part.MAIN && labels != null && labels.required()) {
+      Effect effect = Objects.requireNonNull(record.last(node.id()));
+      instance.keep(
+          record.with(
+              effect.with(effect.request().at(new Site(labels, commands)), effect.order())));
+    }
   }
 
   /** Returns the variable of a step, which has its status and result. */

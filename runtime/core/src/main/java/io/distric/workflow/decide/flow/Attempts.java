@@ -2,6 +2,7 @@ package io.distric.workflow.decide.flow;
 
 import io.distric.api.Event;
 import io.distric.api.Status;
+import io.distric.command.Command.ReleaseTask.Progress;
 import io.distric.command.EngineFeature;
 import io.distric.dsl.ast.Locality;
 import io.distric.dsl.ast.Options;
@@ -60,6 +61,7 @@ public final class Attempts {
       // A worker reports these when it interrupts the attempt, whose code can go on.
       instance.step(ordinal).awaitEnd();
     }
+    CommandStops.forget(instance, ordinal);
     boolean known =
         instance.has(EngineFeature.EFFECT_UNKNOWN_CODE)
             || !exactCode.equals(TaskError.EFFECT_UNKNOWN.code());
@@ -99,8 +101,11 @@ public final class Attempts {
     Locality labels = instance.header().demand(ordinal, task, false).locality();
     Scheduling values = Objects.requireNonNull(task.scheduling());
     String message =
-        "the task did not start within its start_timeout, so this attempt has had no effect. It"
-            + " needed a free worker for '"
+        "the task did not start within its start_timeout"
+            + (task.mayHaveTakenEffect() && instance.has(EngineFeature.HANDED_BACK)
+                ? ", and an earlier attempt may have had its effect"
+                : ", so this attempt has had no effect")
+            + ". It needed a free worker for '"
             + instance.node(ordinal).task().type()
             + "'"
             + (labels != null && labels.required() ? " with the labels of " + labels : "")
@@ -235,13 +240,25 @@ public final class Attempts {
         && task.options().isSet(Options.AT_MOST_ONCE);
   }
 
-  /** Handles an attempt that the worker did not start. This does not count as a failure. */
-  public static void released(InstanceDraft instance, int ordinal) {
-    // A worker that shuts down also gives back attempts that it has started.
+  /** Handles an attempt that its worker hands back. This does not count as a failure. */
+  public static void released(InstanceDraft instance, int ordinal, Progress progress) {
+    boolean begun = progress != Progress.REFUSED && instance.has(EngineFeature.HANDED_BACK);
     instance.step(ordinal).awaitEnd();
-    Requests.ended(instance, instance.node(ordinal), Request.End.NO_EFFECT);
+    if (begun) {
+      instance.step(ordinal).mayHaveTakenEffect(true);
+    }
+    Requests.ended(
+        instance, instance.node(ordinal), begun ? Request.End.UNKNOWN : Request.End.NO_EFFECT);
     if (instance.phase() == Phase.SETTLING) {
       Compensation.settled(instance, ordinal);
+      return;
+    }
+    Event.Failure loop =
+        begun && progress == Progress.COMMAND_STOPPED
+            ? CommandStops.count(instance, ordinal)
+            : null;
+    if (loop != null) {
+      lostTooOften(instance, ordinal, loop, 0);
       return;
     }
     Steps.ready(instance, ordinal);

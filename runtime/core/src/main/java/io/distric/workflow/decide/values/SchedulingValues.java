@@ -15,10 +15,12 @@ import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.plan.TaskPolicy;
 import io.distric.workflow.state.effects.Effect;
 import io.distric.workflow.state.effects.EffectRecord;
+import io.distric.workflow.state.effects.Site;
 import io.distric.workflow.state.steps.Scheduling;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -46,7 +48,8 @@ public final class SchedulingValues {
     // After a move, a task can still have the values of another version.
     boolean computes =
         instance.header().policy(ordinal).computesScheduling()
-            || instance.task(ordinal).scheduling() != null;
+            || instance.task(ordinal).scheduling() != null
+            || inherited(instance, instance.node(ordinal)) != null;
     if (!computes || !instance.has(EngineFeature.COMPUTED_SCHEDULING)) {
       return;
     }
@@ -58,8 +61,12 @@ public final class SchedulingValues {
   }
 
   private Scheduling all() {
-    Locality locality = find(Locality.OPTION).map(this::locality).orElse(null);
-    long startMillis = find(Options.START_TIMEOUT).map(it -> startMillis(it.value)).orElse(0L);
+    Locality locality = find(Locality.OPTION).map(this::locality).orElse(inherited(instance, node));
+    long startMillis =
+        find(Options.START_TIMEOUT)
+            .filter(_ -> !SchedulingOptions.hasNoStartLimit(node.task().options()))
+            .map(it -> startMillis(it.value))
+            .orElse(0L);
     Optional<Value> concurrency = find(Options.CONCURRENCY).map(Found::value);
     String share = find(Options.FAIR).map(it -> KeyText.of(it.value)).orElse(null);
     return new Scheduling(
@@ -69,7 +76,23 @@ public final class SchedulingValues {
         concurrency.map(this::max).orElse(0),
         share == null ? 0 : Mix.mix(0, share) | 1,
         null,
-        Long.MAX_VALUE);
+        Long.MAX_VALUE,
+        Objects.requireNonNullElse(instance.task(node.ordinal()).scheduling(), Scheduling.NONE)
+            .stops());
+  }
+
+  /**
+   * Returns the required labels of the task that an undo reverses, if its agent offers the undo.
+   */
+  private static @Nullable Locality inherited(InstanceDraft instance, PlanNode node) {
+    Effect effect = undone(instance, node);
+    Site site = effect == null ? null : effect.request().site();
+    return site != null && site.offers(node.task().type()) ? site.locality() : null;
+  }
+
+  private static @Nullable Effect undone(InstanceDraft instance, PlanNode node) {
+    EffectRecord record = node.part() == PlanNode.Part.UNDO ? instance.effects() : null;
+    return record == null ? null : record.lastUndone(node.id());
   }
 
   /** An option as it is written, and the value of its expression. */
@@ -143,8 +166,7 @@ public final class SchedulingValues {
 
   /** An undo must not fail because it waits for the end of an attempt without a result. */
   private long millisForUndoneTask() {
-    EffectRecord record = node.part() == PlanNode.Part.UNDO ? instance.effects() : null;
-    Effect effect = record == null ? null : record.lastUndone(node.id());
+    Effect effect = undone(instance, node);
     PlanNode task =
         effect == null || effect.request().isCertain()
             ? null

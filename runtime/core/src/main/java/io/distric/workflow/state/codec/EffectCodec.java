@@ -15,6 +15,7 @@ import io.distric.workflow.state.effects.KeptValues;
 import io.distric.workflow.state.effects.Request;
 import io.distric.workflow.state.effects.RunPlace;
 import io.distric.workflow.state.effects.SignalTraces;
+import io.distric.workflow.state.effects.Site;
 import io.distric.workflow.state.effects.Undo;
 import io.distric.workflow.state.effects.Undoing;
 import io.distric.workflow.state.steps.TaskState;
@@ -46,6 +47,12 @@ final class EffectCodec {
 
   /** Flag of counted effects that end with their gap and their keys. */
   private static final int KEYS = 2;
+
+  /** Flag for {@link Request#open}. */
+  private static final int OPEN = 1;
+
+  /** Flag of a request that ends with its site. */
+  private static final int SITE = 2;
 
   private EffectCodec() {}
 
@@ -168,7 +175,12 @@ final class EffectCodec {
     out.text(request.suffix());
     out.i64(request.body());
     out.u8(request.state().ordinal());
-    out.flag(request.open());
+    Site site = request.site();
+    out.u8((request.open() ? OPEN : 0) + (site == null ? 0 : SITE));
+    if (site != null) {
+      SchedulingCodec.write(out, site.locality());
+      out.text(site.commands());
+    }
   }
 
   private static void write(WireWriter out, String path, CountedEffects counted) {
@@ -313,8 +325,13 @@ final class EffectCodec {
   }
 
   private static Request readRequest(WireReader in) {
-    return new Request(
-        in.text(), in.text(), in.i64(), constant(in, Request.State.values()), in.flag());
+    String key = in.text();
+    String suffix = in.text();
+    long body = in.i64();
+    Request.State state = constant(in, Request.State.values());
+    int flags = in.varintIn(0, OPEN + SITE);
+    Site site = (flags & SITE) == 0 ? null : new Site(SchedulingCodec.readLocality(in), in.text());
+    return new Request(key, suffix, body, state, (flags & OPEN) != 0, site);
   }
 
   private static <T> T constant(WireReader in, T[] all) {

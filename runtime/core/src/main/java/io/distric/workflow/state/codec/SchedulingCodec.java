@@ -5,33 +5,29 @@ import io.distric.codec.WireWriter;
 import io.distric.dsl.ast.Locality;
 import io.distric.workflow.state.steps.Scheduling;
 import io.distric.workflow.state.steps.SuspectTurn;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
 /** Reads and writes the {@link Scheduling} of a task. */
 final class SchedulingCodec {
+  private static final int TURN = 1;
+  private static final int STOPS = 2;
+
   private SchedulingCodec() {}
 
   static void write(WireWriter out, Scheduling values) {
     Locality locality = values.locality();
     out.flag(locality != null);
     if (locality != null) {
-      out.flag(locality.required());
-      out.varint(locality.labels().size());
-      locality
-          .labels()
-          .forEach(
-              (name, value) -> {
-                out.text(name);
-                out.text(value);
-              });
+      write(out, locality);
     }
     out.varint(values.startMillis());
     out.signed(values.key());
     out.varint(values.max());
     out.signed(values.share());
     SuspectTurn turn = values.turn();
-    out.flag(turn != null);
+    out.u8((turn == null ? 0 : TURN) + (values.stops().isEmpty() ? 0 : STOPS));
     if (turn != null) {
       out.signed(turn.group());
       out.signed(turn.team());
@@ -40,17 +36,47 @@ final class SchedulingCodec {
       out.varint(turn.singleLosses());
     }
     out.signed(values.due());
+    if (!values.stops().isEmpty()) {
+      out.varint(values.stops().size());
+      values.stops().forEach(out::signed);
+    }
+  }
+
+  static void write(WireWriter out, Locality locality) {
+    out.flag(locality.required());
+    out.varint(locality.labels().size());
+    locality
+        .labels()
+        .forEach(
+            (name, value) -> {
+              out.text(name);
+              out.text(value);
+            });
   }
 
   static Scheduling read(WireReader in) {
-    return new Scheduling(
-        in.flag() ? new Locality(in.flag(), labels(in)) : null,
-        in.varint(),
-        in.signed(),
-        count(in),
-        in.signed(),
-        in.flag() ? new SuspectTurn(in.signed(), in.signed(), in.varint(), count(in)) : null,
-        in.signed());
+    Scheduling values =
+        new Scheduling(
+            in.flag() ? readLocality(in) : null,
+            in.varint(),
+            in.signed(),
+            count(in),
+            in.signed(),
+            null,
+            0,
+            List.of());
+    int flags = in.varintIn(0, TURN + STOPS);
+    return values
+        .with(
+            (flags & TURN) == 0
+                ? null
+                : new SuspectTurn(in.signed(), in.signed(), in.varint(), count(in)))
+        .dueAt(in.signed())
+        .withStops((flags & STOPS) == 0 ? List.of() : in.list(1, in::signed));
+  }
+
+  static Locality readLocality(WireReader in) {
+    return new Locality(in.flag(), labels(in));
   }
 
   private static Map<String, String> labels(WireReader in) {

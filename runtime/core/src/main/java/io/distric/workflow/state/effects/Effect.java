@@ -120,7 +120,7 @@ public record Effect(
   /** Returns the estimated memory in bytes. */
   long bytes() {
     return OVERHEAD
-        + request.key().length()
+        + request.bytes()
         + values.bytes()
         + (undo == null ? 0 : OVERHEAD + undo.failure().length());
   }

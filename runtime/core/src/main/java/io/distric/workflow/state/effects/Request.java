@@ -1,5 +1,7 @@
 package io.distric.workflow.state.effects;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * The request that the attempts of a task have sent with one idempotency key. Immutable.
  *
@@ -7,8 +9,10 @@ package io.distric.workflow.state.effects;
  * @param body a hash of the parameters
  * @param state what the attempts that have ended say about the effect
  * @param open whether the last attempt has started, and has not reported an outcome
+ * @param site null unless an agent has got an attempt that requires labels
  */
-public record Request(String key, String suffix, long body, State state, boolean open) {
+public record Request(
+    String key, String suffix, long body, State state, boolean open, @Nullable Site site) {
 
   /** Whether a request had its effect. The ordinals are stored: only append constants. */
   public enum State {
@@ -39,6 +43,15 @@ public record Request(String key, String suffix, long body, State state, boolean
     this(key, suffix, body, State.NONE, false);
   }
 
+  /** Creates a request that no agent has got. */
+  public Request(String key, String suffix, long body, State state, boolean open) {
+    this(key, suffix, body, state, open, null);
+  }
+
+  public Request at(Site where) {
+    return new Request(key, suffix, body, state, open, where);
+  }
+
   /** Returns whether the request had its effect, or may have had it. */
   public boolean mayHaveEffect() {
     return open || state == State.POSSIBLE || state == State.CERTAIN;
@@ -56,7 +69,7 @@ public record Request(String key, String suffix, long body, State state, boolean
   /** Returns the request after the start of an attempt. Only an own key can get another body. */
   public Request started(long newBody) {
     State known = open && !isCertain() ? State.POSSIBLE : state;
-    return new Request(key, suffix, isCertain() ? body : newBody, known, true);
+    return new Request(key, suffix, isCertain() ? body : newBody, known, true, site);
   }
 
   public Request ended(End end) {
@@ -67,6 +80,11 @@ public record Request(String key, String suffix, long body, State state, boolean
           case NO_EFFECT -> state;
           case REFUSED -> state == State.NONE ? state : State.DENIED;
         };
-    return new Request(key, suffix, body, isCertain() ? state : next, false);
+    return new Request(key, suffix, body, isCertain() ? state : next, false, site);
+  }
+
+  /** Returns the estimated memory of its texts in bytes. */
+  long bytes() {
+    return key.length() + (site == null ? 0 : site.bytes());
   }
 }

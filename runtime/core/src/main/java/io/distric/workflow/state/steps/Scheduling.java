@@ -1,11 +1,12 @@
 package io.distric.workflow.state.steps;
 
 import io.distric.dsl.ast.Locality;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The values that decide where and when a task starts. Only tasks with computed options or a {@link
- * SuspectTurn} have them. Keys are hashes, so that they keep no data of users.
+ * The values that decide where and when a task starts. Only tasks with computed options, stops or a
+ * {@link SuspectTurn} have them. Keys are hashes, so that they keep no data of users.
  *
  * @param locality replaces that of the policy, unless it is null. It can have no labels
  * @param startMillis longest wait for the start of an attempt; 0: no limit
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param share the value of {@code fair}; 0: none
  * @param due for a ready task: the end of its wait. For a running one: the end of the time in which
  *     it is watched. {@link Long#MAX_VALUE}: none
+ * @param stops hashes of the workers whose stops have ended the last attempts of a command
  */
 public record Scheduling(
     @Nullable Locality locality,
@@ -22,9 +24,11 @@ public record Scheduling(
     int max,
     long share,
     @Nullable SuspectTurn turn,
-    long due) {
+    long due,
+    List<Long> stops) {
 
-  public static final Scheduling NONE = new Scheduling(null, 0, 0, 0, 0, null, Long.MAX_VALUE);
+  public static final Scheduling NONE =
+      new Scheduling(null, 0, 0, 0, 0, null, Long.MAX_VALUE, List.of());
 
   /**
    * Estimated memory with the entries in the ready queue, and that of a label without its texts.
@@ -32,9 +36,14 @@ public record Scheduling(
   private static final long OVERHEAD = 500;
 
   private static final long LABEL_OVERHEAD = 400;
+  private static final long STOP_BYTES = 24;
 
   public Scheduling with(@Nullable SuspectTurn other) {
-    return new Scheduling(locality, startMillis, key, max, share, other, due);
+    return new Scheduling(locality, startMillis, key, max, share, other, due, stops);
+  }
+
+  public Scheduling withStops(List<Long> workers) {
+    return new Scheduling(locality, startMillis, key, max, share, turn, due, workers);
   }
 
   /** Returns the values of a task that begins to wait. */
@@ -48,7 +57,7 @@ public record Scheduling(
   }
 
   public Scheduling dueAt(long time) {
-    return new Scheduling(locality, startMillis, key, max, share, turn, time);
+    return new Scheduling(locality, startMillis, key, max, share, turn, time, stops);
   }
 
   /** Returns whether a running task keeps the other teams of its group waiting. */
@@ -57,7 +66,7 @@ public record Scheduling(
   }
 
   long bytes() {
-    long bytes = OVERHEAD;
+    long bytes = OVERHEAD + STOP_BYTES * stops.size();
     if (locality != null) {
       for (String value : locality.labels().values()) {
         bytes += LABEL_OVERHEAD + value.length();

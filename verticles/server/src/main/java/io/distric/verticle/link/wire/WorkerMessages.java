@@ -12,7 +12,6 @@ import io.distric.grpc.v1.AwaitedEnd;
 import io.distric.grpc.v1.Ended;
 import io.distric.grpc.v1.Failure;
 import io.distric.grpc.v1.Hello;
-import io.distric.grpc.v1.Released;
 import io.distric.grpc.v1.Report;
 import io.distric.grpc.v1.Reports;
 import io.distric.grpc.v1.Resources;
@@ -72,6 +71,8 @@ public final class WorkerMessages {
               .setHideable(slots.hideable())
               .setSecrets(slots.features().contains(WorkerFeature.SECRETS))
               .setConnections(slots.features().contains(WorkerFeature.CONNECTIONS))
+              .setCommand(slots.features().contains(WorkerFeature.COMMAND))
+              .setDetached(slots.features().contains(WorkerFeature.DETACHED))
               .setIsolates(slots.isolatedCapacity() > 0)
               .setIsolatedSlots(slots.isolatedCapacity()));
     }
@@ -128,6 +129,12 @@ public final class WorkerMessages {
     List<WorkerFeature> features = new ArrayList<>(ReferenceMessages.features(type));
     if (hello.getConfirmsEnds()) {
       features.add(WorkerFeature.CONFIRMED_ENDS);
+    }
+    if (type.getCommand()) {
+      features.add(WorkerFeature.COMMAND);
+    }
+    if (type.getDetached()) {
+      features.add(WorkerFeature.DETACHED);
     }
     return features;
   }
@@ -257,11 +264,11 @@ public final class WorkerMessages {
                       .setRetryAfterMillis(failed.retryAfterMillis())
                       .setDetails(failed.details()))
               .build();
-      case Command.ReleaseTask(var task, var attempt) ->
+      case Command.ReleaseTask(var task, var attempt, var progress) ->
           Report.newBuilder()
               .setTask(encode(task))
               .setAttempt(attempt)
-              .setReleased(Released.newBuilder().setReason(releaseReason))
+              .setReleased(ReleaseMessages.encode(progress, releaseReason))
               .build();
       case Command.ConfirmEnd(var task, var attempt, _) ->
           Report.newBuilder()
@@ -321,7 +328,8 @@ public final class WorkerMessages {
                 ? ""
                 : failure.getDetails());
       }
-      case RELEASED -> new Command.ReleaseTask(task, attempt);
+      case RELEASED ->
+          new Command.ReleaseTask(task, attempt, ReleaseMessages.decode(report.getReleased()));
       case ENDED -> new Command.ConfirmEnd(task, attempt);
       case OUTCOME_NOT_SET ->
           throw new IllegalArgumentException(
