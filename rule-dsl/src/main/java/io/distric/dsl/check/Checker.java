@@ -14,6 +14,7 @@ import io.distric.dsl.expand.Expansion;
 import io.distric.dsl.expand.WorkflowConstants;
 import io.distric.dsl.expand.WrongResult;
 import io.distric.dsl.flow.FlowWarnings;
+import io.distric.dsl.flow.InheritedOptions;
 import io.distric.dsl.source.Diagnostic;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.Severity;
@@ -86,6 +87,7 @@ public final class Checker {
             .check(workflow);
       }
       checker.checkFlows(model);
+      InheritedOptions.of(model).forEach(checker::warn);
     }
     // These errors come last, because a node can accept them. They must not hide others.
     WrongResult.in(model).forEach(checker::refuse);
@@ -158,6 +160,19 @@ public final class Checker {
       new TestChecker(model, declared, ids, diagnosticsOf(Sources.Part.TEST, test.name()))
           .check(test);
     }
+  }
+
+  /** Warns at the task if the cause is already in the catalog. */
+  private void warn(InheritedOptions.Finding lost) {
+    Sources.Part part = Sources.Part.valueOf(lost.cause().kind().name());
+    if (lost.code() != DiagnosticCode.OPTION_LOST
+        || comments.of(part, lost.cause().id()).intends(lost.code().code())) {
+      return;
+    }
+    boolean atCause = sources.file(part, lost.cause().id()).isPresent();
+    InheritedOptions.Place place = atCause ? lost.cause() : lost.task();
+    diagnosticsOf(atCause ? part : Sources.Part.WORKFLOW, place.id())
+        .doubt(lost.code(), place.span(), lost.message(), lost.hint());
   }
 
   private void checkFlows(Model model) {

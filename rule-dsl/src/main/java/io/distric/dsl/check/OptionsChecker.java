@@ -179,13 +179,13 @@ record OptionsChecker(ExpressionChecker expressions, ItemDiagnostics diagnostics
     }
   }
 
-  /** Warns if a task runs on a computed host, and its undo on any. */
+  /** Warns if a task runs on a certain host, and its undo may run on any. */
   void checkUndo(Step.Task task, Options defaults) {
     Expr own = task.options().find(Locality.OPTION).orElse(null);
     Step.Undo undo = task.undo().orElseThrow();
     if (own != null
         && Locality.isRequired(own)
-        && SchedulingOptions.isComputed(new Expr.Entry(Locality.OPTION, own))
+        && Locality.of(own).map(it -> it.labels().containsKey("host")).orElse(true)
         && undo.options()
             .find(Locality.OPTION)
             .or(() -> defaults.find(Locality.OPTION))
@@ -193,7 +193,7 @@ record OptionsChecker(ExpressionChecker expressions, ItemDiagnostics diagnostics
       diagnostics.warning(
           DiagnosticCode.LOCALITY_IGNORED,
           own.span(),
-          "this option has no effect on the undo '%s', which can run on any worker"
+          "the undo '%s' can run on any worker, unless an agent runs the task and offers the undo"
               .formatted(undo.id()),
           "give the undo the same locality, or move it to the defaults of the workflow");
     }

@@ -6,7 +6,9 @@ import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.check.Sources;
 import io.distric.dsl.expand.Expansion;
 import io.distric.dsl.flow.FlowWarnings;
+import io.distric.dsl.flow.InheritedOptions;
 import io.distric.dsl.source.Diagnostic;
+import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.Severity;
 import java.time.Duration;
 import java.util.List;
@@ -39,6 +41,19 @@ public final class Linter {
     checkUses(model, findings);
     new ValidityLint(expanded, findings).check();
     model.workflows().forEach(workflow -> new CarryLint(workflow, findings).check());
+    for (InheritedOptions.Finding it : InheritedOptions.of(model)) {
+      if (it.code() != DiagnosticCode.OPTION_LOST) {
+        InheritedOptions.Place at = it.cause();
+        findings.add(
+            Sources.Part.valueOf(at.kind().name()),
+            at.id(),
+            it.code(),
+            Severity.WARNING,
+            at.span(),
+            it.message(),
+            it.hint());
+      }
+    }
     return findings.list();
   }
 

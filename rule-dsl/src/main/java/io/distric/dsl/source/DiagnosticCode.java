@@ -229,7 +229,7 @@ public enum DiagnosticCode {
   ROW_UNREACHED("R714", "a row of a decision table is never used"),
   DECISION_LINT_LIMIT("R715", "not all gaps and overlaps of a decision table are shown"),
 
-  LOCALITY_IGNORED("R801", "a computed locality does not apply to a task"),
+  LOCALITY_IGNORED("R801", "a locality does not apply to a task"),
   LOOSE_FALLBACK("R802", "?? applies to a whole calculation"),
   FINISH_KEEPS_EFFECT("R803", "a finish leaves the effect of a task that has an undo"),
   FINISH_IN_FOREACH("R804", "a finish in a foreach also ends the other elements"),
@@ -248,7 +248,10 @@ public enum DiagnosticCode {
   CARRY_NOT_STRICT("R837", "a loop carries values without strict values"),
   ANSWER_OF_ANOTHER("R840", "a wait can take the answer to another approval"),
   SIGNAL_OF_ANOTHER_ELEMENT("R841", "a wait can take the signal of another element"),
-  ANSWER_OF_RULE_AMBIGUOUS("R842", "a rule cannot tell an approval which wait it answers");
+  ANSWER_OF_RULE_AMBIGUOUS("R842", "a rule cannot tell an approval which wait it answers"),
+  OPTION_LOST("R850", "a required label or a concurrency key does not reach a task"),
+  UNDO_GIVES_UP("R851", "an undo inherits a start_timeout"),
+  KEY_IS_NO_LOCK("R852", "concurrency does not hold while a workflow waits");
 
   private final String code;
   private final String title;
