@@ -185,6 +185,14 @@ export const descriptor: object = {
         "stuck": {
          "type": "uint32",
          "id": 13
+        },
+        "command": {
+         "type": "bool",
+         "id": 14
+        },
+        "detached": {
+         "type": "bool",
+         "id": 15
         }
        }
       },
@@ -410,6 +418,20 @@ export const descriptor: object = {
         "reason": {
          "type": "string",
          "id": 1
+        },
+        "progress": {
+         "type": "Progress",
+         "id": 2
+        }
+       },
+       "nested": {
+        "Progress": {
+         "values": {
+          "PROGRESS_UNKNOWN": 0,
+          "PROGRESS_REFUSED": 1,
+          "PROGRESS_BEGUN": 2,
+          "PROGRESS_COMMAND_STOPPED": 3
+         }
         }
        }
       },

@@ -69,7 +69,7 @@ class Resources(_message.Message):
     def __init__(self, cores: _Optional[int] = ..., cpu_used_millicores: _Optional[int] = ..., memory_limit_bytes: _Optional[int] = ..., memory_used_bytes: _Optional[int] = ..., host_name: _Optional[str] = ..., certificate_end_millis: _Optional[int] = ...) -> None: ...
 
 class TaskType(_message.Message):
-    __slots__ = ("name", "slots", "running", "hideable", "secrets", "connections", "signature", "isolates", "isolated_slots", "stuck")
+    __slots__ = ("name", "slots", "running", "hideable", "secrets", "connections", "signature", "isolates", "isolated_slots", "stuck", "command", "detached")
     NAME_FIELD_NUMBER: _ClassVar[int]
     SLOTS_FIELD_NUMBER: _ClassVar[int]
     RUNNING_FIELD_NUMBER: _ClassVar[int]
@@ -80,6 +80,8 @@ class TaskType(_message.Message):
     ISOLATES_FIELD_NUMBER: _ClassVar[int]
     ISOLATED_SLOTS_FIELD_NUMBER: _ClassVar[int]
     STUCK_FIELD_NUMBER: _ClassVar[int]
+    COMMAND_FIELD_NUMBER: _ClassVar[int]
+    DETACHED_FIELD_NUMBER: _ClassVar[int]
     name: str
     slots: int
     running: int
@@ -90,7 +92,9 @@ class TaskType(_message.Message):
     isolates: bool
     isolated_slots: int
     stuck: int
-    def __init__(self, name: _Optional[str] = ..., slots: _Optional[int] = ..., running: _Optional[int] = ..., hideable: _Optional[bool] = ..., secrets: _Optional[bool] = ..., connections: _Optional[bool] = ..., signature: _Optional[_Union[Signature, _Mapping]] = ..., isolates: _Optional[bool] = ..., isolated_slots: _Optional[int] = ..., stuck: _Optional[int] = ...) -> None: ...
+    command: bool
+    detached: bool
+    def __init__(self, name: _Optional[str] = ..., slots: _Optional[int] = ..., running: _Optional[int] = ..., hideable: _Optional[bool] = ..., secrets: _Optional[bool] = ..., connections: _Optional[bool] = ..., signature: _Optional[_Union[Signature, _Mapping]] = ..., isolates: _Optional[bool] = ..., isolated_slots: _Optional[int] = ..., stuck: _Optional[int] = ..., command: _Optional[bool] = ..., detached: _Optional[bool] = ...) -> None: ...
 
 class Signature(_message.Message):
     __slots__ = ("summary", "parameters", "accepts_others", "results")
@@ -227,10 +231,22 @@ class Failure(_message.Message):
     def __init__(self, code: _Optional[str] = ..., message: _Optional[str] = ..., exact_code: _Optional[str] = ..., retry_after_millis: _Optional[int] = ..., retryable: _Optional[bool] = ..., details: _Optional[str] = ...) -> None: ...
 
 class Released(_message.Message):
-    __slots__ = ("reason",)
+    __slots__ = ("reason", "progress")
+    class Progress(int, metaclass=_enum_type_wrapper.EnumTypeWrapper):
+        __slots__ = ()
+        PROGRESS_UNKNOWN: _ClassVar[Released.Progress]
+        PROGRESS_REFUSED: _ClassVar[Released.Progress]
+        PROGRESS_BEGUN: _ClassVar[Released.Progress]
+        PROGRESS_COMMAND_STOPPED: _ClassVar[Released.Progress]
+    PROGRESS_UNKNOWN: Released.Progress
+    PROGRESS_REFUSED: Released.Progress
+    PROGRESS_BEGUN: Released.Progress
+    PROGRESS_COMMAND_STOPPED: Released.Progress
     REASON_FIELD_NUMBER: _ClassVar[int]
+    PROGRESS_FIELD_NUMBER: _ClassVar[int]
     reason: str
-    def __init__(self, reason: _Optional[str] = ...) -> None: ...
+    progress: Released.Progress
+    def __init__(self, reason: _Optional[str] = ..., progress: _Optional[_Union[Released.Progress, str]] = ...) -> None: ...
 
 class Ended(_message.Message):
     __slots__ = ()

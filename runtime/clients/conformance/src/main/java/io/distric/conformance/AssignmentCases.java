@@ -2,6 +2,7 @@ package io.distric.conformance;
 
 import io.distric.grpc.v1.Assignments;
 import io.distric.grpc.v1.CoordinatorMessage;
+import io.distric.grpc.v1.Released;
 import io.distric.grpc.v1.Report;
 import io.distric.grpc.v1.Scale;
 import java.time.Duration;
@@ -116,7 +117,7 @@ final class AssignmentCases {
     runs.forEach(Run::awaitStart);
     Run first = runs.getFirst();
     Report report = first.order().forOtherTask(first.file(), 0).send().report();
-    Expect.that(report.hasReleased(), "the report 'released'", report);
+    Expect.released(report, Released.Progress.PROGRESS_REFUSED);
     first.expectMarks("started 1");
     // Another type has slots of its own.
     trial.expectWorking();
@@ -131,7 +132,7 @@ final class AssignmentCases {
     scale(run, 2);
     scale(run, 0);
     run.awaitMark("cancelled 1");
-    Expect.that(run.report().hasReleased(), "the report 'released'", run.report());
+    Expect.released(run.report(), Released.Progress.PROGRESS_BEGUN);
     trial.proxy().traffic().clearHellos();
     scale(run, 1);
   }

@@ -1,5 +1,7 @@
 package io.distric.conformance;
 
+import io.distric.grpc.v1.Released;
+import io.distric.grpc.v1.Report;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
@@ -66,5 +68,12 @@ final class Expect {
       LockSupport.parkNanos(POLL_NANOS);
       check.run();
     } while (System.nanoTime() - start < time.toNanos());
+  }
+
+  static void released(Report report, Released.Progress progress) {
+    that(
+        report.getReleased().getProgress() == progress,
+        "the report 'released' with " + progress,
+        report);
   }
 }

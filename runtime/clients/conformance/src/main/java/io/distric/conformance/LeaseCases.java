@@ -2,6 +2,7 @@ package io.distric.conformance;
 
 import io.distric.conformance.Traffic.Seen;
 import io.distric.grpc.v1.CoordinatorMessage;
+import io.distric.grpc.v1.Released;
 import io.distric.grpc.v1.Report;
 import java.time.Duration;
 import java.util.List;
@@ -43,7 +44,7 @@ final class LeaseCases {
     Expect.that(time.compareTo(Trial.SHORT_LEASE.dividedBy(2)) > 0, "a wait of one lease", time);
     once.awaitMark("cancelled 1");
     trial.proxy().wires().forEach(Wire::repair);
-    Expect.that(order.report().hasReleased(), "the report 'released'", order.report());
+    Expect.released(order.report(), Released.Progress.PROGRESS_BEGUN);
     Report lost = once.report();
     Expect.equal("the code for at_most_once", "worker_lost", lost.getFailed().getCode());
     trial.awaitConnected();
@@ -79,7 +80,7 @@ final class LeaseCases {
     exclusive.awaitMark("cancelled 1");
     Expect.during(MARGIN, () -> ordinary.expectMarks("started 1"));
     trial.proxy().repair();
-    Expect.that(exclusive.report().hasReleased(), "the report 'released'", exclusive.report());
+    Expect.released(exclusive.report(), Released.Progress.PROGRESS_BEGUN);
   }
 
   private static void computing(Trial trial) {

@@ -3,7 +3,9 @@ package io.distric.conformance;
 import io.distric.client.Client;
 import io.distric.client.Definition;
 import io.distric.client.model.AccessKey;
+import io.distric.client.model.Status;
 import io.distric.grpc.v1.Hello;
+import io.distric.grpc.v1.Released;
 import io.distric.grpc.v1.Report;
 import java.util.List;
 import java.util.Locale;
@@ -17,6 +19,7 @@ final class ProcessCases {
   static final List<Case> ALL =
       List.of(
           new Case("grace", "after SIGTERM, tasks finish or are released", ProcessCases::grace),
+          new Case("stop-undo", "a task that a stop has interrupted is undone", ProcessCases::undo),
           new Case(
               "stubborn",
               "a task that ignores cancellation keeps its slot, but not the process",
@@ -45,12 +48,30 @@ final class ProcessCases {
     worker.signal("TERM");
     trial.hello("with 0 slots", hello -> hello.getSlots() == 0);
     Report late = brief.order().forOtherTask(trial.lane().newFile(), 0).send().report();
-    Expect.that(late.hasReleased(), "the report 'released' for a new task", late);
+    Expect.released(late, Released.Progress.PROGRESS_REFUSED);
 
     Expect.equal("the exit code", 0, worker.awaitExit());
     ReportCases.expectOneRun(brief);
-    Expect.that(ordinary.report().hasReleased(), "the report 'released'", ordinary.report());
+    Expect.released(ordinary.report(), Released.Progress.PROGRESS_BEGUN);
     Expect.equal("the code for at_most_once", "worker_lost", once.report().getFailed().getCode());
+  }
+
+  private static void undo(Trial trial) {
+    ChildProcess worker = trial.worker();
+    Run run = trial.start(Workflow.WAIT_UNDONE, Trial.FOREVER_MILLIS).awaitStart();
+
+    worker.signal("TERM");
+    Expect.equal("the exit code", 0, worker.awaitExit());
+    Expect.released(run.report(), Released.Progress.PROGRESS_BEGUN);
+    run.instance().cancel("its worker has stopped");
+    trial.startWorker(Map.of());
+    trial.awaitConnected();
+
+    trial.await(
+        "the undo completes",
+        () ->
+            run.instance().get().tasks().stream()
+                .anyMatch(it -> it.step().equals("back") && it.status() == Status.COMPLETED));
   }
 
   private static void stubborn(Trial trial) {
@@ -67,7 +88,7 @@ final class ProcessCases {
 
     worker.signal("TERM");
     Expect.equal("the exit code", 0, worker.awaitExit());
-    Expect.that(run.report().hasReleased(), "the report 'released'", run.report());
+    Expect.released(run.report(), Released.Progress.PROGRESS_BEGUN);
   }
 
   private static void tls(Trial trial) {

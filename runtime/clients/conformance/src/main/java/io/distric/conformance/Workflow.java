@@ -12,6 +12,8 @@ enum Workflow {
   WAIT_EXCLUSIVE(Tasks.WAIT, "exclusive: true"),
   WAIT_AT_MOST_ONCE(Tasks.WAIT, "at_most_once: true"),
   WAIT_LIMITED(Tasks.WAIT, "timeout: 3s"),
+  /** Its undo runs the same task, without the wait. */
+  WAIT_UNDONE(Tasks.WAIT),
   STUBBORN(Tasks.STUBBORN),
   STUBBORN_EXCLUSIVE(Tasks.STUBBORN, "exclusive: true, timeout: 1s, " + Tasks.RETRY),
   CHATTER("chatter { lines: input.lines, millis: input.millis, text: secret(\"in_file\") }"),
@@ -67,6 +69,11 @@ enum Workflow {
     String zone = anyZone ? "" : ", zone: \"" + Lane.ZONE + "\"";
     String locality = "locality: require(lane: \"%s\"%s)".formatted(lane, zone);
     String tasks = step("work", task, locality + options);
+    if (this == WAIT_UNDONE) {
+      tasks +=
+          "undo { %s } on failure { compensate }\n"
+              .formatted(step("back", "wait { file: input.file, millis: 0 }", locality));
+    }
     if (this == CRASH) {
       tasks += step("healthy", Tasks.WAIT, locality);
     }

@@ -36,6 +36,8 @@ final class CommandFile {
   /** Linux reads no more of the first line. */
   private static final int HEAD_BYTES = 256;
 
+  private static final int SCRIPT_BYTES_MAX = 256 << 10;
+
   private CommandFile() {}
 
   static String type(Path file) {
@@ -71,6 +73,22 @@ final class CommandFile {
       return faultOfContent(new String(in.readNBytes(HEAD_BYTES), ISO_8859_1));
     } catch (IOException e) {
       return Optional.of("the worker's user cannot read it; check its permissions");
+    }
+  }
+
+  /** Returns a warning about CRLF in a later line. Such a script runs, because it can mean it. */
+  static Optional<String> warning(Path file) {
+    try (InputStream in = new FileInputStream(file.toFile())) {
+      // A program, or an archive at the end of a script, has NUL.
+      String text = new String(in.readNBytes(SCRIPT_BYTES_MAX), ISO_8859_1).split("\0", 2)[0];
+      int end = text.indexOf("\r\n");
+      return end < 0
+          ? Optional.empty()
+          : Optional.of(
+              "line %d of %s ends with CRLF, and a shell takes the CR as a part of the last word; save the file with LF"
+                  .formatted(1 + text.chars().limit(end).filter(it -> it == '\n').count(), file));
+    } catch (IOException unreadable) {
+      return Optional.empty();
     }
   }
 

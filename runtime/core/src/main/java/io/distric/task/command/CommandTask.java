@@ -124,6 +124,7 @@ public final class CommandTask implements TaskPlugin {
   }
 
   private TaskOutcome outcome(int exit, CommandStreams streams, TaskContext context) {
+    CommandFile.warning(file).ifPresent(context.log()::warn);
     CommandAttempt accepting = context instanceof CommandAttempt it && it.accepts(exit) ? it : null;
     if (exit != 0 && accepting == null) {
       logOutput(streams, context.log());

@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -169,7 +170,33 @@ final class CommandAttemptsTest {
     assertEquals(List.of("exit_3", "effect_unknown"), List.of(failed.code(), failed.exactCode()));
     assertEquals("host.run has exited with 3: no space", failed.message());
     assertTrue(failed.retryable());
-    assertEquals(List.of("1%", "2%", "", "no space", "standard output:\nhalf"), lines());
+    assertEquals(List.of("2%", "", "no space", "standard output:\nhalf"), lines());
+  }
+
+  @Test
+  void shouldCompleteWithAnAcceptedExitCodeOnly() throws IOException {
+    // given
+    Map<String, Object> input = Map.of("a", "b", "$with", Map.of("ok", List.of(1, 2)));
+
+    // when
+    Command accepted = run("echo CRITICAL; echo why >&2; cat >input; exit 2", input);
+
+    // then
+    assertEquals(
+        "{exit_code=2, stderr=why\n, stdout=CRITICAL\n}",
+        new TreeMap<>(result(accepted)).toString());
+    assertEquals("{\"a\":\"b\"}\n", Files.readString(dir.resolve("input")));
+    assertEquals("exit_3", failure(run("exit 3", input)).code());
+  }
+
+  @Test
+  void shouldWarnOfCrlfInALaterLine() throws IOException {
+    // when
+    Command report = run("dir=reports\r\nprintf %s $dir", Map.of());
+
+    // then
+    assertEquals(Map.of("stdout", "reports\r"), result(report));
+    assertTrue(lines().getFirst().matches("line 2 of .* ends with CRLF.*"), lines()::toString);
   }
 
   @Test

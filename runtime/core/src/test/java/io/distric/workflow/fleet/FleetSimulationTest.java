@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.api.Event;
 import io.distric.api.InstanceRecord;
+import io.distric.api.Status;
 import io.distric.command.Command;
 import io.distric.command.Entry;
 import io.distric.command.TaskLimit;
@@ -24,6 +25,7 @@ import io.distric.workflow.state.EngineGauges;
 import io.distric.workflow.state.steps.UnendedAttempt;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,9 +40,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Runs the engine and the placement against workers that crash, are cut off, ignore cancellations
- * and differ in their versions, while leaders change. Each real start is checked against what
- * really runs.
+ * Runs the engine and the placement against workers that stop, crash, are cut off, ignore
+ * cancellations and differ in their versions, while leaders change. Each real start is checked
+ * against what really runs.
  */
 final class FleetSimulationTest {
 
@@ -101,6 +103,9 @@ workflow pay {
   private WorkerLoads loads = new WorkerLoads(StandardStrategies.LEAST_LOADED);
   private int sent;
 
+  /** The payments whose charge has begun, and whose refund has not. */
+  private final Set<UUID> charged = new HashSet<>();
+
   static IntStream runs() {
     return IntStream.range(0, Cases.of(3, 60));
   }
@@ -130,6 +135,9 @@ workflow pay {
               Map.of("healthy", "", "stubborn", "timeout", "poison", "worker_lost").get(kind);
           assertEquals(expected, error == null ? "" : error.code(), "seed " + seed + ": " + error);
         });
+    charged.forEach(
+        id ->
+            assertEquals(Status.COMPLETED, ended.get(id).status(), "seed " + seed + ": no refund"));
     assertTrue(rig.engine.gauges().demands().startable().isEmpty());
     assertArrayEquals(EngineRig.snapshot(rig.engine), EngineRig.snapshot(rig.restored()));
   }
@@ -202,6 +210,10 @@ workflow pay {
       }
       return;
     }
+    if (sent < MESSAGES && worker.awayUntil <= rig.now && random.nextInt(150) == 0) {
+      stop(worker, commands);
+      return;
+    }
     if (!worker.work(rig.now)) {
       worker.awayUntil = rig.now + 300 + random.nextInt(2000);
       lose(worker, commands);
@@ -216,6 +228,20 @@ workflow pay {
     commands.addAll(worker.reports);
     worker.reports.clear();
     offer(worker);
+  }
+
+  /** Stops a worker in an orderly way, and cancels some of its instances before they run again. */
+  private void stop(SimulatedWorker worker, List<Command> commands) {
+    worker.handBack();
+    List<Command> reports = List.copyOf(worker.reports);
+    for (SimulatedWorker.Run run : worker.runs) {
+      if (random.nextBoolean() && kinds.remove(run.task.instance()) != null) {
+        commands.add(new Command.CancelInstance(run.task.instance(), "chance"));
+      }
+    }
+    worker.awayUntil = rig.now + 300 + random.nextInt(2000);
+    lose(worker, commands);
+    commands.addAll(0, reports);
   }
 
   private void lose(SimulatedWorker worker, List<Command> commands) {
@@ -272,6 +298,11 @@ workflow pay {
     SimulatedWorker.Run run = worker == null ? null : worker.start(task, rig.now);
     if (worker == null || run == null) {
       return;
+    }
+    if (task.step().equals("charge")) {
+      charged.add(task.instance());
+    } else if (task.step().equals("refund")) {
+      charged.remove(task.instance());
     }
     String where = "seed " + seed + ": " + run.input + " on " + worker.name;
     assertTrue(Set.of("", worker.name).contains(run.get("host")), where);

@@ -137,6 +137,15 @@ final class SimulatedWorker {
     return true;
   }
 
+  /** Hands back all that it runs, as it does before an orderly stop. */
+  void handBack() {
+    for (Run run : runs) {
+      reports.add(
+          new Command.ReleaseTask(
+              run.task.task(), run.task.attempt(), Command.ReleaseTask.Progress.BEGUN));
+    }
+  }
+
   /** The process ends, with all that it runs. */
   void die() {
     runs.clear();
