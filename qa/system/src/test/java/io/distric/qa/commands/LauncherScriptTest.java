@@ -173,6 +173,19 @@ final class LauncherScriptTest {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource({"agent, true, false", "worker, false, true", "coordinator, false, false"})
+  void shouldSaveMemoryOnHosts(String command, boolean small, boolean collects) throws Exception {
+    for (Path programs : List.of(home("printf '%s\\n' \"$@\""), installed().resolve("bin"))) {
+      // when
+      String all = run(programs, dir, "", "", command).toString();
+
+      // then
+      assertEquals(small, all.contains("UseSerialGC") || all.contains("/agent.options"), all);
+      assertEquals(collects, all.contains("ZCollectionInterval"), all);
+    }
+  }
+
   @Test
   void shouldHaveTheSameListOfLongCommandsInBothLaunchers() throws IOException {
     assertEquals(choice(script()), choice(script().resolveSibling("deploy/packages/distric")));
@@ -258,6 +271,8 @@ final class LauncherScriptTest {
     Files.writeString(home.resolve("pom.xml"), "");
     Files.createDirectories(home.resolve("config"));
     Files.copy(script().resolveSibling("config/jvm.options"), home.resolve("config/jvm.options"));
+    Files.copy(
+        script().resolveSibling("config/agent.options"), home.resolve("config/agent.options"));
     executable(home.resolve("java"), command);
     executable(home.resolve("config/tools/find-jdk"), "echo '" + home.resolve("java") + "'");
     Path jar = home.resolve("verticles/target/distric.jar");

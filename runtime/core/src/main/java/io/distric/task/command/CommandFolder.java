@@ -4,14 +4,14 @@ import io.distric.config.ExecuteConfig;
 import io.distric.config.SecretsConfig;
 import java.nio.file.Path;
 import java.util.Collections;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The task types in {@code execute.commandsDir}. Thread-safe. */
+/** The task types in a folder of commands. Thread-safe. */
 public final class CommandFolder implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(CommandFolder.class);
@@ -20,14 +20,14 @@ public final class CommandFolder implements AutoCloseable {
   static final int FAILURES_MAX = 5;
 
   private final Path folder;
-  private final Map<String, String> taken;
-  private final boolean hasSlots;
+  private final Supplier<FolderListing> lister;
+  private final @Nullable CommandRunner runner;
 
-  /** Null if this system cannot run commands. */
+  /** Null for root commands, and if this system cannot run commands. */
   private final @Nullable Supervisor supervisor;
 
   private volatile Map<String, CommandTask> tasks = Map.of();
-  private FolderListing listing = new FolderListing(Map.of(), List.of(), List.of(), false);
+  private FolderListing listing = FolderListing.EMPTY;
   private boolean logged;
   private int failures;
 
@@ -37,10 +37,23 @@ public final class CommandFolder implements AutoCloseable {
    * @param taken the origins of the task types that no command can have, by type
    */
   public CommandFolder(ExecuteConfig config, Map<String, String> taken) {
+    this(config, () -> taken);
+  }
+
+  /** Creates an instance for a process whose other task types can change. */
+  public CommandFolder(ExecuteConfig config, Supplier<Map<String, String>> taken) {
     this.folder = Path.of(config.commandsDir()).toAbsolutePath();
-    this.taken = Map.copyOf(taken);
-    this.hasSlots = config.capacity() > 0;
     this.supervisor = Supervisor.find(SecretsConfig.variables()).orElse(null);
+    this.runner = supervisor == null ? null : new ChildCommands(supervisor);
+    this.lister = () -> list(config.capacity() > 0, taken.get());
+  }
+
+  /** Creates an instance for the commands that run as root. */
+  public CommandFolder(RootCommands root, Map<String, String> taken) {
+    this.folder = root.folder();
+    this.supervisor = null;
+    this.runner = root;
+    this.lister = () -> root.list(taken);
   }
 
   /** Returns the commands by their task types, as the last {@link #read} has found them. */
@@ -50,7 +63,7 @@ public final class CommandFolder implements AutoCloseable {
 
   /** Reads the folder, and logs the changes. Blocks. */
   public synchronized void read() {
-    FolderListing latest = list();
+    FolderListing latest = lister.get();
     failures = latest.failed() ? Math.min(failures + 1, FAILURES_MAX) : 0;
     if (latest.failed() && failures < FAILURES_MAX && !tasks.isEmpty()) {
       if (failures == 1) {
@@ -73,17 +86,17 @@ public final class CommandFolder implements AutoCloseable {
             ? ""
             : ". Hidden files and subfolders are no commands: " + latest.skipped());
     Map<String, CommandTask> found = new TreeMap<>();
-    if (supervisor != null) {
+    if (runner != null) {
       latest
           .commands()
-          .forEach((type, file) -> found.put(type, new CommandTask(type, file, supervisor)));
+          .forEach((type, file) -> found.put(type, new CommandTask(type, file, runner)));
     }
     tasks = Collections.unmodifiableMap(found);
     listing = latest;
     logged = true;
   }
 
-  private FolderListing list() {
+  private FolderListing list(boolean hasSlots, Map<String, String> taken) {
     if (supervisor == null) {
       return FolderListing.unusable(
           folder, "commands need /bin/sh, and setsid or perl; install the package util-linux");

@@ -30,6 +30,7 @@ final class CommandStreams {
   private final ByteArrayOutputStream output = new ByteArrayOutputStream();
   private final ByteArrayOutputStream line = new ByteArrayOutputStream();
   private long outputBytes;
+  private boolean inGap;
   private boolean afterReturn;
   private String lastLine = "";
 
@@ -100,7 +101,19 @@ final class CommandStreams {
     }
   }
 
-  private synchronized void addOutput(byte[] bytes, int length) {
+  /** Counts bytes of standard output that were not kept. */
+  synchronized void countOutput(long bytes) {
+    outputBytes += bytes;
+  }
+
+  /** Drops the lines at both ends of a gap in standard error: a part of a secret has no mask. */
+  synchronized void skipErrors() {
+    line.reset();
+    inGap = true;
+    log.warn("lines are missing here, because the command has written more than its host keeps");
+  }
+
+  synchronized void addOutput(byte[] bytes, int length) {
     int room = outputBytesMax - output.size();
     if (length > room && outputBytes <= outputBytesMax) {
       log.warn("the standard output exceeds execute.resultBytesMax, so the attempt will fail");
@@ -110,10 +123,12 @@ final class CommandStreams {
   }
 
   /** Text after a CR replaces its line, so that a progress bar does not fill the log. */
-  private synchronized void addErrors(byte[] bytes, int length) {
+  synchronized void addErrors(byte[] bytes, int length) {
     for (int i = 0; i < length; i++) {
       byte next = bytes[i];
-      if (next == '\n') {
+      if (inGap) {
+        inGap = next != '\n' && next != '\r';
+      } else if (next == '\n') {
         endLine();
       } else if (next != '\r') {
         if (afterReturn) {
@@ -127,7 +142,7 @@ final class CommandStreams {
     }
   }
 
-  private synchronized void endErrors() {
+  synchronized void endErrors() {
     if (line.size() > 0) {
       endLine();
     }

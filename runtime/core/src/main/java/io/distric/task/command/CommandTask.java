@@ -13,7 +13,6 @@ import io.distric.task.api.TaskPlugin;
 import io.distric.task.api.TaskSignature;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -32,13 +31,6 @@ public final class CommandTask implements TaskPlugin {
           .result("stderr", TaskSignature.Shape.TEXT);
 
   private static final String EXIT = "exit_";
-  private static final String NOT_RUN = "command_unavailable";
-
-  /** Time in which a child such as {@code tee} can write the rest of the output. */
-  private static final Duration LATE_OUTPUT = Duration.ofSeconds(1);
-
-  /** Time to empty the pipes after all known processes have ended, even on a stalled host. */
-  private static final Duration READING_MAX = Duration.ofSeconds(10);
 
   /** A longer line is left out of an error, because a cut could keep a secret from being masked. */
   private static final int QUOTED_CHARS_MAX = 500;
@@ -48,12 +40,17 @@ public final class CommandTask implements TaskPlugin {
 
   private final String type;
   private final Path file;
-  private final Supervisor supervisor;
+  private final CommandRunner runner;
 
-  CommandTask(String type, Path file, Supervisor supervisor) {
+  CommandTask(String type, Path file, CommandRunner runner) {
     this.type = type;
     this.file = file;
-    this.supervisor = supervisor;
+    this.runner = runner;
+  }
+
+  /** Returns whether the attempts outlive this process. */
+  public boolean isDetached() {
+    return runner instanceof RootCommands;
   }
 
   /**
@@ -75,52 +72,19 @@ public final class CommandTask implements TaskPlugin {
 
   @Override
   public TaskOutcome execute(TaskContext context) throws InterruptedException {
-    Optional<String> fault = CommandFile.fault(file);
-    if (fault.isPresent()) {
-      return TaskOutcome.failed(NOT_RUN, file + " was not started, because " + fault.get());
-    }
-    byte[] input = PlainJson.write(context.input());
-    Supervisor.Started command;
-    try {
-      command = supervisor.start(file, CommandVariables.of(context, CommandVariables.ENCODING));
-    } catch (CommandVariables.UnfitException e) {
-      return TaskOutcome.rejected(
-          TaskError.BAD_INPUT.code(), type + " was not started, because " + e.getMessage());
-    } catch (IOException e) {
-      return TaskOutcome.failed(NOT_RUN, file + " was not started: " + e.getMessage());
-    }
     CommandStreams streams = new CommandStreams(context.log(), context.resultBytesMax());
     try {
-      return outcome(run(command, input, streams, context.log()), streams, context);
+      return outcome(runner.run(file, context, streams), streams, context);
     } catch (InterruptedException e) {
       logOutput(streams, context.log());
       throw e;
-    } catch (IOException e) {
+    } catch (CommandVariables.UnfitException e) {
       return TaskOutcome.rejected(
-          TaskError.EFFECT_UNKNOWN.code(),
-          "the processes of %s can still run, because the worker %s"
-              .formatted(type, e.getMessage()));
+          TaskError.BAD_INPUT.code(), type + " was not started, because " + e.getMessage());
+    } catch (CommandRunner.NoExitException e) {
+      logOutput(streams, context.log());
+      return e.outcome();
     }
-  }
-
-  /** Returns the exit code, when all processes have ended. */
-  private int run(Supervisor.Started command, byte[] input, CommandStreams streams, TaskLog log)
-      throws InterruptedException, IOException {
-    String reason = "the attempt was interrupted";
-    try {
-      streams.open(command.process(), input);
-      command.process().waitFor();
-      var _ = streams.awaitEnd(LATE_OUTPUT);
-      reason = "the command has ended before its children";
-    } finally {
-      supervisor.end(command, reason, log::warn);
-    }
-    if (!streams.awaitEnd(READING_MAX)) {
-      log.warn(
-          "a process that the worker cannot find keeps the output of the command open; the attempt"
-              + " ends without it");
-    }
-    return command.process().exitValue();
   }
 
   private TaskOutcome outcome(int exit, CommandStreams streams, TaskContext context) {

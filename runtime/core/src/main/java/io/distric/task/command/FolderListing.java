@@ -10,7 +10,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -27,33 +29,56 @@ record FolderListing(
   /** Each heartbeat names all task types. */
   static final int ENTRIES_MAX = 1000;
 
+  static final FolderListing EMPTY = new FolderListing(Map.of(), List.of(), List.of(), false);
+
+  private static final String SETTING = "execute.commandsDir";
+
   /**
    * Reads a folder.
    *
    * @param taken the origins of the task types that no command can have, by type
    */
   static FolderListing of(Path folder, Map<String, String> taken) {
+    return of(folder, SETTING, taken, CommandFile::fault);
+  }
+
+  /**
+   * Reads a folder with other rules for its files.
+   *
+   * @param purpose names the folder in messages
+   */
+  static FolderListing of(
+      Path folder,
+      String purpose,
+      Map<String, String> taken,
+      Function<Path, Optional<String>> faults) {
     try (Stream<Path> all = Files.list(folder)) {
       List<Path> entries = all.limit(ENTRIES_MAX + 1).sorted().toList();
       return entries.size() > ENTRIES_MAX
-          ? unusable(folder, "it has more than " + ENTRIES_MAX + " entries; use a smaller folder")
-          : of(entries, taken);
+          ? unusable(
+              folder, purpose, "it has more than " + ENTRIES_MAX + " entries; use a smaller folder")
+          : of(entries, taken, faults);
     } catch (NoSuchFileException e) {
-      return unusable(folder, "it does not exist; create it, or correct the setting");
+      return unusable(folder, purpose, "it does not exist; create it, or correct the setting");
     } catch (NotDirectoryException e) {
-      return unusable(folder, "it is a file; name the folder that contains the commands");
+      return unusable(folder, purpose, "it is a file; name the folder that contains the commands");
     } catch (IOException | UncheckedIOException e) {
-      return unusable(folder, "the worker's user cannot read it: " + e);
+      return unusable(folder, purpose, "the worker's user cannot read it: " + e);
     }
   }
 
   static FolderListing unusable(Path folder, String reason) {
+    return unusable(folder, SETTING, reason);
+  }
+
+  private static FolderListing unusable(Path folder, String purpose, String reason) {
     String problem =
-        "no command of %s (execute.commandsDir) is offered, because %s".formatted(folder, reason);
+        "no command of %s (%s) is offered, because %s".formatted(folder, purpose, reason);
     return new FolderListing(Map.of(), List.of(), List.of(problem), true);
   }
 
-  private static FolderListing of(List<Path> entries, Map<String, String> taken) {
+  private static FolderListing of(
+      List<Path> entries, Map<String, String> taken, Function<Path, Optional<String>> faults) {
     Map<String, List<Path>> byType = new TreeMap<>();
     List<String> skipped = new ArrayList<>();
     List<String> problems = new ArrayList<>();
@@ -63,7 +88,8 @@ record FolderListing(
         skipped.add(VisibleText.of(name));
         continue;
       }
-      CommandFile.fault(entry)
+      faults
+          .apply(entry)
           .ifPresentOrElse(
               fault -> problems.add(problem(entry, fault)),
               () ->

@@ -46,6 +46,10 @@ public final class HttpTask implements TaskPlugin {
       this.type = type;
     }
 
+    public String type() {
+      return type;
+    }
+
     /** Whether the name is reserved, so that no user has a task type with it. */
     public boolean isReserved() {
       return this == GET || this == POST || this == REQUEST || this == WEBHOOK;

@@ -7,6 +7,7 @@ import io.distric.config.SecretsConfig;
 import io.distric.dsl.ast.Isolation;
 import io.distric.job.Jobs;
 import io.distric.protocol.Assignment;
+import io.distric.protocol.AttemptId;
 import io.distric.secret.Secrets;
 import io.distric.task.HideableTask;
 import io.distric.task.PluginFiles;
@@ -16,6 +17,7 @@ import io.distric.task.api.TaskPlugin;
 import io.distric.task.api.TaskSignature;
 import io.distric.task.command.CommandFolder;
 import io.distric.task.command.CommandTask;
+import io.distric.task.command.RootCommands;
 import io.distric.task.http.HttpConnections;
 import io.distric.task.http.HttpShortForm;
 import io.distric.task.http.HttpTask;
@@ -30,12 +32,15 @@ import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -60,7 +65,10 @@ public final class TaskRegistry {
 
   private final List<SecretStore> stores = new ArrayList<>();
   private Secrets secrets = Secrets.NONE;
-  private @Nullable CommandFolder commandFolder;
+  private final List<CommandFolder> commandFolders = new ArrayList<>();
+
+  /** Null unless this is the registry of an agent. */
+  private @Nullable RootCommands root;
 
   private final TaskIsolation isolation;
 
@@ -123,9 +131,57 @@ public final class TaskRegistry {
     if (!config.commandsDir().isEmpty()) {
       Map<String, String> taken = new HashMap<>(registry.origins);
       taken.keySet().removeAll(registry.hideable);
-      registry.commandFolder = new CommandFolder(config, taken);
+      registry.commandFolders.add(new CommandFolder(config, taken));
     }
     return registry;
+  }
+
+  /** Returns the registry of an agent, which has only commands. */
+  public static TaskRegistry ofAgent(NodeConfig config, RootCommands root) {
+    TaskRegistry registry = new TaskRegistry(config.execute().isolationRequired());
+    registry.root = root;
+    registry.secrets = new Secrets(config.secrets(), SecretsConfig.variables(), List.of());
+    Map<String, String> reserved = reservedTypes();
+    CommandFolder asRoot = new CommandFolder(root, reserved);
+    registry.commandFolders.add(asRoot);
+    Supplier<Map<String, String>> taken =
+        () -> {
+          Map<String, String> all = new HashMap<>(reserved);
+          asRoot.tasks().keySet().forEach(type -> all.put(type, "a root command"));
+          return all;
+        };
+    if (!config.execute().commandsDir().isEmpty()) {
+      registry.commandFolders.add(new CommandFolder(config.execute(), taken));
+    }
+    return registry;
+  }
+
+  /** Returns the origins of the built-in types that no command can replace, by type. */
+  private static Map<String, String> reservedTypes() {
+    return Stream.concat(
+            BuiltInTasks.ALL.stream()
+                .filter(it -> !(it instanceof HideableTask))
+                .map(TaskPlugin::name),
+            Stream.of(HttpTask.Kind.values())
+                .filter(HttpTask.Kind::isReserved)
+                .map(HttpTask.Kind::type))
+        .collect(Collectors.toMap(type -> type, _ -> "DistriC"));
+  }
+
+  /** Returns the root commands of an agent; empty for other workers. */
+  public Optional<RootCommands> rootCommands() {
+    return Optional.ofNullable(root);
+  }
+
+  /** Returns whether an attempt is a root command that has begun. It must not be refused. */
+  public boolean hasBegun(Assignment assignment) {
+    return root != null && root.hasBegun(new AttemptId(assignment.task(), assignment.attempt()));
+  }
+
+  /** Returns whether the attempts of a type outlive this process. */
+  public boolean isDetached(String type) {
+    CommandTask command = command(type);
+    return command != null && command.isDetached();
   }
 
   /** Returns a registry with only these task types, which coordinators run themselves. */
@@ -149,16 +205,21 @@ public final class TaskRegistry {
    * @param resources gets what has to be closed after the attempts were interrupted
    */
   public void followCommands(BiConsumer<String, AutoCloseable> resources) {
-    CommandFolder folder = commandFolder;
-    if (folder != null) {
+    for (CommandFolder folder : commandFolders) {
       resources.accept("commands", folder);
       folder.read();
       new Jobs(resources).every("commands", COMMANDS_PAUSE, folder::read);
     }
   }
 
-  private Map<String, CommandTask> commands() {
-    return commandFolder == null ? Map.of() : commandFolder.tasks();
+  private @Nullable CommandTask command(String type) {
+    for (CommandFolder folder : commandFolders) {
+      CommandTask command = folder.tasks().get(type);
+      if (command != null) {
+        return command;
+      }
+    }
+    return null;
   }
 
   /** Closes the connections to brokers. */
@@ -173,12 +234,15 @@ public final class TaskRegistry {
 
   /** Returns the plugin of a task type, or null. */
   public @Nullable TaskPlugin find(String type) {
-    CommandTask command = commands().get(type);
+    CommandTask command = command(type);
     return command == null ? plugins.get(type) : command;
   }
 
   /** Returns the plugin that runs an attempt with the isolation that it asks for, or null. */
   @Nullable TaskPlugin find(Assignment assignment) {
+    if (root != null && hasBegun(assignment)) {
+      return root.continuation(assignment.type());
+    }
     TaskPlugin plugin = find(assignment.type());
     Isolation wanted = assignment.isolation();
     if (plugin == null || wanted == null || builtIn.contains(plugin)) {
@@ -194,7 +258,7 @@ public final class TaskRegistry {
 
   /** Returns how many isolated tasks of a type can run at once; 0 if it cannot be isolated. */
   public int isolatedMax(String type) {
-    return commands().containsKey(type) ? 0 : isolation.runningMax(type);
+    return command(type) != null ? 0 : isolation.runningMax(type);
   }
 
   /** Returns the kind of thread on which a task type runs. */
@@ -211,7 +275,8 @@ public final class TaskRegistry {
   /** Returns how many tasks of a type can run at once, apart from the capacity of the worker. */
   public int runningMax(String type) {
     return switch (find(type)) {
-      case null -> commandFolder == null ? Integer.MAX_VALUE : 0; // its file can have been removed
+      case null ->
+          commandFolders.isEmpty() ? Integer.MAX_VALUE : 0; // its file can have been removed
       case IsolatedTask isolated -> isolated.runningMax();
       case TaskPlugin _ -> Integer.MAX_VALUE;
     };
@@ -219,7 +284,7 @@ public final class TaskRegistry {
 
   /** Returns whether a type is built in, and a user's type with the same name replaces it. */
   public boolean isHideable(String type) {
-    return hideable.contains(type) && !commands().containsKey(type);
+    return hideable.contains(type) && command(type) == null;
   }
 
   /** Returns whether a type runs an executable file. */
@@ -235,6 +300,9 @@ public final class TaskRegistry {
 
   /** Returns what this worker supports for the tasks of a type. */
   public List<WorkerFeature> features(String type) {
+    if (isDetached(type)) {
+      return List.of(WorkerFeature.SECRETS, WorkerFeature.COMMAND, WorkerFeature.DETACHED);
+    }
     if (isCommand(type)) {
       return List.of(WorkerFeature.SECRETS, WorkerFeature.COMMAND);
     }
@@ -245,12 +313,14 @@ public final class TaskRegistry {
 
   /** Returns the parameters that the plugin of a type declares, or null. */
   public @Nullable TaskSignature signature(String type) {
-    return commands().containsKey(type) ? CommandTask.SIGNATURE : signatures.get(type);
+    return command(type) != null ? CommandTask.SIGNATURE : signatures.get(type);
   }
 
   /** Returns all task types, sorted. */
   public List<String> types() {
-    return Stream.concat(plugins.keySet().stream(), commands().keySet().stream())
+    return Stream.concat(
+            plugins.keySet().stream(),
+            commandFolders.stream().flatMap(folder -> folder.tasks().keySet().stream()))
         .distinct()
         .sorted()
         .toList();

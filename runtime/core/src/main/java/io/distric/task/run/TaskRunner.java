@@ -66,7 +66,8 @@ public final class TaskRunner {
 
   /** Returns the kind of thread on which an attempt must run. Reading a secret can block. */
   public TaskThread thread(Assignment assignment) {
-    TaskThread usual = thread(assignment.type());
+    TaskThread usual =
+        registry.hasBegun(assignment) ? TaskThread.PLATFORM : thread(assignment.type());
     return usual == TaskThread.EVENT_LOOP && !assignment.references().isEmpty()
         ? TaskThread.VIRTUAL
         : usual;
@@ -173,7 +174,7 @@ public final class TaskRunner {
   }
 
   /** Returns a failure that compensation undoes. Results show the same error code. */
-  private static Command.FailTask afterEffect(Command.FailTask failed) {
+  public static Command.FailTask afterEffect(Command.FailTask failed) {
     if (TaskError.leavesEffectUnknown(failed.exactCode())) {
       return failed;
     }

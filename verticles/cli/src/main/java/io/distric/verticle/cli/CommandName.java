@@ -47,6 +47,7 @@ import io.distric.verticle.cli.load.EchoCommand;
 import io.distric.verticle.cli.load.LoadCommand;
 import io.distric.verticle.cli.local.LocalClusterCommand;
 import io.distric.verticle.cli.lsp.LspCommand;
+import io.distric.verticle.cli.node.AgentCommand;
 import io.distric.verticle.cli.node.ConfigCommand;
 import io.distric.verticle.cli.node.CoordinatorCommand;
 import io.distric.verticle.cli.node.DevCommand;
@@ -70,6 +71,7 @@ enum CommandName {
   DEV("Run", "run a node with all roles on this machine", DevCommand::new),
   COORDINATOR("Run", "run a coordinator of a cluster", CoordinatorCommand::new),
   WORKER("Run", "run tasks for the coordinators of a cluster", WorkerCommand::line),
+  AGENT("Run", "run the commands of this host for a cluster", AgentCommand::new),
   GOSSIP("Run", "join as a gossip-only member and print membership events", GossipCommand::new),
   RUN("Run", "run a verticle with the launcher of Vert.x", RunCommand::line),
   LOAD("Run", "send messages at a fixed rate and print response times", LoadCommand::new),

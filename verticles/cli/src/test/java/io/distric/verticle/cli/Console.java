@@ -43,7 +43,7 @@ public final class Console {
     throw new IOException("port " + config.ports().gossip() + " is taken");
   }
 
-  private static RunningMember refuse(LoadedConfig loaded) throws IOException {
+  private static RunningMember refuse(LoadedConfig loaded, boolean agent) throws IOException {
     throw new IOException("no coordinator runs");
   }
 

@@ -24,10 +24,8 @@ import io.distric.verticle.process.ResourceSampler;
 import io.distric.verticle.process.SecretAnswer;
 import io.distric.verticle.vertx.Delivery;
 import io.distric.verticle.vertx.Drain;
-import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
-import io.micrometer.core.instrument.Timer;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.eventbus.EventBus;
@@ -40,6 +38,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -69,6 +68,7 @@ public final class ExecuteVerticle extends VerticleBase {
   private final String session;
   private final TaskRegistry registry;
   private final TaskRunner runner;
+  private final @Nullable AgentAttempts agent;
   private final MeterRegistry meters;
 
   /** Decides the minimum number of slots for tasks that only wait, and the memory for inputs. */
@@ -76,7 +76,6 @@ public final class ExecuteVerticle extends VerticleBase {
 
   private final Map<String, String> labels;
   private final InstantSource clock;
-  private final Counter retries;
   private final RunningAttempts attempts = new RunningAttempts(this::reportLogLater);
   private final EndedAttempts ended;
   private final ResourceSampler resources = new ResourceSampler();
@@ -84,7 +83,7 @@ public final class ExecuteVerticle extends VerticleBase {
   /** The highest term of a leader, by partition. */
   private final Map<Integer, Long> terms = new HashMap<>();
 
-  private final Map<String, Timer> timers = new HashMap<>();
+  private final AttemptMeasures measures;
   private ReportSender reports;
   private LiveLogSender liveLogs;
   private Predicate<String> closing = _ -> false;
@@ -119,14 +118,15 @@ public final class ExecuteVerticle extends VerticleBase {
     this.session = session;
     this.registry = registry;
     this.runner = new TaskRunner(registry, config.execute().resultBytesMax(), tracing);
+    this.agent = registry.rootCommands().map(AgentAttempts::new).orElse(null);
     this.meters = meters;
+    this.measures = new AttemptMeasures(meters);
     this.openBytesMax = config.coordinate().openBytesMax();
     this.labels = WorkerHello.withZone(config.execute().labelMap(), config.node().zone());
     this.clock = clock;
     this.instances = config.execute().instances();
     this.ended =
         new EndedAttempts(config.coordinate().leaseDuration().toNanos(), System.nanoTime());
-    this.retries = meters.counter(Metrics.TASK_RETRIES);
   }
 
   /**
@@ -139,11 +139,19 @@ public final class ExecuteVerticle extends VerticleBase {
     closing = typeIsClosing;
   }
 
+  /** Returns the number of running attempts that a stop would interrupt. Any thread. */
+  public int attached() {
+    return attempts.attached();
+  }
+
   @Override
   public Future<?> start() {
     long timeout = 2 * config.coordinate().proposalTimeout().toMillis();
     reports =
         new ReportSender(vertx, worker, session, timeout, () -> ended.extend(System.nanoTime()));
+    if (agent != null) {
+      reports.whenStored(report -> agent.onStored(report, attempts));
+    }
     liveLogs = new LiveLogSender(vertx, context, session, attempts, reports::isRecovering);
     Gauge.builder(Metrics.TASKS_RUNNING, attempts, RunningAttempts::size).register(meters);
     Gauge.builder(Metrics.TASKS_STUCK, attempts, RunningAttempts::stuck).register(meters);
@@ -264,8 +272,14 @@ public final class ExecuteVerticle extends VerticleBase {
   /** Confirms the end of an attempt at once, or when its thread has returned. */
   private void awaitEnd(int partition, AttemptId attempt) {
     ended.add(attempt.task(), attempt.attempt(), System.nanoTime());
-    if (!attempts.await(attempt)) {
-      reports.add(partition, new Command.ConfirmEnd(attempt.task(), attempt.attempt()));
+    if (attempts.await(attempt)) {
+      return;
+    }
+    Command end = new Command.ConfirmEnd(attempt.task(), attempt.attempt());
+    if (agent == null) {
+      reports.add(partition, end);
+    } else {
+      agent.stop(attempt, context, () -> reports.add(partition, end));
     }
   }
 
@@ -316,19 +330,18 @@ public final class ExecuteVerticle extends VerticleBase {
     if (attempts.contains(assignment) || ended.contains(assignment.task(), assignment.attempt())) {
       return;
     }
-    if (!hasSlot(assignment)) {
+    boolean begun = registry.hasBegun(assignment);
+    if (!begun && !hasSlot(assignment)) {
       release(
           assignment,
           draining ? "the worker stops" : "no free slot for '" + assignment.type() + "'");
       return;
     }
-    if (!attempts.hasRoomFor(assignment, this::inputBytesMax)) {
+    if (!begun && !attempts.hasRoomFor(assignment, this::inputBytesMax)) {
       release(assignment, "the inputs of the running tasks fill the memory of the worker");
       return;
     }
-    if (assignment.attempt() > 1) {
-      retries.increment();
-    }
+    measures.started(assignment);
     long timeLeft = TimeUnit.MILLISECONDS.toNanos(assignment.deadline() - clock.millis());
     RunningAttempts.Attempt attempt =
         new RunningAttempts.Attempt(assignment, System.nanoTime() + timeLeft);
@@ -337,6 +350,7 @@ public final class ExecuteVerticle extends VerticleBase {
       finish(attempt, runner.run(assignment));
       return;
     }
+    attempt.setDetached(begun || registry.isDetached(assignment.type()));
     attempts.add(attempt);
     liveLogs.watch(attempt);
     watchTimeLimits();
@@ -386,7 +400,10 @@ public final class ExecuteVerticle extends VerticleBase {
   }
 
   private void runOnOwnThread(RunningAttempts.Attempt attempt) {
-    Command report = runner.run(attempt.assignment(), attempt.log());
+    Command report =
+        agent == null
+            ? runner.run(attempt.assignment(), attempt.log())
+            : agent.run(attempt, runner);
     context.runOnContext(event -> onReturned(attempt, report));
   }
 
@@ -419,22 +436,7 @@ public final class ExecuteVerticle extends VerticleBase {
   private void finish(RunningAttempts.Attempt attempt, Command report) {
     Assignment assignment = attempt.assignment();
     ended.add(assignment.task(), assignment.attempt(), System.nanoTime());
-    boolean completed = report instanceof Command.CompleteTask;
-    String status = completed ? "completed" : "failed";
-    timers
-        .computeIfAbsent(assignment.type() + ' ' + status, key -> timer(assignment.type(), status))
-        .record(System.nanoTime() - attempt.startNanos(), TimeUnit.NANOSECONDS);
-    if (attempt.span().isEnabled()) {
-      attempt
-          .span()
-          .close(
-              assignment.instance().toString(),
-              assignment.task().toString(),
-              assignment.step(),
-              assignment.type(),
-              assignment.attempt(),
-              completed);
-    }
+    measures.ended(attempt, report instanceof Command.CompleteTask);
     attempt.reported();
     reports.add(assignment.partition(), report);
   }
@@ -463,9 +465,5 @@ public final class ExecuteVerticle extends VerticleBase {
                     .withLog(log));
           }
         });
-  }
-
-  private Timer timer(String type, String status) {
-    return meters.timer(Metrics.TASK_DURATION, Metrics.TYPE, type, Metrics.STATUS, status);
   }
 }

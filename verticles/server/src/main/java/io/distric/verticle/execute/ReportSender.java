@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /**
  * Sends task results to the partitions of the tasks, and repeats them until they are in the log.
@@ -44,6 +45,7 @@ final class ReportSender {
   /** Why the waiting batches return tasks; empty if they return none. */
   private String releaseReason = "";
 
+  private Consumer<Command> storedListener = _ -> {};
   private boolean sendScheduled;
   private int unacknowledged;
 
@@ -64,6 +66,11 @@ final class ReportSender {
             (millis, task) -> vertx.setTimer(millis, timer -> task.run()),
             this::request,
             this::sendWaiting);
+  }
+
+  /** Sets a listener for each report that a coordinator has stored. */
+  void whenStored(Consumer<Command> listener) {
+    storedListener = listener;
   }
 
   /** Number of results that no coordinator has confirmed yet. */
@@ -156,6 +163,7 @@ final class ReportSender {
   private void onStored(ReportBatch batch) {
     unacknowledged -= batch.reports().size();
     for (Command report : batch.reports()) {
+      storedListener.accept(report);
       if (report instanceof Command.ConfirmEnd end) {
         unstoredEnds.remove(new AttemptId(end.task(), end.attempt()));
       }

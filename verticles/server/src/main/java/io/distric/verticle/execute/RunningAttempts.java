@@ -52,6 +52,7 @@ final class RunningAttempts {
   private final Map<String, Integer> byType = new HashMap<>();
   private final Map<String, Integer> isolatedByType = new HashMap<>();
   private final AtomicInteger stuck = new AtomicInteger();
+  private final AtomicInteger attached = new AtomicInteger();
   private final Consumer<Attempt> onAbandoned;
   private long longInputBytes;
 
@@ -81,6 +82,7 @@ final class RunningAttempts {
     private boolean abandoned;
     private boolean reported;
     private boolean awaited;
+    private boolean detached;
     private long interruptedNanos;
 
     /**
@@ -129,6 +131,11 @@ final class RunningAttempts {
       return log;
     }
 
+    /** Records that the attempt outlives the worker, which so never hands it back. */
+    void setDetached(boolean outlives) {
+      detached = outlives;
+    }
+
     void runsOn(Thread runner) {
       thread = runner;
     }
@@ -136,6 +143,11 @@ final class RunningAttempts {
 
   int size() {
     return running.size();
+  }
+
+  /** Number of running attempts that would end with the worker. Any thread. */
+  int attached() {
+    return attached.get();
   }
 
   /** Number of running attempts of a task type. */
@@ -180,7 +192,7 @@ final class RunningAttempts {
   }
 
   /** Returns an attempt whose thread has not returned. */
-  private @Nullable Attempt find(AttemptId id) {
+  @Nullable Attempt find(AttemptId id) {
     Attempt attempt = running.get(id.task());
     return attempt != null && attempt.assignment.attempt() == id.attempt()
         ? attempt
@@ -194,7 +206,7 @@ final class RunningAttempts {
       abandon(older);
       uncount(older);
     }
-    count(attempt.assignment, 1);
+    count(attempt, 1);
     byDeadline.add(attempt);
   }
 
@@ -214,13 +226,15 @@ final class RunningAttempts {
 
   private void uncount(Attempt attempt) {
     byDeadline.remove(attempt);
-    count(attempt.assignment, -1);
+    count(attempt, -1);
     if (attempt.stuck) {
       stuck.decrementAndGet();
     }
   }
 
-  private void count(Assignment assignment, int change) {
+  private void count(Attempt attempt, int change) {
+    Assignment assignment = attempt.assignment;
+    attached.addAndGet(attempt.detached ? 0 : change);
     byType.merge(assignment.type(), change, Integer::sum);
     if (assignment.input().length > SHORT_INPUT_BYTES) {
       longInputBytes += change * ValueBudget.sizeOf(assignment.input(), 0);
@@ -319,7 +333,7 @@ final class RunningAttempts {
     }
   }
 
-  /** Interrupts and removes all attempts. Their results are not reported. */
+  /** Interrupts and removes all attempts that are not detached. Their results are not reported. */
   List<Assignment> removeAll() {
     return removeIf(attempt -> true);
   }
@@ -339,7 +353,8 @@ final class RunningAttempts {
   }
 
   private List<Assignment> removeIf(Predicate<Attempt> condition) {
-    List<Attempt> removed = running.values().stream().filter(condition).toList();
+    List<Attempt> removed =
+        running.values().stream().filter(it -> !it.detached).filter(condition).toList();
     for (Attempt attempt : removed) {
       interrupt(attempt);
       removeRunning(attempt);

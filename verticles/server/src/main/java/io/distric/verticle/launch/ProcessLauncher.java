@@ -10,6 +10,7 @@ import io.distric.verticle.node.RunningMember;
 import io.distric.verticle.node.RunningNode;
 import io.distric.verticle.process.ProcessSettings;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -43,10 +44,12 @@ public record ProcessLauncher(Consumer<RunningNode> onWaiting) implements NodeLa
     return GossipOnlyMember.start(config, plan, lines);
   }
 
-  /** Starts a worker. */
-  public static RunningMember work(LoadedConfig loaded)
+  /** Starts a worker, or the agent of this host. */
+  public static RunningMember work(LoadedConfig loaded, boolean agent)
       throws ConfigException, IOException, InterruptedException {
     ProcessSettings.apply(loaded.config().telemetry());
-    return WorkerNode.start(loaded, List.of());
+    return agent
+        ? WorkerNode.startAgent(loaded, Path.of("/"))
+        : WorkerNode.start(loaded, List.of());
   }
 }

@@ -14,6 +14,7 @@ import io.distric.protocol.WorkerHello;
 import io.distric.security.NodeTls;
 import io.distric.source.SourcePackage;
 import io.distric.task.api.TaskPlugin;
+import io.distric.task.command.RootCommands;
 import io.distric.task.run.TaskRegistry;
 import io.distric.telemetry.Health;
 import io.distric.telemetry.Metrics;
@@ -32,12 +33,13 @@ import io.distric.verticle.monitoring.WorkerMonitoring;
 import io.distric.verticle.node.ProductVersion;
 import io.distric.verticle.node.RunningMember;
 import io.distric.verticle.process.Exemplars;
+import io.distric.verticle.process.IdleHeap;
 import io.distric.verticle.process.OpenResources;
 import io.distric.verticle.vertx.Delivery;
 import io.distric.verticle.vertx.EventLoops;
-import io.micrometer.core.instrument.Gauge;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -90,11 +92,30 @@ public final class WorkerNode implements RunningMember {
       LoadedConfig loaded, List<TaskPlugin> more, BooleanSupplier closing)
       throws ConfigException, IOException, InterruptedException {
     requireValid(loaded);
+    List<String> types = more.stream().map(TaskPlugin::name).toList();
+    return open(
+        loaded,
+        TaskRegistry.load(loaded.config(), more),
+        type -> closing.getAsBoolean() && types.contains(type));
+  }
+
+  /**
+   * Starts the agent of a host. Returns when it is connected to a coordinator.
+   *
+   * @param top the root of the file system, for root commands
+   */
+  public static WorkerNode startAgent(LoadedConfig loaded, Path top)
+      throws ConfigException, IOException, InterruptedException {
+    AgentSettings.requireValid(loaded);
+    requireValid(loaded);
+    return open(loaded, TaskRegistry.ofAgent(loaded.config(), new RootCommands(top)), _ -> false);
+  }
+
+  private static WorkerNode open(LoadedConfig loaded, TaskRegistry tasks, Predicate<String> closing)
+      throws IOException, InterruptedException {
     WorkerNode worker = new WorkerNode(loaded.config().tracing());
     try {
-      TaskRegistry tasks = TaskRegistry.load(loaded.config(), more);
-      List<String> types = more.stream().map(TaskPlugin::name).toList();
-      worker.run(loaded, tasks, type -> closing.getAsBoolean() && types.contains(type));
+      worker.run(loaded, tasks, closing);
       return worker;
     } catch (IOException | InterruptedException | RuntimeException | Error failed) {
       worker.stop();
@@ -159,7 +180,8 @@ public final class WorkerNode implements RunningMember {
     DataFolder folder = openFolder(loaded);
     String id = id(config, folder);
     tasks.problems().forEach(LOG::warn);
-    tasks.addSenders(SourcePackage.senders(config));
+    boolean agent = tasks.rootCommands().isPresent();
+    tasks.addSenders(agent ? List.of() : SourcePackage.senders(config));
     resources.add("connections of tasks", tasks::closeSenders);
     tasks.followCommands(resources::add);
     EventLoops loops = EventLoops.start(config.node().eventLoops(), config.http().connectionsMax());
@@ -188,8 +210,12 @@ public final class WorkerNode implements RunningMember {
         new ExecuteVerticle(config, id, session, tasks, registry, InstantSource.system(), tracing);
     execute.giveBackFailuresIf(closing);
     resources.add("task execution", loops.deploy(execute));
+    if (agent) {
+      IdleHeap.shrink(
+          new Jobs(resources::add), () -> registry.get(Metrics.TASKS_RUNNING).gauge().value() == 0);
+    }
     awaitConnection(link);
-    LOG.info("Worker {} is ready", id);
+    LOG.info("{} {} is ready", agent ? "Agent" : "Worker", id);
     if (folder != null) {
       resources.add("node.json", folder::deleteNodeFile);
       folder.writeNodeFile(
@@ -198,19 +224,19 @@ public final class WorkerNode implements RunningMember {
               .listen("gossip", gossip)
               .json(folder.dir()));
     }
-    resources.add("running tasks", () -> letTasksFinish(loops, config.execute().grace()));
+    resources.add("running tasks", () -> letTasksFinish(loops, execute, config.execute().grace()));
     var _ = link.denied().thenAccept(this::stopAsDenied);
   }
 
-  private void letTasksFinish(EventLoops loops, Duration grace) throws InterruptedException {
+  private void letTasksFinish(EventLoops loops, ExecuteVerticle execute, Duration grace)
+      throws InterruptedException {
     if (grace.isZero() || denial != null) {
       return;
     }
     LOG.info("The worker takes no more tasks, and lets the running ones finish (execute.grace)");
     loops.vertx().eventBus().publish(Addresses.DRAIN, "", Delivery.LOCAL);
-    Gauge running = registry.get(Metrics.TASKS_RUNNING).gauge();
     long start = System.nanoTime();
-    while (running.value() > 0 && System.nanoTime() - start < grace.toNanos()) {
+    while (execute.attached() > 0 && System.nanoTime() - start < grace.toNanos()) {
       TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
     }
   }

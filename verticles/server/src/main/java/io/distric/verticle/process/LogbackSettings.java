@@ -14,7 +14,9 @@ import ch.qos.logback.core.ConsoleAppender;
 import ch.qos.logback.core.encoder.Encoder;
 import ch.qos.logback.core.encoder.LayoutWrappingEncoder;
 import ch.qos.logback.core.spi.ContextAwareBase;
+import io.distric.config.SecretsConfig;
 import io.distric.config.TelemetryConfig;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.slf4j.Logger;
@@ -83,6 +85,9 @@ public final class LogbackSettings extends ContextAwareBase implements Configura
     context.reset();
     boolean json = config.logFormat().equals("json");
     QueueAppender appender = new QueueAppender(queue, json ? json(context) : text(context), !json);
+    appender.setJournal(
+        config.logFile().isEmpty()
+            && JournalPriority.isJournal(Path.of("/proc/self/fd/2"), SecretsConfig.variables()));
     appender.setContext(context);
     appender.addFilter(new StopWarningFilter());
     appender.start();

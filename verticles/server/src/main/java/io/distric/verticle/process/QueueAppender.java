@@ -11,6 +11,7 @@ final class QueueAppender extends UnsynchronizedAppenderBase<ILoggingEvent> {
   private final LogQueue queue;
   private final Encoder<ILoggingEvent> encoder;
   private final boolean escaped;
+  private boolean journal;
 
   /**
    * Creates an appender that has to be started.
@@ -24,10 +25,16 @@ final class QueueAppender extends UnsynchronizedAppenderBase<ILoggingEvent> {
     this.escaped = escaped;
   }
 
+  /** Adds priorities for the journal of systemd. Call it before the start. */
+  void setJournal(boolean toJournal) {
+    journal = toJournal;
+  }
+
   @Override
   protected void append(ILoggingEvent event) {
     byte[] line = encoder.encode(new ShortEvent(event, escaped));
-    queue.add(escaped ? line : withPlainSlashes(line));
+    byte[] plain = escaped ? line : withPlainSlashes(line);
+    queue.add(journal ? JournalPriority.addTo(plain, event) : plain);
   }
 
   /** Logback writes a backslash before each slash in JSON, so that paths are hard to search for. */

@@ -76,7 +76,7 @@ final class TrainingCluster {
         start.get();
       }
     }
-    workers.add(session.workers().launch(load(nodes.getLast(), more)));
+    workers.add(session.workers().launch(load(nodes.getLast(), more), false));
     return List.copyOf(coordinators);
   }
 

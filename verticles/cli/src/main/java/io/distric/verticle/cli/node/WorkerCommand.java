@@ -56,6 +56,6 @@ public final class WorkerCommand implements CliCommand {
       flags.put("cluster.namespace", namespace.strip());
     }
     LoadedConfig loaded = set.load(config, flags, Map.of());
-    return Nodes.runMember(() -> session.workers().launch(loaded));
+    return Nodes.runMember(() -> session.workers().launch(loaded, false));
   }
 }

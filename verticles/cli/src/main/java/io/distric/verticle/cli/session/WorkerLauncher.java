@@ -13,11 +13,12 @@ public interface WorkerLauncher {
    * coordinator.
    *
    * @param loaded its configuration
+   * @param agent whether it is the agent of a host, which runs only commands
    * @return the worker, which the caller stops
    * @throws ConfigException if a worker cannot use the configuration
    * @throws IOException if it cannot start; the message is for the operator
    * @throws InterruptedException if the thread was interrupted
    */
-  RunningMember launch(LoadedConfig loaded)
+  RunningMember launch(LoadedConfig loaded, boolean agent)
       throws ConfigException, IOException, InterruptedException;
 }
