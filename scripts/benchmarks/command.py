@@ -14,7 +14,7 @@ from contextlib import suppress
 
 from benchmarks import ROOT, BenchmarkError, pages, results
 from benchmarks.goals import GOALS
-from benchmarks.parts import GROUPS, PARTS, USUAL, availability
+from benchmarks.parts import GROUPS, PARTS, USUAL, agent, availability
 from benchmarks.product import Product
 from benchmarks.run import LONG_FACTOR, Options, Part, Run
 
@@ -23,7 +23,7 @@ WITH_BASELINE = {"messages", "workflows", "commands"}
 DESCRIPTION = """\
 Measures DistriC on this machine, and writes the figures into README.md and
 docs/internals/benchmarks.md.
-Without a name, all parts except availability run, which takes about 100 minutes.
+Without a name, all parts except agent and availability run, which takes about 100 minutes.
 Exits with 1 if a part fails or a goal is missed; the other parts still run.
 
 Run it on a quiet machine with Linux, Maven and Node.js. Logs are in target/benchmark,
@@ -73,7 +73,7 @@ def parse() -> argparse.Namespace:
     add("--prepare", action="store_true", help="only build and install what the parts need")
     add("--write-only", action="store_true", help="only write the saved figures into the documents")
     add = parser.add_argument_group("availability").add_argument
-    add("--minutes", type=positive, help="duration; default: 60, or 3 with --quick")
+    add("--minutes", type=positive, help="also for agent; default: 60, or 3 with --quick")
     add("--fault-every", type=positive, metavar="SECONDS", help="default: 180, or 30 with --quick")
     add("--rate", type=positive, default=100, help="requests per second; default: 100")
     add("--seed", type=int, default=random.randrange(1_000_000), help="default: a random one")
@@ -88,6 +88,8 @@ def parse() -> argparse.Namespace:
 
 def arguments_of(part: Part, options: Options) -> str:
     words = ["--long"] if options.long else []
+    if part is agent.PART:
+        words.append(f"--minutes {options.minutes:g}")
     if part is availability.PART:
         words += f"--minutes {options.minutes:g}", f"--fault-every {options.fault_every:g}"
         words += f"--rate {options.rate:g}", f"--seed {options.seed}"

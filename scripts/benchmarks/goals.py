@@ -148,6 +148,13 @@ GOALS = (
         lambda it: it["node_start"].median <= 20,
     ),
     Goal(
+        "agent",
+        "resident memory of an idle agent, and its share of a core",
+        "{agent_idle}, {agent_cpu}",
+        "at most 128 MiB and 0.5 %",
+        lambda it: it["agent_idle"].median <= 128 and it["agent_cpu"].median <= 0.5,
+    ),
+    Goal(
         "lost-worker",
         "cost of a lost worker with 1 million waiting instances, compared with 10 000",
         "{ratio} times",

@@ -120,6 +120,12 @@ class Process:
         # The clock of another process, as clock_getcpuclockid(3) returns it.
         return sum(time.clock_gettime(~pid << 3 | 2) for pid in _family(self.pid))
 
+    def resident_mebibytes(self) -> float:
+        """Returns the resident memory of the process and its children, with shared pages."""
+        self.require_running()
+        pages = (Path(f"/proc/{pid}/statm").read_text().split()[1] for pid in _family(self.pid))
+        return sum(map(int, pages)) * os.sysconf("SC_PAGE_SIZE") / 2**20
+
     def count(self, entries: str) -> int:
         """Counts the threads (`task`) or the file descriptors (`fd`)."""
         return len(os.listdir(f"/proc/{self.pid}/{entries}"))

@@ -1,6 +1,7 @@
 """The parts, in the order in which they run. Those with goals come first."""
 
 from benchmarks.parts import (
+    agent,
     availability,
     backups,
     cluster_decisions,
@@ -54,6 +55,6 @@ USUAL = (
     backups.PART,
     erasure.PART,
 )
-PARTS = {part.name: part for part in (*USUAL, availability.PART)}
+PARTS = {part.name: part for part in (*USUAL, agent.PART, availability.PART)}
 GROUPS = {"overload": OVERLOAD}
 """Names for several parts."""
