@@ -201,6 +201,9 @@ SHARDS = [
     Shard("hosts", "packages", "scripts/hosts-test --jar verticles/target/distric.jar",
           f"{OF_CLIENTS} scripts/hosts scripts/hosts-test",
           "linux root dpkg-deb host-programs python build"),
+    Shard("agent", "packages", "scripts/agent-test --jar verticles/target/distric.jar",
+          f"{JAR} {NO_CONSOLE} deploy docs/operate/agents.md docs/recipes/reboot.md"
+          " scripts/hosts scripts/agent-test", "linux root dpkg-deb systemd-image python build"),
 
     # Optional: tests at full length. Some take hours.
     java("language-long", "long", "rule-dsl", LONG, OF_LANGUAGE),
