@@ -49,7 +49,7 @@ class Instance:
 
     def task(self) -> Any:
         """Returns its first task, with the log."""
-        return request("GET", f"/tasks/{self.get()['tasks'][0]['id']}")
+        return request("GET", f"/tasks/{self.get()['tasks'][0]['task_instance_id']}")
 
     def cancel(self) -> None:
         request("POST", f"/instances/{self.id}/cancel", "{}")

@@ -75,6 +75,8 @@ def up() -> None:
         _ip(machine, "link set eth0 up")
         _ip(machine, "link set lo up")
         machine.write("/etc/hosts", f"127.0.0.1 localhost\n{names}")
+        # Without a server in this file, Netty would choose a public one.
+        machine.write("/etc/resolv.conf", "nameserver 127.0.0.1\n")
 
 
 def down() -> None:
