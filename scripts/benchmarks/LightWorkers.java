@@ -11,6 +11,8 @@ import io.vertx.core.VertxOptions;
 import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpVersion;
 import io.vertx.core.http.PoolOptions;
+import io.vertx.core.net.PemKeyCertOptions;
+import io.vertx.core.net.PemTrustOptions;
 import io.vertx.core.net.SocketAddress;
 import io.vertx.grpc.client.GrpcClient;
 import io.vertx.grpc.client.GrpcClientRequest;
@@ -19,8 +21,10 @@ import io.vertx.grpc.common.GrpcMessageDecoder;
 import io.vertx.grpc.common.GrpcMessageEncoder;
 import io.vertx.grpc.common.ServiceMethod;
 import io.vertx.grpc.common.ServiceName;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 
@@ -30,6 +34,9 @@ import java.util.UUID;
  *
  * <p>With {@code -Dfleet=true}, each has its name as the label {@code host}, and also completes
  * tasks of the type {@code fleet.quick} at once.
+ *
+ * <p>With {@code -Dhosts=FOLDER}, each is an agent with its certificate in this folder of a
+ * cluster, and completes {@code host.uptime} at once.
  *
  * <p>Prints a line every 50 ms: wall clock in milliseconds, open streams, and assigned tasks.
  * Arguments: prefix of the names, number of workers, slots of each, gRPC addresses of the
@@ -44,10 +51,13 @@ public final class LightWorkers {
           GrpcMessageEncoder.encoder(),
           GrpcMessageDecoder.decoder(CoordinatorMessage.getDefaultInstance()));
 
-  /** Time between the starts of two workers. */
-  private static final long START_MILLIS = 2;
+  /** Time between the starts of two workers. A TLS handshake needs longer. */
+  private static final long START_MILLIS = System.getProperty("hosts", "").isEmpty() ? 2 : 40;
 
   private static final String QUICK = "fleet.quick";
+  private static final String UPTIME = "host.uptime";
+  private static final String UP = "{\"exit_code\":0,\"stdout\":\"up 3 days\",\"stderr\":\"\"}";
+  private static final String HOSTS = System.getProperty("hosts", "");
   private static final long HEARTBEAT_MILLIS = 1000;
   private static final long RETRY_MILLIS = 200;
   private static final long PRINT_MILLIS = 50;
@@ -55,6 +65,7 @@ public final class LightWorkers {
   private final Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1));
   private final GrpcClient client;
   private final Set<ByteString> tasks = new HashSet<>();
+  private final Map<String, GrpcClient> agents = new HashMap<>();
   private int open;
   private int completed;
 
@@ -107,12 +118,29 @@ public final class LightWorkers {
           .putLabels("host", name)
           .addTaskTypes(TaskType.newBuilder().setName(QUICK).setSlots(slots));
     }
+    if (!HOSTS.isEmpty()) {
+      offer.setTaskTypes(0, TaskType.newBuilder().setName(UPTIME).setSlots(slots));
+      agents.put(name, clientOf(HOSTS + "/" + name));
+    }
     WorkerMessage hello = WorkerMessage.newBuilder().setHello(offer).build();
     for (String address : addresses) {
       String[] parts = address.split(":");
       new Stream(SocketAddress.inetSocketAddress(Integer.parseInt(parts[1]), parts[0]), hello)
           .connect();
     }
+  }
+
+  private GrpcClient clientOf(String folder) {
+    PemKeyCertOptions own =
+        new PemKeyCertOptions().setKeyPath(folder + "/node.key").setCertPath(folder + "/node.pem");
+    return GrpcClient.client(
+        vertx,
+        new HttpClientOptions()
+            .setProtocolVersion(HttpVersion.HTTP_2)
+            .setSsl(true)
+            .setUseAlpn(true)
+            .setTrustOptions(new PemTrustOptions().addCertPath(folder + "/authorities.pem"))
+            .setKeyCertOptions(own));
   }
 
   /** The stream of a worker to a coordinator. Opens again when it breaks. */
@@ -129,7 +157,8 @@ public final class LightWorkers {
     }
 
     void connect() {
-      client.request(address, CONNECT).onSuccess(this::begin).onFailure(failure -> retry());
+      GrpcClient own = agents.getOrDefault(hello.getHello().getWorker(), client);
+      own.request(address, CONNECT).onSuccess(this::begin).onFailure(failure -> retry());
     }
 
     private void begin(GrpcClientRequest<WorkerMessage, CoordinatorMessage> request) {
@@ -159,12 +188,13 @@ public final class LightWorkers {
       Reports.Builder reports =
           Reports.newBuilder().setPartition(message.getAssignments().getPartition());
       for (Assignment assignment : message.getAssignments().getStartList()) {
-        if (assignment.getType().equals(QUICK)) {
+        boolean isCommand = assignment.getType().equals(UPTIME);
+        if (isCommand || assignment.getType().equals(QUICK)) {
           reports.addReports(
               Report.newBuilder()
                   .setTask(assignment.getTask())
                   .setAttempt(assignment.getAttempt())
-                  .setCompleted(ByteString.copyFromUtf8("{}")));
+                  .setCompleted(ByteString.copyFromUtf8(isCommand ? UP : "{}")));
         } else {
           tasks.add(assignment.getTask());
         }

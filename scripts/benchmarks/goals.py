@@ -155,6 +155,13 @@ GOALS = (
         lambda it: it["agent_idle"].median <= 128 and it["agent_cpu"].median <= 0.5,
     ),
     Goal(
+        "task-run",
+        "time of `distric task run` for 1 000 hosts",
+        "{later}",
+        "at most 5 s",
+        lambda it: it["later"].median <= 5,
+    ),
+    Goal(
         "lost-worker",
         "cost of a lost worker with 1 million waiting instances, compared with 10 000",
         "{ratio} times",

@@ -34,15 +34,21 @@ class LightWorkers(Process):
     """A process with many workers that accept tasks and never end them."""
 
     def __init__(
-        self, run: Run, cluster: Cluster, count: int, slots: int, in_fleet: bool = False
+        self,
+        run: Run,
+        cluster: Cluster,
+        count: int,
+        slots: int,
+        in_fleet: bool = False,
+        hosts: "Path | None" = None,
     ) -> None:
         log = run.new_log("workers")
         addresses = [node.grpc_address for node in cluster.coordinators]
-        arguments = f"{log.stem}-", str(count), str(slots), *addresses
-        options = *JVM_OPTIONS, f"-Dfleet={in_fleet}"
+        self.prefix = "web" if hosts else f"{log.stem}-"
+        arguments = self.prefix, str(count), str(slots), *addresses
+        options = *JVM_OPTIONS, f"-Dfleet={in_fleet}", f"-Dhosts={hosts or ''}"
         command = java.command(prepare(run.options), *options, "LightWorkers", *arguments)
         super().__init__(command, log)
-        self.prefix = f"{log.stem}-"
         self.first_name = f"{self.prefix}0"
         self._all_streams = count * len(addresses)
 

@@ -640,6 +640,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/host-runs": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Runs a command on the agents with some labels */
+        post: operations["runCommand"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/tasks/{id}/release": {
         parameters: {
             query?: never;
@@ -1786,6 +1803,23 @@ export interface paths {
         put?: never;
         /** Raises the engine level of the data to that of the release that all coordinators run; older releases cannot open the data after that */
         post: operations["finishUpgrade"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/cluster/revocations": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Revokes the certificates of hosts or workers; newer certificates with these names are valid */
+        post: operations["revokeCertificates"];
         delete?: never;
         options?: never;
         head?: never;
@@ -4004,6 +4038,17 @@ export interface components {
         WorkerList: {
             workers: components["schemas"]["Worker"][];
         };
+        Revocation: {
+            /** @description name in the certificates */
+            certificate: string;
+            /**
+             * Format: date-time
+             * @description certificates that were issued until this time are invalid
+             */
+            issued_until: string;
+            /** @description whether the coordinator knows the name as that of an agent */
+            agent: boolean;
+        };
         Worker: {
             /** @description node id */
             worker: string;
@@ -4011,6 +4056,10 @@ export interface components {
             host_name?: string;
             /** @description version of DistriC or of its library, as the worker reports it; empty if it reports none */
             version?: string;
+            /** @description name in the certificate with which it has connected; absent without TLS */
+            certificate?: string;
+            /** @description whether this certificate fixes its name, labels and task types */
+            agent?: boolean;
             /** @description null if the worker cannot be scaled */
             instances: number | null;
             /** @description tasks of each type that the worker runs at once */
@@ -4133,6 +4182,24 @@ export interface components {
              * @description only if this very instance was paused
              */
             paused_at?: string;
+        };
+        HostRun: {
+            /**
+             * Format: uuid
+             * @description null in a dry run, or if no host can run the command
+             */
+            workflow_instance_id: string | null;
+            /** @description the event stream has the results after this cursor */
+            cursor: string;
+            /**
+             * Format: int32
+             * @description the hosts run in waves of this size; the step hosts[N].run belongs to host N of the current wave
+             */
+            wave_size: number;
+            /** @description the hosts that get the command */
+            hosts: string[];
+            absent: string[];
+            without_command: string[];
         };
         ReleasedTask: {
             /** @description place of the change in the log */
@@ -5995,6 +6062,55 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Task"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    runCommand: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": {
+                    /** @description its task type */
+                    command: string;
+                    /** @description a host must have all of them */
+                    labels: {
+                        [key: string]: string;
+                    };
+                    parameters?: {
+                        [key: string]: unknown;
+                    };
+                    /**
+                     * Format: int32
+                     * @description hosts at once, 1 to 1000; default: 1000, or 1 with max_failures
+                     */
+                    parallel?: number;
+                    /**
+                     * Format: int32
+                     * @description no further wave starts after this number of failed hosts
+                     */
+                    max_failures?: number;
+                    /** @description time limit on each host; default: 5m */
+                    timeout?: string;
+                    /** @description only list the hosts */
+                    dry_run?: boolean;
+                };
+            };
+        };
+        responses: {
+            /** @description The hosts, and the instance that has started */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["HostRun"];
                 };
             };
             default: components["responses"]["Problem"];
@@ -8350,6 +8466,38 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["ClusterStatus"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    revokeCertificates: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": {
+                    /** @description 1 to 100 names, as the field certificate of a worker has them */
+                    names: string[];
+                    /** @description also revokes names that this coordinator has not seen */
+                    force?: boolean;
+                };
+            };
+        };
+        responses: {
+            /** @description The revocations */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        revoked: components["schemas"]["Revocation"][];
+                    };
                 };
             };
             default: components["responses"]["Problem"];

@@ -93,6 +93,11 @@ public record Entry(
    */
   public record Definition(String workflow, long version, byte[] source) {
 
+    /**
+     * The versions from here on are not in the catalog: they belong to {@code distric task run}.
+     */
+    public static final long HOST_RUN_VERSION_MIN = 1L << 48;
+
     /** Begins a first line with the level of a meaning. */
     private static final String MEANING = "meaning ";
 

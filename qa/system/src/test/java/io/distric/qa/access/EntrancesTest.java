@@ -144,7 +144,7 @@ final class EntrancesTest {
           tryMessage addCoordinator removeCoordinator transferLeader drainCoordinator scaleWorker
           pauseTaskType resumeTaskType pauseConnection resumeConnection pauseSchedule resumeSchedule
           pauseWorkflow resumeWorkflow pauseInstance
-          releaseTask previewRetry
+          releaseTask previewRetry runCommand
           limitTasks removeTaskLimit finishUpgrade releaseCluster createWebhook deleteWebhook createToken
           revokeToken revokeCertificates createTicket Subscribe openStream advanceClock
           createNamespace placeNamespace limitNamespace recoverNamespace deleteNamespace

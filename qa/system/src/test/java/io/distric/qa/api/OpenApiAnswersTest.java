@@ -196,12 +196,14 @@ final class OpenApiAnswersTest {
       """;
 
   /**
-   * {@code HangingAttemptsTest} compares the response of the first one, {@code TestClockTest} that
-   * of the last one, and {@code AccessTest} those of the others, which need keys.
+   * {@code HangingAttemptsTest} compares the response of the first one, {@code HostRunTest} that of
+   * the second, {@code TestClockTest} that of the last one, and {@code AccessTest} those of the
+   * others, which need keys.
    */
   private static final List<String> CHECKED_ELSEWHERE =
       List.of(
           "post /api/v1/tasks/{id}/release",
+          "post /api/v1/host-runs",
           "get /api/v1/proposals/{id}",
           "post /api/v1/proposals/{id}/reject",
           "post /api/v1/proposals/{id}/withdraw",

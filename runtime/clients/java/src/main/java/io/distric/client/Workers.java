@@ -1,10 +1,12 @@
 package io.distric.client;
 
+import io.distric.client.model.HostRun;
 import io.distric.client.model.SecretReport;
 import io.distric.client.model.Task;
 import io.distric.client.model.TaskLimit;
 import io.distric.client.model.TaskType;
 import io.distric.client.model.Worker;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -51,6 +53,18 @@ public final class Workers {
   /** Lets the attempts of a task that hang count for no limit any longer. Does not stop them. */
   public Task.Released release(String task) {
     return transport.call(Request.post("/tasks/{}/release", task), Task.Released::new);
+  }
+
+  /**
+   * Starts a command on the agents with some labels. It is not repeated if its outcome is unknown.
+   *
+   * @param options further fields of {@code POST /api/v1/host-runs}, such as {@code parameters}
+   */
+  public HostRun run(String command, Map<String, String> labels, Map<String, Object> options) {
+    Map<String, Object> body = new LinkedHashMap<>(options);
+    body.put("command", command);
+    body.put("labels", labels);
+    return transport.call(Request.post("/host-runs").json(body), HostRun::new);
   }
 
   /** Asks the coordinator and its workers whether they have the secrets of the catalog. */

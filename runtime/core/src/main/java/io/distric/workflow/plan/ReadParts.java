@@ -17,6 +17,11 @@ public record ReadParts(List<List<Segment>> paths) {
 
   static final ReadParts NONE = new ReadParts(List.of());
 
+  /** The parts of its loop that {@code distric task run} reads. Its events have the outputs. */
+  public static final ReadParts EXIT_CODES =
+      new ReadParts(
+          List.of(List.of(Segment.Any.ANY, Segment.Any.ANY, new Segment.Name("exit_code"))));
+
   public boolean isWhole() {
     return paths.stream().anyMatch(List::isEmpty);
   }

@@ -1,6 +1,7 @@
 package io.distric.workflow.plan;
 
 import io.distric.command.EngineFeature;
+import io.distric.command.Entry;
 import io.distric.command.WorkflowRetention;
 import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.Schema;
@@ -349,5 +350,10 @@ public final class WorkflowPlan {
     boolean hasValues = options.more().stream().anyMatch(SchedulingOptions::hasValuesOfMessage);
     return new Resolved(
         options, policies, hasValues ? OPTIONS_BYTES + POLICY_BYTES * nodes.length : 0);
+  }
+
+  /** Returns whether an administrator has started this plan for the agents of hosts. */
+  public boolean isHostRun() {
+    return version >= Entry.Definition.HOST_RUN_VERSION_MIN;
   }
 }

@@ -43,6 +43,7 @@ import io.distric.verticle.cli.evaluate.ReplayCommand;
 import io.distric.verticle.cli.evaluate.TableCommand;
 import io.distric.verticle.cli.evaluate.WindowCommand;
 import io.distric.verticle.cli.hosts.HostCommands;
+import io.distric.verticle.cli.hosts.TaskRunCommand;
 import io.distric.verticle.cli.load.EchoCommand;
 import io.distric.verticle.cli.load.LoadCommand;
 import io.distric.verticle.cli.local.LocalClusterCommand;
@@ -103,7 +104,10 @@ enum CommandName {
   INSTANCE("Work", "list, cancel, retry and signal workflow instances", WorkCommand::instances),
   BULK("Work", "act on all instances that match a filter", BulkCommand::new),
   ERASE("Work", "erase the instances and messages of a person", EraseCommand::new),
-  TASK("Work", "list and show tasks", WorkCommand::tasks),
+  TASK(
+      "Work",
+      "list and show tasks, and run a command on hosts",
+      () -> TaskRunCommand.addTo(WorkCommand.tasks())),
   LIMIT("Work", "limit how often tasks start, and how many run at once", LimitCommand::new),
   PAUSE("Work", "pause tasks, connections, schedules or workflows", PauseCommand::new),
   RESUME("Work", "end a pause", ResumeCommand::new),

@@ -84,6 +84,9 @@ final class ForwardedMessages {
   /** Adds the workflow definitions that the leader may not have yet. */
   private EvaluatedBatch withDefinitions(EvaluatedBatch batch) {
     Map<String, Entry.Definition> definitions = new LinkedHashMap<>();
+    if (batch.relayed() != null) {
+      batch.relayed().definitions().forEach(it -> definitions.put(it.workflow(), it));
+    }
     for (Command.AcceptMessage message : batch.messages()) {
       for (Command.Run run : MessageSignals.possibleRuns(message)) {
         addMissing(run.workflow(), run.version(), definitions);

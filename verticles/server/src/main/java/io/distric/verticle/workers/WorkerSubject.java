@@ -104,6 +104,7 @@ public final class WorkerSubject implements Subject {
   public List<Routes> routes() {
     return List.of(
         new WorkerRoutes(connected),
+        new HostRunRoute(namespace, roster, connected),
         new RevocationRoute(namespace, connected, InstantSource.system()),
         new UnendedAttemptRoute(
             new HangingAttempts(machines(), namespace.gateway), namespace.reads),

@@ -245,6 +245,7 @@ final class OpenApiTest {
                     "finishFill",
                     "assistEditor",
                     "runSchedule",
+                    "runCommand",
                     "advanceClock",
                     "getActivity",
                     "listFindings",

@@ -38,6 +38,10 @@ public final class LoopResults {
     if (!loop.reads().isRead()) {
       return runs.completed(end.number(), EMPTY);
     }
+    if (instance.plan().isHostRun()) {
+      return runs.completed(
+          end.number(), reduce(instance, ReadParts.EXIT_CODES, end.number(), end.result()));
+    }
     byte[] result =
         runs.isReduced()
             ? reduce(instance, loop.reads().result(), end.number(), end.result())

@@ -85,6 +85,12 @@ public final class Retries {
    * @param doubts has those of the move; gets those of the retry, and is settled
    */
   void decide(Decision decision, InstanceState failed, Command.RetryInstance retry, Doubts doubts) {
+    if (failed.header.plan.isHostRun()) {
+      // A retry needs fewer rights than the start.
+      decision.answer(
+          refusal(retry.instance(), ": use 'distric task run' again for the failed hosts"));
+      return;
+    }
     String step = retry.way() instanceof Retry.From(String id) ? id : null;
     PlanNode from = step == null ? null : failed.header.plan.named(step);
     BitSet anew = from == null ? new BitSet() : failed.header.plan.followers(from.ordinal());

@@ -3,6 +3,7 @@ package io.distric.workflow.state.instance;
 import io.distric.api.Event;
 import io.distric.api.Status;
 import io.distric.api.TaskDemand;
+import io.distric.api.WorkerFeature;
 import io.distric.command.PauseMark;
 import io.distric.command.TaggedFields;
 import io.distric.command.TaggedFields.Field;
@@ -439,7 +440,7 @@ public final class InstanceHeader implements Timed {
         locality(ordinal, task.scheduling()),
         last == null ? "" : last.worker(),
         withAffinity && (affinity != null || work.affinity() != null),
-        work.references().needs(),
+        plan.isHostRun() ? List.of(WorkerFeature.AGENT) : work.references().needs(),
         policy(ordinal).isolation() != null);
   }
 

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** A JSON value from the command line, from a file or from standard input. */
-final class DataOption {
+public final class DataOption {
 
   @Option(
       names = {"-d", "--body"},
@@ -28,7 +28,7 @@ final class DataOption {
     return text != null || file != null;
   }
 
-  String read(Terminal terminal) throws IOException, CliException {
+  public String read(Terminal terminal) throws IOException, CliException {
     if (text != null && file != null) {
       throw CliException.usage("use either --body or --file, not both");
     }

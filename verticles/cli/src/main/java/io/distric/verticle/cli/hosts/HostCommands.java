@@ -28,7 +28,7 @@ public final class HostCommands {
   }
 
   /** The name of a subcommand counts only as the first word, because it can also be a node id. */
-  private static boolean keepAsNodeIds(List<String> lastFirst, CommandSpec cluster) {
+  static boolean keepAsNodeIds(List<String> lastFirst, CommandSpec cluster) {
     if (!lastFirst.isEmpty() && !cluster.subcommands().containsKey(lastFirst.getLast())) {
       lastFirst.stream()
           .filter(cluster.subcommands()::containsKey)

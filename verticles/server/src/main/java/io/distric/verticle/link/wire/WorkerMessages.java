@@ -130,6 +130,9 @@ public final class WorkerMessages {
     if (hello.getConfirmsEnds()) {
       features.add(WorkerFeature.CONFIRMED_ENDS);
     }
+    if (WorkerHello.isAgent(session(hello))) {
+      features.add(WorkerFeature.AGENT);
+    }
     if (type.getCommand()) {
       features.add(WorkerFeature.COMMAND);
     }
