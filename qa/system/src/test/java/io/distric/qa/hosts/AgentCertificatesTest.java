@@ -136,7 +136,7 @@ final class AgentCertificatesTest {
     web2.forEach(it -> it.complete(task, "{\"by\":\"owner\"}"));
 
     // then
-    assertHas("\"by\":\"owner\"", ask("instance get " + id + " -o json"));
+    assertHas("\"by\":\"owner\"", ask("instance show " + id + " -o json"));
     assertEquals(List.of(), assignments(others));
     assertHas(
         "{\"host\":\"web1.test\",\"role\":\"web\"},\"task_types\":[\"host.uptime\"]",
