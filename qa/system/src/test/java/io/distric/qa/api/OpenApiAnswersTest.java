@@ -208,6 +208,7 @@ final class OpenApiAnswersTest {
           "post /api/v1/proposals/{id}/reject",
           "post /api/v1/proposals/{id}/withdraw",
           "post /api/v1/catalog/approval",
+          "post /api/v1/cluster/revocations",
           "post /api/v1/clock/advance");
 
   private static final HttpClient CLIENT = HttpClient.newHttpClient();
