@@ -190,9 +190,11 @@ final class AgentCertificatesTest {
     assertFalse(ask("worker list").contains("team.test"));
 
     // when
-    ask("cluster revoke team.test");
+    String answer = ask("cluster revoke team.test -o json");
 
     // then
+    assertHas("{\"certificate\":\"team.test\",\"issued_until\":", answer);
+    assertHas("\"agent\":true", answer);
     assertRefused("revoked", inside);
   }
 

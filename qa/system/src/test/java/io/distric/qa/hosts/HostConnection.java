@@ -45,12 +45,14 @@ final class HostConnection {
   private final Context context;
   private final GrpcClientRequest<WorkerMessage, CoordinatorMessage> request;
   private final List<CoordinatorMessage> received = new CopyOnWriteArrayList<>();
+  private final long sessionCreatedAt;
   private volatile String refusal = "";
 
   private HostConnection(
       Context context, GrpcClientRequest<WorkerMessage, CoordinatorMessage> request) {
     this.context = context;
     this.request = request;
+    this.sessionCreatedAt = request.connection().sslSession().getCreationTime();
   }
 
   /** Creates a client whose later connections resume the TLS session of the first one. */
@@ -111,7 +113,7 @@ final class HostConnection {
 
   /** A resumed session has the time of the first handshake. */
   long sessionCreatedAt() {
-    return request.connection().sslSession().getCreationTime();
+    return sessionCreatedAt;
   }
 
   void disconnect() {
