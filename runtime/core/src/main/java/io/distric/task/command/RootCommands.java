@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,6 +41,7 @@ public final class RootCommands implements CommandRunner {
 
   private static final int WRITABLE_BY_OTHERS = 0b000_010_010;
 
+  private final InstantSource clock;
   private final Path top;
   private final Path folder;
   private final Path records;
@@ -54,7 +56,8 @@ public final class RootCommands implements CommandRunner {
    *
    * @param top the root of the file system. Only its owner may own commands
    */
-  public RootCommands(Path top) {
+  public RootCommands(Path top, InstantSource clock) {
+    this.clock = clock;
     this.top = top;
     this.folder = top.resolve("etc/distric/root-commands");
     this.records = top.resolve("run/distric-root");
@@ -176,7 +179,7 @@ public final class RootCommands implements CommandRunner {
     }
   }
 
-  private static NoExitException stopped(String type, TaskContext context) {
+  private NoExitException stopped(String type, TaskContext context) {
     return millisLeft(context) <= 0
         ? new NoExitException(TaskError.TIMEOUT.code(), type + " has reached its time limit")
         : new NoExitException(
@@ -186,8 +189,8 @@ public final class RootCommands implements CommandRunner {
                 + " stopped; it does not start again, so check its effect on the host");
   }
 
-  private static long millisLeft(TaskContext context) {
-    return context.deadline().toEpochMilli() - System.currentTimeMillis();
+  private long millisLeft(TaskContext context) {
+    return context.deadline().toEpochMilli() - clock.millis();
   }
 
   /** Ends the processes of an attempt if it has any, and waits for this. Ignores interrupts. */
@@ -195,7 +198,7 @@ public final class RootCommands implements CommandRunner {
     RootRecord record = new RootRecord(records.resolve(name(attempt)));
     // The time of a mark is the time limit, and that of a missing file is 0.
     long end = marks.resolve(name(attempt)).toFile().lastModified() + KILL_TIME.toMillis();
-    for (long polls = 0; !record.hasEnded() && System.currentTimeMillis() < end; polls++) {
+    for (long polls = 0; !record.hasEnded() && clock.millis() < end; polls++) {
       if (polls % POLLS_PER_STOP == 0) {
         request("stop", attempt);
       }

@@ -27,6 +27,7 @@ import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -173,7 +174,8 @@ final class RootCommandsTest {
   private TaskRegistry registry() {
     NodeConfig config =
         ConfigLoader.with(Map.of("execute.commandsDir", top + "/etc/distric/commands"));
-    TaskRegistry tasks = TaskRegistry.ofAgent(config, new RootCommands(top));
+    TaskRegistry tasks =
+        TaskRegistry.ofAgent(config, new RootCommands(top, InstantSource.system()));
     try (Jobs jobs = new Jobs()) {
       tasks.followCommands(jobs::onClose);
     }

@@ -108,7 +108,10 @@ public final class WorkerNode implements RunningMember {
       throws ConfigException, IOException, InterruptedException {
     AgentSettings.requireValid(loaded);
     requireValid(loaded);
-    return open(loaded, TaskRegistry.ofAgent(loaded.config(), new RootCommands(top)), _ -> false);
+    return open(
+        loaded,
+        TaskRegistry.ofAgent(loaded.config(), new RootCommands(top, InstantSource.system())),
+        _ -> false);
   }
 
   private static WorkerNode open(LoadedConfig loaded, TaskRegistry tasks, Predicate<String> closing)

@@ -64,7 +64,8 @@ final class AgentAttemptsTest {
               reports.addAll(batch.body().reports());
             });
     NodeConfig config = NodeConfig.defaults();
-    TaskRegistry tasks = TaskRegistry.ofAgent(config, new RootCommands(top));
+    TaskRegistry tasks =
+        TaskRegistry.ofAgent(config, new RootCommands(top, InstantSource.system()));
     agent =
         new ExecuteVerticle(
             config,
