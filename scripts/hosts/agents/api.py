@@ -63,7 +63,7 @@ class Instance:
             f"{self.workflow} {self.id} has ended",
             lambda: self.get()["status"] not in ("running", "compensating"),
             WAIT_SECONDS_MAX,
-            0.5,
+            1,
         )
         if self.get()["status"] != status:
             raise HostsError(f"{self.workflow} is not {status}: {str(self.get())[:4000]}")

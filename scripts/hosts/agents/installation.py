@@ -21,7 +21,7 @@ def up(jar: Path) -> None:
     say("installing the coordinator")
     COORDINATOR.run(
         "cd; apt-get install -y /packages/1.deb\n"
-        "echo 'DISTRIC_JAVA_OPTS=-Xmx512m -XX:TieredStopAtLevel=1' >>/etc/default/distric\n"
+        "echo 'DISTRIC_JAVA_OPTS=-Xmx512m -XX:+UseSerialGC' >>/etc/default/distric\n"
         f"distric cluster init --out cluster --coordinators {COORDINATOR.full_name}\n"
         f"sh cluster/{COORDINATOR.full_name}/install"
     )
@@ -48,6 +48,9 @@ def _build(jar: Path) -> None:
     libraries.mkdir(parents=True)
     variables = {**os.environ, "SOURCE_DATE_EPOCH": str(int(time.time()))}
     output(scripts / "folder", folder, jar, libraries, "--no-caches", variables=variables)
+    # Each process of the hosts ends before the optimizing compiler pays off.
+    with (folder / "lib/jvm.options").open("a") as options:
+        options.write("\n-XX:TieredStopAtLevel=1\n")
     for version in "1", "2":
         package = PACKAGES / f"{version}.deb"
         output(scripts / "debian-package", folder, version, package, "0", variables=variables)

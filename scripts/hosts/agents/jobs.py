@@ -9,11 +9,17 @@ from hosts.agents.steps import PLAIN, ROOT, add_command, await_output, require, 
 _CONTROL = "Package: sample\nVersion: 1\nArchitecture: all\nMaintainer: none\nDescription: none\n"
 
 
+def _ask(command: str) -> str:
+    """Repeats a command that has not reached the node: a busy machine can be too slow for TLS."""
+    once = f"{command.strip()} && exit; [ $? = 7 ] || exit 1"
+    return COORDINATOR.run(f"for try in 1 2 3; do {once}; done; exit 7")
+
+
 def first_command() -> None:
     create, call = guide.blocks(GUIDE, "Add a command")
     WEB.run(f"cd; {create}")
     start("uptime").expect()
-    printed = COORDINATOR.run(call)
+    printed = _ask(call)
     require(WEB.full_name in printed, f"the output does not name the host: {printed}")
     same("distric-agent\n", run("user", "id -un", folder=PLAIN))
 
@@ -80,8 +86,9 @@ def careless_reboot() -> None:
 
 def removal() -> None:
     revoke, purge = guide.blocks(GUIDE, "Remove a host")
-    COORDINATOR.run(revoke)
+    _ask(revoke)
     await_output("revoked", "journalctl -u distric-agent -p err | grep -o revoked | head -n 1")
     WEB.run(purge)
-    same("", WEB.run(f"find /etc/distric -type f ! -path '{ROOT}/*' ! -path '{PLAIN}/*'"))
+    own = " ".join(f"! -path '{folder}/*'" for folder in (ROOT, PLAIN, "/etc/distric/secrets"))
+    same("", WEB.run(f"find /etc/distric -type f {own}"))
     same("", WEB.run("find /run /var/lib -maxdepth 1 -name 'distric-root*'"))

@@ -50,7 +50,7 @@ def streams() -> None:
     for line in "has failed with exit_3", "host.loud.sh has exited with 3":
         require(line in warnings, f"the journal has no warning '{line}':\n{warnings}")
     require("host.input" not in warnings, f"a success is a warning:\n{warnings}")
-    await_output("", "find /run/distric-root /var/lib/distric-root -mindepth 1")
+    await_output("", "find /run/distric-root /var/lib/distric-root -mindepth 1 ! -name '*.stopped'")
 
 
 def _hold(rest: str = _ALONE) -> api.Instance:
@@ -116,10 +116,14 @@ def time_limit() -> None:
 
 
 def _ask(file: str, variables: str = "", user: str = "distric-agent", seconds: str = "60") -> str:
-    """Sends a request as the agent does, and returns the answer."""
     line = f"start {uuid.uuid4()}-1 {file} {seconds} 1000 {len(variables)} 0\n"
+    return _send(line + variables, user)
+
+
+def _send(request: str, user: str = "distric-agent") -> str:
+    """Sends a request as the agent does, and returns the answer."""
     become = f"setpriv --reuid {user} --regid {user} --init-groups"
-    return WEB.run(f"{become} perl -MIO::Socket::UNIX -e '{_CLIENT}'", line + variables)
+    return WEB.run(f"{become} perl -MIO::Socket::UNIX -e '{_CLIENT}'", request)
 
 
 def refusals() -> None:
@@ -130,7 +134,10 @@ def refusals() -> None:
         "for copy in open owned .hidden old.disabled; do cp host.mark.sh $copy; done\n"
         "chmod g+w open; chown distric-agent owned"
     )
+    stopped = f"{uuid.uuid4()}-1"
+    same("ok\n", _send(f"stop {stopped}\n"))
     answers = [
+        ("was stopped", _send(f"start {stopped} host.mark.sh 60 1000 0 0\n")),
         ("Permission denied", _ask("host.mark.sh", user="distric")),
         ("invalid", _ask("host.mark.sh", seconds="1+1")),
         ("backup", _ask("old.disabled")),

@@ -2,7 +2,7 @@ package io.distric.protocol;
 
 /**
  * The session of the detached attempts of a worker. It is never lost: it stands for whichever
- * process of this worker is connected.
+ * process of this worker and installation is connected.
  */
 public final class HostSession {
 
@@ -10,9 +10,17 @@ public final class HostSession {
 
   private HostSession() {}
 
+  /** Returns the id of a run with the installation that knows which attempts have begun. */
+  public static String run(String run, String installation) {
+    return run + RUN + '-' + installation;
+  }
+
   /** Returns the host session that belongs to the session of a process. */
   public static String of(String session) {
-    return WorkerHello.session(WorkerHello.workerOf(session), RUN + WorkerHello.scopeOf(session));
+    String worker = WorkerHello.workerOf(session);
+    int mark = session.indexOf(RUN, worker.length());
+    return WorkerHello.session(
+        worker, mark < 0 ? RUN + WorkerHello.scopeOf(session) : session.substring(mark));
   }
 
   /** Returns whether a session is a result of {@link #of}. */

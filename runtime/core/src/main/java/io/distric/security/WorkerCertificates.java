@@ -38,16 +38,17 @@ public final class WorkerCertificates {
   private final Map<String, WorkerCertificate> seen = new ConcurrentHashMap<>();
 
   private volatile Source source = new Source(() -> Revocations.NONE, () -> false, () -> false);
-  private volatile boolean hasBeenCurrent;
 
   /**
    * The replicated state of the cluster. No function blocks.
    *
-   * @param isCurrent whether this node has the latest revocations
+   * @param hasCaughtUp whether this node has the revocations from before its start
    * @param allowsAgents whether all coordinators obey the certificates of agents
    */
   public record Source(
-      Supplier<Revocations> revocations, BooleanSupplier isCurrent, BooleanSupplier allowsAgents) {}
+      Supplier<Revocations> revocations,
+      BooleanSupplier hasCaughtUp,
+      BooleanSupplier allowsAgents) {}
 
   WorkerCertificates(TlsConfig config) {
     this.config = config;
@@ -81,10 +82,8 @@ public final class WorkerCertificates {
 
   /** Returns why this node cannot admit a worker yet. */
   public Optional<String> delay(WorkerCertificate certificate) {
-    if (source.isCurrent.getAsBoolean()) {
-      hasBeenCurrent = true;
-    }
-    if (!hasBeenCurrent && certificate.kind() != WorkerCertificate.Kind.COORDINATOR) {
+    if (!source.hasCaughtUp.getAsBoolean()
+        && certificate.kind() != WorkerCertificate.Kind.COORDINATOR) {
       return Optional.of(
           "the coordinator is starting, and does not know the revoked certificates yet; try again");
     }

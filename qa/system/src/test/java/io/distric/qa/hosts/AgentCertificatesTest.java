@@ -10,7 +10,6 @@ import io.distric.grpc.v1.Hello;
 import io.distric.grpc.v1.TaskType;
 import io.distric.protocol.WorkerHello;
 import io.distric.qa.fixtures.LocalCluster;
-import io.distric.qa.fixtures.LocalNode;
 import io.distric.qa.fixtures.ScriptedWorker;
 import io.distric.verticle.cli.Console;
 import io.vertx.core.Context;
@@ -136,6 +135,8 @@ final class AgentCertificatesTest {
     web2.forEach(it -> it.complete(task, "{\"by\":\"owner\"}"));
 
     // then
+    LocalCluster.await(
+        "the result", () -> ask("instance show " + id + " -o json").contains("\"by\":"));
     assertHas("\"by\":\"owner\"", ask("instance show " + id + " -o json"));
     assertEquals(List.of(), assignments(others));
     assertHas(
@@ -154,7 +155,7 @@ final class AgentCertificatesTest {
     assertHas("\"agent\":true", ask("workflow run hosts --wait -o json"));
 
     // when
-    ask("cluster revoke OLD.test w1.test");
+    assertHas("Root commands that have begun go on", ask("cluster revoke OLD.test w1.test"));
 
     // then
     for (int n = 0; n < 3; n++) {
@@ -213,6 +214,13 @@ final class AgentCertificatesTest {
     assertHas("any name, label and task type: db1 (certificate w2.test)", found);
     assertHas("host=web3.test, and share its tasks: db1 (certificate w2.test), web3.test", found);
     assertHas("did you mean 'w2.test'?", failure("cluster revoke db1"));
+    GrpcClient other = client("w2.test");
+    LocalCluster.await(
+        "the stored name of the agent",
+        () ->
+            open(other, 0, hello("web3.test"), Map.of())
+                .refusal()
+                .contains("an agent has the name"));
   }
 
   @Test
@@ -245,8 +253,15 @@ final class AgentCertificatesTest {
 
   private HostConnection open(
       GrpcClient client, int n, Hello.Builder hello, Map<String, String> headers) throws Exception {
-    LocalNode node = cluster.node(n);
-    return HostConnection.open(context, client, ScriptedWorker.port(node), hello.build(), headers);
+    int port = ScriptedWorker.port(cluster.node(n));
+    List<HostConnection> tries = new ArrayList<>();
+    LocalCluster.await(
+        "a coordinator that is ready for " + hello.getWorker(),
+        () -> {
+          tries.add(HostConnection.open(context, client, port, hello.build(), headers));
+          return !tries.getLast().isUnavailable();
+        });
+    return tries.getLast();
   }
 
   private static Hello.Builder hello(String name, String... types) {

@@ -22,6 +22,7 @@ import io.vertx.grpc.client.GrpcClientRequest;
 import io.vertx.grpc.client.GrpcClientResponse;
 import io.vertx.grpc.common.GrpcMessageDecoder;
 import io.vertx.grpc.common.GrpcMessageEncoder;
+import io.vertx.grpc.common.GrpcStatus;
 import io.vertx.grpc.common.ServiceMethod;
 import io.vertx.grpc.common.ServiceName;
 import java.nio.file.Path;
@@ -46,6 +47,7 @@ final class HostConnection {
   private final GrpcClientRequest<WorkerMessage, CoordinatorMessage> request;
   private final List<CoordinatorMessage> received = new CopyOnWriteArrayList<>();
   private final long sessionCreatedAt;
+  private volatile boolean unavailable;
   private volatile String refusal = "";
 
   private HostConnection(
@@ -90,7 +92,7 @@ final class HostConnection {
     WorkerMessage heartbeat = WorkerMessage.newBuilder().setHello(hello).build();
     headers.forEach(request.headers()::set);
     request.exceptionHandler(_ -> {});
-    request.response().onSuccess(this::follow);
+    request.response().onSuccess(this::follow).onFailure(cause -> refusal = cause.toString());
     request.write(heartbeat);
     context.owner().setPeriodic(300, _ -> send(heartbeat));
     return this;
@@ -98,12 +100,21 @@ final class HostConnection {
 
   private void follow(GrpcClientResponse<WorkerMessage, CoordinatorMessage> response) {
     response.exceptionHandler(_ -> {}).handler(received::add);
-    response.end().onComplete(_ -> refusal = response.status() + " " + response.statusMessage());
+    response.endHandler(
+        _ -> {
+          unavailable = response.status() == GrpcStatus.UNAVAILABLE;
+          refusal = response.status() + " " + response.statusMessage();
+        });
   }
 
   private void send(WorkerMessage message) {
     // The future takes the exception of a stream that was closed.
     context.runOnContext(_ -> Future.succeededFuture(message).compose(request::write));
+  }
+
+  /** Whether the coordinator was not ready, so that a worker would try again. */
+  boolean isUnavailable() {
+    return unavailable;
   }
 
   /** Empty while the stream is open. */

@@ -87,6 +87,25 @@ final class InstallScriptIT {
   }
 
   @Test
+  void shouldReplaceAWorkerByAnAgentOnlyWhenItsServiceIsOff() throws Exception {
+    try (Shell shell = cluster()) {
+      // given
+      machine(shell, "192.0.2.7");
+      shell.run("distric cluster add-host web1; " + INSTALL.formatted("w1"));
+      Files.delete(etc("node.key"));
+
+      // when
+      String enabled = shell.run(2, INSTALL.formatted("web1"));
+      Files.delete(dir.resolve("calls"));
+      String disabled = shell.run(INSTALL.formatted("web1"));
+
+      // then
+      assertTrue(enabled.contains("disable --now distric-worker"), enabled);
+      assertTrue(disabled.contains("an agent needs no keys of gossip"), disabled);
+    }
+  }
+
+  @Test
   void shouldStartTheServiceOnlyOnce() throws Exception {
     try (Shell shell = cluster()) {
       // given

@@ -90,6 +90,11 @@ public final class AccessService {
     return freshness.isFresh();
   }
 
+  /** Returns whether this node has known the latest changes at some time since its start. */
+  public boolean hasBeenCurrent() {
+    return freshness.hasBeenFresh();
+  }
+
   /**
    * Records an action that does not change the catalog. Returns when the record is stored. Has no
    * effect during an upgrade from a release without the audit log.

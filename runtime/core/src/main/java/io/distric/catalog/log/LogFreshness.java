@@ -23,6 +23,8 @@ public final class LogFreshness {
   /** Whether {@link #confirm} was called since the start, or since this node was out of date. */
   private volatile boolean confirmed;
 
+  private volatile boolean everConfirmed;
+
   /** Whether {@link #mustAsk} is in use. A node without a cluster cannot miss entries. */
   private volatile boolean watched;
 
@@ -55,6 +57,11 @@ public final class LogFreshness {
     return isFresh() && !(lagged && lags(group.status()));
   }
 
+  /** Returns whether this node has had all entries at some time since its start. */
+  public boolean hasBeenFresh() {
+    return everConfirmed;
+  }
+
   private static boolean lags(ReplicaGroup.Status status) {
     return status.leader().isEmpty() || status.applied() < status.commit();
   }
@@ -67,6 +74,7 @@ public final class LogFreshness {
   /** Notes that this node has applied all entries that were in the log at a time. */
   public void confirm(long at) {
     completeAt = at;
+    everConfirmed = true;
     confirmed = true;
   }
 

@@ -7,6 +7,7 @@ import io.distric.dsl.ast.TaskError;
 import io.distric.protocol.AttemptId;
 import io.distric.task.PlainJson;
 import io.distric.task.api.TaskContext;
+import io.distric.task.api.TaskLog;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -67,6 +68,16 @@ public final class RootCommands implements CommandRunner {
     begun.addAll(names == null ? List.of() : List.of(names));
   }
 
+  /** Returns an id that changes with the marks: on another machine, and after a purge. */
+  public String installation() throws IOException {
+    StringBuilder ids = new StringBuilder();
+    for (String name : List.of("etc/machine-id", "var/lib/distric-root.id")) {
+      Path file = top.resolve(name);
+      ids.append(Files.isReadable(file) ? Files.readString(file) : "").append(name);
+    }
+    return UUID.nameUUIDFromBytes(ids.toString().getBytes(UTF_8)).toString();
+  }
+
   Path folder() {
     return folder;
   }
@@ -105,6 +116,24 @@ public final class RootCommands implements CommandRunner {
   /** Returns the task that continues a begun attempt, even if its file has been removed. */
   public CommandTask continuation(String type) {
     return new CommandTask(type, folder.resolve(type), this);
+  }
+
+  /** Returns a {@link #continuation} for an attempt whose secrets cannot be masked. */
+  public CommandTask continuationWithoutOutput(String type) {
+    return new CommandTask(
+        type,
+        folder.resolve(type),
+        (file, context, streams) -> {
+          context
+              .log()
+              .warn(
+                  "the output is withheld, because the agent has restarted and cannot read a secret"
+                      + " of the task");
+          int exit = run(file, context, new CommandStreams(TaskLog.NONE, 0));
+          byte[] masked = "***".getBytes(UTF_8);
+          streams.addOutput(masked, masked.length);
+          return exit;
+        });
   }
 
   @Override
@@ -196,9 +225,13 @@ public final class RootCommands implements CommandRunner {
   /** Ends the processes of an attempt if it has any, and waits for this. Ignores interrupts. */
   public void stop(AttemptId attempt) {
     RootRecord record = new RootRecord(records.resolve(name(attempt)));
+    if (!record.hasEnded() && socket.exists()) {
+      // Also without a mark: a start by an earlier process can still wait for its turn.
+      request("stop", attempt);
+    }
     // The time of a mark is the time limit, and that of a missing file is 0.
     long end = marks.resolve(name(attempt)).toFile().lastModified() + KILL_TIME.toMillis();
-    for (long polls = 0; !record.hasEnded() && clock.millis() < end; polls++) {
+    for (long polls = 1; !record.hasEnded() && clock.millis() < end; polls++) {
       if (polls % POLLS_PER_STOP == 0) {
         request("stop", attempt);
       }

@@ -25,6 +25,10 @@ final class RootSocket {
     this.path = path;
   }
 
+  boolean exists() {
+    return path.toFile().exists();
+  }
+
   /**
    * Sends a request. An interrupt does not end the wait, because the caller must know whether a
    * command has started. systemd limits the time of a request.

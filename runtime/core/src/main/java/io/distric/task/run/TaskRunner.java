@@ -30,6 +30,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -115,11 +116,24 @@ public final class TaskRunner {
 
   private Command run(Assignment assignment, Span span, boolean event, AttemptLog log) {
     if (assignment.references().isEmpty()) {
-      return execute(assignment, span, event, HttpAccess.PLAIN, log);
+      return execute(registry.find(assignment), assignment, span, event, HttpAccess.PLAIN, log);
     }
     try {
-      return resolving.run(
-          assignment, (filled, access) -> execute(filled, span, event, access, log));
+      AtomicBoolean resolved = new AtomicBoolean();
+      Command report =
+          resolving.run(
+              assignment,
+              (filled, access) -> {
+                resolved.set(true);
+                return execute(registry.find(filled), filled, span, event, access, log);
+              });
+      if (resolved.get() || !registry.hasBegun(assignment)) {
+        return report;
+      }
+      // The command has got its secrets from an earlier process of the agent.
+      TaskPlugin begun =
+          registry.rootCommands().orElseThrow().continuationWithoutOutput(assignment.type());
+      return execute(begun, assignment, span, event, HttpAccess.PLAIN, log);
     } catch (InterruptedException e) {
       return interrupted(assignment);
     } catch (RuntimeException | StackOverflowError e) {
@@ -130,8 +144,12 @@ public final class TaskRunner {
   }
 
   private Command execute(
-      Assignment assignment, Span span, boolean event, HttpAccess access, AttemptLog log) {
-    TaskPlugin plugin = registry.find(assignment);
+      @Nullable TaskPlugin plugin,
+      Assignment assignment,
+      Span span,
+      boolean event,
+      HttpAccess access,
+      AttemptLog log) {
     if (plugin == null) {
       return failure(
           assignment, "unknown_type", "this worker has no task '" + assignment.type() + "'");

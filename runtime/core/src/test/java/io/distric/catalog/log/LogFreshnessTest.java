@@ -19,6 +19,7 @@ final class LogFreshnessTest {
   @Test
   void shouldAskTheLeaderOnceAfterAStart() {
     // given
+    assertFalse(freshness.hasBeenFresh());
     boolean starting = freshness.isFresh();
     boolean asks = freshness.mustAsk();
 
@@ -68,6 +69,7 @@ final class LogFreshnessTest {
     // then
     assertTrue(duringAnElection);
     assertFalse(lost);
+    assertTrue(freshness.hasBeenFresh());
     assertTrue(asks);
     assertFalse(freshness.isFresh());
   }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.api.WorkerFeature;
@@ -13,6 +14,8 @@ import io.distric.config.NodeConfig;
 import io.distric.dsl.ast.TaskError;
 import io.distric.job.Jobs;
 import io.distric.protocol.Assignment;
+import io.distric.protocol.AttemptId;
+import io.distric.protocol.SecretText;
 import io.distric.protocol.TaskReferences;
 import io.distric.task.run.TaskRegistry;
 import io.distric.task.run.TaskRunner;
@@ -34,6 +37,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -134,6 +138,54 @@ final class RootCommandsTest {
     assertEquals(List.of("last"), lines.subList(1, lines.size()));
   }
 
+  @Test
+  void shouldReportOnlyTheExitOfACommandWhoseSecretIsGone() throws IOException {
+    // given
+    Path folder = record(Map.of("exit", "0", "output", "Xy-77", "log", "Xy-77", "excess", "0"));
+    SecretText word = new SecretText("/word", List.of(new SecretText.Part("gone", true)));
+    TaskReferences secrets = new TaskReferences(List.of(word), null);
+
+    // when
+    Command success = run("{\"word\":\"***\"}", secrets);
+    Files.writeString(folder.resolve("exit"), "3");
+    Command failure = run("{\"word\":\"***\"}", secrets);
+
+    // then
+    assertEquals(
+        "{\"stdout\":\"***\"}",
+        new String(assertInstanceOf(Command.CompleteTask.class, success).result(), UTF_8));
+    assertEquals(
+        "host.job has exited with 3", assertInstanceOf(Command.FailTask.class, failure).message());
+  }
+
+  @Test
+  void shouldAskRootToStopAnAttemptWithoutAMark() throws Exception {
+    // given
+    FutureTask<String> request = answerOnce("ok\n", () -> top);
+
+    // when
+    new RootCommands(top, InstantSource.system()).stop(new AttemptId(TASK, 1));
+
+    // then
+    assertEquals("stop " + NAME, request.get(60, TimeUnit.SECONDS));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"etc/machine-id", "var/lib/distric-root.id"})
+  void shouldKeepItsInstallationUntilAnIdChanges(String file) throws IOException {
+    // given
+    Files.createDirectories(top.resolve("var/lib"));
+    Files.writeString(top.resolve(file), "1");
+    String first = new RootCommands(top, InstantSource.system()).installation();
+    assertEquals(first, new RootCommands(top, InstantSource.system()).installation());
+
+    // when
+    Files.writeString(top.resolve(file), "2");
+
+    // then
+    assertNotEquals(first, new RootCommands(top, InstantSource.system()).installation());
+  }
+
   private FutureTask<String> answerOnce(String answer, Callable<Path> effect) throws IOException {
     ServerSocketChannel server = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
     server.bind(UnixDomainSocketAddress.of(top.resolve("run/distric-root.socket")));
@@ -183,6 +235,10 @@ final class RootCommandsTest {
   }
 
   private Command run() {
+    return run("{}", TaskReferences.NONE);
+  }
+
+  private Command run(String input, TaskReferences references) {
     long deadline = System.currentTimeMillis() + 600_000;
     return new TaskRunner(registry(), 1000, Tracing.OFF)
         .run(
@@ -197,11 +253,11 @@ final class RootCommandsTest {
                 "w/1",
                 deadline,
                 "key",
-                "{}".getBytes(UTF_8),
+                input.getBytes(UTF_8),
                 false,
                 false,
                 null,
-                TaskReferences.NONE,
+                references,
                 null));
   }
 }

@@ -41,6 +41,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -380,6 +381,11 @@ public final class Cluster {
   /** Lets the workers of a namespace use its access keys. */
   public void identifyWorkers(KeyGate gate) {
     link.identifyWorkersBy(gate::identify);
+  }
+
+  /** Refuses the names of agents from other workers. The test must not block. */
+  public void reserveNames(Predicate<String> ofAgents) {
+    link.reserveNames(ofAgents);
   }
 
   /** The certificates of this node; null: connections have no TLS. */

@@ -61,14 +61,22 @@ public final class Checklist {
     return List.copyOf(list.findings);
   }
 
-  /** Checks the claims of the connected workers. */
-  public static List<Finding> ofWorkers(Collection<WorkerHello> workers) {
+  /** Checks the claims of the connected workers, except those inside the given coordinators. */
+  public static List<Finding> ofWorkers(
+      Collection<WorkerHello> workers, Collection<String> coordinators) {
     Checklist list = new Checklist();
+    List<WorkerHello> free =
+        workers.stream().filter(it -> choosesItsName(it, coordinators)).toList();
     list.hintOfNames(
-        workers.stream().filter(Checklist::canClaimAnything).map(Checklist::describe).toList(),
+        free.stream().filter(it -> !hasScope(it)).map(Checklist::describe).toList(),
         "workers can claim any name, label and task type",
         "replace them by agents from 'distric cluster add-host', or give them keys with"
             + " --task-types");
+    list.hintOfNames(
+        free.stream().filter(Checklist::hasScope).map(Checklist::describe).toList(),
+        "workers whose keys limit their task types can still claim any name and label",
+        "use agents where a task must reach one host, and check that tls.clients does not admit"
+            + " these workers without their keys");
     Map<String, List<String>> byHost = new TreeMap<>();
     for (WorkerHello worker : workers) {
       String host = worker.labels().get(AgentIdentity.HOST);
@@ -87,10 +95,17 @@ public final class Checklist {
     return List.copyOf(list.findings);
   }
 
-  private static boolean canClaimAnything(WorkerHello worker) {
+  private static boolean choosesItsName(WorkerHello worker, Collection<String> coordinators) {
+    WorkerCertificate certificate = worker.origin().certificate();
+    boolean mayCoordinate =
+        certificate.kind() == WorkerCertificate.Kind.COORDINATOR || certificate.name().isEmpty();
     return !worker.origin().equals(WorkerHello.Origin.UNKNOWN)
-        && worker.origin().certificate().kind() == WorkerCertificate.Kind.WORKER
-        && WorkerHello.scopeOf(worker.session()).isEmpty();
+        && !certificate.isAgent()
+        && !(mayCoordinate && coordinators.contains(worker.worker()));
+  }
+
+  private static boolean hasScope(WorkerHello worker) {
+    return !WorkerHello.scopeOf(worker.session()).isEmpty();
   }
 
   private static String describe(WorkerHello worker) {

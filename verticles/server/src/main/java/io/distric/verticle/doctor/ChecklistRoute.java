@@ -33,7 +33,7 @@ record ChecklistRoute(RunningNamespace namespace, ConnectedWorkers workers) impl
         namespace.model().endpoints().stream().map(EndpointSettings::of).toList();
     open.addAll(Checklist.ofEndpoints(nodeId, namespace.config, endpoints));
     open.addAll(Checklist.ofKeys(keys));
-    open.addAll(Checklist.ofWorkers(workers.all(System.nanoTime())));
+    open.addAll(Checklist.ofWorkers(workers.all(System.nanoTime()), namespace.members()));
     open.addAll(Checklist.ofApproval(access.own().state().approvals().required()));
     return open;
   }

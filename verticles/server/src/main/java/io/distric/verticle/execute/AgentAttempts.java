@@ -42,7 +42,7 @@ final class AgentAttempts {
     if (!root.hasBegun(attempt.id())) {
       return report;
     }
-    // A continued attempt can fail before it reaches its command, for example without its secret.
+    // A continued attempt can be interrupted before it reaches its command.
     root.stop(attempt.id());
     return TaskRunner.afterEffect(failed).withLog(attempt.log().lines());
   }

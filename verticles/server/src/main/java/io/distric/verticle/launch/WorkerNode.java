@@ -10,6 +10,7 @@ import io.distric.job.Jobs;
 import io.distric.membership.MemberRole;
 import io.distric.packages.PackageFaults;
 import io.distric.protocol.Addresses;
+import io.distric.protocol.HostSession;
 import io.distric.protocol.WorkerHello;
 import io.distric.security.NodeTls;
 import io.distric.source.SourcePackage;
@@ -191,7 +192,7 @@ public final class WorkerNode implements RunningMember {
     resources.add("event loops", loops::close);
     Tracing tracing = Tracing.open(config.tracing(), id, ProductVersion.text(), registry);
     resources.add("trace collector", tracing);
-    String session = WorkerHello.session(id, UUID.randomUUID().toString());
+    String session = WorkerHello.session(id, newRun(tasks));
     NodeTls tls = NodeTls.open(config).orElse(null);
     if (tls != null) {
       tls.followRenewals(new Jobs(resources::add));
@@ -229,6 +230,12 @@ public final class WorkerNode implements RunningMember {
     }
     resources.add("running tasks", () -> letTasksFinish(loops, execute, config.execute().grace()));
     var _ = link.denied().thenAccept(this::stopAsDenied);
+  }
+
+  private static String newRun(TaskRegistry tasks) throws IOException {
+    String run = UUID.randomUUID().toString();
+    RootCommands root = tasks.rootCommands().orElse(null);
+    return root == null ? run : HostSession.run(run, root.installation());
   }
 
   private void letTasksFinish(EventLoops loops, ExecuteVerticle execute, Duration grace)

@@ -42,6 +42,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -289,15 +290,17 @@ public final class LinkVerticle extends VerticleBase implements Relay {
     context.runOnContext(event -> admission.identifyBy(identify));
   }
 
+  /** Refuses the names of agents from other workers. Any thread. */
+  public void reserveNames(Predicate<String> ofAgents) {
+    context.runOnContext(event -> workerStreams.reserveNames(ofAgents));
+  }
+
   /** The other coordinators. Any thread. */
   public Coordinators coordinators() {
     return coordinators;
   }
 
-  /**
-   * Completes with the reason when the coordinators do not admit this node, which has only a
-   * worker. Any thread.
-   */
+  /** Completes with the reason when a node with only a worker is not admitted. Any thread. */
   public CompletableFuture<String> denied() {
     return denied;
   }
@@ -462,7 +465,6 @@ public final class LinkVerticle extends VerticleBase implements Relay {
     }
     List<Integer> led = leads;
     leads = coordinator.leads();
-    // Also tells the workers that this coordinator is alive.
     workerStreams.sendWelcome();
     workerStreams.check(peerStreams.clients());
     peerStreams.clients().forEach(PeerClient::check);

@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -56,6 +57,7 @@ final class WorkerStreams {
 
   private final MissingSessions missing = new MissingSessions(System.nanoTime());
   private boolean hasOwnWorker;
+  private Predicate<String> isAgent = _ -> false;
 
   /**
    * Creates an empty list.
@@ -102,6 +104,10 @@ final class WorkerStreams {
             this::closed));
   }
 
+  void reserveNames(Predicate<String> ofAgents) {
+    isAgent = ofAgents;
+  }
+
   /** Returns why a worker is refused. Returns an empty text if it is accepted. */
   private String refusal(WorkerServer stream, Hello hello) {
     String reason = "";
@@ -110,6 +116,11 @@ final class WorkerStreams {
           ("this coordinator knows version %d of the protocol for workers, not version %s; upgrade"
                   + " the coordinators before the workers")
               .formatted(WorkerMessages.PROTOCOL, Integer.toUnsignedString(hello.getProtocol()));
+    } else if (!WorkerHello.isAgent(WorkerMessages.session(hello))
+        && isAgent.test(hello.getWorker())) {
+      reason =
+          "an agent has the name '%s'; give the worker another node.id, or revoke the agent"
+              .formatted(hello.getWorker());
     } else if (!takeName(stream, WorkerMessages.session(hello))) {
       // Otherwise, each heartbeat of one worker would end the tasks of the other.
       reason =

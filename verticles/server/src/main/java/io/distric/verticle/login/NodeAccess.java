@@ -4,7 +4,6 @@ import io.distric.access.Tickets;
 import io.distric.catalog.keys.AccessService;
 import io.distric.config.NodeConfig;
 import io.distric.security.NodeTls;
-import io.distric.security.WorkerCertificates;
 import io.distric.verticle.http.KeyGate;
 import java.io.IOException;
 import java.time.InstantSource;
@@ -39,12 +38,6 @@ public record NodeAccess(
       @Nullable NodeTls tls)
       throws IOException {
     String text = key == null ? "" : key;
-    if (tls != null) {
-      tls.workers()
-          .follow(
-              new WorkerCertificates.Source(
-                  () -> access.state().revocations(), access::isCurrent, access::allowsAgents));
-    }
     Tickets tickets =
         new Tickets(
             text, KeyGate.holder(key), access::state, access::isCurrent, InstantSource.system());

@@ -4,8 +4,10 @@ import io.distric.api.ClusterCursors;
 import io.distric.api.ClusterStatus;
 import io.distric.catalog.ActiveCatalog;
 import io.distric.catalog.CatalogService;
+import io.distric.catalog.keys.AccessService;
 import io.distric.catalog.keys.NamespaceAccess;
 import io.distric.catalog.log.CatalogMachine;
+import io.distric.command.EngineFeature;
 import io.distric.config.NodeConfig;
 import io.distric.config.Scope;
 import io.distric.dsl.ast.Model;
@@ -14,6 +16,8 @@ import io.distric.partition.PartitionQueries;
 import io.distric.replica.LocalMember;
 import io.distric.replica.ReplicaGroup;
 import io.distric.replica.Replicas;
+import io.distric.security.NodeTls;
+import io.distric.security.WorkerCertificates;
 import io.distric.task.run.TaskRegistry;
 import io.distric.telemetry.Health;
 import io.distric.verticle.cluster.Cluster;
@@ -135,7 +139,7 @@ public final class RunningNamespace {
     status = new NodeStatus(config, identity, catalog, replicas, upgrade);
 
     watchLogs();
-    this.clients = clients == null ? openAccess() : clients;
+    this.clients = clients == null ? openAccess(upgrades) : clients;
   }
 
   private DataMeaning meaning() {
@@ -162,10 +166,25 @@ public final class RunningNamespace {
     LeaderChange.watch(health, jobs);
   }
 
-  private NodeAccess openAccess() throws IOException {
-    NodeAccess opened =
-        NodeAccess.open(
-            shared.key(), config, identity.clusterId(), catalog.access(), cluster.tls());
+  /** Outside an upgrade, a low level can also mean that the logs are still being replayed. */
+  private boolean isBeforeRevocations(boolean upgrades) {
+    return upgrades
+        && upgrade.ownLevel() > 0
+        && !EngineFeature.HOST_AGENTS.isIn(upgrade.ownLevel());
+  }
+
+  private NodeAccess openAccess(boolean upgrades) throws IOException {
+    NodeTls tls = cluster.tls();
+    AccessService access = catalog.access();
+    if (tls != null) {
+      tls.workers()
+          .follow(
+              new WorkerCertificates.Source(
+                  () -> access.state().revocations(),
+                  () -> access.hasBeenCurrent() || isBeforeRevocations(upgrades),
+                  access::allowsAgents));
+    }
+    NodeAccess opened = NodeAccess.open(shared.key(), config, identity.clusterId(), access, tls);
     resources.add("single sign-on", opened.authentication());
     return opened;
   }
@@ -191,6 +210,11 @@ public final class RunningNamespace {
   /** Returns the status with the reports of the other coordinators. */
   public ClusterStatus reportedStatus() {
     return cluster.addReports(status.get()).withHold(partitions.isHeld());
+  }
+
+  /** Returns the ids of the coordinators of the namespace. */
+  public List<String> members() {
+    return replicas.group(Partitions.group(ClusterTable.PARTITION)).status().members();
   }
 
   /** Returns an object that asks all coordinators of the namespace. */

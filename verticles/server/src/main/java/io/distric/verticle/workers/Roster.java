@@ -53,6 +53,13 @@ record Roster(SortedMap<String, KnownWorker> workers) {
     return new Roster(workers);
   }
 
+  /** Returns whether a name is that of an agent that is not revoked. Reads only its value. */
+  static boolean hasAgent(Map<String, byte[]> values, String name, Revocations revoked) {
+    byte[] stored = values.get(PREFIX + name);
+    KnownWorker known = stored == null ? null : KnownWorker.read(stored);
+    return known != null && known.isAgent() && !revoked.includes(name, known.certifiedAt());
+  }
+
   /**
    * Returns the roster after the heartbeats at this node.
    *
@@ -67,7 +74,10 @@ record Roster(SortedMap<String, KnownWorker> workers) {
     }
     heard.forEach(
         (name, it) ->
-            next.put(name, KnownWorker.of(it.hello(), it.takesTasks() ? 0 : lostAt(name, now))));
+            next.merge(
+                name,
+                KnownWorker.of(it.hello(), it.takesTasks() ? 0 : lostAt(name, now)),
+                (known, latest) -> known.isAgent() && !latest.isAgent() ? known : latest));
     removeReplaced(next, heard);
     next.values()
         .removeIf(

@@ -88,6 +88,10 @@ final class RosterKeeper {
     return hearsAll || hasWaited ? Optional.of(result) : Optional.empty();
   }
 
+  boolean isAgent(String name) {
+    return Roster.hasAgent(namespace.table.values(), name, revocations());
+  }
+
   private Revocations revocations() {
     return namespace.clients.service().state().revocations();
   }

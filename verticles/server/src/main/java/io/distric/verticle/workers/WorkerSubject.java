@@ -42,6 +42,7 @@ public final class WorkerSubject implements Subject {
       connected.registerCertificates(namespace.registry, InstantSource.system());
     }
     roster = new RosterKeeper(namespace, connected, InstantSource.system());
+    namespace.cluster.reserveNames(roster::isAgent);
     limits = new Limits(namespace.gateway, namespace.queries);
     MissingLabels missing = new MissingLabels(connected, namespace.registry);
     TaskGauges tasks = new TaskGauges(namespace.registry, namespace.config.scope().clock());

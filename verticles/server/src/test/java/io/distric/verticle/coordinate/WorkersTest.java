@@ -10,6 +10,7 @@ import io.distric.command.Entry.SlotReservation;
 import io.distric.placement.SilentWorkers;
 import io.distric.placement.StandardStrategies;
 import io.distric.protocol.Assignment;
+import io.distric.protocol.HostSession;
 import io.distric.protocol.TaskReferences;
 import io.distric.protocol.WorkerHello;
 import java.util.LinkedHashMap;
@@ -24,6 +25,24 @@ final class WorkersTest {
 
   private static final UUID TASK = new UUID(1, 1);
   private final Workers workers = new Workers(100, StandardStrategies.LEAST_LOADED);
+
+  @Test
+  void shouldContinueDetachedAttemptsOnlyInTheSameInstallation() {
+    // given
+    String host = HostSession.of("a/" + WorkerHello.agentRun(HostSession.run("1", "old"), "a"));
+    String restarted = WorkerHello.agentRun(HostSession.run("2", "old"), "a");
+    hello("a", restarted, 1, 0);
+    assertEquals("addr-a/" + restarted, workers.address(host));
+
+    // when
+    hello("a", WorkerHello.agentRun(HostSession.run("3", "new"), "a"), 1, 0);
+
+    // then
+    assertNull(workers.address(host));
+    assertTrue(HostSession.is(host));
+    assertTrue(WorkerHello.isAgent(host));
+    assertFalse(HostSession.is("a/" + restarted));
+  }
 
   @Test
   void shouldReserveOnlyFreeSlots() {

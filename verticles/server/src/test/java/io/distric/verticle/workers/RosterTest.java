@@ -51,6 +51,18 @@ final class RosterTest {
   }
 
   @Test
+  void shouldKeepTheNameOfAnAgentFromOtherWorkers() {
+    values.put("worker/a", new KnownWorker("a", Map.of(), 2000, 7).toBytes());
+    hello("a", "a", 1, 3);
+    hello("b", "b", 1, 3);
+
+    assertEquals("{a=2, b=0}", store(3));
+    assertTrue(Roster.hasAgent(values, "a", Revocations.NONE));
+    assertFalse(Roster.hasAgent(values, "b", Revocations.NONE));
+    assertFalse(Roster.hasAgent(values, "a", new Revocations(Map.of("a", 7L))));
+  }
+
+  @Test
   void shouldRememberALostAgentUntilItIsRevoked() {
     values.put("worker/a", new KnownWorker("a", Map.of(), 2000, 7).toBytes());
 

@@ -86,12 +86,18 @@ record Authority(X509Certificate certificate, PrivateKey key) {
     return certify(host, hostKey, now, endOf(now, validity));
   }
 
-  /** Keeps the key and the beginning of a certificate, so that a revoked one stays revoked. */
+  /**
+   * Keeps the key and the beginning of a certificate, so that a revoked one stays revoked. That of
+   * a coordinator cannot be revoked, and begins anew, because some browsers refuse long periods.
+   */
   X509Certificate renew(Host host, X509Certificate old, Instant now, Duration validity)
       throws GeneralSecurityException, IOException {
     Instant issued = old.getNotBefore().toInstant().plus(WorkerCertificates.BACKDATED);
     return certify(
-        host, old.getPublicKey(), issued.isBefore(now) ? issued : now, endOf(now, validity));
+        host,
+        old.getPublicKey(),
+        !host.isCoordinator() && issued.isBefore(now) ? issued : now,
+        endOf(now, validity));
   }
 
   private X509Certificate certify(Host host, PublicKey hostKey, Instant issued, Instant end)

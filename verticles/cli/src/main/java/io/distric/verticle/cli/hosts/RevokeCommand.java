@@ -49,6 +49,13 @@ final class RevokeCommand implements CliCommand {
               "Revoked the certificates of %s that were issued until %s."
                   .formatted(each.certificate(), each.issuedUntil()));
     }
+    if (force || revoked.stream().anyMatch(Worker.Revocation::agent)) {
+      session
+          .terminal()
+          .print(
+              "Root commands that have begun go on until their time limit, and cannot be cancelled"
+                  + " now. See docs/reference/hosts.md.");
+    }
     if (!revoked.stream().allMatch(Worker.Revocation::agent)) {
       session
           .terminal()
