@@ -25,6 +25,7 @@ record ThreadRules(String root) {
           "a request that blocks gets a thread",
           Set.of(
               "BlockingReads",
+              "AgentAttempts",
               "AuditedActions",
               "BackupRoutes",
               "BulkStep",
@@ -32,6 +33,8 @@ record ThreadRules(String root) {
               "ClusterMember",
               "Explanations",
               "ResultWaits",
+              "RootCommands",
+              "RootSocket",
               "Secrets",
               "TimedLookup",
               "Webhooks"),
