@@ -4193,7 +4193,7 @@ export interface components {
             cursor: string;
             /**
              * Format: int32
-             * @description the hosts run in waves of this size; the step hosts[N].run belongs to host N of the current wave
+             * @description the hosts run in waves of this size; the step waves[W].hosts[N].run belongs to host N of wave W, both from 0
              */
             wave_size: number;
             /** @description the hosts that get the command */
@@ -6070,7 +6070,10 @@ export interface operations {
     runCommand: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description a repeated request with the same key starts nothing; its error DC-1009 names the first instance */
+                "Idempotency-Key"?: string;
+            };
             path?: never;
             cookie?: never;
         };

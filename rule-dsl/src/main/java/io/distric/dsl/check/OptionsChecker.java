@@ -183,7 +183,18 @@ record OptionsChecker(ExpressionChecker expressions, ItemDiagnostics diagnostics
   void checkUndo(Step.Task task, Options defaults) {
     Expr own = task.options().find(Locality.OPTION).orElse(null);
     Step.Undo undo = task.undo().orElseThrow();
-    if (own != null
+    Expr used = own == null ? defaults.find(Locality.OPTION).orElse(null) : own;
+    if (used != null
+        && task.type().startsWith("host.")
+        && Locality.isRequired(used)
+        && Locality.labelsOf(used).stream().noneMatch(it -> it.key().equals("host"))) {
+      diagnostics.warning(
+          DiagnosticCode.LOCALITY_IGNORED,
+          task.span(),
+          "the attempts of '%s' and its undo '%s' can run on different hosts"
+              .formatted(task.id(), undo.id()),
+          "name one host for both, as in require(host: input.host)");
+    } else if (own != null
         && Locality.isRequired(own)
         && Locality.of(own).map(it -> it.labels().containsKey("host")).orElse(true)
         && undo.options()

@@ -18,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -83,6 +84,12 @@ public final class InheritedOptions {
         .taskDefaults()
         .find(Options.START_TIMEOUT)
         .ifPresent(limit -> checkUndos(at(own, limit.span()), own));
+    for (Reach.Task task : tasks(own, Locality.OPTION)) {
+      Option used = own(own, task, Locality.OPTION);
+      if (used != null) {
+        compareWithUndone(at(own, task.span()), own, task, used);
+      }
+    }
     for (String name : CONSTRAINTS) {
       Option defaults = defaults(own, name);
       if (defaults == null) {
@@ -119,8 +126,8 @@ public final class InheritedOptions {
     for (Effect effect : rule.effects()) {
       if (effect instanceof Effect.Run run
           && run.options().more().stream().anyMatch(it -> Options.SCHEDULING.contains(it.key()))
-          && workflows.get(run.workflow()) instanceof Workflow first) {
-        Reach starter = Reach.of(first);
+          && workflows.containsKey(run.workflow())) {
+        Reach starter = Reach.ofRule(Objects.requireNonNull(workflows.get(run.workflow())));
         for (Reach reach : starter.start(run.workflow(), run.params(), workflows)) {
           checkRun(new Place(kind, id, run.span()), run.options(), starter, reach);
         }
@@ -150,15 +157,28 @@ public final class InheritedOptions {
   private void compare(Place cause, Reach reach, Reach.Task task, String name, Option inherited) {
     Option own = own(reach, task, name);
     Option used = own == null ? inherited : own;
-    Option hidden = own == null ? defaults(reach, name) : inherited;
-    Step.Task undone = task.undone();
-    if (own == null
-        && undone != null
-        && name.equals(Locality.OPTION)
-        && option("task '" + undone.id() + "'", undone.options(), name, reach)
-            instanceof Option ofTask) {
-      hidden = ofTask;
+    checkHidden(cause, reach, task, name, used, own == null ? defaults(reach, name) : inherited);
+    if (own == null && name.equals(Locality.OPTION)) {
+      compareWithUndone(cause, reach, task, used);
     }
+  }
+
+  /** Compares the locality that an undo uses with that of its task. */
+  private void compareWithUndone(Place cause, Reach reach, Reach.Task undo, Option used) {
+    Step.Task task = undo.undone();
+    if (task != null) {
+      Option hidden = option("task '" + task.id() + "'", task.options(), Locality.OPTION, reach);
+      checkHidden(cause, reach, undo, Locality.OPTION, used, hidden);
+    }
+  }
+
+  private void checkHidden(
+      Place cause,
+      Reach reach,
+      Reach.Task task,
+      String name,
+      Option used,
+      @Nullable Option hidden) {
     if (hidden != null && !used.demands.containsAll(hidden.demands)) {
       add(
           DiagnosticCode.OPTION_LOST,
@@ -235,7 +255,7 @@ public final class InheritedOptions {
   }
 
   private static @Nullable Option own(Reach reach, Reach.Task task, String name) {
-    return option("the task", task.options(), name, reach);
+    return option(task.undone() == null ? "the task" : "the undo", task.options(), name, reach);
   }
 
   private static @Nullable Option defaults(Reach reach, String name) {

@@ -2,9 +2,11 @@ package io.distric.dsl.flow;
 
 import io.distric.dsl.ast.Effect;
 import io.distric.dsl.ast.Expr;
+import io.distric.dsl.ast.Expr.Segment;
 import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Workflow;
+import io.distric.dsl.expand.ExpressionRewriter;
 import io.distric.dsl.print.ExpressionPrinter;
 import io.distric.dsl.source.Span;
 import java.util.ArrayList;
@@ -22,8 +24,11 @@ import org.jspecify.annotations.Nullable;
  * A workflow that a rule, a schedule or another workflow starts, directly or as a child.
  *
  * @param inputs the printed expression of each input, in the terms of the first starter
+ * @param otherInputs what stands before the name of an input that was not passed
+ * @param locals the names of steps and loop variables, which mean something else in other workflows
  */
-record Reach(Workflow workflow, Map<String, String> inputs) {
+record Reach(
+    Workflow workflow, Map<String, String> inputs, String otherInputs, Set<String> locals) {
 
   private static final Pattern INPUT = Pattern.compile("(?<![\\w.])(?:input\\.(\\w+)|message\\.)");
   private static final Pattern INSERTED_TEXT = Pattern.compile("\\$\\{\"([^\"]*)\"}");
@@ -34,7 +39,19 @@ record Reach(Workflow workflow, Map<String, String> inputs) {
 
   /** Returns a workflow as it sees itself. */
   static Reach of(Workflow workflow) {
-    return new Reach(workflow, Map.of());
+    Set<String> locals = new HashSet<>();
+    for (Step step : workflow.allSteps()) {
+      locals.add(step.id());
+      if (step instanceof Step.Foreach loop) {
+        locals.add(loop.as());
+      }
+    }
+    return new Reach(workflow, Map.of(), workflow.id() + ":input.", locals);
+  }
+
+  /** Returns the terms of a rule that starts a workflow. */
+  static Reach ofRule(Workflow started) {
+    return new Reach(started, Map.of(), "input.", Set.of());
   }
 
   /** Returns the workflows that this one reaches by starting another, with all their children. */
@@ -58,7 +75,9 @@ record Reach(Workflow workflow, Map<String, String> inputs) {
   private Optional<Reach> call(@Nullable Workflow other, List<Expr.Entry> params) {
     Map<String, String> passed = new HashMap<>();
     params.forEach(it -> passed.put(it.key(), text(it.value())));
-    return Optional.ofNullable(other).map(it -> new Reach(it, passed));
+    return Optional.ofNullable(other)
+        .map(Reach::of)
+        .map(it -> new Reach(it.workflow, passed, it.otherInputs, it.locals));
   }
 
   /** Returns the steps that start child workflows and detached ones. */
@@ -78,13 +97,23 @@ record Reach(Workflow workflow, Map<String, String> inputs) {
   String text(Expr value) {
     String text =
         INPUT
-            .matcher(ExpressionPrinter.print(value))
+            .matcher(ExpressionPrinter.print(qualified(value)))
             .replaceAll(
                 it ->
                     it.group(1) == null
                         ? ""
-                        : Matcher.quoteReplacement(inputs.getOrDefault(it.group(1), it.group(1))));
+                        : Matcher.quoteReplacement(
+                            inputs.getOrDefault(it.group(1), otherInputs + it.group(1))));
     return ExpressionPrinter.shortened(INSERTED_TEXT.matcher(text).replaceAll("$1"), CHARS_MAX);
+  }
+
+  private Expr qualified(Expr value) {
+    if (value instanceof Expr.Path path && locals.contains(path.head())) {
+      List<Segment> segments = new ArrayList<>(path.segments());
+      segments.add(1, new Segment.Name("in " + workflow.id()));
+      return new Expr.Path(segments, path.span());
+    }
+    return ExpressionRewriter.parts(value, this::qualified);
   }
 
   /** Returns the tasks and the undos. */

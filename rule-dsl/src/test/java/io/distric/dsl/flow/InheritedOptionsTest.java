@@ -35,6 +35,8 @@ final class InheritedOptionsTest {
           "locality: prefer(zone: \"east\")",
           "OWN",
           "locality: require(host: input.host)",
+          "ROLE",
+          "locality: require(role: \"web\")",
           "LOCK",
           "concurrency: { key: \"h/${input.host}\", max: 1 }",
           "ONE",
@@ -54,6 +56,15 @@ final class InheritedOptionsTest {
           ''   | EAST | task a: t with { DB }                       | ''   | ''
           ''   | EAST | task a: t with { DB } undo { task b: u }    | ''   | R850
           ''   | ''   | task a: t with { DB } undo { task b: u }    | ''   | R801
+          ''   | ''   | task a: t with { DB } undo { task b: u with { EAST } } | '' | R850
+          ''   | ''   | task a: t with { DB } undo { task b: u with { DB } }   | '' | ''
+          ''   | ''   | task a: host.t with { ROLE } undo { task b: host.u }   | '' | R801
+          ''   | ROLE | task a: host.t undo { task b: host.u }      | ''   | R801
+          ''   | DB   | task a: host.t undo { task b: host.u }      | ''   | ''
+          ''   | ROLE | task a: t undo { task b: u }                | ''   | ''
+          ''   | OWN  | workflow a: child { other: 1 }              | OWN  | R850
+          ''   | OWN  | foreach f: host in [1] { workflow a: child { host: host } } | OWN | R850
+          locality: require(host: host) | '' | foreach f: host in [1] { workflow a: child { host: host } } | OWN | R850
           ''   | LOCK | task a: t with { ONE }                      | ''   | R850
           ''   | DB   | workflow a: child                           | ''   | R850
           ''   | DB   | workflow a: child with { detached: true }   | ''   | R850
@@ -70,6 +81,11 @@ final class InheritedOptionsTest {
           '' | start_timeout: 1m | task a: t undo { task b: u with { start_timeout: false } } | '' | ''
           """)
   void shouldWarnWhereAnOptionDoesNotDoWhatItSeems(
+      String run, String defaults, String steps, String child, String codes) {
+    assertCodes(run, defaults, steps, child, codes);
+  }
+
+  private static void assertCodes(
       String run, String defaults, String steps, String child, String codes) {
     // given
     String text =

@@ -1,5 +1,6 @@
 package io.distric.command;
 
+import io.distric.command.Entry.AttemptProgress;
 import io.distric.dsl.ast.Options;
 import io.distric.dsl.match.Violation;
 import java.util.List;
@@ -217,18 +218,11 @@ public sealed interface Command {
    *
    * @param attempt number of the attempt; reports of earlier attempts are rejected
    */
-  record ReleaseTask(UUID task, int attempt, Progress progress) implements Command {
-
-    /** How far the attempt has come. Log entries contain the names. */
-    public enum Progress {
-      REFUSED,
-      BEGUN,
-      COMMAND_STOPPED
-    }
+  record ReleaseTask(UUID task, int attempt, AttemptProgress progress) implements Command {
 
     /** Refuses an attempt before its code has begun. */
     public ReleaseTask(UUID task, int attempt) {
-      this(task, attempt, Progress.REFUSED);
+      this(task, attempt, AttemptProgress.REFUSED);
     }
   }
 

@@ -2,11 +2,12 @@ package io.distric.command;
 
 import io.distric.codec.Repeated;
 import io.distric.codec.WireReader;
-import io.distric.command.Command.ReleaseTask.Progress;
+import io.distric.command.Entry.AttemptProgress;
 import io.distric.dsl.ast.Options;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -164,12 +165,15 @@ final class CommandReader {
     return slots.withLease(leaseMillis(more)).with(Entry.Offer.of(more));
   }
 
-  private static Progress progress(TaggedFields fields) {
+  private static AttemptProgress progress(TaggedFields fields) {
     String name = fields.text(TaggedFields.Field.PROGRESS);
     if (name == null) {
-      return Progress.REFUSED;
+      return AttemptProgress.REFUSED;
     }
-    return name.equals(Progress.COMMAND_STOPPED.name()) ? Progress.COMMAND_STOPPED : Progress.BEGUN;
+    return Stream.of(AttemptProgress.values())
+        .filter(it -> it.name().equals(name))
+        .findFirst()
+        .orElse(AttemptProgress.BEGUN);
   }
 
   List<Entry.Definition> definitions() {

@@ -2,7 +2,7 @@ package io.distric.command;
 
 import io.distric.codec.Repeated;
 import io.distric.codec.WireWriter;
-import io.distric.command.Command.ReleaseTask.Progress;
+import io.distric.command.Entry.AttemptProgress;
 import io.distric.dsl.ast.Options;
 import java.util.List;
 import java.util.UUID;
@@ -94,8 +94,8 @@ final class CommandWriter {
     if (command instanceof Command.LoseWorkers lose) {
       return lease(lose.leaseMillis());
     }
-    if (command instanceof Command.ReleaseTask(_, _, Progress progress)
-        && progress != Progress.REFUSED) {
+    if (command instanceof Command.ReleaseTask(_, _, AttemptProgress progress)
+        && progress != AttemptProgress.REFUSED) {
       return TaggedFields.NONE.with(TaggedFields.Field.PROGRESS, progress.name());
     }
     if (command instanceof Command.FailTask fail && !fail.details().isEmpty()) {

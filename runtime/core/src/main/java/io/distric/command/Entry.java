@@ -57,6 +57,15 @@ public record Entry(
     }
   }
 
+  /** How far an attempt has come that its worker hands back. Log entries contain the names. */
+  public enum AttemptProgress {
+    REFUSED,
+    BEGUN,
+    COMMAND_STOPPED,
+    /** The worker does not say whether the code has begun. */
+    UNKNOWN
+  }
+
   /**
    * The commands of an agent. Each text has task types, separated by spaces, so that all agents
    * with the same commands share it.

@@ -131,6 +131,16 @@ final class HostRunTest {
   }
 
   @Test
+  void shouldStartOneRunForAnIdempotencyKey() {
+    // given
+    String command = "task run host.check --on role=web --idempotency-key once";
+    String id = ask(1, command).err().lines().findFirst().orElseThrow().replaceAll(".* ", "");
+
+    // then
+    assertHas(id, ask(ExitCode.CONFLICT, command).err());
+  }
+
+  @Test
   void shouldBeginNoWaveAfterTooManyFailures() {
     assertHas(
         "web3.test: skipped", ask(1, "task run host.check --on role=web --max-failures 1").out());

@@ -1,11 +1,11 @@
 package io.distric.client;
 
-import io.distric.client.model.HostRun;
 import io.distric.client.model.SecretReport;
 import io.distric.client.model.Task;
 import io.distric.client.model.TaskLimit;
 import io.distric.client.model.TaskType;
 import io.distric.client.model.Worker;
+import io.distric.client.model.Worker.HostRun;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -59,12 +59,20 @@ public final class Workers {
    * Starts a command on the agents with some labels. It is not repeated if its outcome is unknown.
    *
    * @param options further fields of {@code POST /api/v1/host-runs}, such as {@code parameters}
+   * @param idempotencyKey a second call with this key starts nothing, and is refused
    */
-  public HostRun run(String command, Map<String, String> labels, Map<String, Object> options) {
+  public HostRun run(
+      String command,
+      Map<String, String> labels,
+      Map<String, Object> options,
+      String idempotencyKey) {
     Map<String, Object> body = new LinkedHashMap<>(options);
     body.put("command", command);
     body.put("labels", labels);
-    return transport.call(Request.post("/host-runs").json(body), HostRun::new);
+    Parameters key =
+        Parameters.NONE.with(
+            Request.ID_HEADER, Parameters.printable("the idempotency key", idempotencyKey));
+    return transport.call(Request.post("/host-runs").headers(key).json(body), HostRun::new);
   }
 
   /** Asks the coordinator and its workers whether they have the secrets of the catalog. */

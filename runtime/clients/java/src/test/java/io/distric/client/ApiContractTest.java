@@ -194,7 +194,7 @@ final class ApiContractTest {
         client.workers().revoke(List.of("w"), true),
         client.workers().scale("w", 2),
         client.workers().release("t"),
-        client.workers().run("host.uptime", Map.of(), Map.of()),
+        client.workers().run("host.uptime", Map.of(), Map.of(), "k"),
         client.workers().limits(),
         client.workers().limit("t", "1/1s", 2),
         client.workers().removeLimit("t"),

@@ -127,4 +127,29 @@ workflow main {
     fleet.offer("w/1", 1);
     assertEquals(waits ? List.of("revert") : List.of(), fleet.advance(1));
   }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "root | attempts: 2 | 1",
+        "root | attempts: 2, on: [\"timeout\"] | 2",
+        "back | attempts: 2 | 2"
+      })
+  void shouldRepeatADetachedAttemptAfterItsTimeLimitOnlyOnRequest(
+      String type, String retry, int starts) {
+    // given
+    String task = "task a: %s with { timeout: 1m, retry: { %s } }".formatted(type, retry);
+    FleetRig fleet =
+        withAgent("rule r { when true run main } workflow main { " + task + " }", "back root");
+    fleet.send("{}");
+
+    // when
+    fleet.advance(120_000);
+    fleet.confirm(fleet.assigned.getFirst());
+    fleet.advance(120_000);
+
+    // then
+    assertEquals(starts, fleet.assigned.size());
+  }
 }

@@ -1,6 +1,7 @@
 package io.distric.workflow.fleet;
 
 import io.distric.command.Command;
+import io.distric.command.Entry.AttemptProgress;
 import io.distric.protocol.Assignment;
 import io.distric.protocol.AttemptId;
 import io.distric.protocol.WorkerHello;
@@ -141,8 +142,7 @@ final class SimulatedWorker {
   void handBack() {
     for (Run run : runs) {
       reports.add(
-          new Command.ReleaseTask(
-              run.task.task(), run.task.attempt(), Command.ReleaseTask.Progress.BEGUN));
+          new Command.ReleaseTask(run.task.task(), run.task.attempt(), AttemptProgress.BEGUN));
     }
   }
 

@@ -2,7 +2,7 @@ package io.distric.verticle.execute;
 
 import io.distric.api.WorkerFeature;
 import io.distric.command.Command;
-import io.distric.command.Command.ReleaseTask.Progress;
+import io.distric.command.Entry.AttemptProgress;
 import io.distric.command.LogLines;
 import io.distric.config.ExecuteConfig;
 import io.distric.config.MemorySize;
@@ -323,7 +323,7 @@ public final class ExecuteVerticle extends VerticleBase {
   /** Refuses a task whose code has not begun. It starts again elsewhere. */
   private void release(Assignment assignment, String reason) {
     ended.add(assignment.task(), assignment.attempt(), System.nanoTime());
-    reports.release(assignment, reason, Progress.REFUSED);
+    reports.release(assignment, reason, AttemptProgress.REFUSED);
   }
 
   private void start(Assignment assignment) {

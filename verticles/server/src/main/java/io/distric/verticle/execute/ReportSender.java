@@ -1,7 +1,7 @@
 package io.distric.verticle.execute;
 
 import io.distric.command.Command;
-import io.distric.command.Command.ReleaseTask.Progress;
+import io.distric.command.Entry.AttemptProgress;
 import io.distric.dsl.ast.TaskError;
 import io.distric.protocol.Addresses;
 import io.distric.protocol.Assignment;
@@ -97,7 +97,7 @@ final class ReportSender {
   }
 
   /** Returns a task to its coordinator, which gives it to another worker. */
-  void release(Assignment assignment, String reason, Progress progress) {
+  void release(Assignment assignment, String reason, AttemptProgress progress) {
     releaseReason = reason;
     add(
         assignment.partition(),
@@ -112,7 +112,10 @@ final class ReportSender {
    */
   void giveBack(Assignment assignment, String reason, boolean stopsCommand) {
     if (!assignment.atMostOnce()) {
-      release(assignment, reason, stopsCommand ? Progress.COMMAND_STOPPED : Progress.BEGUN);
+      release(
+          assignment,
+          reason,
+          stopsCommand ? AttemptProgress.COMMAND_STOPPED : AttemptProgress.BEGUN);
       return;
     }
     String message =

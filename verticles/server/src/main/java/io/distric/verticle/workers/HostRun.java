@@ -72,6 +72,15 @@ record HostRun(
     return failuresMax == 0 ? Math.max(1, hosts) : parallel;
   }
 
+  /** Returns the text for the audit log. The instance is null if none has started. */
+  String outcome(boolean dryRun, int hosts, @Nullable String instance) {
+    String run = "run %s on %d hosts with the labels %s".formatted(command, hosts, labels);
+    if (instance == null) {
+      return (dryRun ? "dry run: " : "not started: ") + run;
+    }
+    return "done: " + run + ", as instance " + instance;
+  }
+
   private static String name(String name, String key) {
     if (!NAME.matcher(name).matches()) {
       throw RefusedException.badParameter(

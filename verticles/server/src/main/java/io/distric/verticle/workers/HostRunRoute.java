@@ -2,31 +2,23 @@ package io.distric.verticle.workers;
 
 import io.distric.access.Client;
 import io.distric.api.ProblemCode;
-import io.distric.api.Receipt;
 import io.distric.catalog.keys.AccessService;
 import io.distric.codec.JsonText;
-import io.distric.command.Command;
 import io.distric.command.EngineFeature;
 import io.distric.command.Entry;
-import io.distric.command.FieldChanges;
-import io.distric.command.Requester;
-import io.distric.command.SenderRoles;
-import io.distric.command.TaggedFields;
-import io.distric.dsl.ast.Options;
 import io.distric.dsl.value.Value;
-import io.distric.protocol.Addresses;
-import io.distric.protocol.EvaluatedBatch;
-import io.distric.verticle.coordinate.ScheduledRuns;
 import io.distric.verticle.refusal.RefusedException;
 import io.distric.verticle.route.AuditedActions;
 import io.distric.verticle.route.Call;
 import io.distric.verticle.route.Handlers;
 import io.distric.verticle.route.JsonBody;
+import io.distric.verticle.route.Parameters;
 import io.distric.verticle.route.Routes;
 import io.distric.verticle.running.RunningNamespace;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.Stream;
 
@@ -54,22 +46,16 @@ record HostRunRoute(RunningNamespace namespace, RosterKeeper roster, ConnectedWo
         instanceof Value.Bool(boolean dryRun))) {
       throw RefusedException.badParameter("dry_run must be true or false", "dry_run");
     }
+    String key =
+        Objects.requireNonNullElseGet(
+            Parameters.idempotencyKey(call.request()), () -> UUID.randomUUID().toString());
     requireAllowed();
     Entry.Definition definition = HostRunWorkflow.definition(run);
     Hosts hosts = select(run);
     String cursor = namespace.gateway.position();
     String instance =
-        dryRun || hosts.ready.isEmpty() ? null : start(run, definition, hosts, call.client());
-    AuditedActions.describe(
-        call,
-        List.of(
-            "%s: run %s on %d hosts with the labels %s%s"
-                .formatted(
-                    dryRun ? "dry run" : "done",
-                    run.command(),
-                    hosts.ready.size(),
-                    run.labels(),
-                    instance == null ? "" : ", as instance " + instance)));
+        dryRun || hosts.ready.isEmpty() ? null : start(run, definition, hosts, call.client(), key);
+    AuditedActions.describe(call, List.of(run.outcome(dryRun, hosts.ready.size(), instance)));
     JsonText out = new JsonText(1024).object().name("workflow_instance_id").text(instance);
     out.name("cursor").text(cursor).name("wave_size").number(run.waveSize(hosts.ready.size()));
     HostRunWorkflow.write(out.name("hosts"), hosts.ready);
@@ -135,50 +121,13 @@ record HostRunRoute(RunningNamespace namespace, RosterKeeper roster, ConnectedWo
   }
 
   /** Returns the id of the instance. */
-  private String start(HostRun run, Entry.Definition definition, Hosts hosts, Client client) {
+  private String start(
+      HostRun run, Entry.Definition definition, Hosts hosts, Client client, String key) {
     byte[] input =
         HostRunWorkflow.input(
             run,
             hosts.ready,
             Stream.concat(hosts.absent.stream(), hosts.lacking.stream()).toList());
-    long now = namespace.gateway.clock().millis();
-    long catalog = namespace.activeCatalog().version();
-    Requester sender = client.requester();
-    Command.AcceptMessage message =
-        new Command.AcceptMessage(
-            sender.name(),
-            UUID.randomUUID().toString(),
-            0,
-            null,
-            null,
-            now,
-            catalog,
-            List.of(),
-            input,
-            FieldChanges.NONE,
-            List.of(
-                new Command.Run(
-                    "",
-                    HostRunWorkflow.ID,
-                    definition.version(),
-                    input,
-                    Options.NONE,
-                    TaggedFields.NONE)),
-            List.of(),
-            TaggedFields.NONE.with(TaggedFields.Field.ROLES, SenderRoles.toText(sender.roles())));
-    EvaluatedBatch batch =
-        new EvaluatedBatch(
-            "",
-            0,
-            catalog,
-            new long[1],
-            List.of(message),
-            now,
-            List.of(),
-            new EvaluatedBatch.Relayed(List.of(definition), new long[1]));
-    Receipt receipt =
-        namespace.gateway.accept(
-            Addresses.coordinate(0), new ScheduledRuns.Manual(batch)::withReplyTo);
-    return receipt.instances().getFirst().toString();
+    return new HostRunStarter(namespace).start(definition, input, client, key);
   }
 }

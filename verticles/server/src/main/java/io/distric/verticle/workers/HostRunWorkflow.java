@@ -23,30 +23,6 @@ final class HostRunWorkflow {
 
   static final String ID = "distric.task-run";
 
-  private static final String TEXT =
-      """
-      workflow "%s" {
-        labels { command: input.command }
-        repeat waves: until waves.round >= length(input.waves) or waves.failed >= input.max_failures
-          with { every: 1ms, max: 100000 } {
-          carry failed: 0 then waves.failed + count(hosts.result, it => (it.run.exit_code ?? 1) != 0)
-          foreach hosts: host in input.waves[waves.round - 1] with { parallel: %d } {
-            task run: "%s" { %s } with {
-              locality: require(host: host),
-              timeout: 1ms * input.timeout_millis,
-              start_timeout: 1m,
-              at_most_once: true,
-              optional: true,
-              ok: %s
-            }
-          }
-        }
-        fail check: "hosts_failed" after waves if waves.failed + length(input.missed) > 0 with {
-          message: "failed hosts: ${waves.failed}; absent or without the command: ${length(input.missed)}"
-        }
-      }
-      """;
-
   private HostRunWorkflow() {}
 
   /** Returns the definition. Its version is a hash, so that equal runs share one plan. */
@@ -56,7 +32,7 @@ final class HostRunWorkflow {
             .map(it -> "\"%s\": input.parameters[\"%1$s\"]".formatted(it))
             .collect(Collectors.joining(", "));
     List<Integer> codes = IntStream.rangeClosed(1, TaskSettings.EXIT_CODE_MAX).boxed().toList();
-    String text = TEXT.formatted(ID, run.parallel(), run.command(), parameters, codes);
+    String text = text(run, parameters, codes);
     ReadResult read = new SourceReader().read(new SourceText("run.distric", text));
     if (read.diagnostics().stream().anyMatch(it -> it.severity() == Severity.ERROR)) {
       throw RefusedException.badParameter(
@@ -68,6 +44,32 @@ final class HostRunWorkflow {
     long hash =
         UUID.nameUUIDFromBytes(json.getBytes(StandardCharsets.UTF_8)).getLeastSignificantBits();
     return Entry.Definition.of(ID, first + Math.floorMod(hash, first), json, Optional.empty());
+  }
+
+  private static String text(HostRun run, String parameters, List<Integer> codes) {
+    return """
+    workflow "%s" {
+      labels { command: input.command }
+      repeat waves: until waves.round >= length(input.waves) or waves.failed >= input.max_failures
+        with { every: 1ms, max: 100000 } {
+        carry failed: 0 then waves.failed + count(hosts.result, it => (it.run.exit_code ?? 1) != 0)
+        foreach hosts: host in input.waves[waves.round - 1] with { parallel: %d } {
+          task run: "%s" { %s } with {
+            locality: require(host: host),
+            timeout: 1ms * input.timeout_millis,
+            start_timeout: 1m,
+            at_most_once: true,
+            optional: true,
+            ok: %s
+          }
+        }
+      }
+      fail check: "hosts_failed" after waves if waves.failed + length(input.missed) > 0 with {
+        message: "failed hosts: ${waves.failed}; absent or without the command: ${length(input.missed)}"
+      }
+    }
+    """
+        .formatted(ID, run.parallel(), run.command(), parameters, codes);
   }
 
   /**

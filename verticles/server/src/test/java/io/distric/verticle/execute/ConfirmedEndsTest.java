@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.command.Command;
+import io.distric.command.Entry.AttemptProgress;
 import io.distric.config.NodeConfig;
 import io.distric.protocol.Addresses;
 import io.distric.protocol.Assignment;
@@ -151,8 +152,7 @@ final class ConfirmedEndsTest {
     assign(1);
     assertEquals("started 1", next(events));
     vertx.eventBus().publish(Addresses.ISOLATED, 0, Delivery.LOCAL);
-    assertEquals(
-        new Command.ReleaseTask(TASK, 1, Command.ReleaseTask.Progress.BEGUN), next(reports));
+    assertEquals(new Command.ReleaseTask(TASK, 1, AttemptProgress.BEGUN), next(reports));
 
     // when
     ask(TASK, 1);

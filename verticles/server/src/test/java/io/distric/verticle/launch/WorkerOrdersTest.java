@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 
 import io.distric.command.Command;
+import io.distric.command.Entry.AttemptProgress;
 import io.distric.config.ConfigLoader;
 import io.distric.config.NodeConfig;
 import io.distric.protocol.Addresses;
@@ -132,7 +133,7 @@ final class WorkerOrdersTest {
     vertx.eventBus().publish(Addresses.ISOLATED, 0);
 
     // then
-    assertEquals(new Command.ReleaseTask(id(1), 1, Command.ReleaseTask.Progress.BEGUN), report());
+    assertEquals(new Command.ReleaseTask(id(1), 1, AttemptProgress.BEGUN), report());
     // The data of the cluster may have been replaced in the meantime, so that terms begin again.
     send(0, 1, false, assignment(0, 1, 1, SHORT), assignment(0, 3, 1, SHORT));
     assertEquals(3, completed());
@@ -148,8 +149,8 @@ final class WorkerOrdersTest {
     vertx.eventBus().publish(Addresses.ISOLATED, 0);
 
     // then
-    assertEquals(new Command.ReleaseTask(id(2), 1, Command.ReleaseTask.Progress.BEGUN), report());
-    assertEquals(new Command.ReleaseTask(id(1), 1, Command.ReleaseTask.Progress.BEGUN), report());
+    assertEquals(new Command.ReleaseTask(id(2), 1, AttemptProgress.BEGUN), report());
+    assertEquals(new Command.ReleaseTask(id(1), 1, AttemptProgress.BEGUN), report());
   }
 
   @Test

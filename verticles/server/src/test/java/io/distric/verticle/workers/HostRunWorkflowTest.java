@@ -3,6 +3,7 @@ package io.distric.verticle.workers;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.distric.api.Event;
 import io.distric.api.InstanceRecord;
 import io.distric.api.Status;
 import io.distric.command.Command;
@@ -14,6 +15,7 @@ import io.distric.dsl.value.Json;
 import io.distric.dsl.value.Value;
 import io.distric.partition.DefinitionReader;
 import io.distric.protocol.Assignment;
+import io.distric.verticle.route.JsonBody;
 import io.distric.workflow.PartitionEngine;
 import io.distric.workflow.outcome.Applied;
 import java.nio.charset.StandardCharsets;
@@ -63,24 +65,8 @@ final class HostRunWorkflowTest {
     apply(List.of(), List.of(new Command.RaiseLevel(PartitionEngine.LEVEL_MAX)));
 
     // when
-    Applied last =
-        apply(
-            List.of(definition),
-            List.of(
-                new Command.AcceptMessage(
-                    "admin",
-                    "m",
-                    0,
-                    null,
-                    null,
-                    1,
-                    1,
-                    List.of(),
-                    input,
-                    FieldChanges.NONE,
-                    List.of(start),
-                    List.of(),
-                    TaggedFields.NONE)));
+    Applied last = apply(List.of(definition), List.of(message(start), message(start)));
+    String firstStep = firstCommand(last);
     List<Assignment> tasks = new ArrayList<>();
     while (engine.gauges().openInstances() > 0 && index < 100) {
       tasks.addAll(last.assignments());
@@ -90,6 +76,7 @@ final class HostRunWorkflowTest {
     }
 
     // then
+    assertEquals("waves[0].hosts[0].run", firstStep);
     InstanceRecord ended = last.finished().getLast();
     assertEquals(
         List.of(started, status),
@@ -100,6 +87,46 @@ final class HostRunWorkflowTest {
     assertTrue(
         new String(tasks.getFirst().input(), StandardCharsets.UTF_8)
             .startsWith("{\"dry-run\":\"${a}\","));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, , dry run", "false, , not started", "false, i, done"})
+  void shouldTellTheAuditLogWhetherARunHasStarted(boolean dryRun, String instance, String outcome) {
+    // given
+    Value.Fields body = (Value.Fields) Json.trusted(bytes("{\"command\":\"a\",\"labels\":{}}"));
+
+    // when
+    String text = HostRun.of(new JsonBody(body)).outcome(dryRun, 0, instance);
+
+    // then
+    assertTrue(text.startsWith(outcome + ": run a "), text);
+  }
+
+  /** Returns the name from which the command line reads the wave and the host. */
+  private static String firstCommand(Applied applied) {
+    return applied.events().stream()
+        .map(it -> it instanceof Event.TaskChanged task ? task.step() : "")
+        .filter(it -> it.endsWith(".run"))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  /** All messages have the same id, so that only the first one starts a run. */
+  private static Command message(Command.Run start) {
+    return new Command.AcceptMessage(
+        "admin",
+        "m",
+        0,
+        null,
+        null,
+        1,
+        1,
+        List.of(),
+        start.input(),
+        FieldChanges.NONE,
+        List.of(start),
+        List.of(),
+        TaggedFields.NONE);
   }
 
   private Applied apply(List<Entry.Definition> definitions, List<Command> commands) {

@@ -2,11 +2,12 @@ package io.distric.workflow.decide.flow;
 
 import io.distric.api.Event;
 import io.distric.api.Status;
-import io.distric.command.Command.ReleaseTask.Progress;
 import io.distric.command.EngineFeature;
+import io.distric.command.Entry.AttemptProgress;
 import io.distric.dsl.ast.Locality;
 import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.TaskError;
+import io.distric.protocol.HostSession;
 import io.distric.workflow.decide.draft.Causes;
 import io.distric.workflow.decide.draft.InstanceDraft;
 import io.distric.workflow.decide.effects.Requests;
@@ -61,6 +62,8 @@ public final class Attempts {
       // A worker reports these when it interrupts the attempt, whose code can go on.
       instance.step(ordinal).awaitEnd();
     }
+    // The result of a detached attempt can be late only because its agent was away.
+    boolean mayHaveCompleted = exactCode.equals(Causes.TIMEOUT) && isDetached(instance, ordinal);
     CommandStops.forget(instance, ordinal);
     boolean known =
         instance.has(EngineFeature.EFFECT_UNKNOWN_CODE)
@@ -76,7 +79,7 @@ public final class Attempts {
     TaskPolicy policy = instance.header().policy(ordinal);
     boolean mayRetry =
         instance.has(EngineFeature.RETRY_BY_ERROR_CODE)
-            ? policy.retries(cause.code(), exactCode, retryable)
+            ? policy.retries(cause.code(), exactCode, retryable && !mayHaveCompleted)
             : retryable && policy.retries(cause.code());
     if (mayRetry) {
       retryOrFail(
@@ -84,6 +87,13 @@ public final class Attempts {
     } else {
       Flow.failed(instance, ordinal, cause);
     }
+  }
+
+  private static boolean isDetached(InstanceDraft instance, int ordinal) {
+    WorkerRef worker = instance.task(ordinal).worker();
+    return instance.has(EngineFeature.AGENT_COMMANDS)
+        && worker != null
+        && HostSession.is(worker.session());
   }
 
   /** Interrupts an attempt that has not ended in time. */
@@ -241,8 +251,8 @@ public final class Attempts {
   }
 
   /** Handles an attempt that its worker hands back. This does not count as a failure. */
-  public static void released(InstanceDraft instance, int ordinal, Progress progress) {
-    boolean begun = progress != Progress.REFUSED && instance.has(EngineFeature.HANDED_BACK);
+  public static void released(InstanceDraft instance, int ordinal, AttemptProgress progress) {
+    boolean begun = progress != AttemptProgress.REFUSED && instance.has(EngineFeature.HANDED_BACK);
     instance.step(ordinal).awaitEnd();
     if (begun) {
       instance.step(ordinal).mayHaveTakenEffect(true);
@@ -253,8 +263,18 @@ public final class Attempts {
       Compensation.settled(instance, ordinal);
       return;
     }
+    // Older workers hand such a task back only if it has not begun.
+    if (begun && progress != AttemptProgress.UNKNOWN && startsOnce(instance, ordinal)) {
+      String message =
+          "attempt "
+              + instance.task(ordinal).attempt()
+              + " was interrupted; the task does not start again, because it has the option"
+              + " at_most_once";
+      Flow.failed(instance, ordinal, new Event.Failure(Causes.WORKER_LOST, message));
+      return;
+    }
     Event.Failure loop =
-        begun && progress == Progress.COMMAND_STOPPED
+        begun && progress == AttemptProgress.COMMAND_STOPPED
             ? CommandStops.count(instance, ordinal)
             : null;
     if (loop != null) {

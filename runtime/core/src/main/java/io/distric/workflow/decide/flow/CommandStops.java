@@ -34,7 +34,7 @@ final class CommandStops {
     Scheduling values = Objects.requireNonNullElse(task.scheduling(), Scheduling.NONE);
     List<Long> stops =
         instance.now() - task.startedAt() > AFTER_START_MAX.toMillis()
-            ? List.of()
+            ? values.stops().stream().filter(it -> it != hash).toList()
             : Stream.concat(Stream.of(hash), values.stops().stream()).limit(KEPT_MAX).toList();
     instance.step(ordinal).schedule(values.withStops(stops));
     int times = Collections.frequency(stops, hash);

@@ -7,8 +7,8 @@ import io.distric.client.EventStream;
 import io.distric.client.Subscription;
 import io.distric.client.json.JsonMap;
 import io.distric.client.model.Event;
-import io.distric.client.model.HostRun;
 import io.distric.client.model.StreamItem;
+import io.distric.client.model.Worker.HostRun;
 import io.distric.verticle.cli.client.ClientErrors;
 import io.distric.verticle.cli.session.CliException;
 import io.distric.verticle.cli.session.ExitCode;
@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 /** Prints the outcome of each host of {@code distric task run} when it arrives. Used once. */
 final class HostResults {
 
-  private static final Pattern STEP = Pattern.compile("hosts\\[(\\d+)]\\.run");
+  private static final Pattern STEP = Pattern.compile("waves\\[(\\d+)]\\.hosts\\[(\\d+)]\\.run");
   private static final List<String> EVENTS =
       List.of(
           "task.completed",
@@ -103,15 +103,17 @@ final class HostResults {
     return "cancelled";
   }
 
-  private void showTask(JsonMap task) {
+  /** Prints the outcome in the event of a task, unless its host already has one. */
+  void showTask(JsonMap task) {
     Matcher step = STEP.matcher(task.text("task_definition_id"));
     if (!step.find()) {
       return;
     }
-    // A wave begins only when each host of the last one has an outcome.
-    int ended = hosts.size() - open.size();
-    String host = hosts.get(ended - ended % (int) run.waveSize() + Integer.parseInt(step.group(1)));
-    open.remove(host);
+    int wave = Integer.parseInt(step.group(1));
+    String host = hosts.get(wave * (int) run.waveSize() + Integer.parseInt(step.group(2)));
+    if (!open.remove(host)) {
+      return;
+    }
     // One host with a malformed result must not hide the others.
     Map<?, ?> result = task.get("result") instanceof Map<?, ?> fields ? fields : Map.of();
     JsonObject row = row(host, "failed").put("task_instance_id", task.text("task_instance_id"));

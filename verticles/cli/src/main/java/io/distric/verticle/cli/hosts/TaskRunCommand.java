@@ -1,8 +1,9 @@
 package io.distric.verticle.cli.hosts;
 
 import io.distric.client.Client;
+import io.distric.client.DistricException;
 import io.distric.client.json.Json;
-import io.distric.client.model.HostRun;
+import io.distric.client.model.Worker.HostRun;
 import io.distric.verticle.cli.client.DataOption;
 import io.distric.verticle.cli.client.NodeOption;
 import io.distric.verticle.cli.session.CliCommand;
@@ -15,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -68,6 +70,12 @@ public final class TaskRunCommand implements CliCommand {
   @Option(names = "--dry-run", description = "Only list the hosts.")
   private boolean dryRun;
 
+  @Option(
+      names = "--idempotency-key",
+      paramLabel = "KEY",
+      description = "A repeated command with the same key starts no second run.")
+  private @Nullable String idempotencyKey;
+
   @Mixin private final DataOption data = new DataOption();
   @Mixin private final NodeOption node = new NodeOption();
   @Mixin private final OutputOption output = new OutputOption();
@@ -99,7 +107,18 @@ public final class TaskRunCommand implements CliCommand {
     Optional.ofNullable(failuresMax).ifPresent(it -> options.put("max_failures", it));
     Optional.ofNullable(timeout).ifPresent(it -> options.put("timeout", it));
     Client client = node.client();
-    HostRun run = client.workers().run(command, labels, options);
+    String key = idempotencyKey == null ? UUID.randomUUID().toString() : idempotencyKey;
+    HostRun run;
+    try {
+      run = client.workers().run(command, labels, options, key);
+    } catch (DistricException failed) {
+      if (failed.isOutcomeUnknown() && !dryRun) {
+        session
+            .terminal()
+            .printError("the run may have started; repeat it only with --idempotency-key " + key);
+      }
+      throw failed;
+    }
     return new HostResults(session.terminal(), output, run).print(client);
   }
 

@@ -1,6 +1,6 @@
 package io.distric.verticle.link.wire;
 
-import io.distric.command.Command.ReleaseTask.Progress;
+import io.distric.command.Entry.AttemptProgress;
 import io.distric.grpc.v1.Released;
 import java.util.List;
 
@@ -16,27 +16,34 @@ final class ReleaseMessages {
 
   private ReleaseMessages() {}
 
-  static Released encode(Progress progress, String reason) {
+  static Released encode(AttemptProgress progress, String reason) {
     return Released.newBuilder()
-        .setReason(reason)
+        .setReason(progress == AttemptProgress.UNKNOWN ? "" : reason)
         .setProgress(
             switch (progress) {
               case REFUSED -> Released.Progress.PROGRESS_REFUSED;
+              case UNKNOWN -> Released.Progress.PROGRESS_UNKNOWN;
               case BEGUN -> Released.Progress.PROGRESS_BEGUN;
               case COMMAND_STOPPED -> Released.Progress.PROGRESS_COMMAND_STOPPED;
             })
         .build();
   }
 
-  static Progress decode(Released report) {
+  /**
+   * Reads the progress.
+   *
+   * @param alone whether its batch hands back no other attempt. Older workers give all of them the
+   *     reason of the last one
+   */
+  static AttemptProgress decode(Released report, boolean alone) {
     return switch (report.getProgress()) {
-      case PROGRESS_REFUSED -> Progress.REFUSED;
-      case PROGRESS_BEGUN, UNRECOGNIZED -> Progress.BEGUN;
-      case PROGRESS_COMMAND_STOPPED -> Progress.COMMAND_STOPPED;
+      case PROGRESS_REFUSED -> AttemptProgress.REFUSED;
+      case PROGRESS_BEGUN, UNRECOGNIZED -> AttemptProgress.BEGUN;
+      case PROGRESS_COMMAND_STOPPED -> AttemptProgress.COMMAND_STOPPED;
       case PROGRESS_UNKNOWN ->
-          REFUSALS.stream().anyMatch(report.getReason()::startsWith)
-              ? Progress.REFUSED
-              : Progress.BEGUN;
+          alone && REFUSALS.stream().anyMatch(report.getReason()::startsWith)
+              ? AttemptProgress.REFUSED
+              : AttemptProgress.UNKNOWN;
     };
   }
 }

@@ -293,8 +293,9 @@ public final class WorkerMessages {
    */
   public static ReportBatch decode(Reports batch, String session) {
     List<Command> reports = new ArrayList<>(batch.getReportsCount());
+    long releases = batch.getReportsList().stream().filter(Report::hasReleased).count();
     for (Report report : batch.getReportsList()) {
-      Command command = decode(report);
+      Command command = decode(report, releases == 1);
       reports.add(
           report.hasLog() && command instanceof Command.EndAttempt ended
               ? ended.withLog(LogMessages.decode(report.getLog()))
@@ -310,7 +311,7 @@ public final class WorkerMessages {
         batch.getPartition(), WorkerHello.workerOf(session), session, reports, releaseReason);
   }
 
-  private static Command decode(Report report) {
+  private static Command decode(Report report, boolean onlyRelease) {
     UUID task = id(report.getTask());
     int attempt = report.getAttempt();
     return switch (report.getOutcomeCase()) {
@@ -332,7 +333,8 @@ public final class WorkerMessages {
                 : failure.getDetails());
       }
       case RELEASED ->
-          new Command.ReleaseTask(task, attempt, ReleaseMessages.decode(report.getReleased()));
+          new Command.ReleaseTask(
+              task, attempt, ReleaseMessages.decode(report.getReleased(), onlyRelease));
       case ENDED -> new Command.ConfirmEnd(task, attempt);
       case OUTCOME_NOT_SET ->
           throw new IllegalArgumentException(
