@@ -3910,9 +3910,7 @@ export interface components {
                 /** Format: int64 */
                 keep_millis: number;
                 /** @description input of the instance that the signal can start */
-                start?: {
-                    [key: string]: unknown;
-                };
+                start?: Record<string, unknown>;
                 payload: {
                     [key: string]: unknown;
                 };
