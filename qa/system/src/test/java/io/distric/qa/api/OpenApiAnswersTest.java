@@ -202,8 +202,8 @@ final class OpenApiAnswersTest {
    */
   private static final List<String> CHECKED_ELSEWHERE =
       List.of(
-          "post /api/v1/tasks/{id}/release",
           "post /api/v1/host-runs",
+          "post /api/v1/tasks/{id}/release",
           "get /api/v1/proposals/{id}",
           "post /api/v1/proposals/{id}/reject",
           "post /api/v1/proposals/{id}/withdraw",
