@@ -1,8 +1,8 @@
 package io.distric.protocol;
 
 /**
- * The session of the detached attempts of a worker. It is never lost: it stands for whichever
- * process of this worker and installation is connected.
+ * The session of the detached attempts of a worker. It is never lost. The connected process of this
+ * worker and installation gets its orders.
  */
 public final class HostSession {
 

@@ -42,7 +42,6 @@ final class FullPartitionTest {
         when type == "shipped"
         signal order.shipped { note: note } with { key: order_id, keep: 1h }
       }
-      rule marked { when type == "marked"  signal order.shipped with { key: order_id, start: { id: order_id } } }
       rule dropped { when type == "dropped"  cancel order with { key: order_id } }
       rule closed { when type == "closed"  cancel order with { labels: { customer: order_id } } }
       rule noted { when type == "noted"  emit "noted" }
@@ -64,6 +63,11 @@ final class FullPartitionTest {
         wait go: signal("go")
         task tell: message.send { message: { type: "shipped", order_id: input.id } } after go
       }
+      """;
+
+  private static final String MARKED =
+      """
+      rule marked { when type == "marked"  signal order.shipped with { key: order_id, start: { id: order_id } } }
       """;
 
   private static final String WINDOW =
@@ -110,7 +114,7 @@ final class FullPartitionTest {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void shouldTakeASignalWithStartOnlyForAnInstanceThatExists(boolean windows) throws Exception {
-    try (LocalNode node = full(windows ? SHOP + WINDOW : SHOP)) {
+    try (LocalNode node = full(SHOP + MARKED + (windows ? WINDOW : ""))) {
       // when
       List<Integer> statuses = batch(node, "marked 4", "shipped 4", "marked 5", "marked 1");
 

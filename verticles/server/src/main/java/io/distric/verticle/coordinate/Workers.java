@@ -44,7 +44,7 @@ final class Workers {
   private final long leaseNanos;
   private final Map<String, Session> sessions = new LinkedHashMap<>();
 
-  /** The session that each {@link HostSession} stands for at present. */
+  /** The connected session of each {@link HostSession}. */
   private final Map<String, String> byHost = new HashMap<>();
 
   private final WorkerLoads loads;

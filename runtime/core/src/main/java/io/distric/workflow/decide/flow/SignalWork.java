@@ -213,7 +213,7 @@ public final class SignalWork {
     interrupt(instance, _ -> true);
   }
 
-  /** Marks the signals whose waits are some steps of an instance, or are inside them. */
+  /** Marks the signals that the given steps, or waits inside them, have taken. */
   private static void interrupt(InstanceDraft instance, Predicate<String> steps) {
     List<InstanceState> chain = fromOutermost(instance.decision(), instance.toState());
     for (int depth = 0; depth < chain.size(); depth++) {
