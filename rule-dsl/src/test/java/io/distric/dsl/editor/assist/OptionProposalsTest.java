@@ -70,7 +70,8 @@ final class OptionProposalsTest {
         "workflow w { task a: acme.a with { retry: { attempts: 2, | } } }",
         "workflow w { task a: acme.a with { limits: { | } } }",
         "workflow w { wait a: signal(\"go\") with { | } while { workflow b: order } }",
-        "workflow w { wait a: approval(\"go\") with { | } while { workflow b: order } }",
+        "workflow w { wait a: approval(\"go\") with { roles: [\"a\"], | } while { workflow b: order"
+            + " } }",
         "workflow w { wait a: 1h with { | } while { workflow b: order } }",
         "workflow w { workflow a: order with { | } }",
         "workflow w { foreach a: x in [1] with { | } { task b: acme.b } }",
