@@ -55,6 +55,7 @@ OF_CLIENTS = f"{JAR} {MANUAL} {LIBRARIES} {NO_CONSOLE}"
 
 # Java tests.
 CORE = "runtime/task-api runtime/core"
+WORKFLOWS = "runtime/core/*/workflow"
 OPTIONAL_PACKAGES = "runtime/history runtime/sources runtime/s3"
 JAVA_LIBRARIES = "runtime/clients !runtime/clients/conformance"
 CLUSTERS = "qa/system/*/cluster qa/system/*/namespaces qa/system/*/hosts qa/system/*/released"
@@ -157,7 +158,8 @@ SHARDS = [
              " runtime/clients/conformance examples"),
 
     java("language-full", "system", "rule-dsl", f"{FULL} {COVERED}", OF_LANGUAGE),
-    java("engine-full", "system", CORE, f"{FULL} {COVERED}", OF_ENGINE, "linux cc"),
+    java("core-full", "system", f"{CORE} !{WORKFLOWS}", f"{FULL} {COVERED}", OF_ENGINE, "linux cc"),
+    java("engine-full", "system", WORKFLOWS, f"{FULL} {COVERED}", OF_ENGINE),
     java("server-full", "system", "verticles", f"{FULL} {COVERED}", OF_SERVER, "linux cc make"),
     java("nodes-full", "system", f"qa/system {without(CLUSTERS)} {without(APPLICATIONS)}",
          f"{TAGGED} {COVERED}", OF_SYSTEM, "linux npm openssl python cc make"),
@@ -169,7 +171,7 @@ SHARDS = [
          marker="Cases.of("),
     java("several-loops", "system", MESSAGES, f"{FULL} -Ddistric.severalLoops=true",
          f"{OF_SYSTEM} {NO_CONSOLE}", "npm"),
-    coverage("system", "nodes language-full engine-full server-full nodes-full clusters",
+    coverage("system", "nodes language-full core-full engine-full server-full nodes-full clusters",
              f"rule-dsl {CORE} verticles,verticles/server,verticles/cli"),
 
     java("crashes", "faults",
