@@ -56,6 +56,7 @@ OF_CLIENTS = f"{JAR} {MANUAL} {LIBRARIES} {NO_CONSOLE}"
 # Java tests.
 CORE = "runtime/task-api runtime/core"
 WORKFLOWS = "runtime/core/*/workflow"
+LEDGER = f"{WORKFLOWS}/ledger"
 OPTIONAL_PACKAGES = "runtime/history runtime/sources runtime/s3"
 JAVA_LIBRARIES = "runtime/clients !runtime/clients/conformance"
 CLUSTERS = "qa/system/*/cluster qa/system/*/namespaces qa/system/*/hosts qa/system/*/released"
@@ -159,7 +160,8 @@ SHARDS = [
 
     java("language-full", "system", "rule-dsl", f"{FULL} {COVERED}", OF_LANGUAGE),
     java("core-full", "system", f"{CORE} !{WORKFLOWS}", f"{FULL} {COVERED}", OF_ENGINE, "linux cc"),
-    java("engine-full", "system", WORKFLOWS, f"{FULL} {COVERED}", OF_ENGINE),
+    java("engine-full", "system", f"{WORKFLOWS} !{LEDGER}", f"{FULL} {COVERED}", OF_ENGINE),
+    java("ledger", "system", LEDGER, FULL, OF_ENGINE),
     java("server-full", "system", "verticles", f"{FULL} {COVERED}", OF_SERVER, "linux cc make"),
     java("nodes-full", "system", f"qa/system {without(CLUSTERS)} {without(APPLICATIONS)}",
          f"{TAGGED} {COVERED}", OF_SYSTEM, "linux npm openssl python cc make"),

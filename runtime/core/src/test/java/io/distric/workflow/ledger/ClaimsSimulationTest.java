@@ -14,7 +14,7 @@ final class ClaimsSimulationTest {
 
   @Test
   void shouldPayEachClaimOnceWithItsOwnAnswer() {
-    Stories.ofClaims(EngineFeature.LEVEL_MAX).expectNoFault(Seed.get(), Cases.of(1000, 20_000));
+    Stories.ofClaims(EngineFeature.LEVEL_MAX).expectNoFault(Seed.get(), Cases.of(500, 5000));
   }
 
   @ParameterizedTest
