@@ -19,6 +19,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests that the UDP socket of a member keeps up on a busy event loop. */
 final class BusyLoopTest {
 
+  private static final int DATAGRAMS = 50;
+
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void shouldReadSeveralWaitingDatagramsInOneTurn(boolean nativeTransport) throws Exception {
@@ -26,7 +28,7 @@ final class BusyLoopTest {
     Vertx vertx = Vertx.vertx(new VertxOptions().setPreferNativeTransport(nativeTransport));
     try {
       // when
-      int read = datagramsInFirstTurn(vertx);
+      int read = mostDatagramsInOneTurn(vertx);
 
       // then
       assertTrue(read > 1);
@@ -35,29 +37,37 @@ final class BusyLoopTest {
     }
   }
 
-  /** Sends some datagrams. The first one keeps the loop busy until all are sent. */
-  private static int datagramsInFirstTurn(Vertx vertx) throws Exception {
+  /**
+   * Sends some datagrams. The first one keeps the loop busy until all are sent. NIO can have read
+   * that one alone, so each turn counts.
+   */
+  private static int mostDatagramsInOneTurn(Vertx vertx) throws Exception {
     GossipConfig config = ConfigLoader.with(Map.of()).gossip();
     Sockets sockets = Sockets.open(vertx, config, 0, _ -> {}).await(60, TimeUnit.SECONDS);
     CompletableFuture<Boolean> sent = new CompletableFuture<>();
-    CompletableFuture<Integer> readInFirstTurn = new CompletableFuture<>();
+    CompletableFuture<Integer> result = new CompletableFuture<>();
     AtomicInteger read = new AtomicInteger();
+    AtomicInteger inTurn = new AtomicInteger();
+    AtomicInteger most = new AtomicInteger();
     sockets
         .udp()
         .handler(
             _ -> {
               sent.join();
-              read.incrementAndGet();
-              vertx.runOnContext(_ -> readInFirstTurn.complete(read.get()));
+              most.accumulateAndGet(inTurn.incrementAndGet(), Math::max);
+              vertx.runOnContext(_ -> inTurn.set(0));
+              if (read.incrementAndGet() == DATAGRAMS) {
+                result.complete(most.get());
+              }
             });
     try (DatagramSocket sender = new DatagramSocket()) {
-      for (int i = 0; i < 50; i++) {
+      for (int i = 0; i < DATAGRAMS; i++) {
         sender.send(
             new DatagramPacket(new byte[1], 1, InetAddress.getLoopbackAddress(), sockets.port()));
       }
     } finally {
       sent.complete(true);
     }
-    return readInFirstTurn.get(60, TimeUnit.SECONDS);
+    return result.get(60, TimeUnit.SECONDS);
   }
 }
