@@ -610,11 +610,16 @@ cluster:
   # all messages and the API key to everyone who can read the network traffic.
   insecure: false
   # How long the leaders of all replicated logs must stay the same, with all members connected,
-  # before a coordinator that leads too many logs transfers one of them.
+  # before a coordinator that leads too many logs transfers one of them. Leaders also wait this
+  # long before they return to a preferred zone.
   balanceDelay: 30s
   # The namespace that `distric worker` serves; empty: that of its key, or `default`. Coordinators
   # ignore it.
   namespace: ""
+  # Values of `node.zone` in the order of preference, separated by commas. The leaders of all
+  # replicated logs return to the first zone that has a coordinator that can lead; empty: all zones
+  # are equal.
+  leaderZones: ""
 
 # Mutual TLS between nodes, for gRPC and the replicated logs.
 tls:

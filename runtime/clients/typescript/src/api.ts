@@ -4241,10 +4241,14 @@ export interface components {
              * @description number of further coordinators that can fail; -1: a log has no majority
              */
             survives_failures?: number;
+            /** @description the zones of the members that answer; empty if none of them has a zone */
+            zones?: components["schemas"]["Zone"][];
             /** @description node ids of the members that do not answer, or cannot vote */
             not_voting?: string[];
             /** @description node ids of the members that are drained, or cannot write */
             drained?: string[];
+            /** @description cluster.leaderZones of this coordinator: the preferred zones for leaders, the best first */
+            leader_zones?: string[];
             /** @description the links between running members that do not work */
             broken_links?: components["schemas"]["BrokenLink"][];
             /**
@@ -4286,6 +4290,8 @@ export interface components {
              * @description number of further coordinators that can fail; -1: a log has no majority
              */
             survives_failures?: number;
+            /** @description the zones of the members that answer; empty if none of them has a zone */
+            zones?: components["schemas"]["Zone"][];
             /** @description node ids of the members that do not answer, or cannot vote */
             not_voting?: string[];
             /**
@@ -4369,6 +4375,19 @@ export interface components {
         };
         NodeList: {
             nodes: components["schemas"]["Node"][];
+        };
+        Zone: {
+            /** @description node.zone; empty for the members that report none */
+            name: string;
+            /** @description node ids of the members in the zone that answer */
+            coordinators: string[];
+            /**
+             * Format: int32
+             * @description number of replicated logs that they lead
+             */
+            leaders: number;
+            /** @description whether each log has a majority without them, and without the members that report no zone */
+            survives_loss: boolean;
         };
         RefusedCertificate: {
             /** @description address from which the other side has connected, or the host to which this coordinator has connected */

@@ -41,6 +41,7 @@ public final class ClusterJson {
     out.endList();
     counts(out, status);
     margin(out, status.margin());
+    out.name("leader_zones").texts(status.margin().leaderZones());
     out.name("drained").texts(status.margin().drained());
     brokenLinks(out, status.margin().brokenLinks());
     ClusterStatus.EngineLevel level = status.engineLevel();
@@ -79,6 +80,16 @@ public final class ClusterJson {
   private static void margin(JsonText out, ClusterStatus.Margin margin) {
     out.name("survives_failures").number(margin.failures());
     out.name("not_voting").texts(margin.notVoting());
+    out.name("zones").list();
+    for (ClusterStatus.Zone zone : margin.zones()) {
+      out.object();
+      out.name("name").text(zone.name());
+      out.name("coordinators").texts(zone.coordinators());
+      out.name("leaders").number(zone.leaders());
+      out.name("survives_loss").bool(zone.survivesLoss());
+      out.endObject();
+    }
+    out.endList();
   }
 
   private static void brokenLinks(JsonText out, List<ClusterStatus.Link> links) {

@@ -103,17 +103,42 @@ public record ClusterStatus(
    * @param notVoting node ids of the members that do not answer, or cannot vote
    * @param drained node ids of the members that are drained, or cannot write
    * @param brokenLinks the links between running members that do not work
+   * @param zones the zones of the members that answer; empty if none of them has a zone
+   * @param leaderZones the preferred zones for leaders, the best first
    */
   public record Margin(
-      int failures, List<String> notVoting, List<String> drained, List<Link> brokenLinks) {
+      int failures,
+      List<String> notVoting,
+      List<String> drained,
+      List<Link> brokenLinks,
+      List<Zone> zones,
+      List<String> leaderZones) {
 
     /** The margin until the reports of the coordinators are added. */
-    public static final Margin UNKNOWN = new Margin(0, List.of(), List.of(), List.of());
+    public static final Margin UNKNOWN =
+        new Margin(0, List.of(), List.of(), List.of(), List.of(), List.of());
 
     public Margin {
       notVoting = List.copyOf(notVoting);
       drained = List.copyOf(drained);
       brokenLinks = List.copyOf(brokenLinks);
+      zones = List.copyOf(zones);
+      leaderZones = List.copyOf(leaderZones);
+    }
+  }
+
+  /**
+   * The members of a namespace in one zone.
+   *
+   * @param name empty for the members that report no zone
+   * @param coordinators node ids of the members that answer
+   * @param leaders number of logs that they lead
+   * @param survivesLoss whether each log has a majority without them
+   */
+  public record Zone(String name, List<String> coordinators, int leaders, boolean survivesLoss) {
+
+    public Zone {
+      coordinators = List.copyOf(coordinators);
     }
   }
 

@@ -14,16 +14,21 @@ import java.util.regex.Pattern;
  * @param insecure whether nodes can connect without TLS on addresses that other machines can reach.
  *     This exposes all messages and the API key to everyone who can read the network traffic
  * @param balanceDelay how long the leaders of all replicated logs must stay the same, with all
- *     members connected, before a coordinator that leads too many logs transfers one of them
+ *     members connected, before a coordinator that leads too many logs transfers one of them.
+ *     Leaders also wait this long before they return to a preferred zone
  * @param namespace the namespace that {@code distric worker} serves; empty: that of its key, or
  *     {@code default}. Coordinators ignore it
+ * @param leaderZones values of {@code node.zone} in the order of preference, separated by commas.
+ *     The leaders of all replicated logs return to the first zone that has a coordinator that can
+ *     lead; empty: all zones are equal
  */
 public record ClusterConfig(
     @Default("") String coordinators,
     @Default("127.0.0.1") String host,
     @Default("false") boolean insecure,
     @Default("30s") Duration balanceDelay,
-    @Default("") String namespace) {
+    @Default("") String namespace,
+    @Default("") String leaderZones) {
 
   private static final Pattern ADDRESS =
       Pattern.compile("(\\[[0-9a-fA-F:.]+]|[^:\\s]+):[0-9]{1,5}");
@@ -40,6 +45,11 @@ public record ClusterConfig(
             namespace.matches("([a-z][a-z0-9-]{0,39})?"),
             "namespace",
             "must be the name of a namespace, e.g. fraud")
+        .require(
+            ValueParser.list(leaderZones).stream().distinct().count()
+                == ValueParser.list(leaderZones).size(),
+            "leaderZones",
+            "must name each zone once, e.g. east,west")
         .verify();
   }
 
@@ -51,6 +61,11 @@ public record ClusterConfig(
   /** Returns the addresses in {@code coordinators}. */
   public List<String> addresses() {
     return ValueParser.list(coordinators);
+  }
+
+  /** Returns the zones in {@code leaderZones}. */
+  public List<String> preferredZones() {
+    return ValueParser.list(leaderZones);
   }
 
   /** Returns whether the cluster can have several coordinators. */

@@ -260,8 +260,9 @@ final class WireShapesTest {
                 List.of("n3"),
                 List.of("n1"),
                 List.of(
-                    new ClusterStatus.Link(
-                        "n1", "n2", ClusterStatus.Link.Protocol.RAFT, "b:7600"))));
+                    new ClusterStatus.Link("n1", "n2", ClusterStatus.Link.Protocol.RAFT, "b:7600")),
+                List.of(new ClusterStatus.Zone("east", List.of("n1"), 2, false)),
+                List.of("east")));
     JsonText out = new JsonText(64);
 
     // when
@@ -275,7 +276,9 @@ final class WireShapesTest {
             + "\"leader\":null,\"term\":1,\"commit\":2,\"applied\":3,\"members\":[\"n1\"],"
             + "\"running\":false,\"detail\":\"disk\"}],"
             + "\"nodes\":{\"active\":1,\"suspected\":0,\"failed\":1},"
-            + "\"survives_failures\":-1,\"not_voting\":[\"n3\"],\"drained\":[\"n1\"],"
+            + "\"survives_failures\":-1,\"not_voting\":[\"n3\"],"
+            + "\"zones\":[{\"name\":\"east\",\"coordinators\":[\"n1\"],\"leaders\":2,"
+            + "\"survives_loss\":false}],\"leader_zones\":[\"east\"],\"drained\":[\"n1\"],"
             + "\"broken_links\":[{\"from\":\"n1\",\"to\":\"n2\",\"protocol\":\"raft\","
             + "\"address\":\"b:7600\",\"port\":7600}],"
             + "\"engine_level\":{\"used\":3,\"newest\":4,\"older\":[\"n2\"],"

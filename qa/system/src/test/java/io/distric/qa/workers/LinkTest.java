@@ -153,7 +153,7 @@ final class LinkTest {
     LinkVerticle link =
         new LinkVerticle(
             new ClusterConfig(
-                "127.0.0.1:" + ports.getLast(), "127.0.0.1", false, Duration.ofSeconds(30), ""),
+                "127.0.0.1:" + ports.getLast(), "127.0.0.1", false, Duration.ofSeconds(30), "", ""),
             0,
             Duration.ofSeconds(10),
             "w",
@@ -184,7 +184,7 @@ final class LinkTest {
     String addresses = "127.0.0.1:%d,127.0.0.1:%d".formatted(ports.getFirst(), ports.getLast());
     LinkVerticle link =
         new LinkVerticle(
-            new ClusterConfig(addresses, "127.0.0.1", false, Duration.ofSeconds(30), ""),
+            new ClusterConfig(addresses, "127.0.0.1", false, Duration.ofSeconds(30), "", ""),
             port,
             Duration.ofSeconds(10),
             node,

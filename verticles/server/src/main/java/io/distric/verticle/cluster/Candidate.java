@@ -2,6 +2,7 @@ package io.distric.verticle.cluster;
 
 import io.distric.verticle.link.PeerStatus;
 import io.distric.verticle.link.Startup;
+import io.distric.verticle.reach.Zones;
 import java.util.Comparator;
 
 /**
@@ -9,8 +10,9 @@ import java.util.Comparator;
  *
  * @param lastEntry index of the last entry in its log
  * @param startup how far it has come since its start
+ * @param rank see {@link Zones#rank}
  */
-record Candidate(String node, long lastEntry, Startup startup) {
+record Candidate(String node, long lastEntry, Startup startup, int rank) {
 
   /**
    * All members vote for the one with the longest log. Ties are ordered by node id in the end, so
@@ -20,10 +22,15 @@ record Candidate(String node, long lastEntry, Startup startup) {
       Comparator.comparingLong(Candidate::lastEntry)
           .reversed()
           .thenComparing(Candidate::startup)
+          .thenComparingInt(Candidate::rank)
           .thenComparing(Candidate::node);
 
-  static Candidate of(PeerStatus peer, String log) {
-    return new Candidate(peer.node(), peer.lastEntries().getOrDefault(log, 0L), peer.startup());
+  static Candidate of(PeerStatus peer, String log, Zones zones) {
+    return new Candidate(
+        peer.node(),
+        peer.lastEntries().getOrDefault(log, 0L),
+        peer.startup(),
+        zones.rank(peer.node()));
   }
 
   boolean precedes(Candidate other) {

@@ -25,6 +25,7 @@ import io.distric.verticle.link.PeerStatus;
 import io.distric.verticle.majority.Majorities;
 import io.distric.verticle.reach.LinkWatch;
 import io.distric.verticle.reach.WayToLeaders;
+import io.distric.verticle.reach.Zones;
 import io.distric.verticle.vertx.EventLoops;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.vertx.core.Handler;
@@ -276,8 +277,9 @@ public final class Cluster {
       paused.putAll(peer.pausedWorkers());
       coordinators.add(report(peer.node(), peer.resources()));
     }
+    Zones zones = view(Objects.requireNonNull(logs)).zones(member);
     return status
-        .withReports(paused, coordinators, majorities().own().margin())
+        .withReports(paused, coordinators, majorities().own().margin(zones))
         .withNamespaces(host == null ? namespaces().list() : List.of());
   }
 

@@ -247,8 +247,8 @@ final class ClusterMember implements LocalCoordinator {
     Replicas open = replicas;
     Partitions all = partitions;
     return open == null || all == null
-        ? new ReplicaReport(settings.values(), Map.of(), "")
-        : new ReplicaReport(settings.values(), all.replicas(open), open.recentFault());
+        ? settings.report()
+        : settings.report(all.replicas(open), open.recentFault());
   }
 
   private static Map<String, Long> lastEntries(Replicas open) {

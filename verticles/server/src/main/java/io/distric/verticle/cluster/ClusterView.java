@@ -5,9 +5,11 @@ import io.distric.replica.Member;
 import io.distric.replica.Replicas;
 import io.distric.verticle.link.LinkVerticle;
 import io.distric.verticle.link.PeerStatus;
+import io.distric.verticle.link.ReplicaReport;
 import io.distric.verticle.link.Startup;
 import io.distric.verticle.majority.Majorities;
 import io.distric.verticle.reach.LeaderChoice;
+import io.distric.verticle.reach.Zones;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -63,12 +65,21 @@ record ClusterView(String node, Replicas replicas, LinkVerticle link) {
     return LeaderChoice.of(leader, reported.members(), reported.reports());
   }
 
-  /** Orders coordinators so that those that have just started come last. */
+  /** Returns the zones of this coordinator and of the others that run. */
+  Zones zones(ClusterMember self) {
+    Map<String, ReplicaReport> reports = new HashMap<>();
+    link.coordinators().running().forEach(peer -> reports.put(peer.node(), peer.replicas()));
+    reports.put(node, self.settings().report());
+    return new Zones(node, reports);
+  }
+
+  /** Orders coordinators so that those that have just started come last, and then by zones. */
   Comparator<String> warmFirst(ClusterMember self) {
     Map<String, Startup> startups = new HashMap<>();
     link.peers().forEach(peer -> startups.put(peer.node(), peer.startup()));
     startups.put(node, self.startup());
-    return Comparator.comparing(member -> startups.getOrDefault(member, Startup.LOADING));
+    return Comparator.comparing((String member) -> startups.getOrDefault(member, Startup.LOADING))
+        .thenComparing(zones(self).bestFirst());
   }
 
   /** Returns the members of a replicated log. */

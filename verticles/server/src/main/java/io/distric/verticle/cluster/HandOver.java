@@ -92,7 +92,7 @@ final class HandOver {
             Comparator.comparing(
                     PeerStatus::node, cluster.leaderChoice(cluster.node(), self).bestFirst())
                 .thenComparingInt(peer -> workersMissing(group, peer))
-                .thenComparing(PeerStatus::startup)
+                .thenComparing(PeerStatus::node, cluster.warmFirst(self))
                 .thenComparingInt(peer -> received.getOrDefault(peer.node(), 0))
                 .thenComparing(PeerStatus::node, self.order()))
         .ifPresent(peer -> transfer(group, peer.node()));

@@ -3,6 +3,7 @@ package io.distric.verticle.cluster;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * Chooses the members to which a coordinator transfers leaderships.
@@ -26,6 +27,11 @@ record LeaderShares(
   /** Orders ties by node id. */
   LeaderShares(String node, List<String> others, List<String> leaders) {
     this(node, others, leaders, Comparator.naturalOrder());
+  }
+
+  /** Returns the shares of this node and of some of the others. */
+  LeaderShares among(Predicate<String> wanted) {
+    return new LeaderShares(node, others.stream().filter(wanted).toList(), leaders, ties);
   }
 
   /** The members that can lead instead of this node, the least busy first. */

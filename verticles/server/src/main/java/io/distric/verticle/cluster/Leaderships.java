@@ -9,6 +9,8 @@ import io.distric.verticle.link.Startup;
 import io.distric.verticle.reach.InheritedLogs;
 import io.distric.verticle.reach.LeaderChoice;
 import io.distric.verticle.reach.Links;
+import io.distric.verticle.reach.ZoneReturns;
+import io.distric.verticle.reach.Zones;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -25,8 +27,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Transfers leaderships of replicated logs to other members: all of them while this node should not
  * lead or members are cut off from it, those of partitions while another member has more workers,
- * and one at a time until they are distributed evenly, see {@link LeaderShares}. A member that
- * warms up gets none while a warm one can have it. Confined to one thread.
+ * all of them to members in better {@link Zones}, and one at a time until they are distributed
+ * evenly among equal zones, see {@link LeaderShares}. A member that warms up gets none while a warm
+ * one can have it. Confined to one thread.
  */
 final class Leaderships {
 
@@ -41,6 +44,7 @@ final class Leaderships {
   private final ClusterMember self;
   private final long leaseNanos;
   private final InheritedLogs inherited;
+  private final ZoneReturns returns;
 
   /** Completes when the next transfer can start. */
   private CompletableFuture<Void> transfer = CompletableFuture.completedFuture(null);
@@ -52,6 +56,7 @@ final class Leaderships {
   private final Map<String, Long> leftAt = new HashMap<>();
 
   private LeaderChoice choice;
+  private Zones zones = Zones.NONE;
 
   /**
    * The coordinators of a new namespace in their order, until its logs have their first leaders.
@@ -63,6 +68,7 @@ final class Leaderships {
     this.self = self;
     this.leaseNanos = self.lease().toNanos();
     this.inherited = new InheritedLogs(cluster.node());
+    this.returns = new ZoneReturns(self.balanceDelay());
     this.choice = new LeaderChoice(cluster.node(), Links.NONE, Links.NONE);
     Placement placement = self.placement();
     if (placement != null && placement.info().state() == NamespaceInfo.State.CREATING) {
@@ -84,6 +90,7 @@ final class Leaderships {
         inherited.observe(group.name(), group.status().leader(), able);
       }
     }
+    observeZones();
     boolean steady = System.nanoTime() - steadySince > self.balanceDelay().toNanos();
     if (steady && !leaders.contains(cluster.node()) && !leaders.contains("")) {
       firstLeaders = List.of();
@@ -104,6 +111,7 @@ final class Leaderships {
     } else if (!followLinks(hasWorkers)
         && !followWorkers(workers)
         && !followWarmth(hasWorkers)
+        && !followZones(hasWorkers)
         && steady) {
       balance(hasWorkers);
     }
@@ -118,13 +126,54 @@ final class Leaderships {
     List<SupervisedGroup> logs = cluster.replicas().groups();
     if (membersAreEquallyWarm()) {
       if (!followOrder(hasWorkers)) {
-        transferOne(logs, shares().receivers(), hasWorkers);
+        transferOne(logs, receivers(shares()), hasWorkers);
       }
       steadySince = System.nanoTime();
     } else if (self.startup() != Startup.DONE
-        && transferOne(logs, warmShares().receivers(), hasWorkers)) {
+        && transferOne(logs, receivers(warmShares()), hasWorkers)) {
       steadySince = System.nanoTime();
     }
+  }
+
+  private List<String> receivers(LeaderShares shares) {
+    return shares.among(zones::isEqual).receivers();
+  }
+
+  private void observeZones() {
+    zones = cluster.zones(self);
+    List<String> led =
+        cluster.replicas().groups().stream()
+            .filter(group -> group.status().leads())
+            .map(SupervisedGroup::name)
+            .toList();
+    List<String> better =
+        ablePeers().stream().map(PeerStatus::node).filter(zones::isBetter).toList();
+    returns.observe(led, better, System.nanoTime());
+  }
+
+  /**
+   * Transfers a log to a better zone. Unlike {@link #balance}, it does not wait for missing
+   * members, because their site can be down for days.
+   *
+   * @return whether a transfer has begun
+   */
+  private boolean followZones(Predicate<String> hasWorkers) {
+    if (cluster.others().stream().noneMatch(zones::isBetter)) {
+      return false;
+    }
+    LeaderShares able = self.startup() == Startup.DONE ? warmShares() : shares();
+    List<String> successors =
+        able.successors().stream().filter(this::isInAllLogs).sorted(zones.bestFirst()).toList();
+    long now = System.nanoTime();
+    for (SupervisedGroup group : catalogLast()) {
+      List<String> due =
+          successors.stream().filter(other -> returns.isDue(group.name(), other, now)).toList();
+      if (transferOne(List.of(group), due, hasWorkers)) {
+        returns.transferBegins(group.name());
+        return true;
+      }
+    }
+    return false;
   }
 
   private List<SupervisedGroup> catalogLast() {
@@ -182,8 +231,9 @@ final class Leaderships {
    */
   private boolean followOrder(Predicate<String> forPartitions) {
     List<SupervisedGroup> groups = cluster.replicas().groups();
-    for (int i = 0; i < groups.size() && !firstLeaders.isEmpty(); i++) {
-      String next = firstLeaders.get(i % firstLeaders.size());
+    List<String> order = firstLeaders.stream().filter(zones::isEqual).toList();
+    for (int i = 0; i < groups.size() && !order.isEmpty(); i++) {
+      String next = order.get(i % order.size());
       if (shares().successors().contains(next)
           && (!isPartition(groups.get(i)) || forPartitions.test(next))
           && transfer(groups.get(i), List.of(next))) {
@@ -227,7 +277,7 @@ final class Leaderships {
       return false;
     }
     List<PeerStatus> able = ablePeers();
-    List<String> warm = warmShares().successors().stream().filter(this::isInAllLogs).toList();
+    List<String> warm = warmFirst(warmShares()).filter(this::isInAllLogs).toList();
     for (SupervisedGroup group : catalogLast()) {
       if (inherited.mayPassOn(group.name(), able)
           && transferOne(List.of(group), warm, hasWorkers)) {

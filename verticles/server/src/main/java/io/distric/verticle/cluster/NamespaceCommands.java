@@ -72,7 +72,7 @@ public final class NamespaceCommands {
   /** Returns all namespaces, {@code default} first. Does not block. */
   public List<ClusterStatus.Namespace> list() {
     List<NamespaceInfo> others = List.copyOf(access.state().namespaces().values());
-    NamespaceSpread spread = new NamespaceSpread(others);
+    NamespaceSpread spread = new NamespaceSpread(others, cluster.zones(self));
     List<String> members = cluster.members("catalog");
     int taken = members.stream().mapToInt(spread::memoryPercent).max().orElse(0);
     NamespaceInfo own = entry(NamespaceInfo.DEFAULT, members, State.READY, ALL_PERCENT - taken);
@@ -95,7 +95,7 @@ public final class NamespaceCommands {
     return describe(info, survival(info));
   }
 
-  private static ClusterStatus.Namespace describe(NamespaceInfo info, Survival survival) {
+  private ClusterStatus.Namespace describe(NamespaceInfo info, Survival survival) {
     return new ClusterStatus.Namespace(
         info.name(),
         info.state().word(),
@@ -104,7 +104,7 @@ public final class NamespaceCommands {
         info.memoryPercent(),
         info.ratePerSecond(),
         info.createdAt(),
-        survival.margin());
+        survival.margin(cluster.zones(self)));
   }
 
   private static List<String> sorted(List<String> nodes) {
@@ -268,7 +268,8 @@ public final class NamespaceCommands {
     return new NamespaceSpread(
         access.state().namespaces().values().stream()
             .filter(other -> !other.name().equals(name))
-            .toList());
+            .toList(),
+        cluster.zones(self));
   }
 
   /** The status of the members that answer, including this one. */

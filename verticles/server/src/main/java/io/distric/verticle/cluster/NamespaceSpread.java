@@ -2,6 +2,7 @@ package io.distric.verticle.cluster;
 
 import io.distric.access.NamespaceInfo;
 import io.distric.access.NamespaceList;
+import io.distric.verticle.reach.Zones;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -14,7 +15,7 @@ import java.util.stream.Stream;
  *
  * @param others the namespaces that are placed already
  */
-record NamespaceSpread(List<NamespaceInfo> others) {
+record NamespaceSpread(List<NamespaceInfo> others, Zones zones) {
 
   private static final int COORDINATORS = 3;
 
@@ -22,28 +23,39 @@ record NamespaceSpread(List<NamespaceInfo> others) {
     others = List.copyOf(others);
   }
 
-  /** Returns up to three of the candidates: those with enough memory and the fewest namespaces. */
+  /**
+   * Returns up to three of the candidates. It prefers those with room, then different zones, then
+   * the zones for leaders, and then those with the fewest namespaces.
+   */
   List<String> choose(List<String> candidates, int memoryPercent) {
-    return candidates.stream()
-        .sorted(
-            Comparator.comparing((String node) -> !hasMemory(node, memoryPercent))
-                .thenComparingLong(node -> heldBy(node).count())
-                .thenComparing(Comparator.naturalOrder()))
-        .limit(COORDINATORS)
-        .toList();
+    List<String> left = new ArrayList<>(candidates);
+    List<String> chosen = new ArrayList<>();
+    List<String> usedZones = new ArrayList<>();
+    Comparator<String> bestFirst =
+        Comparator.comparing((String node) -> !hasRoom(node, memoryPercent))
+            .thenComparingInt(node -> Collections.frequency(usedZones, zones.of(node)))
+            .thenComparing(zones.bestFirst())
+            .thenComparingLong(node -> heldBy(node).count())
+            .thenComparing(Comparator.naturalOrder());
+    while (chosen.size() < COORDINATORS && !left.isEmpty()) {
+      String next = Collections.min(left, bestFirst);
+      left.remove(next);
+      chosen.add(next);
+      usedZones.add(zones.of(next));
+    }
+    return List.copyOf(chosen);
   }
 
   /** Adds those of some further candidates that have room, until there are three coordinators. */
   List<String> fill(List<String> chosen, List<String> further, int memoryPercent) {
     Stream<String> fitting =
-        choose(further, memoryPercent).stream()
-            .filter(node -> hasMemory(node, memoryPercent))
-            .filter(node -> heldBy(node).count() < NamespaceList.OF_NODE_MAX);
+        choose(further, memoryPercent).stream().filter(node -> hasRoom(node, memoryPercent));
     return Stream.concat(chosen.stream(), fitting).limit(COORDINATORS).toList();
   }
 
-  private boolean hasMemory(String node, int percent) {
-    return memoryPercent(node) + percent <= NamespaceList.MEMORY_PERCENT_MAX;
+  private boolean hasRoom(String node, int percent) {
+    return memoryPercent(node) + percent <= NamespaceList.MEMORY_PERCENT_MAX
+        && heldBy(node).count() < NamespaceList.OF_NODE_MAX;
   }
 
   /** Returns the part of the memory of a node that the namespaces have. */

@@ -2,6 +2,8 @@ package io.distric.verticle.cluster;
 
 import io.distric.config.NodeConfig;
 import io.distric.verticle.link.PeerStatus;
+import io.distric.verticle.link.ReplicaReport;
+import io.distric.verticle.reach.Zones;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -21,10 +23,12 @@ final class SharedSettings {
   static final String ENTRY_BYTES_MAX = "replica.entryBytesMax";
 
   private final int partitions;
+  private final String zone;
   private final Map<String, String> values = new TreeMap<>();
 
   SharedSettings(NodeConfig config) {
     partitions = config.coordinate().partitions();
+    zone = config.node().zone();
     values.put(PARTITIONS, Integer.toString(partitions));
     // With other values, a replica cannot store, apply or compile what the leader has accepted.
     values.put(ENTRY_BYTES_MAX, Integer.toString(config.replica().entryBytesMax()));
@@ -35,15 +39,20 @@ final class SharedSettings {
     values.put("coordinate.leaseDuration", config.coordinate().leaseDuration().toMillis() + "ms");
     values.put("execute.timeout", config.execute().timeout().toMillis() + "ms");
     values.put("execute.resultBytesMax", Long.toString(config.execute().resultBytesMax()));
+    values.put(Zones.SETTING, String.join(",", config.cluster().preferredZones()));
   }
 
   private static String sorted(String list) {
     return Stream.of(list.split(",")).sorted().collect(Collectors.joining(","));
   }
 
-  /** The values of this node, by their configuration key. */
-  Map<String, String> values() {
-    return Map.copyOf(values);
+  /** The report of this node without its replicas. */
+  ReplicaReport report() {
+    return report(Map.of(), "");
+  }
+
+  ReplicaReport report(Map<String, ReplicaReport.Replica> logs, String fault) {
+    return new ReplicaReport(values, logs, fault, zone);
   }
 
   /** The number of partitions of another coordinator; 0: unknown. */

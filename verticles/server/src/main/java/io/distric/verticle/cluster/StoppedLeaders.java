@@ -2,6 +2,7 @@ package io.distric.verticle.cluster;
 
 import io.distric.replica.SupervisedGroup;
 import io.distric.verticle.link.LinkVerticle;
+import io.distric.verticle.reach.Zones;
 import java.util.HashMap;
 import java.util.Map;
 import org.slf4j.Logger;
@@ -46,9 +47,12 @@ final class StoppedLeaders {
   }
 
   private boolean isBestCandidate(SupervisedGroup group, LinkVerticle.Coordinators others) {
-    Candidate own = new Candidate(cluster.node(), group.lastEntry(), self.startup());
+    Zones zones = cluster.zones(self);
+    Candidate own =
+        new Candidate(
+            cluster.node(), group.lastEntry(), self.startup(), zones.rank(cluster.node()));
     return others.peers().stream()
-        .map(peer -> Candidate.of(peer, group.name()))
+        .map(peer -> Candidate.of(peer, group.name(), zones))
         .noneMatch(other -> other.precedes(own));
   }
 }

@@ -90,6 +90,13 @@ public final class Findings {
     return BackupFindings.summary(reports);
   }
 
+  /** Says for each zone whether the cluster survives its loss. */
+  public List<String> zones() {
+    return reports.isEmpty()
+        ? List.of()
+        : ZoneFindings.summary(ZoneFindings.status(reports.getFirst()));
+  }
+
   /** Adds the first page of the list of pauses. */
   public void addPauses(JsonMap page) {
     found.addAll(PauseFindings.of(page));
@@ -103,6 +110,7 @@ public final class Findings {
   /** Returns each finding once, problems before hints. */
   public List<Finding> list() {
     List<Finding> all = new ArrayList<>(reports.isEmpty() ? List.of() : Diagnosis.of(reports));
+    reports.stream().limit(1).map(ZoneFindings::of).forEach(all::addAll);
     all.addAll(BackupFindings.of(reports));
     all.addAll(ReconnectFindings.of(reports));
     all.addAll(found);

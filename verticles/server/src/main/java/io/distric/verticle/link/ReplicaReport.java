@@ -11,11 +11,13 @@ import java.util.Map;
  * @param settings settings that should be equal on all coordinators, by their configuration key
  * @param logs its replica of each log that runs, by the name of the log
  * @param fault reason why its logs have stopped within the last minutes; empty if they have not
+ * @param zone where its replicas are; empty if it has no zone, or runs an older release
  */
-public record ReplicaReport(Map<String, String> settings, Map<String, Replica> logs, String fault) {
+public record ReplicaReport(
+    Map<String, String> settings, Map<String, Replica> logs, String fault, String zone) {
 
   /** The report of a release that sends none. */
-  public static final ReplicaReport NONE = new ReplicaReport(Map.of(), Map.of(), "");
+  public static final ReplicaReport NONE = new ReplicaReport(Map.of(), Map.of(), "", "");
 
   public ReplicaReport {
     settings = Map.copyOf(settings);
@@ -43,13 +45,13 @@ public record ReplicaReport(Map<String, String> settings, Map<String, Replica> l
                     .setStateIndex(replica.stateIndex())
                     .setStateHash(replica.stateHash())
                     .build()));
-    return report.putAllSettings(settings).setFault(fault).build();
+    return report.putAllSettings(settings).setFault(fault).setZone(zone).build();
   }
 
   static ReplicaReport decode(io.distric.grpc.v1.ReplicaReport report) {
     Map<String, Replica> logs = new HashMap<>();
     report.getGroupsMap().forEach((log, replica) -> logs.put(log, decode(replica)));
-    return new ReplicaReport(report.getSettingsMap(), logs, report.getFault());
+    return new ReplicaReport(report.getSettingsMap(), logs, report.getFault(), report.getZone());
   }
 
   private static Replica decode(ReplicaProgress replica) {

@@ -7,6 +7,7 @@ import io.distric.verticle.link.LogSeat;
 import io.distric.verticle.link.PeerStatus;
 import io.distric.verticle.link.Startup;
 import io.distric.verticle.reach.Links;
+import io.distric.verticle.reach.Zones;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -193,12 +194,42 @@ public final class Survival {
             .allMatch(rest -> rest.failures(_ -> true, silent) >= 0);
   }
 
-  public ClusterStatus.Margin margin() {
+  public ClusterStatus.Margin margin(Zones zones) {
     Set<String> draining = nodes(copies, Copy::draining);
     return new ClusterStatus.Margin(
         failures(),
         notVoting(),
         members().stream().filter(draining::contains).toList(),
-        broken.among(members()).failed());
+        broken.among(members()).failed(),
+        describe(zones),
+        zones.preferred());
+  }
+
+  private List<ClusterStatus.Zone> describe(Zones zones) {
+    List<String> answering = members().stream().filter(nodes(copies, _ -> true)::contains).toList();
+    List<String> names = answering.stream().map(zones::of).distinct().sorted().toList();
+    if (names.equals(List.of(""))) {
+      return List.of();
+    }
+    List<ClusterStatus.Zone> described = new ArrayList<>();
+    for (String zone : names) {
+      List<String> inside = answering.stream().filter(it -> zones.of(it).equals(zone)).toList();
+      // A member without a zone can be in any of them.
+      Predicate<String> elsewhere = it -> !inside.contains(it) && !zones.of(it).isEmpty();
+      boolean survives = logs.stream().allMatch(log -> log.failures(elsewhere, broken) >= 0);
+      described.add(new ClusterStatus.Zone(zone, inside, logsLedBy(inside), survives));
+    }
+    return described;
+  }
+
+  private int logsLedBy(List<String> nodes) {
+    return (int)
+        copies.stream()
+            .filter(copy -> nodes.contains(copy.node()))
+            .flatMap(copy -> copy.seats().stream())
+            .filter(LogSeat::leads)
+            .map(LogSeat::log)
+            .distinct()
+            .count();
   }
 }

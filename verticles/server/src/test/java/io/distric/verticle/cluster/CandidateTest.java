@@ -10,19 +10,27 @@ final class CandidateTest {
 
   @Test
   void shouldPreferTheLongestLogEvenIfItsMemberLoads() {
-    assertBetter(new Candidate("n2", 8, Startup.LOADING), new Candidate("n1", 7, Startup.DONE));
+    assertBetter(
+        new Candidate("n2", 8, Startup.LOADING, 0), new Candidate("n1", 7, Startup.DONE, 0));
   }
 
   @Test
   void shouldPreferTheMemberThatHasComeFurtherSinceItsStart() {
-    assertBetter(new Candidate("n2", 7, Startup.DONE), new Candidate("n1", 7, Startup.WARMING_UP));
     assertBetter(
-        new Candidate("n2", 7, Startup.WARMING_UP), new Candidate("n1", 7, Startup.LOADING));
+        new Candidate("n2", 7, Startup.DONE, 0), new Candidate("n1", 7, Startup.WARMING_UP, 0));
+    assertBetter(
+        new Candidate("n2", 7, Startup.WARMING_UP, 0), new Candidate("n1", 7, Startup.LOADING, 0));
   }
 
   @Test
   void shouldPreferTheLowestIdOfEqualMembers() {
-    assertBetter(new Candidate("n1", 7, Startup.DONE), new Candidate("n2", 7, Startup.DONE));
+    assertBetter(new Candidate("n1", 7, Startup.DONE, 0), new Candidate("n2", 7, Startup.DONE, 0));
+  }
+
+  @Test
+  void shouldPreferTheBetterZoneOnlyAmongEqualLogs() {
+    assertBetter(new Candidate("n2", 7, Startup.DONE, 0), new Candidate("n1", 7, Startup.DONE, 1));
+    assertBetter(new Candidate("n2", 8, Startup.DONE, 1), new Candidate("n1", 7, Startup.DONE, 0));
   }
 
   private static void assertBetter(Candidate better, Candidate worse) {

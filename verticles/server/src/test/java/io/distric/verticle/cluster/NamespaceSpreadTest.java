@@ -3,8 +3,12 @@ package io.distric.verticle.cluster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.distric.access.NamespaceInfo;
+import io.distric.verticle.link.ReplicaReport;
+import io.distric.verticle.reach.Zones;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 final class NamespaceSpreadTest {
@@ -17,7 +21,7 @@ final class NamespaceSpreadTest {
   void shouldGiveEachNodeEachPositionEquallyOften() {
     // when
     for (int i = 0; i < 6; i++) {
-      NamespaceSpread spread = new NamespaceSpread(placed);
+      NamespaceSpread spread = new NamespaceSpread(placed, Zones.NONE);
       place(spread.order(spread.choose(SIX, 4)), 4);
     }
 
@@ -39,10 +43,45 @@ final class NamespaceSpreadTest {
     place(List.of("n2", "n3", "n4"), 4);
 
     // when
-    List<String> chosen = new NamespaceSpread(placed).choose(SIX.subList(0, 4), 4);
+    List<String> chosen = new NamespaceSpread(placed, Zones.NONE).choose(SIX.subList(0, 4), 4);
 
     // then
     assertEquals(List.of("n2", "n3", "n4"), chosen);
+  }
+
+  @Test
+  void shouldChooseThreeZonesWithThePreferredOne() {
+    // given
+    place(List.of("n5", "n6"), 4);
+
+    // when
+    List<String> chosen =
+        new NamespaceSpread(placed, zones("a", "a", "b", "c", "home", "home")).choose(SIX, 4);
+
+    // then
+    assertEquals(List.of("n5", "n1", "n3"), chosen);
+  }
+
+  @Test
+  void shouldSkipAZoneWithoutRoom() {
+    // given
+    place(List.of("n6"), 78);
+
+    // when
+    List<String> chosen =
+        new NamespaceSpread(placed, zones("a", "a", "a", "b", "b", "home")).choose(SIX, 4);
+
+    // then
+    assertEquals(List.of("n1", "n4", "n2"), chosen);
+  }
+
+  private static Zones zones(String... names) {
+    Map<String, ReplicaReport> reports = new HashMap<>();
+    for (int i = 0; i < names.length; i++) {
+      reports.put(
+          SIX.get(i), new ReplicaReport(Map.of(Zones.SETTING, "home"), Map.of(), "", names[i]));
+    }
+    return new Zones("n1", reports);
   }
 
   private void place(List<String> nodes, int percent) {

@@ -84,7 +84,7 @@ final class ClientConnectionsTest {
     LocalCodec.register(vertx.eventBus());
     LinkVerticle link =
         new LinkVerticle(
-            new ClusterConfig("", "127.0.0.1", false, Duration.ofSeconds(30), ""),
+            new ClusterConfig("", "127.0.0.1", false, Duration.ofSeconds(30), "", ""),
             0,
             Duration.ofSeconds(10),
             "a",

@@ -28,7 +28,7 @@ final class NamespaceStreamsTest {
   private final GrpcClient client = LinkOptions.client(loops.vertx(), null);
   private final LinkVerticle link =
       new LinkVerticle(
-          new ClusterConfig("", "127.0.0.1", false, LEASE, ""),
+          new ClusterConfig("", "127.0.0.1", false, LEASE, "", ""),
           0,
           LEASE,
           "a",

@@ -8,6 +8,7 @@ import io.distric.api.ClusterStatus.Link;
 import io.distric.verticle.link.LogSeat;
 import io.distric.verticle.majority.Survival.Copy;
 import io.distric.verticle.reach.Links;
+import io.distric.verticle.reach.Zones;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -64,7 +65,7 @@ final class SurvivalOfLinksTest {
             .min()
             .orElseThrow();
     assertEquals(fewestFatal - 1, survival.failures(), failed::toString);
-    assertEquals(Set.copyOf(failed), Set.copyOf(survival.margin().brokenLinks()));
+    assertEquals(Set.copyOf(failed), Set.copyOf(survival.margin(Zones.NONE).brokenLinks()));
     for (int n = 0; n < size; n++) {
       int rest = everyone & ~(1 << n);
       assertEquals(

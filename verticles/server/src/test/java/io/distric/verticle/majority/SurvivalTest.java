@@ -9,6 +9,7 @@ import io.distric.api.Problem;
 import io.distric.verticle.link.LogSeat;
 import io.distric.verticle.majority.Survival.Copy;
 import io.distric.verticle.reach.Links;
+import io.distric.verticle.reach.Zones;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -87,7 +88,7 @@ class SurvivalTest {
     assertEquals(List.of("n3 has not caught up"), loading.unsteadyBesides("n1"));
     assertEquals(List.of("n3 is drained or cannot write"), draining.unsteadyBesides("n1"));
     assertEquals(List.of("n3 does not answer"), of(voter("n1"), voter("n2")).unsteadyBesides("n1"));
-    assertEquals(List.of("n3"), draining.margin().drained());
+    assertEquals(List.of("n3"), draining.margin(Zones.NONE).drained());
     assertFalse(draining.survivesStopOf("n1"));
     assertTrue(draining.survivesStopOf("n3"));
   }

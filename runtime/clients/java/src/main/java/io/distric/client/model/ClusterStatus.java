@@ -112,6 +112,44 @@ public record ClusterStatus(JsonMap json) implements View {
     }
   }
 
+  /** The preferred zones for leaders, the best first. */
+  public List<String> leaderZones() {
+    return json.texts("leader_zones");
+  }
+
+  /** The zones of the members that answer; empty if none of them has a zone. */
+  public List<Zone> zones() {
+    return json.objects("zones", Zone::new);
+  }
+
+  /**
+   * The members of a namespace in one zone.
+   *
+   * @param json the object as the node sent it
+   */
+  public record Zone(JsonMap json) implements View {
+
+    /** Empty for the members that report no zone. */
+    public String name() {
+      return json.text("name");
+    }
+
+    /** The node ids of the members that answer. */
+    public List<String> coordinators() {
+      return json.texts("coordinators");
+    }
+
+    /** The number of replicated logs that they lead. */
+    public long leaders() {
+      return json.number("leaders");
+    }
+
+    /** Whether each log has a majority without them. */
+    public boolean survivesLoss() {
+      return json.flag("survives_loss");
+    }
+  }
+
   /** The host names of the coordinators by node id, sorted; only those that are known. */
   public Map<String, String> hostNames() {
     Map<String, String> names = new TreeMap<>();

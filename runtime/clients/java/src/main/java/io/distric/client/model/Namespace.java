@@ -66,6 +66,11 @@ public record Namespace(JsonMap json) implements View {
     return json.findNumber("survives_failures");
   }
 
+  /** The zones of the members that answer; empty if none of them has a zone. */
+  public List<ClusterStatus.Zone> zones() {
+    return json.objects("zones", ClusterStatus.Zone::new);
+  }
+
   /** The node ids of the members that do not answer, or cannot vote. */
   public List<String> notVoting() {
     return json.texts("not_voting");

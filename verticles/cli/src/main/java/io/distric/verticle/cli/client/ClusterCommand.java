@@ -16,6 +16,7 @@ import io.distric.verticle.cli.session.ItemList;
 import io.distric.verticle.cli.session.OutputOption;
 import io.distric.verticle.cli.session.Session;
 import io.distric.verticle.cli.session.Terminal;
+import io.distric.verticle.diagnosis.ZoneFindings;
 import io.vertx.core.json.JsonArray;
 import java.util.ArrayList;
 import java.util.List;
@@ -208,6 +209,10 @@ public final class ClusterCommand implements CliCommand {
       terminal.print("Coordinators: " + names(hosts));
     }
     if (!output.names()) {
+      ZoneFindings.summary(status).forEach(terminal::print);
+      if (!status.leaderZones().isEmpty()) {
+        terminal.print("Preferred zones for leaders: " + names(status.leaderZones()));
+      }
       status.defaultKeys().ifPresent(keys -> terminal.print("Default idempotency keys: " + keys));
     }
     // A cluster without further namespaces has nothing to add, and -o name lists only the logs.

@@ -86,6 +86,7 @@ public final class DoctorCommand implements CliCommand {
     List<Finding> findings = collected.list();
     findings.forEach(finding -> print(terminal, finding));
     if (!output.json()) {
+      collected.zones().forEach(terminal::print);
       collected.backupAge().ifPresent(age -> terminal.print("Scheduled backups: " + age + "."));
     }
     if (findings.isEmpty() && !output.json()) {
