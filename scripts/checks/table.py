@@ -64,7 +64,9 @@ APPLICATIONS = " ".join(
     f"qa/system/*/{name}IT.java" for name in ("Applications", "InitProjects", "VertxTutorial")
 )
 PROCESSES = "qa/faults/*/GrowthIT.java qa/faults/*/MemberFaultsIT.java qa/faults/*/RecoveryIT.java"
-NAMESPACES = "qa/faults/*/NamespaceCreationIT.java qa/faults/*/PlacementFaultsIT.java"
+NAMESPACES = " ".join(
+    f"qa/faults/*/{name}IT.java" for name in ("NamespaceCreation", "PlacementFaults", "Sites")
+)
 CLUSTER_FAULTS = "qa/faults/*/ClusterFaultsIT.java"
 UPGRADE = "qa/faults/*/UpgradeIT.java"
 PROXY = "qa/faults/*/WorkersBehindNginxTest.java"

@@ -8,6 +8,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -47,6 +48,7 @@ final class ClusterLinks implements AutoCloseable {
   private final Map<Integer, List<Port>> listening = new ConcurrentHashMap<>();
   private final Set<Direction> blocked = new HashSet<>();
   private final AtomicLong seeds = new AtomicLong(Seed.get());
+  private final Map<Integer, Long> distances = new ConcurrentHashMap<>();
   private volatile int lossPercent;
 
   ClusterLinks(Path dir, List<List<Integer>> ports) {
@@ -135,6 +137,17 @@ final class ClusterLinks implements AutoCloseable {
     }
   }
 
+  /** Delays both directions of the new connections between a coordinator and the others. */
+  void delay(int coordinator, Duration oneWay) {
+    distances.put(coordinator, oneWay.toNanos());
+  }
+
+  private long delayNanos(Direction direction) {
+    return DELAY_NANOS
+        + distances.getOrDefault(direction.from(), 0L)
+        + distances.getOrDefault(direction.to(), 0L);
+  }
+
   /** Loses packets on all connections. */
   void lose(int percent) {
     lossPercent = percent;
@@ -180,7 +193,7 @@ final class ClusterLinks implements AutoCloseable {
   private void pass(Socket from, Socket to, Direction direction) {
     SplittableRandom random = new SplittableRandom(seeds.getAndIncrement());
     byte[] buffer = new byte[BUFFER_BYTES];
-    try (DelayedOutput out = new DelayedOutput(to.getOutputStream(), DELAY_NANOS)) {
+    try (DelayedOutput out = new DelayedOutput(to.getOutputStream(), delayNanos(direction))) {
       InputStream in = from.getInputStream();
       for (int length = in.read(buffer); length >= 0; length = in.read(buffer)) {
         if (random.nextInt(100) < lossPercent) {
