@@ -78,6 +78,22 @@ final class HostCommandsTest {
         List.copyOf(certificate("10.0.0.1/node.pem").getSubjectAlternativeNames()));
   }
 
+  @Test
+  void shouldNameTheLineOfAWrongHost() throws IOException {
+    // given
+    init("n1");
+    Path list = Files.writeString(dir.resolve("hosts.txt"), "web1\n\nweb/2\n");
+
+    // when
+    int code = change("add-host", "--from", list.toString());
+
+    // then
+    assertEquals(2, code);
+    assertTrue(
+        console.err().startsWith("distric: " + list + ":3: DC-7001: the agent 'web/2'"),
+        console.err());
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',

@@ -118,7 +118,7 @@ final class AddHostCommand implements CliCommand {
       try {
         hosts.add(host(words.getFirst(), words.subList(1, words.size())));
       } catch (CliException wrong) {
-        throw CliException.usage("%s:%d: %s".formatted(list, i + 1, wrong.getMessage()));
+        throw wrong.at(list, i + 1);
       }
     }
     return hosts;

@@ -2,6 +2,7 @@ package io.distric.verticle.cli.session;
 
 import io.distric.api.ProblemCode;
 import io.vertx.core.json.JsonObject;
+import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -58,5 +59,10 @@ public final class CliException extends Exception {
 
   public int exitCode() {
     return exitCode;
+  }
+
+  /** Returns the same error for a line of a file. */
+  public CliException at(Path file, int line) {
+    return new CliException("%s:%d: %s".formatted(file, line, getMessage()), exitCode, diagnostics);
   }
 }
