@@ -67,7 +67,7 @@ public record Endpoint(
     SVIX,
     SLACK,
     SHOPIFY,
-    /** The secret is the token in the header {@code Authorization}. */
+    /** The secret is the token in a header, by default {@code Authorization}. */
     BEARER,
     /** The secret is the password in the header {@code Authorization}. */
     BASIC;
@@ -102,7 +102,8 @@ public record Endpoint(
    * The form of the signatures of an endpoint.
    *
    * @param header name of the header that contains them
-   * @param prefix text before each signature; for {@link Scheme#BASIC} the user and a colon
+   * @param prefix text before each signature or token; for {@link Scheme#BASIC} the user and a
+   *     colon
    * @param base64 whether they are written in Base64; otherwise they are hexadecimal
    */
   public record Signature(Scheme scheme, String header, String prefix, boolean base64) {}

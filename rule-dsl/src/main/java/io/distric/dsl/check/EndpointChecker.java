@@ -27,6 +27,7 @@ record EndpointChecker(Configured endpoint, ItemDiagnostics diagnostics) {
   private static final Pattern NAME = Pattern.compile("\\w[\\w.-]{0,63}");
   private static final Pattern HEADER = Pattern.compile("[\\w!#$%&'*+.^`|~-]{1,128}");
   private static final List<String> OPTIONS = List.of("header", "prefix", "encoding");
+  private static final List<String> TOKEN_OPTIONS = List.of("header", "prefix");
   private static final Set<String> CREDENTIALS =
       Set.of("authorization", "proxy-authorization", "cookie", "x-api-key");
   private static final Duration TOLERANCE_MAX = Duration.ofDays(7);
@@ -190,6 +191,10 @@ record EndpointChecker(Configured endpoint, ItemDiagnostics diagnostics) {
 
   private void checkOptions(Expr.Call call, Scheme scheme) {
     List<Expr.Entry> options = EndpointSettings.options(call);
+    if (scheme == Scheme.BEARER) {
+      options.forEach(option -> checkOption(option, TOKEN_OPTIONS));
+      return;
+    }
     if (scheme != Scheme.HMAC_SHA256) {
       if (!options.isEmpty()) {
         error(
@@ -201,7 +206,7 @@ record EndpointChecker(Configured endpoint, ItemDiagnostics diagnostics) {
       }
       return;
     }
-    options.forEach(this::checkOption);
+    options.forEach(option -> checkOption(option, OPTIONS));
     if (options.stream().noneMatch(option -> option.key().equals("header"))) {
       error(
           call.span(),
@@ -210,14 +215,14 @@ record EndpointChecker(Configured endpoint, ItemDiagnostics diagnostics) {
     }
   }
 
-  private void checkOption(Expr.Entry option) {
+  private void checkOption(Expr.Entry option, List<String> known) {
     Span span = option.value().span();
     Optional<String> text = EndpointSettings.text(option.value());
-    if (!OPTIONS.contains(option.key())) {
+    if (!known.contains(option.key())) {
       error(
           span,
           "has the unknown option '" + option.key() + "'",
-          Suggestion.hint(option.key(), OPTIONS));
+          Suggestion.hint(option.key(), known));
     } else if (text.isEmpty()) {
       error(span, "needs a text in quotes for '" + option.key() + "'", "");
     } else if (option.key().equals("header")) {
@@ -313,12 +318,19 @@ record EndpointChecker(Configured endpoint, ItemDiagnostics diagnostics) {
 
   private void checkStoredHeader(String name, Span span) {
     checkHeader(name, span);
-    if (CREDENTIALS.contains(name.toLowerCase(Locale.ROOT))) {
+    if (CREDENTIALS.contains(name.toLowerCase(Locale.ROOT)) || hasToken(name)) {
       error(
           span,
           "would store the header " + name + ", which contains credentials",
           "use another header");
     }
+  }
+
+  private boolean hasToken(String header) {
+    return EndpointSettings.tokenOptions(endpoint).stream()
+        .filter(option -> option.key().equals("header"))
+        .flatMap(option -> EndpointSettings.text(option.value()).stream())
+        .anyMatch(header::equalsIgnoreCase);
   }
 
   private void checkHeader(String name, Span span) {

@@ -105,9 +105,23 @@ public final class EndpointSettings {
               option(verify, "header").orElseThrow(),
               option(verify, "prefix").orElse(""),
               option(verify, "encoding").equals(Optional.of("base64")));
-      case BEARER -> new Signature(scheme, AUTHORIZATION, "", false);
+      case BEARER -> token(verify);
       case BASIC -> new Signature(scheme, AUTHORIZATION, user(verify).orElseThrow() + ":", true);
     };
+  }
+
+  private static Signature token(Expr.Call verify) {
+    Optional<String> header = option(verify, "header");
+    String prefix = option(verify, "prefix").orElse(header.isPresent() ? "" : "Bearer ");
+    return new Signature(Scheme.BEARER, header.orElse(AUTHORIZATION), prefix, false);
+  }
+
+  /** Returns the options of an endpoint's {@code bearer}; none if it has another scheme. */
+  public static List<Expr.Entry> tokenOptions(Configured declared) {
+    return declared.find(SettingWord.VERIFY).orElse(null) instanceof Expr.Call call
+            && call.function().equals(Scheme.BEARER.word())
+        ? options(call)
+        : List.of();
   }
 
   /** Returns the first argument of {@code basic}, if it is a text in quotes. */

@@ -38,6 +38,7 @@ final class EndpointCheckerTest {
       endpoint shop { verify stripe(secret("s")) roles ["billing", "sales"] }
       endpoint "a-b" { verify hmac_sha256(secret("s"), header: "X") id header("Y") ?? a headers ["Z"] }
       endpoint alerts { verify bearer(secret("s"), secret("t")) each data.alerts id a ?? b, c }
+      endpoint gitlab { verify bearer(secret("s"), header: "X-T", prefix: "t=") }
       endpoint lines { verify basic("u", secret("s")) each body() key each }
       rule typed { on Event set seen = signed() emit "typed" }
       rule foreign { when not signed() emit "foreign" }
@@ -82,7 +83,11 @@ final class EndpointCheckerTest {
           verify shopify(secret("s")) tolerance 5m                    | shopify signs no time
           verify bearer("token")                                      | must refer to its secret by name
           verify bearer(secret("a"), secret("b"), secret("c"))        | but has 3
-          verify bearer(secret("s"), header: "X")                     | bearer, which has none
+          verify basic("u", secret("s"), header: "X")                 | basic, which has none
+          verify bearer(secret("s"), encoding: "hex")                 | unknown option 'encoding'
+          verify bearer(secret("s"), header: "X Y")                   | as the name of a header
+          verify bearer(secret("s"), header: "X-T") headers ["x-t"]   | contains credentials
+          verify bearer(secret("s"), header: "X-T") id header("X-T")  | contains credentials
           verify bearer(secret("s")) tolerance 5m                     | bearer signs no time
           verify bearer(secret("s")) remember 2d                      | no id that it could remember
           verify bearer(secret("s")) id [a, header("authorization")]  | contains credentials

@@ -620,6 +620,9 @@ public enum EngineFeature {
   /** Commands can outlive their agent, accept exit codes, and keep their undos on their host. */
   AGENT_COMMANDS(10),
 
+  /** An endpoint can name the header and the prefix of its token. */
+  TOKEN_HEADERS(10),
+
   /** A signal can name its wait, and workflows can use {@code approval}. */
   NAMED_WAITS(10),
 

@@ -13,8 +13,8 @@ import java.util.Base64;
 import java.util.Optional;
 
 /**
- * The token, or the user and password, in the header {@code Authorization}. Only their hash is kept
- * and compared, so the time of a comparison reveals neither content nor length. Immutable.
+ * The token, or the user and password, in a header of a request. Only their hash is kept and
+ * compared, so the time of a comparison reveals neither content nor length. Immutable.
  */
 public final class Credentials implements Proof {
 
@@ -37,7 +37,7 @@ public final class Credentials implements Proof {
     if (value == null) {
       throw malformed(form, "is missing or empty");
     }
-    String start = word(form.scheme()) + " ";
+    String start = start(form);
     if (!value.regionMatches(true, 0, start, 0, start.length())) {
       throw malformed(form, "has another form");
     }
@@ -56,6 +56,9 @@ public final class Credentials implements Proof {
       return Optional.empty();
     }
     Scheme scheme = endpoint.signature().scheme();
+    if (!isStandard(endpoint.signature())) {
+      return Optional.empty();
+    }
     String start = word(scheme) + " realm=\"" + endpoint.name() + "\"";
     if (scheme == Scheme.BASIC) {
       return Optional.of(start + ", charset=\"UTF-8\"");
@@ -67,7 +70,9 @@ public final class Credentials implements Proof {
   @Override
   public boolean matches(byte[] key, byte[] body, int length) {
     MessageDigest expected = Sha256.digest();
-    expected.update(form.prefix().getBytes(UTF_8));
+    if (form.scheme() == Scheme.BASIC) {
+      expected.update(form.prefix().getBytes(UTF_8));
+    }
     return MessageDigest.isEqual(expected.digest(key), hash);
   }
 
@@ -82,6 +87,17 @@ public final class Credentials implements Proof {
                 + " access key");
   }
 
+  /** Returns the text before the credentials. */
+  private static String start(Endpoint.Signature form) {
+    return form.scheme() == Scheme.BASIC ? "Basic " : form.prefix();
+  }
+
+  /** Returns whether the form is an authentication scheme of HTTP. */
+  private static boolean isStandard(Endpoint.Signature form) {
+    return form.header().equalsIgnoreCase("Authorization")
+        && start(form).strip().equalsIgnoreCase(word(form.scheme()));
+  }
+
   private static String word(Scheme scheme) {
     return scheme == Scheme.BASIC ? "Basic" : "Bearer";
   }
@@ -89,11 +105,11 @@ public final class Credentials implements Proof {
   private static EndpointRefusal malformed(Endpoint.Signature form, String fault) {
     return refusal(
         Reason.NO_CREDENTIALS,
-        "the header %s %s; send '%s' and %s"
+        "the header %s %s; send %s%s"
             .formatted(
                 form.header(),
                 fault,
-                word(form.scheme()),
+                start(form).isEmpty() ? "" : "'" + start(form).strip() + "' and ",
                 form.base64() ? "USER:PASSWORD in Base64" : "the token"));
   }
 

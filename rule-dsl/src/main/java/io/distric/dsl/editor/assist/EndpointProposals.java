@@ -31,7 +31,10 @@ final class EndpointProposals {
               "hmac_sha256",
               "(secret(\"$1\"), header: \"$2\")",
               "Checks a signature of the body. Options: `header`, `prefix` and `encoding`."),
-          new Call("bearer", "(secret(\"$1\"))", "Checks the token in the header `Authorization`."),
+          new Call(
+              "bearer",
+              "(secret(\"$1\"))",
+              "Checks the token in the header `Authorization`. Options: `header` and `prefix`."),
           new Call(
               "basic",
               "(\"$1\", secret(\"$2\"))",

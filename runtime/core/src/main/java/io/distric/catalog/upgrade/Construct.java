@@ -25,6 +25,7 @@ import io.distric.dsl.ast.Table;
 import io.distric.dsl.ast.TrainedModel;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.expand.Connections;
+import io.distric.dsl.expand.EndpointSettings;
 import io.distric.dsl.expand.ScheduledRule;
 import io.distric.dsl.expand.TaskSettings;
 import io.distric.dsl.expand.WorkflowConstants;
@@ -126,6 +127,11 @@ public record Construct(
               "svix, slack or shopify",
               it -> it.onlyVerifies() && !it.sendsSecret()),
           scheme(EngineFeature.UNSIGNED_WEBHOOKS, "bearer or basic", Endpoint.Scheme::sendsSecret),
+          item(
+              EngineFeature.TOKEN_HEADERS,
+              "an option of bearer",
+              Configured.class,
+              it -> !EndpointSettings.tokenOptions(it).isEmpty()),
           setting(EngineFeature.UNSIGNED_WEBHOOKS, SettingWord.EACH),
           item(
               EngineFeature.UNSIGNED_WEBHOOKS,

@@ -11,6 +11,7 @@ import io.distric.catalog.item.DslLanguage;
 import io.distric.config.NodeConfig;
 import io.distric.dsl.ast.Dialects;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -23,6 +24,21 @@ final class EndpointGateTest {
   @AfterEach
   void close() {
     harness.close();
+  }
+
+  @Test
+  void shouldRefuseTheHeaderOfATokenAtLevel9() {
+    // given
+    String yaml = "endpoints: [{name: e, verify: 'bearer(secret(\"s\"), header: \"X-T\")'}]";
+    harness.level = 9;
+
+    // when
+    Problem problem = harness.refused(bundle(yaml));
+    harness.level = 10;
+    harness.done(bundle(yaml));
+
+    // then
+    assertTrue(problem.detail().contains("uses an option of bearer, which"), problem.detail());
   }
 
   @ParameterizedTest
