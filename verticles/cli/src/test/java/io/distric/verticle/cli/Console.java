@@ -48,7 +48,7 @@ public final class Console {
   }
 
   /** Sets the content of standard input. */
-  Console input(String text) {
+  public Console input(String text) {
     return input(text.getBytes(StandardCharsets.UTF_8));
   }
 

@@ -192,7 +192,8 @@ public final class RestartEffects {
             listOf(Kind.KEEP).map(list -> "these detached instances stay as they are: " + list),
             warningOfEffects(),
             warningOfSignals(resends),
-            Losses.warningOfUncounted(losses))
+            Losses.warningOfUncounted(losses),
+            warningOfValues())
         .flatMap(Optional::stream)
         .toList();
   }
@@ -210,6 +211,19 @@ public final class RestartEffects {
             : "without --resend-signals, the new instance gets no repetitions of these signals if"
                 + " their effects stand; their senders get check_effects: ";
     return names.isEmpty() ? Optional.empty() : Optional.of(text + Losses.joined(names, ", "));
+  }
+
+  private Optional<String> warningOfValues() {
+    List<String> values =
+        losses.stream()
+            .filter(it -> it.kind() == Kind.FORGET)
+            .map(it -> "'" + it.step() + "' forgets " + it.detail())
+            .toList();
+    return values.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            "the loops of the new instance begin with their first values: "
+                + Losses.joined(values, "; "));
   }
 
   private Optional<String> listOf(Kind kind) {

@@ -34,7 +34,7 @@ import picocli.CommandLine.Spec;
       "signal NAME --step STEP: answers only the wait with this name.",
       "retry, discard, move --retry: for dead letters. move: for both.",
       "list, show ID, watch ID, stop ID: for actions that were started.",
-      "Example: distric bulk cancel --workflow dunning --label customer:c-7 --dry-run"
+      "Example: distric bulk cancel --workflow dunning --label customer:c-7 --ask"
     })
 public final class BulkCommand implements CliCommand {
   /** The options that do not select instances, with the verbs for which they are. */
@@ -101,6 +101,9 @@ public final class BulkCommand implements CliCommand {
           "Only count the instances; for move also refusals and effects, for retry what it"
               + " forgets.")
   private boolean dryRun;
+
+  @Option(names = "--ask", description = "Show the dry run, and start only after the answer yes.")
+  private boolean ask;
 
   @Option(names = "--rate", description = "Maximum number of instances per second; default: 100.")
   private @Nullable Integer rate;
@@ -192,6 +195,13 @@ public final class BulkCommand implements CliCommand {
     if (name != null && verb != Verb.signal && (starts || verb == Verb.list)) {
       throw CliException.usage("'bulk %s' takes no argument, but got '%s'".formatted(verb, name));
     }
+    if (ask && dryRun) {
+      throw CliException.usage("--ask begins with a dry run; leave out --ask or --dry-run");
+    }
+    if (ask && data.readsInput()) {
+      throw CliException.usage(
+          "--ask reads its answer from standard input; give the payload in --body or in a file");
+    }
     CommandSpec command = Objects.requireNonNull(spec);
     for (OptionSpec option : command.commandLine().getParseResult().matchedOptions()) {
       Set<Verb> verbs = OWN_OPTIONS.get(option.longestName());
@@ -214,7 +224,7 @@ public final class BulkCommand implements CliCommand {
         name, "add an argument: distric bulk %s %s".formatted(verb, label));
   }
 
-  private int start(BulkReport report, BulkRequest action) throws CliException {
+  private int start(BulkReport report, BulkRequest action) throws CliException, IOException {
     InstanceFilter selected = failure.addTo(filter.filter(), InstanceFilter::where);
     if (!all && selected.isAll()) {
       throw CliException.usage(
@@ -224,6 +234,7 @@ public final class BulkCommand implements CliCommand {
     request = all ? request.all() : request;
     request = dryRun ? request.dryRun() : request;
     request = acceptUnrecorded ? request.acceptUnrecordedEffects() : request;
-    return report.start(rate == null ? request : request.rate(rate), detach);
+    request = rate == null ? request : request.rate(rate);
+    return ask ? report.askAndStart(request, detach) : report.start(request, detach);
   }
 }

@@ -3,6 +3,8 @@ package io.distric.verticle.cli.client;
 import io.distric.access.VisibleText;
 import io.distric.client.BulkActions;
 import io.distric.client.BulkRequest;
+import io.distric.client.ProblemException;
+import io.distric.client.UnreachableException;
 import io.distric.client.model.BulkAction;
 import io.distric.client.model.View;
 import io.distric.verticle.cli.session.AnswerJson;
@@ -10,14 +12,24 @@ import io.distric.verticle.cli.session.ExitCode;
 import io.distric.verticle.cli.session.ItemList;
 import io.distric.verticle.cli.session.OutputOption;
 import io.distric.verticle.cli.session.Terminal;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * Prints bulk actions and their progress. Confined to one thread. Each method returns an exit code.
  */
 final class BulkReport {
   private static final long PROGRESS_NANOS = TimeUnit.SECONDS.toNanos(2);
+  private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+
+  /** Limits the wait for the count, because a held cluster does not count. */
+  private static final long COUNT_NANOS = TimeUnit.SECONDS.toNanos(5);
 
   private final Terminal terminal;
   private final OutputOption output;
@@ -30,27 +42,91 @@ final class BulkReport {
     this.actions = actions;
   }
 
+  /** Shows the dry run on standard error, and starts the action if the user agrees. */
+  int askAndStart(BulkRequest request, boolean detach) throws IOException {
+    // The idempotency key belongs to the real action.
+    BulkAction started = actions.start(request.dryRun().id(null));
+    started.warnings().forEach(warning -> terminal.printError("warning: " + warning));
+    BulkAction trial = actions.await(started.id(), this::progress);
+    Terminal errors = new Terminal(terminal.in(), terminal.err(), terminal.err(), false);
+    var _ = new BulkReport(errors, output, actions).show(trial);
+    if (!trial.status().equals("completed") || trial.done() == 0) {
+      terminal.printError("nothing was changed");
+      return exitCode(trial);
+    }
+    if (!agrees(trial)) {
+      terminal.printError("nothing was changed, because the answer was not yes");
+      return ExitCode.FAILED;
+    }
+    return start(request, detach);
+  }
+
+  private boolean agrees(BulkAction trial) throws IOException {
+    String warning = cancels(trial) ? " A cancelled instance cannot be continued." : "";
+    terminal
+        .err()
+        .printf(
+            "%s %s?%s [y/N] ", trial.action().replace('_', ' '), instances(trial.done()), warning);
+    terminal.err().flush();
+    String answer =
+        new BufferedReader(new InputStreamReader(terminal.in(), StandardCharsets.UTF_8)).readLine();
+    if (answer == null || !terminal.interactive()) {
+      terminal.err().println();
+    }
+    return answer != null && answer.strip().matches("(?i)y|yes");
+  }
+
   int start(BulkRequest request, boolean detach) {
     BulkAction action = actions.start(request);
     action.warnings().forEach(warning -> terminal.printError("warning: " + warning));
     if (detach) {
       terminal.print(output.json() ? VisibleText.of(AnswerJson.of(action).encode()) : action.id());
-      return ExitCode.OK;
-    }
-    if (!action.isDryRun()) {
+    } else if (!action.isDryRun()) {
       terminal
           .err()
           .println(
               "the action goes on without this command; to stop it, run distric bulk stop "
                   + action.id());
     }
-    return watch(action.id());
+    if (cancels(action) && !action.isDryRun() && action.endedAt().isEmpty()) {
+      count(action).ifPresent(total -> terminal.err().println("cancelling " + instances(total)));
+    }
+    return detach ? ExitCode.OK : watch(action.id());
+  }
+
+  private OptionalLong count(BulkAction started) {
+    long began = System.nanoTime();
+    BulkAction action = started;
+    try {
+      while (action.total().isEmpty()
+          && action.endedAt().isEmpty()
+          && System.nanoTime() - began < COUNT_NANOS) {
+        LockSupport.parkNanos(POLL_NANOS);
+        action = actions.get(action.id());
+      }
+    } catch (ProblemException | UnreachableException e) {
+      terminal.printError(
+          "warning: the action has started, but its count is unknown: " + e.getMessage());
+    }
+    return action.total();
+  }
+
+  private static boolean cancels(BulkAction action) {
+    return action.action().equals("cancel");
+  }
+
+  private static String instances(long count) {
+    return count + (count == 1 ? " instance" : " instances");
   }
 
   /** Waits for the end. Fails unless the action has completed without a refusal. */
   int watch(String id) {
     BulkAction ended = actions.await(id, this::progress);
     var _ = show(ended);
+    return exitCode(ended);
+  }
+
+  private static int exitCode(BulkAction ended) {
     return ended.status().equals("completed") && ended.refused() == 0
         ? ExitCode.OK
         : ExitCode.FAILED;

@@ -28,6 +28,10 @@ public final class DataOption {
     return text != null || file != null;
   }
 
+  boolean readsInput() {
+    return file != null && file.toString().equals("-");
+  }
+
   public String read(Terminal terminal) throws IOException, CliException {
     if (text != null && file != null) {
       throw CliException.usage("use either --body or --file, not both");
@@ -35,7 +39,7 @@ public final class DataOption {
     if (file == null) {
       return text == null ? "{}" : text;
     }
-    return file.toString().equals("-")
+    return readsInput()
         ? TextFiles.decode(terminal.in().readAllBytes(), "standard input")
         : TableFiles.text(file);
   }
