@@ -256,6 +256,18 @@ tests:
             exp_annotations: {summary: "loops and child workflows have waited for room for 10 minutes"}
   - interval: 1m
     input_series:
+      - {series: 'distric_endpoint_refusing{endpoint="alerts",reason="too_large"}', values: '_ 1 0'}
+      - {series: 'distric_endpoint_refusing{endpoint="alerts",reason="unverified"}', values: '1 1 1'}
+    alert_rule_test:
+      - eval_time: 1m
+        alertname: DistricEndpointRefuses
+        exp_alerts:
+          - exp_labels: {severity: warning, endpoint: alerts, reason: too_large}
+            exp_annotations: {summary: "endpoint alerts refuses verified requests: too_large"}
+      - eval_time: 2m
+        alertname: DistricEndpointRefuses
+  - interval: 1m
+    input_series:
       - {series: 'distric_window_bytes{instance="a"}', values: '500 950x10'}
       - {series: 'distric_window_limit_bytes{instance="a"}', values: '1000x11'}
       - {series: 'distric_window_evicted_total{instance="a"}', values: '0x8 7 7 7'}

@@ -143,6 +143,13 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $value }} webhooks cannot deliver their events"
+      - alert: DistricEndpointRefuses
+        # Anybody can send a request that is not verified.
+        expr: max by (namespace, endpoint, reason) (distric_endpoint_refusing{reason!="unverified"}) > 0
+        for: 0m
+        labels: {severity: warning}
+        annotations:
+          summary: "endpoint {{ $labels.endpoint }} refuses verified requests: {{ $labels.reason }}"
       - alert: DistricSourceFails
         expr: max by (namespace, source) (distric_source_failing) > 0
         for: 15m

@@ -84,7 +84,12 @@ final class Alertmanager implements AutoCloseable {
   }
 
   private static String alert(String host, Instant end) {
-    return "{\"labels\": {\"alertname\": \"DiskFull\", \"host\": \"%s\"}, \"endsAt\": \"%s\"}"
+    return """
+    {"labels": {"alertname": "DiskFull", "host": "%1$s", "job": "node", "severity": "critical"},
+     "annotations": {"summary": "The disk of %1$s is more than 90 percent full"},
+     "generatorURL": "http://prometheus.example/graph?g0.expr=disk_used_percent%%3E90",
+     "endsAt": "%2$s"}
+    """
         .formatted(host, end);
   }
 

@@ -89,7 +89,7 @@ public record ElementReplies(List<Reply> replies) {
         .toList();
   }
 
-  private static boolean isTemporary(Problem problem) {
+  static boolean isTemporary(Problem problem) {
     return problem.retryAfterSeconds() > 0
         || problem.status() == TOO_MANY_REQUESTS
         || problem.status() >= SERVER_ERROR;

@@ -264,6 +264,9 @@ public final class Metrics {
   /** Counter: requests to endpoints, by tags {@link #ENDPOINT} and {@link #STATUS}. */
   public static final String ENDPOINT_REQUESTS = "distric.endpoint.requests";
 
+  /** Gauge: 1 for 15 minutes after a refusal, by tags {@link #ENDPOINT} and {@link #REASON}. */
+  public static final String ENDPOINT_REFUSING = "distric.endpoint.refusing";
+
   /** Gauge: version of the active catalog on this node. */
   public static final String CATALOG_VERSION = "distric.catalog.version";
 

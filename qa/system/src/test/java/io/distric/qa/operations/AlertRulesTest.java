@@ -28,8 +28,8 @@ final class AlertRulesTest {
 
   /**
    * Only nodes with scheduled backups, a history database, TLS or a source have these metrics. The
-   * gauges of overloads, waits and missing labels have rows only while these last, and their rules
-   * need no increase.
+   * gauges of overloads, refusals, waits and missing labels have rows only while these last, and
+   * their rules need no increase.
    */
   private static final Set<String> OPTIONAL =
       Set.of(
@@ -42,6 +42,7 @@ final class AlertRulesTest {
           "distric_source_failing",
           "distric_source_lag",
           "distric_source_dropped_total",
+          "distric_endpoint_refusing",
           "distric_ingest_overload_seconds",
           "distric_tasks_waiting_seconds",
           "distric_tasks_labels_missing");

@@ -30,6 +30,7 @@ public final class Findings {
   public void add(Report report, List<Endpoint> endpoints, List<String> limitedTypes) {
     reports.add(report);
     found.addAll(EndpointFindings.of(report.name(), endpoints));
+    found.addAll(EndpointFindings.refusals(report));
     found.addAll(LinkFindings.of(report));
     found.addAll(ReplicaFindings.of(report));
     found.addAll(PackageFindings.of(report));

@@ -136,6 +136,7 @@ final class NamespaceFindings {
     List<Report> inside = reports.stream().map(report -> report.metricsOf(name)).toList();
     findings.addAll(DeadLetterFindings.forCluster(inside));
     findings.addAll(OverloadFindings.of(inside));
+    inside.forEach(report -> findings.addAll(EndpointFindings.refusals(report)));
     inside.forEach(report -> findings.addAll(RetentionFindings.of(report)));
     if (highest(reports, "distric_namespace_full", name) > 0
         && !DeadLetterFindings.refusesStarts(inside)) {

@@ -2,6 +2,7 @@ package io.distric.verticle.http;
 
 import io.distric.api.ProblemCode;
 import io.distric.config.NodeConfig;
+import io.distric.dsl.ast.Sender;
 import io.distric.verticle.vertx.Connections;
 import io.netty.handler.codec.http.TooLongHttpHeaderException;
 import io.netty.handler.codec.http.TooLongHttpLineException;
@@ -116,7 +117,9 @@ public final class HttpPort {
             ? Math.max(config.http().bodyBytesMax(), config.catalog().bodyBytesMax())
             : config.http().bodyBytesMax();
     String announced = request.getHeader(HttpHeaders.CONTENT_LENGTH);
-    if (announced == null || Long.parseLong(announced) <= bytesMax) {
+    // An endpoint checks the length itself, so that it can report the refusal.
+    boolean endpoint = request.uri().startsWith(Sender.ENDPOINT_PREFIX);
+    if (endpoint || announced == null || Long.parseLong(announced) <= bytesMax) {
       var _ = request.response().writeContinue();
       return true;
     }

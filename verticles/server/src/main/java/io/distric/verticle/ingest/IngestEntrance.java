@@ -84,7 +84,8 @@ public final class IngestEntrance implements Entrance {
     parts = new IngestParts(config, gate, batcher, pending, limits, meters, waits);
     otherRoute = setup.otherRoutes().apply(vertx);
     endpoints =
-        new EndpointResource(context, parts, setup.catalogs(), setup.secrets(), setup.registry());
+        new EndpointResource(
+            context, parts, setup.catalogs(), setup.secrets(), setup.registry(), setup.refusals());
     messages =
         new MessageResource(
             vertx,

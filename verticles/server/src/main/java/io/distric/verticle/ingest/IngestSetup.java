@@ -8,6 +8,7 @@ import io.distric.tracing.Tracing;
 import io.distric.verticle.facts.FactsReads;
 import io.distric.verticle.http.KeyGate;
 import io.distric.verticle.ingest.batch.OverloadReport;
+import io.distric.verticle.ingest.webhook.RecentRefusals;
 import io.distric.verticle.instances.StateWaits;
 import io.distric.workflow.InstanceQueries;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -24,6 +25,7 @@ import java.util.function.Function;
  * @param gate identifies its clients by their keys
  * @param evaluators already deployed. One on the same event loop is called directly
  * @param overloads reports the clients that send too much
+ * @param refusals reports the endpoints that refuse requests
  * @param queries finds workflow instances that have ended
  * @param catalogs current catalog for explanations and endpoints
  * @param secrets verify the requests of endpoints
@@ -35,6 +37,7 @@ public record IngestSetup(
     KeyGate gate,
     List<? extends Evaluator> evaluators,
     OverloadReport overloads,
+    RecentRefusals refusals,
     InstanceQueries queries,
     Function<Vertx, StateWaits> stateWaits,
     CatalogReference catalogs,

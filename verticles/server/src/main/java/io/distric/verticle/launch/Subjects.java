@@ -16,6 +16,7 @@ import io.distric.verticle.facts.FactsSubject;
 import io.distric.verticle.http.KeyGate;
 import io.distric.verticle.ingest.IngestSetup;
 import io.distric.verticle.ingest.batch.OverloadReport;
+import io.distric.verticle.ingest.webhook.RecentRefusals;
 import io.distric.verticle.instances.InstanceSubject;
 import io.distric.verticle.members.MemberSubject;
 import io.distric.verticle.messages.MessageSubject;
@@ -61,6 +62,7 @@ final class Subjects {
   private final InstanceSubject instances;
   private final List<Evaluator> evaluators;
   private final OverloadReport overloads;
+  private final RecentRefusals refusals;
   private final WebhookSubject webhooks;
   private final StreamSubject streams;
 
@@ -84,6 +86,7 @@ final class Subjects {
         new UnmatchedMessages(config.ingest().unmatchedBytesMax(), config.scope());
     Verticles verticles = new Verticles(namespace);
     evaluators = verticles.deployEvaluators(facts.log(), unmatched);
+    refusals = new RecentRefusals(namespace.registry, System::nanoTime);
     overloads = new OverloadReport(config.scope(), namespace.registry);
     Subject clock = testClock.add(namespace, facts, verticles.deployPartitions());
     workers = new WorkerSubject(namespace);
@@ -149,6 +152,7 @@ final class Subjects {
         namespace.clients.gate(),
         evaluators,
         overloads,
+        refusals,
         namespace.queries,
         instances::stateWaits,
         namespace.catalog.reference(),

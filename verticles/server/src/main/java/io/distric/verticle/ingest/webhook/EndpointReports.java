@@ -1,6 +1,8 @@
 package io.distric.verticle.ingest.webhook;
 
+import io.distric.api.Problem;
 import io.distric.endpoint.EndpointRefusal;
+import io.distric.endpoint.RefusalCause;
 import io.distric.telemetry.Metrics;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.HashSet;
@@ -21,12 +23,14 @@ final class EndpointReports {
   private static final long PERIOD_NANOS = TimeUnit.SECONDS.toNanos(10);
 
   private final MeterRegistry registry;
+  private final RecentRefusals recent;
   private final Set<Logged> logged = new HashSet<>();
   private long periodStart = System.nanoTime();
 
   private record Logged(String endpoint, EndpointRefusal.Reason reason) {}
 
-  EndpointReports(MeterRegistry registry) {
+  EndpointReports(MeterRegistry registry, RecentRefusals recent) {
+    this.recent = recent;
     this.registry = registry;
   }
 
@@ -43,6 +47,37 @@ final class EndpointReports {
   void refused(
       String endpoint, @Nullable String sender, EndpointRefusal refusal, List<String> faults) {
     count(endpoint, refusal.reason().word());
+    RefusalCause.of(refusal).ifPresent(cause -> recent.add(endpoint, cause));
+    log(endpoint, sender, refusal, faults);
+  }
+
+  /** Reports a request that was refused before its signature could be checked. */
+  void refusedUnverified(String endpoint, @Nullable String sender, EndpointRefusal refusal) {
+    count(endpoint, refusal.reason().word());
+    recent.add(endpoint, RefusalCause.UNVERIFIED);
+    log(endpoint, sender, refusal, List.of());
+  }
+
+  /** Reports that the only message of a request, which is counted as verified, has no receipt. */
+  void refusedMessage(String endpoint, @Nullable String sender, Problem problem) {
+    RefusalCause cause = RefusalCause.of(problem);
+    recent.add(endpoint, cause);
+    EndpointRefusal.Reason reason =
+        cause == RefusalCause.INVALID
+            ? EndpointRefusal.Reason.BAD_PAYLOAD
+            : EndpointRefusal.Reason.LIMIT;
+    // The detail can quote values of the message.
+    Problem brief =
+        Problem.of(
+            problem.status(),
+            problem.code(),
+            problem.title(),
+            problem.code() + " " + problem.title());
+    log(endpoint, sender, new EndpointRefusal(reason, brief), List.of());
+  }
+
+  private void log(
+      String endpoint, @Nullable String sender, EndpointRefusal refusal, List<String> faults) {
     if (System.nanoTime() - periodStart > PERIOD_NANOS) {
       periodStart = System.nanoTime();
       logged.clear();

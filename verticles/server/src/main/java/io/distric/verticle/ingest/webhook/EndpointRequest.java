@@ -22,6 +22,7 @@ import io.distric.endpoint.EndpointMessage;
 import io.distric.endpoint.EndpointRefusal;
 import io.distric.endpoint.EndpointRefusal.Reason;
 import io.distric.endpoint.Proof;
+import io.distric.endpoint.RequestHeaders;
 import io.distric.endpoint.SignedRequest;
 import io.distric.secret.Secrets;
 import io.distric.verticle.http.ClientAddress;
@@ -60,6 +61,9 @@ final class EndpointRequest implements Upload.Receiver {
   /** A longer body without a signature is not parsed. */
   private static final int UNSIGNED_BYTES_MAX = 1024;
 
+  /** A longer body with a list is verified and divided on a worker thread. */
+  private static final int INLINE_BYTES_MAX = 256 << 10;
+
   private final Server server;
   private final Endpoint endpoint;
   private final HttpServerRequest request;
@@ -91,7 +95,7 @@ final class EndpointRequest implements Upload.Receiver {
       ReceiptResponses responses,
       EndpointReports reports) {
 
-    long bodyBytesMax() {
+    long messageBytesMax() {
       return Math.min(
           parts.config().http().bodyBytesMax(), parts.config().ingest().messageBytesMax());
     }
@@ -100,6 +104,15 @@ final class EndpointRequest implements Upload.Receiver {
       return Math.min(
           parts.config().ingest().batchItemsMax(), parts.config().ingest().inflightMax());
     }
+  }
+
+  /** The content of a verified request. */
+  private sealed interface Content {
+
+    /** A body that is one message, or a check by its sender. */
+    record Whole(EndpointBody body) implements Content {}
+
+    record Divided(List<Element> elements, Answer expected) implements Content {}
   }
 
   EndpointRequest(Server server, Target target, HttpServerRequest request) {
@@ -116,14 +129,13 @@ final class EndpointRequest implements Upload.Receiver {
           endpoint.signature().scheme().sendsSecret()
               ? Credentials.read(endpoint, request::getHeader)
               : SignedRequest.read(endpoint, request::getHeader, InstantSource.system().instant());
-      checkEncoding();
-      Upload.read(request, this, server.bodyBytesMax(), server.unverified());
+      upload();
     } catch (EndpointRefusal e) {
       if (e.reason() == Reason.NO_SIGNATURE
           && endpoint.signature().scheme() == Endpoint.Scheme.SLACK) {
-        Upload.read(request, new Unsigned(e), server.bodyBytesMax(), server.unverified());
+        Upload.read(request, new Unsigned(e), server.messageBytesMax(), server.unverified());
       } else {
-        Upload.drop(request, server.bodyBytesMax());
+        Upload.drop(request, bodyBytesMax());
         refuse(e, List.of());
       }
     }
@@ -159,23 +171,34 @@ final class EndpointRequest implements Upload.Receiver {
     }
   }
 
-  private void checkEncoding() throws EndpointRefusal {
+  private void upload() {
     String encoding = request.getHeader(HttpHeaders.CONTENT_ENCODING);
-    if (encoding != null && !encoding.equalsIgnoreCase("identity")) {
-      throw new EndpointRefusal(
-          Reason.BAD_PAYLOAD,
-          ProblemCode.UNSUPPORTED_MEDIA_TYPE.problem(
-              "endpoints support no Content-Encoding; send the body uncompressed"));
+    if (encoding == null || encoding.equalsIgnoreCase("identity")) {
+      Upload.read(request, this, bodyBytesMax(), server.unverified());
+      return;
     }
+    Upload.drop(request, bodyBytesMax());
+    Problem problem =
+        ProblemCode.UNSUPPORTED_MEDIA_TYPE.problem(
+            "endpoints support no Content-Encoding; send the body uncompressed");
+    refuseUnread(new EndpointRefusal(Reason.BAD_PAYLOAD, problem));
+  }
+
+  /** The evaluator applies the limit of a message to each element of a list. */
+  private long bodyBytesMax() {
+    return list == null ? server.messageBytesMax() : server.parts().config().http().bodyBytesMax();
   }
 
   @Override
   public void tooLarge(HttpServerRequest same) {
+    String advice =
+        list == null
+            ? "see ingest.messageBytesMax and http.bodyBytesMax"
+            : "send shorter lists, or raise http.bodyBytesMax";
     Problem problem =
         ProblemCode.BODY_TOO_LARGE.problem(
-            "the body is longer than %d bytes; see ingest.messageBytesMax and http.bodyBytesMax"
-                .formatted(server.bodyBytesMax()));
-    refuse(new EndpointRefusal(Reason.LIMIT, problem), List.of());
+            "the body is longer than %d bytes; %s".formatted(bodyBytesMax(), advice));
+    refuseUnread(new EndpointRefusal(Reason.LIMIT, problem));
   }
 
   @Override
@@ -185,40 +208,108 @@ final class EndpointRequest implements Upload.Receiver {
             "the bodies that endpoints are receiving take more than %d bytes; try again"
                 .formatted(server.unverified().bytesMax()),
             1);
-    refuse(new EndpointRefusal(Reason.LIMIT, problem), List.of());
+    refuseUnread(new EndpointRefusal(Reason.LIMIT, problem));
+  }
+
+  /** Refuses a request without its body. A token can still be verified, but a signature cannot. */
+  private void refuseUnread(EndpointRefusal refusal) {
+    if (!(proof instanceof Credentials credentials)) {
+      server.reports().refusedUnverified(endpoint.name(), ClientAddress.of(request), refusal);
+      var _ = answerProblem(refusal.problem());
+      return;
+    }
+    keys()
+        .onSuccess(
+            keys -> {
+              try {
+                keys.verify(credentials, new byte[0], 0);
+                refuse(refusal, List.of());
+              } catch (EndpointRefusal e) {
+                refuse(e, keys.faults());
+              }
+            });
+  }
+
+  private Future<EndpointKeys> keys() {
+    return Future.fromCompletionStage(
+        EndpointKeys.read(endpoint, server.secrets()), server.context());
   }
 
   @Override
   public void received(HttpServerRequest same, byte[] bytes, int length) {
     server.unverified().keep(bytes.length);
-    Future.fromCompletionStage(EndpointKeys.read(endpoint, server.secrets()), server.context())
-        .onComplete(_ -> server.unverified().giveBack(bytes.length))
-        .onSuccess(keys -> verify(keys, bytes, length));
+    keys()
+        .onSuccess(
+            keys ->
+                content(keys, bytes, length)
+                    .onComplete(_ -> server.unverified().giveBack(bytes.length))
+                    .onSuccess(content -> accept(content, keys))
+                    .onFailure(failure -> fail(failure, keys)));
   }
 
-  private void verify(EndpointKeys keys, byte[] bytes, int length) {
+  private Future<Content> content(EndpointKeys keys, byte[] bytes, int length) {
+    RequestHeaders headers = request.headers()::get;
+    if (list != null && length > INLINE_BYTES_MAX) {
+      // One body at a time, because parsed JSON takes several times the memory of its text.
+      return server
+          .context()
+          .executeBlocking(() -> read(keys, headers, bytes, length), true)
+          .map(Objects::requireNonNull);
+    }
     try {
-      keys.verify(Objects.requireNonNull(proof), bytes, length);
-      MessageSplitter.blankByteOrderMark(bytes, length);
-      checkRoles();
-      EndpointBody body = EndpointBody.read(endpoint, request::getHeader, bytes, length);
-      if (body.answer() instanceof Answer.Challenge(var text)) {
-        var _ =
-            HttpResponses.json(
-                request, OK, new JsonText(128).object().name("challenge").text(text).endObject());
-      } else if (body.answer() instanceof Answer.CertificateCheck) {
-        var _ = answerEmpty();
-      } else if (list == null) {
-        send(EndpointMessage.of(endpoint, request::getHeader, body), body.answer());
-      } else {
+      return Future.succeededFuture(read(keys, headers, bytes, length));
+    } catch (EndpointRefusal | RuntimeException e) {
+      return Future.failedFuture(e);
+    }
+  }
+
+  /** Verifies and parses a body. Any thread. */
+  private Content read(EndpointKeys keys, RequestHeaders headers, byte[] bytes, int length)
+      throws EndpointRefusal {
+    keys.verify(Objects.requireNonNull(proof), bytes, length);
+    MessageSplitter.blankByteOrderMark(bytes, length);
+    checkRoles();
+    EndpointBody body = EndpointBody.read(endpoint, headers, bytes, length);
+    Answer expected = body.answer();
+    return list == null
+            || expected instanceof Answer.Challenge
+            || expected instanceof Answer.CertificateCheck
+        ? new Content.Whole(body)
+        : new Content.Divided(list.split(headers, body, server.elementsMax()), expected);
+  }
+
+  private void accept(Content content, EndpointKeys keys) {
+    try {
+      switch (content) {
+        case Content.Whole(var body) -> accept(body);
         // The request is reported when its elements have their replies.
-        send(list.split(request::getHeader, body, server.elementsMax()), body.answer());
-        return;
+        case Content.Divided(var elements, var expected) -> send(elements, expected);
       }
-      server.reports().verified(endpoint.name());
     } catch (EndpointRefusal e) {
       refuse(e, keys.faults());
     }
+  }
+
+  private void accept(EndpointBody body) throws EndpointRefusal {
+    if (body.answer() instanceof Answer.Challenge(var text)) {
+      var _ =
+          HttpResponses.json(
+              request, OK, new JsonText(128).object().name("challenge").text(text).endObject());
+    } else if (body.answer() instanceof Answer.CertificateCheck) {
+      var _ = answerEmpty();
+    } else {
+      send(EndpointMessage.of(endpoint, request::getHeader, body), body.answer());
+    }
+    server.reports().verified(endpoint.name());
+  }
+
+  private void fail(Throwable failure, EndpointKeys keys) {
+    if (!(failure instanceof EndpointRefusal refusal)) {
+      var _ = request.response().reset();
+      throw new IllegalStateException(
+          "cannot read a body for endpoint " + endpoint.name(), failure);
+    }
+    refuse(refusal, keys.faults());
   }
 
   private void checkRoles() throws EndpointRefusal {
@@ -324,7 +415,10 @@ final class EndpointRequest implements Upload.Receiver {
   private void answer(Reply reply, Answer expected) {
     var _ =
         switch (reply) {
-          case Problem problem -> answerProblem(problem);
+          case Problem problem -> {
+            server.reports().refusedMessage(endpoint.name(), ClientAddress.of(request), problem);
+            yield answerProblem(problem);
+          }
           case Receipt _ when expected instanceof Answer.Empty -> answerEmpty();
           case Receipt receipt -> server.responses().receipt(request, receipt);
         };

@@ -30,7 +30,7 @@ public final class EndpointResource {
    * Memory for bodies that are not verified yet. It is separate from the memory for messages, so
    * that senders without a key cannot use that up.
    */
-  private static final long UNVERIFIED_BYTES_MAX = 16 << 20;
+  private static final long UNVERIFIED_BYTES = 16 << 20;
 
   private final CatalogReference catalogs;
   private final String prefix;
@@ -43,17 +43,20 @@ public final class EndpointResource {
       IngestParts parts,
       CatalogReference catalogs,
       Secrets secrets,
-      MeterRegistry registry) {
+      MeterRegistry registry,
+      RecentRefusals refusals) {
     this.catalogs = catalogs;
     this.prefix = EndpointClients.path(parts.config().scope().name(), "");
+    // The buffer of a body without Content-Length can have twice its size.
+    long unverifiedBytes = Math.max(UNVERIFIED_BYTES, 2L * parts.config().http().bodyBytesMax());
     this.server =
         new EndpointRequest.Server(
             context,
             parts,
             secrets,
-            new MemoryBudget(UNVERIFIED_BYTES_MAX),
+            new MemoryBudget(unverifiedBytes),
             new ReceiptResponses(),
-            new EndpointReports(registry));
+            new EndpointReports(registry, refusals));
   }
 
   /** Returns whether a request is for an endpoint, which need not exist. */
@@ -65,7 +68,7 @@ public final class EndpointResource {
     try {
       new EndpointRequest(server, endpoint(request), request).begin();
     } catch (Refused e) {
-      Upload.drop(request, server.bodyBytesMax());
+      Upload.drop(request, server.messageBytesMax());
       HttpResponses.problem(request, e.problem());
     }
   }
