@@ -149,6 +149,10 @@ coordinate:
   # Number of partitions, each with its own replicated log; cannot be changed after the first start
   # of the cluster.
   partitions: 1
+  # Fields that select the partition of a message without a key, separated by commas, such as
+  # `order_id,data.id`; the first one with a value counts. A new cluster stores the list for
+  # `default`, and it cannot be changed. Empty: the stored list stays.
+  partitionBy: ""
   # Maximum number of log entries that a partition proposes before the first of them is applied.
   entriesInflightMax: 2
   # Maximum size of a log entry with several commands. A single command can be larger, up to

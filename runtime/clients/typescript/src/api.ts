@@ -4256,6 +4256,8 @@ export interface components {
              * @enum {string}
              */
             default_keys?: "message" | "instance" | "mixed";
+            /** @description the fields that select the partition of a message without a key; absent if there are none */
+            partition_by?: string[];
             /** @description whether the cluster was restored from a backup, and starts nothing until it is released */
             held?: boolean;
             /** @description the placement of all namespaces; only for administrators of the cluster, in the namespace default */
@@ -8911,6 +8913,8 @@ export interface operations {
                     name: string;
                     /** @description node ids; without them, the cluster chooses up to three */
                     coordinators?: string[];
+                    /** @description fields that select the partition of a message without a key; the list cannot be changed */
+                    partition_by?: string[];
                     /**
                      * Format: int32
                      * @description its part of the memory of each of its coordinators; 4 if absent

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
  * @param memoryPercent its share of the memory of each holder
  * @param ratePerSecond maximum number of messages per second; 0: no limit
  * @param createdAt time of its creation in milliseconds since the epoch
+ * @param partitionBy the fields that its first leader stores as {@code coordinate.partitionBy}
  */
 public record NamespaceInfo(
     String name,
@@ -24,7 +25,8 @@ public record NamespaceInfo(
     State state,
     int memoryPercent,
     int ratePerSecond,
-    long createdAt) {
+    long createdAt,
+    List<String> partitionBy) {
 
   /** Name of the namespace that each cluster has. */
   public static final String DEFAULT = "default";
@@ -57,6 +59,21 @@ public record NamespaceInfo(
   public NamespaceInfo {
     coordinators = List.copyOf(coordinators);
     leaving = List.copyOf(leaving);
+    partitionBy = List.copyOf(partitionBy);
+  }
+
+  /** Creates an entry that names no partition fields. */
+  public NamespaceInfo(
+      String name,
+      String id,
+      List<String> coordinators,
+      List<String> leaving,
+      State state,
+      int memoryPercent,
+      int ratePerSecond,
+      long createdAt) {
+    this(
+        name, id, coordinators, leaving, state, memoryPercent, ratePerSecond, createdAt, List.of());
   }
 
   /** Returns whether a text has the form of a name. */
@@ -87,12 +104,28 @@ public record NamespaceInfo(
   NamespaceInfo placed(List<String> wanted) {
     List<String> others = holders().stream().filter(node -> !wanted.contains(node)).toList();
     return new NamespaceInfo(
-        name, id, wanted, others, State.MOVING, memoryPercent, ratePerSecond, createdAt);
+        name,
+        id,
+        wanted,
+        others,
+        State.MOVING,
+        memoryPercent,
+        ratePerSecond,
+        createdAt,
+        partitionBy);
   }
 
   NamespaceInfo settled() {
     return new NamespaceInfo(
-        name, id, coordinators, List.of(), State.READY, memoryPercent, ratePerSecond, createdAt);
+        name,
+        id,
+        coordinators,
+        List.of(),
+        State.READY,
+        memoryPercent,
+        ratePerSecond,
+        createdAt,
+        partitionBy);
   }
 
   NamespaceInfo restored(String newId, String node) {
@@ -104,10 +137,12 @@ public record NamespaceInfo(
         State.READY,
         memoryPercent,
         ratePerSecond,
-        createdAt);
+        createdAt,
+        partitionBy);
   }
 
   NamespaceInfo limited(int percent, int rate) {
-    return new NamespaceInfo(name, id, coordinators, leaving, state, percent, rate, createdAt);
+    return new NamespaceInfo(
+        name, id, coordinators, leaving, state, percent, rate, createdAt, partitionBy);
   }
 }

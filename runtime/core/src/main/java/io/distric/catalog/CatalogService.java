@@ -22,6 +22,7 @@ import io.distric.dsl.ast.Dialects;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.expand.WrongResult;
 import io.distric.job.QueueThreads;
+import io.distric.message.PartitionFields;
 import io.distric.replica.ReplicaGroup;
 import io.distric.telemetry.Health;
 import io.distric.telemetry.Metrics;
@@ -73,6 +74,7 @@ public final class CatalogService implements AutoCloseable {
   private final Timer writes;
   private final MeterRegistry registry;
   private volatile boolean caughtUp;
+  private volatile Supplier<PartitionFields> partitionFields = () -> PartitionFields.NONE;
 
   /**
    * Creates a catalog. No version is active until the log has been replayed, see {@link #catchUp}.
@@ -144,7 +146,16 @@ public final class CatalogService implements AutoCloseable {
     UpgradeGate upgrade = new UpgradeGate(available);
     this.writer =
         new CatalogWriter(
-            machine, language, loader, group, proposer, config, types, upgrade, clock);
+            machine,
+            language,
+            loader,
+            group,
+            proposer,
+            config,
+            types,
+            upgrade,
+            clock,
+            () -> partitionFields.get());
     this.freshness = new LogFreshness(group, System::nanoTime);
     reference.setBehind(() -> !freshness.isComplete() || !isActive());
     this.access = new AccessService(machine, group, proposer, upgrade, clock, freshness);
@@ -153,6 +164,11 @@ public final class CatalogService implements AutoCloseable {
     this.writes = registry.timer(Metrics.CATALOG_WRITE);
     gauges(registry);
     machine.listen(this::askForLoad, this::caughtUp);
+  }
+
+  /** Names the fields that select partitions. Rules whose keys are these fields get no warning. */
+  public void followPartitionFields(Supplier<PartitionFields> fields) {
+    partitionFields = fields;
   }
 
   private void onActivated(Runnable notify) {
@@ -174,7 +190,10 @@ public final class CatalogService implements AutoCloseable {
         Metrics.CATALOG_CONCURRENCY_LIMITS,
         reference,
         it -> KeyLimits.concurrencyOptions(it.get().model()).size());
-    registry.gauge(Metrics.CATALOG_KEY_LIMITS, reference, it -> KeyLimits.count(it.get().model()));
+    registry.gauge(
+        Metrics.CATALOG_KEY_LIMITS,
+        reference,
+        it -> KeyLimits.count(it.get().model(), partitionFields.get()));
     registry.gauge(
         Metrics.CATALOG_WRONG_RESULTS, reference, it -> WrongResult.in(it.get().model()).size());
     registry.gauge(

@@ -35,6 +35,7 @@ import io.distric.config.CatalogConfig;
 import io.distric.config.NodeConfig;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.source.Diagnostic;
+import io.distric.message.PartitionFields;
 import io.distric.replica.ReplicaGroup;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -42,6 +43,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -69,6 +71,7 @@ final class CatalogWriter {
   private final UpgradeGate upgrade;
   private final CatalogConfig config;
   private final int partitions;
+  private final Supplier<PartitionFields> partitionFields;
   private final TaskTypes types;
   private final InstantSource clock;
 
@@ -87,7 +90,9 @@ final class CatalogWriter {
       NodeConfig config,
       TaskTypes types,
       UpgradeGate upgrade,
-      InstantSource clock) {
+      InstantSource clock,
+      Supplier<PartitionFields> partitionFields) {
+    this.partitionFields = partitionFields;
     this.machine = machine;
     this.language = language;
     this.loader = loader;
@@ -262,7 +267,7 @@ final class CatalogWriter {
 
   private Done done(long catalogVersion, ChangePlan plan, boolean dryRun) {
     List<Diagnostic> warnings = new ArrayList<>(plan.warnings());
-    warnings.addAll(KeyLimits.warnings(plan, partitions));
+    warnings.addAll(KeyLimits.warnings(plan, partitions, partitionFields.get()));
     return new Done(catalogVersion, plan.changes(), warnings, plan.only(), dryRun);
   }
 

@@ -16,6 +16,7 @@ import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.source.Diagnostic;
 import io.distric.dsl.source.Span;
 import io.distric.dsl.task.SchedulingOptions;
+import io.distric.message.PartitionFields;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -28,11 +29,14 @@ import java.util.function.BiConsumer;
  */
 final class KeyLimits {
 
+  private static final String OR_FIELD = ", or the same value in a field of coordinate.partitionBy";
+
   private KeyLimits() {}
 
-  /** Returns the number of rules with a limit. */
-  static long count(Model model) {
-    return model.rules().stream().filter(KeyLimits::hasLimit).count();
+  /** Returns the number of rules with a limit whose key does not select the partition. */
+  static long count(Model model, PartitionFields fields) {
+    SelectingKeys keys = new SelectingKeys(model, fields);
+    return model.rules().stream().filter(it -> hasLimit(it) && !keys.coverRuns(it)).count();
   }
 
   /** Returns the items with the option {@code concurrency}, each with its first position. */
@@ -60,7 +64,7 @@ final class KeyLimits {
   }
 
   /** Returns a warning for each such rule that a change creates or updates. */
-  static List<Diagnostic> warnings(ChangePlan plan, int partitions) {
+  static List<Diagnostic> warnings(ChangePlan plan, int partitions, PartitionFields fields) {
     if (partitions == 1) {
       return List.of();
     }
@@ -79,19 +83,22 @@ final class KeyLimits {
               }
             });
     plan.model().workflows().forEach(it -> warnings.addAll(ofDetachedStarts(it, plan, partitions)));
+    SelectingKeys keys = new SelectingKeys(plan.model(), fields);
     for (Rule rule : plan.model().rules()) {
       ItemKey key = new ItemKey(ItemKind.RULE, rule.id());
-      if (plan.edits().containsKey(key) && hasLimit(rule)) {
+      if (plan.edits().containsKey(key) && hasLimit(rule) && !keys.coverRuns(rule)) {
         warnings.add(
             CatalogFault.LIMIT_PER_PARTITION.at(
                 plan.files().getOrDefault(key, "catalog"),
                 rule.span(),
                 "%s limits the instances of a business key, but each of the %d partitions counts only its own"
                     .formatted(key, partitions),
-                "send all messages of a business key with the same header Message-Key"));
+                "send all messages of a business key with the same header Message-Key" + OR_FIELD));
       }
       boolean cancels = rule.effects().stream().anyMatch(Effect.Cancel.class::isInstance);
-      if (plan.edits().containsKey(key) && (cancels || Construct.sendsSignal(rule))) {
+      if (plan.edits().containsKey(key)
+          && (cancels || Construct.sendsSignal(rule))
+          && !keys.coverSignals(rule)) {
         warnings.add(
             CatalogFault.SIGNAL_PER_PARTITION.at(
                 plan.files().getOrDefault(key, "catalog"),
@@ -99,7 +106,8 @@ final class KeyLimits {
                 "%s sends a %s, which finds an instance only in its message's partition, one of %d"
                     .formatted(key, cancels ? "cancellation" : "signal", partitions),
                 "send this message and the one that starts the instance with the same header"
-                    + " Message-Key"));
+                    + " Message-Key"
+                    + OR_FIELD));
       }
     }
     return warnings;

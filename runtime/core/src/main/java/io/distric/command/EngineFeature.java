@@ -617,6 +617,9 @@ public enum EngineFeature {
   /** An attempt that its worker hands back after its code began has a possible effect. */
   HANDED_BACK(10),
 
+  /** Fields of a message can select its partition, and instances then store this partition. */
+  PARTITION_FIELDS(10),
+
   /** Commands can outlive their agent, accept exit codes, and keep their undos on their host. */
   AGENT_COMMANDS(10),
 

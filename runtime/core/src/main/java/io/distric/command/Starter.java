@@ -109,6 +109,7 @@ public final class Starter {
             Field.BATCH_SENDERS,
             Field.DETACHED_STARTS,
             Field.KEY_OWNER,
+            Field.HOME_PARTITION,
             Field.SIGNAL_EFFECTS)) {
       byte[] value = ended.bytes(field);
       fields = value == null ? fields : fields.withBytes(field, value);

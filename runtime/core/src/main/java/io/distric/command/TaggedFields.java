@@ -181,6 +181,8 @@ public final class TaggedFields {
     SIGNAL_STEP(240, true),
     /** The partition key of the message that started an instance with a business key. */
     MESSAGE_KEY(52),
+    /** The partition of an instance, see {@code HomePartition}. */
+    HOME_PARTITION(430),
     /** The subject of the message that started an instance, see {@code SubjectFields}. */
     SUBJECT(255),
     /** The {@link Labels} of an instance. */

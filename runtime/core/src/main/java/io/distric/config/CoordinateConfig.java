@@ -2,12 +2,16 @@ package io.distric.config;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /**
  * Partitions of the workflow engine and their limits. Section {@code coordinate}.
  *
  * @param partitions number of partitions, each with its own replicated log; cannot be changed after
  *     the first start of the cluster
+ * @param partitionBy fields that select the partition of a message without a key, separated by
+ *     commas, such as {@code order_id,data.id}; the first one with a value counts. A new cluster
+ *     stores the list for {@code default}, and it cannot be changed. Empty: the stored list stays
  * @param entriesInflightMax maximum number of log entries that a partition proposes before the
  *     first of them is applied
  * @param entryBytesMax maximum size of a log entry with several commands. A single command can be
@@ -54,6 +58,7 @@ import java.util.List;
  */
 public record CoordinateConfig(
     @Default("1") int partitions,
+    @Default("") String partitionBy,
     @Default("2") int entriesInflightMax,
     @Default("256Ki") int entryBytesMax,
     @Default("4096") int entryCommandsMax,
@@ -73,9 +78,19 @@ public record CoordinateConfig(
     @Default("least-loaded") String placement,
     @Default("") String builtInTasks) {
 
+  /** Describes a valid list of partition fields, for error messages. */
+  public static final String FIELDS_FORM =
+      "must be at most 16 different fields, such as order_id or data.id, each with at most 128"
+          + " letters, digits, dots or characters of _-$@:";
+
+  private static final int FIELDS_MAX = 16;
+  private static final Pattern FIELD =
+      Pattern.compile("(?=.{1,128}$)[-\\p{L}\\p{N}_$@:]+(\\.[-\\p{L}\\p{N}_$@:]+)*");
+
   public CoordinateConfig {
     new Constraints()
         .within("partitions", partitions, 1, 256)
+        .require(areFields(ValueParser.list(partitionBy)), "partitionBy", FIELDS_FORM)
         .positive("entriesInflightMax", entriesInflightMax)
         .within("entryBytesMax", entryBytesMax, 1 << 10, 4 << 20)
         .positive("entryCommandsMax", entryCommandsMax)
@@ -109,6 +124,17 @@ public record CoordinateConfig(
    */
   public long idleMillis(Duration atLeast) {
     return Math.min(atLeast.toMillis(), purgeWithin.toMillis() / 4);
+  }
+
+  /** Returns whether names have the {@link #FIELDS_FORM}. */
+  public static boolean areFields(List<String> names) {
+    return names.size() <= FIELDS_MAX
+        && names.stream().distinct().filter(FIELD.asMatchPredicate()).count() == names.size();
+  }
+
+  /** Returns the names in {@code partitionBy}. */
+  public List<String> partitionFields() {
+    return ValueParser.list(partitionBy);
   }
 
   /** Returns the names in {@code builtInTasks}. */

@@ -94,6 +94,7 @@ enum Inheritance {
   DERIVED(
       """
       node: data clusterId
+      coordinate: partitionBy
       secrets: dir
       replica: skipEntries
       catalog: dir

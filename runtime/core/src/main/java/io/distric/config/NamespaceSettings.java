@@ -26,10 +26,16 @@ public final class NamespaceSettings {
    * @param scope the namespace, whose id is its {@code node.clusterId}
    * @param folder data folder of the namespace
    * @param grpcAddresses its {@code cluster.coordinators}
+   * @param partitionBy the fields that were named at its creation
    * @throws IOException if the file of the namespace is invalid; the message is for the operator
    */
   public static NodeConfig derive(
-      NodeConfig node, Scope scope, Path folder, List<String> grpcAddresses) throws IOException {
+      NodeConfig node,
+      Scope scope,
+      Path folder,
+      List<String> grpcAddresses,
+      List<String> partitionBy)
+      throws IOException {
     String name = scope.name();
     Map<String, Object> values = values(node, scope);
     for (ConfigKey key : ConfigKeys.all()) {
@@ -39,6 +45,7 @@ public final class NamespaceSettings {
     }
     values.put("node.data", folder.toString());
     values.put("node.clusterId", scope.id());
+    values.put("coordinate.partitionBy", String.join(",", partitionBy));
     values.put("cluster.coordinators", String.join(",", grpcAddresses));
     values.put("replica.skipEntries", node.replica().skipEntriesOf(name));
     values.put("secrets.dir", child(node.secrets().dir(), name));

@@ -327,8 +327,9 @@ public final class PartitionQueries implements InstanceQueries {
 
   @Override
   public PlannedTimes.Runs runsOf(String schedule) {
-    // The first partition runs all schedules.
-    return machines.getFirst().engine().plannedTimes().runs(schedule);
+    return machines.stream()
+        .map(machine -> machine.engine().plannedTimes().runs(schedule))
+        .reduce(new PlannedTimes.Runs(0, 0, 0), PlannedTimes.Runs::plus);
   }
 
   @Override

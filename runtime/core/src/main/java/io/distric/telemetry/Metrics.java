@@ -297,7 +297,7 @@ public final class Metrics {
   /** Gauge: rule files of the watched folder that are skipped because of their names. */
   public static final String CATALOG_FOLDER_SKIPPED = "distric.catalog.folder.skipped";
 
-  /** Gauge: active rules that limit the instances of a business key. */
+  /** Gauge: active rules that limit the instances of a business key that is no partition field. */
   public static final String CATALOG_KEY_LIMITS = "distric.catalog.key.limits";
 
   /** Gauge: active workflows, rules and schedules with the option {@code concurrency}. */
@@ -329,6 +329,15 @@ public final class Metrics {
 
   /** Gauge: partitions with other keys than {@code coordinate.defaultKeys} of this node. */
   public static final String DEFAULT_KEYS_DIFFERING = "distric.default.keys.differing";
+
+  /** Gauge: 1 if the node has another coordinate.partitionBy than the stored one. */
+  public static final String PARTITION_BY_IGNORED = "distric.partition.by.ignored";
+
+  /** Counter: messages without a partition key that start, signal or cancel by a business key. */
+  public static final String UNKEYED_MESSAGES = "distric.unkeyed.messages";
+
+  /** Gauge: 1 for an hour after a message without a partition key searched for a business key. */
+  public static final String UNKEYED_SEARCHES = "distric.unkeyed.searches";
 
   /** Gauge: seconds by which a sweep exceeds {@code coordinate.purgeWithin}; 0 if none does. */
   public static final String PURGE_OVERDUE = "distric.purge.overdue.seconds";

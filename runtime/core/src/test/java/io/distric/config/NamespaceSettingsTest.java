@@ -167,6 +167,7 @@ final class NamespaceSettingsTest {
         node,
         new Scope("fraud", "id-1", () -> percent.get() / 100.0, MessageRate.NONE),
         dir,
-        List.of("a:1", "b:2"));
+        List.of("a:1", "b:2"),
+        List.of());
   }
 }

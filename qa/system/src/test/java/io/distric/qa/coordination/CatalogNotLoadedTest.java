@@ -10,6 +10,7 @@ import io.distric.catalog.runs.UnmatchedMessages;
 import io.distric.config.ConfigLoader;
 import io.distric.config.Scope;
 import io.distric.facts.FactsLog;
+import io.distric.partition.PartitionChoice;
 import io.distric.protocol.Addresses;
 import io.distric.protocol.InboundMessage;
 import io.distric.protocol.MessageBatch;
@@ -17,9 +18,11 @@ import io.distric.protocol.ReplyBatch;
 import io.distric.tracing.Tracing;
 import io.distric.verticle.evaluate.EvaluateVerticle;
 import io.distric.verticle.evaluate.FactsAccess;
+import io.distric.verticle.evaluate.UnkeyedMessages;
 import io.distric.verticle.vertx.LocalCodec;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.vertx.core.Vertx;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
@@ -51,6 +54,8 @@ final class CatalogNotLoadedTest {
             EntriesTest.catalog(),
             new UnmatchedMessages(0, Scope.NODE),
             (partition, client, messageId) -> false,
+            PartitionChoice.withoutFields(),
+            new UnkeyedMessages(new SimpleMeterRegistry(), InstantSource.system()),
             new FactsAccess(
                 FactsLog.absent(),
                 () -> false,

@@ -25,6 +25,7 @@ import io.distric.dsl.ast.Options;
 import io.distric.dsl.compile.MatcherCompiler;
 import io.distric.dsl.match.DecoderLimits;
 import io.distric.partition.DefinitionReader;
+import io.distric.partition.PartitionChoice;
 import io.distric.partition.PartitionMachine;
 import io.distric.protocol.Addresses;
 import io.distric.protocol.Assignment;
@@ -95,6 +96,7 @@ final class CoordinationTest {
             no,
             level,
             cursors,
+            PartitionChoice.withoutFields(),
             LEAST_LOADED,
             meters,
             OFF);

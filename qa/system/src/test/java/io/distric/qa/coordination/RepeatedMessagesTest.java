@@ -15,6 +15,7 @@ import io.distric.config.NodeConfig;
 import io.distric.message.JsonHash;
 import io.distric.message.Xxh64;
 import io.distric.partition.DefinitionReader;
+import io.distric.partition.PartitionChoice;
 import io.distric.partition.PartitionMachine;
 import io.distric.placement.StandardStrategies;
 import io.distric.protocol.Addresses;
@@ -101,6 +102,7 @@ final class RepeatedMessagesTest {
               () -> false,
               () -> PartitionEngine.LEVEL_MAX,
               new ClusterCursors("c1", () -> 0),
+              PartitionChoice.withoutFields(),
               StandardStrategies.LEAST_LOADED,
               meters,
               Tracing.OFF);

@@ -60,8 +60,21 @@ public final class Namespaces {
    * @param coordinators node ids; empty: the cluster chooses up to three
    */
   public Namespace create(String name, List<String> coordinators, Limits limits) {
+    return create(name, coordinators, limits, List.of());
+  }
+
+  /**
+   * Creates a namespace in which fields select the partition of a message without a key.
+   *
+   * @param partitionBy fields such as {@code data.id}; the list cannot be changed
+   */
+  public Namespace create(
+      String name, List<String> coordinators, Limits limits, List<String> partitionBy) {
     Map<String, Object> body = limits.fields();
     body.put("name", name);
+    if (!partitionBy.isEmpty()) {
+      body.put("partition_by", partitionBy);
+    }
     if (!coordinators.isEmpty()) {
       body.put("coordinators", coordinators);
     }

@@ -164,6 +164,11 @@ public final class AccessService {
     if (change instanceof TokenChange.CreateNamespace && !allowsNamespaces()) {
       return Optional.of(upgradeUnfinished("namespaces"));
     }
+    if (change instanceof TokenChange.CreateNamespace create
+        && !create.info().partitionBy().isEmpty()
+        && !upgrade.allowsPartitionFields()) {
+      return Optional.of(upgradeUnfinished("partition fields"));
+    }
     Problem refusal = allowsNamespaces() ? null : state().refusal(change);
     return refusal == null ? write(author, what, change) : Optional.of(refusal);
   }

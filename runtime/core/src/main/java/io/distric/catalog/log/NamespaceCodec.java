@@ -29,6 +29,9 @@ final class NamespaceCodec {
   private static final int DELETE = 5;
   private static final int RESTORE = 6;
 
+  /** Follows the state if the entry ends with partition fields, which need engine level 10. */
+  private static final String WITH_FIELDS = "+";
+
   private NamespaceCodec() {}
 
   static void write(DataOutputStream out, NamespaceList list) throws IOException {
@@ -100,22 +103,31 @@ final class NamespaceCodec {
     FieldCodec.write(out, info.id());
     FieldCodec.writeAll(out, info.coordinators(), FieldCodec::write);
     FieldCodec.writeAll(out, info.leaving(), FieldCodec::write);
-    FieldCodec.write(out, info.state().name());
+    FieldCodec.write(out, info.state().name() + (info.partitionBy().isEmpty() ? "" : WITH_FIELDS));
     out.writeInt(info.memoryPercent());
     out.writeInt(info.ratePerSecond());
     out.writeLong(info.createdAt());
+    if (!info.partitionBy().isEmpty()) {
+      FieldCodec.writeAll(out, info.partitionBy(), FieldCodec::write);
+    }
   }
 
   private static NamespaceInfo readInfo(DataInputStream in) throws IOException {
+    String name = FieldCodec.read(in);
+    String id = FieldCodec.read(in);
+    List<String> coordinators = readNodes(in);
+    List<String> leaving = readNodes(in);
+    String state = FieldCodec.read(in);
     return new NamespaceInfo(
-        FieldCodec.read(in),
-        FieldCodec.read(in),
-        readNodes(in),
-        readNodes(in),
-        state(FieldCodec.read(in)),
+        name,
+        id,
+        coordinators,
+        leaving,
+        state(state.replace(WITH_FIELDS, "")),
         in.readInt(),
         in.readInt(),
-        in.readLong());
+        in.readLong(),
+        state.endsWith(WITH_FIELDS) ? FieldCodec.readAll(in, FieldCodec::read) : List.of());
   }
 
   private static List<String> readNodes(DataInputStream in) throws IOException {

@@ -68,6 +68,11 @@ public final class UpgradeGate {
     return available.test(EngineFeature.HOST_AGENTS);
   }
 
+  /** Returns whether all coordinators can select partitions by fields. */
+  public boolean allowsPartitionFields() {
+    return available.test(EngineFeature.PARTITION_FIELDS);
+  }
+
   /** Returns whether all coordinators know namespaces. */
   public boolean allowsNamespaces() {
     return available.test(EngineFeature.NAMESPACES);

@@ -117,17 +117,21 @@ public final class NamespaceCommands {
    * are connected.
    *
    * @param nodes its coordinators; empty: the cluster chooses them
+   * @param partitionBy the fields that select the partitions of its messages
    */
   public ClusterStatus.Namespace create(
-      Author author, String name, List<String> nodes, Limits limits) throws InterruptedException {
+      Author author, String name, List<String> nodes, Limits limits, List<String> partitionBy)
+      throws InterruptedException {
     long deadline = System.nanoTime() + TIMEOUT_NANOS;
     RollCall.Answers answers = rollCall.call();
     NamespaceInfo info;
     choosing.lockInterruptibly();
     try {
       info = access.state().namespaces().get(name);
-      if (info == null || !repeats(info, nodes, limits)) {
-        info = plan(name, nodes, limits, answers);
+      if (info == null
+          || !repeats(info, nodes, limits)
+          || !info.partitionBy().equals(partitionBy)) {
+        info = plan(name, nodes, limits, partitionBy, answers);
         enter(author, info, deadline);
       }
     } finally {
@@ -147,7 +151,11 @@ public final class NamespaceCommands {
 
   /** Returns the entry of a new namespace. */
   private NamespaceInfo plan(
-      String name, List<String> nodes, Limits limits, RollCall.Answers answers) {
+      String name,
+      List<String> nodes,
+      Limits limits,
+      List<String> partitionBy,
+      RollCall.Answers answers) {
     List<String> members = cluster.members("catalog");
     if (!ClusterView.isMajority(answers.running(), members)) {
       throw new RefusedException(
@@ -192,7 +200,8 @@ public final class NamespaceCommands {
         State.CREATING,
         percent,
         limits.ratePerSecond().orElse(0),
-        System.currentTimeMillis());
+        System.currentTimeMillis(),
+        partitionBy);
   }
 
   /** Prefers the coordinators that answer. A stopped one joins later, which is better than none. */

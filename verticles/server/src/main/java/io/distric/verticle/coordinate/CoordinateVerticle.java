@@ -3,6 +3,7 @@ package io.distric.verticle.coordinate;
 import io.distric.api.ClusterCursors;
 import io.distric.api.Problem;
 import io.distric.api.ProblemCode;
+import io.distric.catalog.ActiveCatalog;
 import io.distric.catalog.CatalogReference;
 import io.distric.command.Command;
 import io.distric.command.EngineFeature;
@@ -11,6 +12,7 @@ import io.distric.command.Pause;
 import io.distric.config.NodeConfig;
 import io.distric.membership.MemberEvent;
 import io.distric.membership.MemberNews;
+import io.distric.partition.PartitionChoice;
 import io.distric.partition.PartitionMachine;
 import io.distric.placement.SilentWorkers;
 import io.distric.placement.WorkerContacts;
@@ -99,6 +101,7 @@ public final class CoordinateVerticle extends VerticleBase {
    * @param engineLevel returns the engine level to which the leader has to raise the partition; 0
    *     if it must not raise it
    * @param cursors writes the positions in receipts
+   * @param choice has the fields that select partitions
    * @param strategy distributes tasks among workers
    * @param registry for metrics
    * @param tracing for the spans of log entries and workflow instances
@@ -114,6 +117,7 @@ public final class CoordinateVerticle extends VerticleBase {
       BooleanSupplier clockIsWrong,
       IntSupplier engineLevel,
       ClusterCursors cursors,
+      PartitionChoice choice,
       PlacementStrategy strategy,
       MeterRegistry registry,
       Tracing tracing) {
@@ -125,7 +129,7 @@ public final class CoordinateVerticle extends VerticleBase {
     this.clockIsWrong = clockIsWrong;
     this.engineLevel = engineLevel;
     this.cursors = cursors;
-    this.schedules = new ScheduledRuns(partition);
+    this.schedules = new ScheduledRuns(partition, choice);
     this.workers = new Workers(config.coordinate().leaseDuration().toNanos(), strategy);
     this.meters = new CoordinateMeters(registry, partition, tracing);
     this.admission = new Admission(config, diskIsFull, catalogs, machine, meters);
@@ -268,14 +272,16 @@ public final class CoordinateVerticle extends VerticleBase {
         || !EngineFeature.SCHEDULES.isIn(leader.state().level())) {
       return;
     }
+    ActiveCatalog catalog = catalogs.get();
     EvaluatedBatch due =
         schedules.due(
-            catalogs.get(),
-            machine.engine().plannedTimes().all(),
-            this::isPaused,
-            clock.scheduleTime());
-    if (due != null) {
-      onMessages(new Work.Messages(due, System.nanoTime()));
+            catalog, machine.engine().plannedTimes().all(), this::isPaused, clock.scheduleTime());
+    for (EvaluatedBatch part : schedules.divide(due, catalog)) {
+      if (part.partition() == partition) {
+        onMessages(new Work.Messages(part, System.nanoTime()));
+      } else {
+        new ScheduledRuns.Manual(part).send(vertx.eventBus());
+      }
     }
   }
 

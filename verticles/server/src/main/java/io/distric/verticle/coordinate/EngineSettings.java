@@ -9,6 +9,7 @@ import io.distric.config.CoordinateConfig;
 import io.distric.config.NodeConfig;
 import io.distric.config.RetentionSetting;
 import io.distric.config.StoredLimit;
+import io.distric.message.PartitionFields;
 import io.distric.partition.PartitionMachine;
 import io.distric.storage.StoredRetention;
 import io.distric.workflow.state.EngineGauges;
@@ -82,6 +83,20 @@ final class EngineSettings {
     }
     deadLetterLimit(state).ifPresent(changes::add);
     return changes;
+  }
+
+  /**
+   * Returns the command that stores the {@link PartitionFields} of a new namespace. It must precede
+   * the command that raises the engine level.
+   */
+  Optional<Command> partitionFields(PartitionMachine machine, int level) {
+    PartitionFields fields = new PartitionFields(config.coordinate().partitionFields());
+    return !fields.isEmpty()
+            && machine.isNew()
+            && EngineFeature.PARTITION_FIELDS.isIn(level)
+            && PartitionFields.of(machine.engine().values()).isEmpty()
+        ? Optional.of(new Command.SetValue(PartitionFields.KEY, fields.toBytes(), null))
+        : Optional.empty();
   }
 
   /**

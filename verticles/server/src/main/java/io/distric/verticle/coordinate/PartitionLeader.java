@@ -345,8 +345,9 @@ final class PartitionLeader {
     pace.setReplicated(log.status().members().size() > 1);
     deadLetterWarning.check(
         state.deadLetterBytes(), settings.deadLetterBytesMax(state), settingsCheckedAt);
-    settings.changes(state, engineLevel.getAsInt()).forEach(this::addOwn);
     int level = Math.max(state.level(), engineLevel.getAsInt());
+    settings.partitionFields(machine, level).ifPresent(this::addOwn);
+    settings.changes(state, level).forEach(this::addOwn);
     room.changes(config, machine.engine(), state, level).forEach(this::addOwn);
     settings.retention(machine, level).forEach(this::addOwn);
     settings.defaultKeys(log.name(), machine, level).ifPresent(this::addOwn);

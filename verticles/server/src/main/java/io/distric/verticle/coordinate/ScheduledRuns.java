@@ -23,7 +23,12 @@ import io.distric.dsl.match.Matches;
 import io.distric.dsl.match.MessageView;
 import io.distric.dsl.value.ValueTooLargeException;
 import io.distric.message.JsonHash;
+import io.distric.partition.DeclaredKeys;
+import io.distric.partition.PartitionChoice;
+import io.distric.protocol.Addresses;
 import io.distric.protocol.EvaluatedBatch;
+import io.distric.verticle.vertx.Delivery;
+import io.vertx.core.eventbus.EventBus;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -32,6 +37,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -69,6 +75,7 @@ public final class ScheduledRuns {
   private static final long LATE_MILLIS = TimeUnit.SECONDS.toMillis(5);
 
   private final int partition;
+  private final PartitionChoice choice;
 
   /** Schedules for which {@link #next} has times. */
   private ActiveSchedules known = ActiveSchedules.NONE;
@@ -80,7 +87,8 @@ public final class ScheduledRuns {
 
   private final JsonHash hash = new JsonHash();
 
-  ScheduledRuns(int partition) {
+  ScheduledRuns(int partition, PartitionChoice choice) {
+    this.choice = choice;
     this.partition = partition;
   }
 
@@ -116,12 +124,16 @@ public final class ScheduledRuns {
   /**
    * Returns the messages for planned times that have passed; null if there are none.
    *
-   * @param accepted the last accepted time of each schedule
+   * @param own the last time of each schedule that this partition has accepted
    * @param paused whether the schedule with an id is paused
    * @param now current time in milliseconds since the epoch
    */
   @Nullable EvaluatedBatch due(
-      ActiveCatalog catalog, Map<String, Long> accepted, Predicate<String> paused, long now) {
+      ActiveCatalog catalog, Map<String, Long> own, Predicate<String> paused, long now) {
+    if (!choice.isKnown() || !(choice.fields().isEmpty() || choice.isReplayed())) {
+      return null;
+    }
+    Map<String, Long> accepted = choice.fields().isEmpty() ? own : choice.plannedTimes();
     List<Command.AcceptMessage> messages = new ArrayList<>();
     forgetDeleted(catalog.schedules());
     long nanos = System.nanoTime();
@@ -148,6 +160,30 @@ public final class ScheduledRuns {
     return messages.isEmpty() ? null : batch(partition, catalog, messages, now);
   }
 
+  /** Divides a result of {@link #due} among the partitions. */
+  List<EvaluatedBatch> divide(@Nullable EvaluatedBatch due, ActiveCatalog catalog) {
+    return due == null ? List.of() : divide(due, catalog, choice);
+  }
+
+  /** With partition fields, an instance with a business key starts where its signals go. */
+  private static List<EvaluatedBatch> divide(
+      EvaluatedBatch all, ActiveCatalog catalog, PartitionChoice choice) {
+    if (choice.fields().isEmpty()) {
+      return List.of(all);
+    }
+    DeclaredKeys keys = new DeclaredKeys(catalog.model());
+    Map<Integer, List<Command.AcceptMessage>> parts = new TreeMap<>();
+    for (Command.AcceptMessage message : all.messages()) {
+      String key = keys.ofFirstRun(message);
+      int selected = key == null ? all.partition() : choice.ofKey(key);
+      int chosen = choice.ofFirstCopy(selected, message.client(), message.messageId());
+      parts.computeIfAbsent(chosen, _ -> new ArrayList<>()).add(choice.home(chosen).addTo(message));
+    }
+    return parts.entrySet().stream()
+        .map(part -> batch(part.getKey(), catalog, part.getValue(), all.receivedAt()))
+        .toList();
+  }
+
   /**
    * Returns the first planned time that was not accepted at the last call of {@link #due}; {@link
    * Long#MAX_VALUE}: none.
@@ -160,8 +196,19 @@ public final class ScheduledRuns {
         .orElse(Long.MAX_VALUE);
   }
 
-  /** A run that a client has asked for. The coordinator of the first partition takes it. */
+  /**
+   * Runs that do not come from the leader of their partition, such as one that a client asks for.
+   */
   public record Manual(EvaluatedBatch batch) {
+
+    /** Returns a single run for the partition of its business key. */
+    public Manual placed(ActiveCatalog catalog, PartitionChoice choice) {
+      return new Manual(divide(batch, catalog, choice).getFirst());
+    }
+
+    void send(EventBus bus) {
+      bus.send(Addresses.coordinate(batch.partition()), this, Delivery.LOCAL);
+    }
 
     /** Returns the request with the address for its reply. */
     public Manual withReplyTo(String address) {

@@ -27,7 +27,7 @@ final class PartitionHints {
     if (partitions <= 1) {
       return List.of();
     }
-    List<Finding> hints = new ArrayList<>();
+    List<Finding> hints = new ArrayList<>(ofKeys(report));
     long rules = report.metrics().sum("distric_catalog_key_limits");
     if (rules > 0) {
       hints.add(
@@ -56,5 +56,36 @@ final class PartitionHints {
                   + " only this share; see 'Partitions' in docs/reference/clusters.md"));
     }
     return hints;
+  }
+
+  private static List<Finding> ofKeys(Report report) {
+    List<Finding> found = new ArrayList<>();
+    String place = report.isOfDefault() ? "" : "namespace '%s': ".formatted(report.namespace());
+    JsonArray stored = report.cluster().getJsonArray("partition_by", new JsonArray());
+    long unkeyed = report.metrics().sum("distric_unkeyed_messages_total");
+    if (unkeyed > 0) {
+      found.add(
+          new Finding(
+              report.metrics().sum("distric_unkeyed_searches") > 0,
+              ("%s%s has got %d messages without a partition key that start or signal by a business"
+                      + " key, so signals can miss their instance, and a key can run twice")
+                  .formatted(place, report.name(), unkeyed),
+              "send the business key as header Message-Key, or "
+                  + (stored.isEmpty()
+                      ? "name its fields for a new cluster or namespace"
+                      : "in one of the fields " + stored.encode())
+                  + "; see docs/operate/partitions.md"));
+    }
+    if (report.metrics().sum("distric_partition_by_ignored") > 0) {
+      found.add(
+          new Finding(
+              true,
+              "%scoordinate.partitionBy of %s has no effect, because the data was created with %s"
+                  .formatted(
+                      place, report.name(), stored.isEmpty() ? "no fields" : stored.encode()),
+              "the list cannot be changed; remove the setting, and for other fields use 'distric"
+                  + " namespace create NAME --partition-by FIELDS'"));
+    }
+    return found;
   }
 }

@@ -72,7 +72,7 @@ final class AdmitStage {
       admit(batch, it -> it.workflow() == null || startsKnownWorkflow(batch, it), UNKNOWN_WORKFLOW);
     } else if (refusal == null) {
       next.accept(batch);
-    } else if (state == Readiness.NOT_LOADED) {
+    } else if (state == Readiness.NOT_LOADED || state == Readiness.NO_PARTITIONS) {
       outbox.refuse(batch, batch.open().messages(), refusal);
     } else {
       // A message that starts an existing workflow by its name needs no rules.

@@ -6,6 +6,7 @@ import io.distric.catalog.CatalogReference;
 import io.distric.catalog.runs.RuleCounts;
 import io.distric.catalog.runs.UnmatchedMessages;
 import io.distric.config.NodeConfig;
+import io.distric.partition.PartitionChoice;
 import io.distric.protocol.Addresses;
 import io.distric.protocol.Evaluator;
 import io.distric.protocol.MessageBatch;
@@ -75,6 +76,8 @@ public final class EvaluateVerticle extends VerticleBase implements Evaluator {
    * @param catalogs returns the current rules
    * @param unmatched stores messages without an effect, so that users can ask why
    * @param accepted finds messages that were accepted before
+   * @param choice has the fields that select partitions
+   * @param unkeyed counts messages that lack a partition key
    * @param facts has the time windows
    * @param registry registry for metrics
    * @param tracing for the spans of messages
@@ -86,6 +89,8 @@ public final class EvaluateVerticle extends VerticleBase implements Evaluator {
       CatalogReference catalogs,
       UnmatchedMessages unmatched,
       AcceptedIds accepted,
+      PartitionChoice choice,
+      UnkeyedMessages unkeyed,
       FactsAccess facts,
       RuleCounts counts,
       MeterRegistry registry,
@@ -94,7 +99,8 @@ public final class EvaluateVerticle extends VerticleBase implements Evaluator {
     this.config = config;
     this.facts = facts;
     this.catalogs = catalogs;
-    this.settings = EvaluationSettings.of(config, unmatched, accepted, tracing, counts);
+    this.settings =
+        EvaluationSettings.of(config, unmatched, accepted, choice, unkeyed, tracing, counts);
     this.sliceNanos = config.evaluate().slice().toNanos();
     this.registry = registry;
   }
@@ -130,7 +136,12 @@ public final class EvaluateVerticle extends VerticleBase implements Evaluator {
     sender = new FactsSender(context, facts, config, registry);
     sender.onAnswers(this::afterCount);
     outbox = new Outbox(vertx.eventBus());
-    admit = new AdmitStage(() -> Readiness.of(catalogs), catalogs::get, outbox, this::afterAdmit);
+    admit =
+        new AdmitStage(
+            () -> Readiness.of(catalogs, settings.choice()),
+            catalogs::get,
+            outbox,
+            this::afterAdmit);
     long lateness = config.facts().latenessMax().toMillis();
     Counter late = registry.counter(Metrics.WINDOW_LATE);
     Counter untimed = registry.counter(Metrics.WINDOW_UNTIMED);

@@ -59,6 +59,7 @@ final class Evaluation {
   private final ActiveCatalog catalog;
   private final EvaluationSettings settings;
   private final MessageView view;
+  private final PartitionChooser partitions;
   private final Matches matches;
   private final MatchResults results;
   private final BatchResults output;
@@ -107,6 +108,7 @@ final class Evaluation {
             .filter(Table::live)
             .collect(Collectors.toMap(Table::name, Table::keys));
     this.view = catalog.matcher().newView(previous == null ? null : previous.view);
+    this.partitions = new PartitionChooser(settings, catalog.model(), view);
     this.matches = catalog.matcher().newMatches();
     this.results = new MatchResults(matches);
     this.reader =
@@ -236,35 +238,19 @@ final class Evaluation {
     }
     if (message.workflow() != null) {
       start(reader.body(), message.workflow(), now);
-    } else if (EndpointIds.isKnown(message, settings)) {
+    } else if (EndpointIds.isKnown(message, partitions)) {
       askForFirstReceipt(message, now);
     } else {
       match(sent, message, now);
     }
   }
 
-  /**
-   * The rules do not see the message, so that its body cannot cause a refusal. The log does not get
-   * the body, because it still has the fields that rules remove.
-   */
+  /** The rules do not see the message, so that its body cannot cause a refusal. */
   private void askForFirstReceipt(InboundMessage message, long now) {
     String id = Objects.requireNonNull(message.idempotencyKey());
-    keep(
-        settings.partition(message, id),
-        new Command.AcceptMessage(
-            message.client(),
-            id,
-            hashes.notCompared(settings.partition(message, id)),
-            message.key(),
-            message.type(),
-            now,
-            catalog.version(),
-            List.of(),
-            new byte[] {'{', '}'},
-            FieldChanges.NONE,
-            List.of(),
-            List.of(),
-            TaggedFields.NONE));
+    int partition = partitions.of(message, id);
+    long hash = hashes.notCompared(partition);
+    keep(partition, EndpointIds.repetition(message, id, hash, now, catalog.version()));
   }
 
   private void match(InboundMessage sent, InboundMessage message, long now) {
@@ -406,8 +392,7 @@ final class Evaluation {
     if (sentId(message, view) == null) {
       return false;
     }
-    FirstCopy first =
-        settings.accepted().find(settings.partition(message, id), message.client(), id);
+    FirstCopy first = settings.accepted().find(partitions.of(message, id), message.client(), id);
     return first != null && first.isErased();
   }
 
@@ -416,9 +401,9 @@ final class Evaluation {
     long bodyHash = hashes.whole();
     Problem fault = NamedStart.fault(catalog, message, workflow);
     if (fault == null) {
-      keep(
-          settings.partition(message, id),
-          NamedStart.of(catalog, message, workflow, id, bodyHash, now, settings.namespace()));
+      Command.AcceptMessage command =
+          NamedStart.of(catalog, message, workflow, id, bodyHash, now, settings.namespace());
+      keep(partitions.ofStart(message, command), command);
     } else {
       output.reply(message, fault);
     }
@@ -437,7 +422,7 @@ final class Evaluation {
   }
 
   private void keep(InboundMessage message, String id, boolean hasId, long now) {
-    int partition = settings.partition(message, id);
+    int partition = partitions.of(message, id);
     List<Command.Run> runs;
     try {
       runs = MatchedRuns.possible(matches, catalog, now);
@@ -480,7 +465,8 @@ final class Evaluation {
   }
 
   private void keep(int partition, Command.AcceptMessage command) {
-    output.keep(partition, known == null ? reader.sent() : known.identify(reader.sent()), command);
+    InboundMessage sent = known == null ? reader.sent() : known.identify(reader.sent());
+    output.keep(partition, sent, partitions.complete(partition, sent, command));
   }
 
   /**
@@ -488,7 +474,7 @@ final class Evaluation {
    * client still has to get the first receipt.
    */
   private boolean isRepeated(InboundMessage message, String id) {
-    return settings.accepted().contains(settings.partition(message, id), message.client(), id);
+    return partitions.hasAccepted(message, id);
   }
 
   /** Returns the id that the client chose, or null. */

@@ -7,7 +7,7 @@ import io.distric.config.MemorySize;
 import io.distric.config.NodeConfig;
 import io.distric.message.MessageIds;
 import io.distric.message.PartitionSlots;
-import io.distric.protocol.InboundMessage;
+import io.distric.partition.PartitionChoice;
 import io.distric.tracing.Tracing;
 import java.security.SecureRandom;
 import java.time.InstantSource;
@@ -25,6 +25,8 @@ import java.util.SplittableRandom;
  * @param partitions number of partitions
  * @param keptSignals memory that the kept signals may take
  * @param accepted finds messages that were accepted before
+ * @param choice has the fields that select partitions
+ * @param unkeyed counts messages that lack a partition key
  * @param tracing creates the spans of messages
  * @param counts counts the matches of each rule
  * @param ids generates the ids of messages that have none
@@ -39,6 +41,8 @@ record EvaluationSettings(
     int partitions,
     MemorySize keptSignals,
     AcceptedIds accepted,
+    PartitionChoice choice,
+    UnkeyedMessages unkeyed,
     Tracing tracing,
     RuleCounts counts,
     MessageIds ids) {
@@ -47,6 +51,8 @@ record EvaluationSettings(
       NodeConfig config,
       UnmatchedMessages unmatched,
       AcceptedIds accepted,
+      PartitionChoice choice,
+      UnkeyedMessages unkeyed,
       Tracing tracing,
       RuleCounts counts) {
     int partitions = config.coordinate().partitions();
@@ -60,6 +66,8 @@ record EvaluationSettings(
         partitions,
         config.coordinate().keptSignalBytesMax(),
         accepted,
+        choice,
+        unkeyed,
         tracing,
         counts,
         new MessageIds(
@@ -72,10 +80,5 @@ record EvaluationSettings(
 
   String newId() {
     return ids.next().toString();
-  }
-
-  int partition(InboundMessage message, String id) {
-    String key = message.key();
-    return slots.partition(key == null ? id : key);
   }
 }

@@ -3,6 +3,7 @@ package io.distric.verticle.evaluate;
 import io.distric.api.Problem;
 import io.distric.api.ProblemCode;
 import io.distric.catalog.CatalogReference;
+import io.distric.partition.PartitionChoice;
 import org.jspecify.annotations.Nullable;
 
 /** Whether a node has its rules. Without them, messages would be answered as unmatched. */
@@ -11,6 +12,7 @@ public enum Readiness {
   /** The node has rules, but a workflow that it does not know may exist. */
   BEHIND(null),
   NOT_LOADED(ProblemCode.NOT_READY.retry("the node has not loaded its rules yet", 1)),
+  NO_PARTITIONS(ProblemCode.NOT_READY.retry("the node has not loaded its partitions yet", 1)),
   NO_RULES(
       ProblemCode.NOT_READY.retry(
           "the node has no rules yet, so the message was not accepted; add them with 'distric"
@@ -30,9 +32,12 @@ public enum Readiness {
     this.refusal = refusal;
   }
 
-  static Readiness of(CatalogReference catalogs) {
+  static Readiness of(CatalogReference catalogs, PartitionChoice choice) {
     if (!catalogs.isLoaded()) {
       return NOT_LOADED;
+    }
+    if (!choice.isKnown()) {
+      return NO_PARTITIONS;
     }
     if (!catalogs.awaitsRules()) {
       return catalogs.isBehind() ? BEHIND : READY;

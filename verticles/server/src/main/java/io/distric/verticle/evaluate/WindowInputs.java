@@ -39,6 +39,7 @@ final class WindowInputs {
   private final EvaluationSettings settings;
   private final WindowHasher hasher;
   private final MessageView view;
+  private final PartitionChooser partitions;
   private final MessageReader reader;
   private final WindowedHashes hashes;
   private final WireWriter basis = new WireWriter(64);
@@ -71,6 +72,7 @@ final class WindowInputs {
             .map(WindowShape::id)
             .toList();
     this.view = catalog.matcher().newView(previous == null ? null : previous.view);
+    this.partitions = new PartitionChooser(settings, catalog.model(), view);
     this.reader =
         new MessageReader(catalog.decoder(settings.config()), settings.config().messageBytesMax());
   }
@@ -115,7 +117,7 @@ final class WindowInputs {
     WindowRequest request = catalog.matcher().windows().request(view, hasher);
     if (settings.strict()
         && !view.violations().isEmpty()
-        && !EndpointIds.isKnown(message, settings)) {
+        && !EndpointIds.isKnown(message, partitions)) {
       batch.refuse(position, Refusals.of(view.violations()));
       return null;
     }
@@ -124,7 +126,7 @@ final class WindowInputs {
     }
     String sentId = Evaluation.sentId(message, view);
     String id = sentId == null ? settings.newId() : sentId;
-    int partition = settings.partition(message, id);
+    int partition = partitions.of(message, id);
     WindowedMessage windowed =
         sentId == null || message.generatedId()
             ? new WindowedMessage(

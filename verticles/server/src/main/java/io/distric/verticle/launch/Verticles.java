@@ -20,6 +20,7 @@ import io.distric.verticle.data.Partitions;
 import io.distric.verticle.evaluate.AcceptedIds;
 import io.distric.verticle.evaluate.EvaluateVerticle;
 import io.distric.verticle.evaluate.FactsAccess;
+import io.distric.verticle.evaluate.UnkeyedMessages;
 import io.distric.verticle.execute.CoordinatorTaskVerticle;
 import io.distric.verticle.execute.ExecuteVerticle;
 import io.distric.verticle.facts.FactsSubject;
@@ -70,6 +71,7 @@ final class Verticles {
             config.scope().name());
     RuleCounts ruleCounts =
         new RuleCounts(registry, config.journal().messages(), this::examplesHiddenUntil);
+    UnkeyedMessages unkeyed = new UnkeyedMessages(registry, config.scope().clock());
     List<Evaluator> evaluators = new ArrayList<>();
     for (int i = 0; i < config.evaluate().instances(); i++) {
       EvaluateVerticle evaluator =
@@ -79,6 +81,8 @@ final class Verticles {
               namespace.catalog.reference(),
               unmatched,
               AcceptedIds.of(partitions::machine),
+              namespace.choice,
+              unkeyed,
               access,
               ruleCounts,
               registry,
@@ -104,6 +108,7 @@ final class Verticles {
               namespace.cluster::clockIsWrong,
               namespace.upgrade.automaticLevel(p),
               namespace.cursors,
+              namespace.choice,
               PlacementPlugins.load(config),
               registry,
               tracing);

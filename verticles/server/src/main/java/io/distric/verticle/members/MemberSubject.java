@@ -37,7 +37,13 @@ public final class MemberSubject implements Subject {
         new KeyOriginReport(namespace.partitions, config.coordinate().defaultKeys());
     keys.addMetric(namespace.registry);
     nodes =
-        new NodeRoutes(namespace::reportedStatus, keys::word, namespace.reads, workers, machines);
+        new NodeRoutes(
+            namespace::reportedStatus,
+            keys::word,
+            () -> namespace.choice.fields().names(),
+            namespace.reads,
+            workers,
+            machines);
     nodeNews =
         new NodeNews(config.coordinate().leaseDuration(), config.execute().silenceMax(), hosts);
   }

@@ -15,6 +15,7 @@ import java.util.function.Supplier;
 record NodeRoutes(
     Supplier<ClusterStatus> cluster,
     Supplier<String> defaultKeys,
+    Supplier<List<String>> partitionBy,
     BlockingReads reads,
     ConnectedWorkers workers,
     MachineReport machines)
@@ -39,6 +40,9 @@ record NodeRoutes(
     JsonText out = new JsonText(1024).object();
     ClusterJson.statusFields(out, withNamespaces ? status : status.withNamespaces(List.of()));
     out.name("default_keys").text(defaultKeys.get());
+    if (!partitionBy.get().isEmpty()) {
+      out.name("partition_by").texts(partitionBy.get());
+    }
     machines.fields(out, status);
     return out.endObject();
   }

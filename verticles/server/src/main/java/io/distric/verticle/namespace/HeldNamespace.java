@@ -230,7 +230,8 @@ final class HeldNamespace {
             host.home().config,
             host.budgets().scopeOf(placement.info()),
             dir,
-            host.home().config.cluster().addresses());
+            host.home().config.cluster().addresses(),
+            placement.info().partitionBy());
     host.folders().takeRestored(id);
     DataFolder data = openFolder(id);
     if (isRemoved()) {

@@ -78,7 +78,7 @@ record NamespaceHost(
 
   private NodeConfig settings(String name, String id) throws IOException {
     Scope scope = new Scope(name, id, () -> 0, MessageRate.NONE);
-    return NamespaceSettings.derive(home.config, scope, folders.of(id), List.of());
+    return NamespaceSettings.derive(home.config, scope, folders.of(id), List.of(), List.of());
   }
 
   String node() {

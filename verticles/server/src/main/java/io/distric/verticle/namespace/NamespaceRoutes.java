@@ -7,6 +7,7 @@ import io.distric.api.ClusterJson;
 import io.distric.api.ClusterStatus;
 import io.distric.catalog.log.Author;
 import io.distric.codec.JsonText;
+import io.distric.config.CoordinateConfig;
 import io.distric.dsl.value.Value;
 import io.distric.verticle.cluster.NamespaceCommands;
 import io.distric.verticle.refusal.RefusedException;
@@ -32,6 +33,7 @@ final class NamespaceRoutes implements Routes {
   private static final String COORDINATORS = "coordinators";
   private static final String MEMORY = "memory_percent";
   private static final String RATE = "rate_per_second";
+  private static final String PARTITION_BY = "partition_by";
   private static final String FROM = "from";
   private static final String CONFIRM = "confirm";
   private static final String ACCEPT_OLD = "accept_old";
@@ -73,7 +75,7 @@ final class NamespaceRoutes implements Routes {
 
   private void create(Call call) {
     Author author = call.author();
-    Set<String> keys = Set.of(NAME, COORDINATORS, MEMORY, RATE);
+    Set<String> keys = Set.of(NAME, COORDINATORS, MEMORY, RATE, PARTITION_BY);
     JsonBody.read(call, BODY_BYTES_MAX, keys, threads, CREATED, body -> create(author, body));
   }
 
@@ -85,7 +87,8 @@ final class NamespaceRoutes implements Routes {
     }
     List<String> nodes = body.fields().fields().containsKey(COORDINATORS) ? nodes(body) : List.of();
     JsonText out = new JsonText(256).object();
-    ClusterJson.namespaceFields(out, commands.create(author, name, nodes, limits(body)));
+    ClusterJson.namespaceFields(
+        out, commands.create(author, name, nodes, limits(body), partitionBy(body)));
     return out.name("inherits").texts(remains.of(name)).endObject();
   }
 
@@ -175,6 +178,21 @@ final class NamespaceRoutes implements Routes {
           COORDINATORS);
     }
     return nodes;
+  }
+
+  private static List<String> partitionBy(JsonBody body) {
+    List<String> names =
+        switch (body.fields().fields().get(PARTITION_BY)) {
+          case null -> List.of();
+          case Value.Items(var items) ->
+              items.stream().map(it -> it instanceof Value.Text(String name) ? name : "").toList();
+          default -> List.of("");
+        };
+    if (!CoordinateConfig.areFields(names)) {
+      throw RefusedException.badParameter(
+          "the list \"partition_by\" " + CoordinateConfig.FIELDS_FORM, PARTITION_BY);
+    }
+    return names;
   }
 
   private static NamespaceCommands.Limits limits(JsonBody body) {

@@ -21,7 +21,8 @@ public final class PauseSubject implements Subject {
     routes = new PauseRoutes(pauses, instances.instances(), instances.reading(), namespace.reads);
     schedules =
         new ScheduleRoutes(
-            new Schedules(namespace.gateway, namespace.queries, namespace::activeCatalog),
+            new Schedules(
+                namespace.gateway, namespace.queries, namespace::activeCatalog, namespace.choice),
             pauses,
             namespace.reads);
   }

@@ -7,6 +7,7 @@ import io.distric.catalog.ActiveCatalog;
 import io.distric.catalog.runs.InvalidStartException;
 import io.distric.dsl.ast.Schedule;
 import io.distric.dsl.match.MalformedMessage;
+import io.distric.partition.PartitionChoice;
 import io.distric.protocol.Addresses;
 import io.distric.verticle.coordinate.ScheduledRuns;
 import io.distric.verticle.gateway.PartitionGateway;
@@ -22,10 +23,16 @@ final class Schedules {
 
   private final PartitionGateway gateway;
   private final InstanceQueries queries;
+  private final PartitionChoice choice;
   private final Supplier<ActiveCatalog> catalog;
 
   /** Creates the service. */
-  Schedules(PartitionGateway gateway, InstanceQueries queries, Supplier<ActiveCatalog> catalog) {
+  Schedules(
+      PartitionGateway gateway,
+      InstanceQueries queries,
+      Supplier<ActiveCatalog> catalog,
+      PartitionChoice choice) {
+    this.choice = choice;
     this.gateway = gateway;
     this.queries = queries;
     this.catalog = catalog;
@@ -48,6 +55,10 @@ final class Schedules {
               .formatted(id, past),
           "planned_at");
     }
+    if (!choice.isKnown()) {
+      throw new RefusedException(
+          ProblemCode.NOT_READY.retry("the node has not loaded its partitions yet", 1));
+    }
     ActiveCatalog active = catalog.get();
     Schedule schedule =
         active.model().schedules().stream()
@@ -60,8 +71,9 @@ final class Schedules {
     try {
       ScheduledRuns.Manual run =
           ScheduledRuns.manual(
-              active, schedule, client.requester(), messageId, past, gateway.clock().millis());
-      return gateway.accept(Addresses.coordinate(0), run::withReplyTo);
+                  active, schedule, client.requester(), messageId, past, gateway.clock().millis())
+              .placed(active, choice);
+      return gateway.accept(Addresses.coordinate(run.batch().partition()), run::withReplyTo);
     } catch (MalformedMessage | InvalidStartException e) {
       throw new RefusedException(
           ProblemCode.NOT_POSSIBLE.problem(

@@ -12,6 +12,7 @@ import io.distric.config.NodeConfig;
 import io.distric.config.Scope;
 import io.distric.dsl.ast.Model;
 import io.distric.job.Jobs;
+import io.distric.partition.PartitionChoice;
 import io.distric.partition.PartitionQueries;
 import io.distric.replica.LocalMember;
 import io.distric.replica.ReplicaGroup;
@@ -20,6 +21,7 @@ import io.distric.security.NodeTls;
 import io.distric.security.WorkerCertificates;
 import io.distric.task.run.TaskRegistry;
 import io.distric.telemetry.Health;
+import io.distric.telemetry.Metrics;
 import io.distric.verticle.cluster.Cluster;
 import io.distric.verticle.cluster.ClusterUpgrade;
 import io.distric.verticle.cluster.Coordinators;
@@ -70,6 +72,7 @@ public final class RunningNamespace {
   public final DataFolder.Identity identity;
   public final Partitions partitions;
   public final Replicas replicas;
+  public final PartitionChoice choice;
   public final Sweep sweep;
   public final PartitionQueries queries;
   public final ClusterCursors cursors;
@@ -127,6 +130,7 @@ public final class RunningNamespace {
     partitions.openDatabase(folder, config, health, registry);
 
     queries = partitions.queries();
+    choice = openChoice();
     cursors = partitions.cursors(identity.clusterId());
     gateway =
         new PartitionGateway(
@@ -136,10 +140,31 @@ public final class RunningNamespace {
     sweep = new Sweep(folder, replicas, partitions, config);
     catalog =
         new NodeCatalog(place, jobs, loops, table).open(machine, replicas, upgrade, meaning());
+    catalog.followPartitionFields(choice::fields);
     status = new NodeStatus(config, identity, catalog, replicas, upgrade);
 
     watchLogs();
     this.clients = clients == null ? openAccess(upgrades) : clients;
+  }
+
+  private PartitionChoice openChoice() {
+    List<String> configured = config.coordinate().partitionFields();
+    PartitionChoice opened =
+        new PartitionChoice(
+            IntStream.range(0, partitions.size()).mapToObj(partitions::machine).toList(),
+            IntStream.range(0, partitions.size())
+                .mapToObj(p -> replicas.group(Partitions.group(p)))
+                .toList(),
+            configured);
+    registry.gauge(Metrics.PARTITION_BY_IGNORED, opened, it -> it.ignoresSetting() ? 1 : 0);
+    if (!configured.isEmpty()) {
+      Health.Result waits =
+          Health.Result.down(
+              "the partition fields are not stored or read yet; a new cluster stores them when all"
+                  + " its coordinators have answered");
+      health.register("partition-fields", () -> opened.isKnown() ? Health.Result.ok() : waits);
+    }
+    return opened;
   }
 
   private DataMeaning meaning() {

@@ -23,6 +23,7 @@ import io.distric.dsl.read.SourceReader;
 import io.distric.dsl.source.SourceText;
 import io.distric.dsl.value.CronTimes;
 import io.distric.message.ProtobufTypes;
+import io.distric.partition.PartitionChoice;
 import io.distric.protocol.EvaluatedBatch;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -40,7 +41,7 @@ final class ScheduledRunsTest {
 
   private static final String CHANGED = "2026-10-24T13:50:00Z";
 
-  private final ScheduledRuns runs = new ScheduledRuns(0);
+  private final ScheduledRuns runs = new ScheduledRuns(0, PartitionChoice.withoutFields());
   private final Set<String> paused = new HashSet<>();
 
   @Test

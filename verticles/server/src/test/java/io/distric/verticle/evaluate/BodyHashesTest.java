@@ -31,6 +31,8 @@ final class BodyHashesTest implements AcceptedIds {
                 stages.config,
                 new UnmatchedMessages(0, Scope.NODE),
                 this,
+                stages.settings.choice(),
+                stages.settings.unkeyed(),
                 Tracing.OFF,
                 new RuleCounts(stages.registry, true, () -> 0)),
             new FactsSender(

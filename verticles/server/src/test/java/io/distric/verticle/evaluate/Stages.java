@@ -21,6 +21,7 @@ import io.distric.dsl.source.SourceText;
 import io.distric.dsl.window.WindowState;
 import io.distric.facts.FactsLog;
 import io.distric.facts.WindowValues;
+import io.distric.partition.PartitionChoice;
 import io.distric.protocol.Addresses;
 import io.distric.protocol.InboundMessage;
 import io.distric.protocol.MessageBatch;
@@ -58,6 +59,8 @@ final class Stages implements AfterEachCallback, CountStage.Log {
           config,
           new UnmatchedMessages(0, Scope.NODE),
           (_, _, _) -> false,
+          PartitionChoice.withoutFields(),
+          new UnkeyedMessages(registry, config.scope().clock()),
           Tracing.OFF,
           new RuleCounts(registry, true, () -> 0));
   final Outbox outbox = new Outbox(vertx.eventBus());

@@ -18,6 +18,7 @@ public final class MemberFixture {
         new NodeRoutes(
             status,
             () -> "message",
+            List::of,
             reads,
             workers,
             new MachineReport("n1", new CoordinatorHosts(), List::of));

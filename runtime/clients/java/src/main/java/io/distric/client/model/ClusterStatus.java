@@ -51,6 +51,11 @@ public record ClusterStatus(JsonMap json) implements View {
     return json.findText("default_keys");
   }
 
+  /** The fields that select the partition of a message without a key. */
+  public List<String> partitionBy() {
+    return json.texts("partition_by");
+  }
+
   /** Whether the cluster was restored with a hold, and starts nothing. */
   public boolean isHeld() {
     return json.flag("held");

@@ -55,6 +55,7 @@ public final class DetachedStarts {
           Field.BATCH_SENDERS,
           Field.AFFINITY,
           Field.MESSAGE_KEY,
+          Field.HOME_PARTITION,
           Field.SUBJECT,
           Field.CHAIN_DEPTH,
           Field.TRACE,

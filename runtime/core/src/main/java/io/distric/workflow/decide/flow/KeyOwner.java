@@ -7,6 +7,7 @@ import io.distric.dsl.ast.Step;
 import io.distric.workflow.decide.draft.Failures;
 import io.distric.workflow.state.EngineState;
 import io.distric.workflow.state.instance.InstanceHeader;
+import io.distric.workflow.state.messages.HomePartition;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -33,9 +34,12 @@ record KeyOwner(InstanceHeader started, @Nullable String id, boolean isCertain) 
       return new KeyOwner(started, null, false);
     }
     UUID owner = state.openOrFailedWithKey(started.plan.workflow, key);
+    HomePartition home = HomePartition.of(starter.fields);
     boolean isCertain =
-        !KeyLimit.isPerPartition(state.values.all())
-            || key.equals(starter.fields.text(Field.MESSAGE_KEY));
+        home == null
+            ? !KeyLimit.isPerPartition(state.values.all())
+                || key.equals(starter.fields.text(Field.MESSAGE_KEY))
+            : home.isSelectedBy(key);
     return new KeyOwner(started, owner == null ? null : owner.toString(), isCertain);
   }
 

@@ -7,13 +7,14 @@ import io.distric.command.Starter;
 import io.distric.command.TaggedFields.Field;
 import io.distric.workflow.state.EngineState;
 import io.distric.workflow.state.instance.InstanceHeader;
+import io.distric.workflow.state.messages.HomePartition;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps the promise of {@code on_running}, one instance for a business key, when an instance of
  * such a detached start begins again. Its {@link KeyLimit} only looks at the open instances of a
- * partition.
+ * partition. Also keeps a restart from taking a key whose signals go to another partition.
  */
 final class OwnerRestarts {
 
@@ -22,6 +23,11 @@ final class OwnerRestarts {
   /** Returns why a run must not start, or null. */
   static @Nullable String refusal(
       EngineState state, Command.AcceptMessage message, Command.Run run, InstanceHeader started) {
+    if (leavesItsPartition(run, started)) {
+      return "the instance cannot start again with this business key, because a restart stays in"
+          + " its partition, and the messages with the new key go to another one; start the"
+          + " workflow by a new message instead";
+    }
     UUID ended =
         run.fields().text(Field.KEY_OWNER) == null || !state.has(EngineFeature.DETACHED_ON_RUNNING)
             ? null
@@ -53,5 +59,16 @@ final class OwnerRestarts {
             + failed
             + " with its business key is a dead letter; retry that instance instead, or discard it"
             + " first";
+  }
+
+  /** Only the run of a restart names a partition. */
+  private static boolean leavesItsPartition(Command.Run run, InstanceHeader started) {
+    HomePartition home = HomePartition.of(run.fields());
+    if (home == null) {
+      return false;
+    }
+    String old = run.fields().text(Field.BUSINESS_KEY);
+    String key = started.start.key();
+    return old != null && key != null && home.isSelectedBy(old) && !home.isSelectedBy(key);
   }
 }

@@ -38,7 +38,16 @@ public final class PlannedTimes implements StatePart<PlannedTimes.Passed> {
    * @param lastRun the last time that started an instance
    * @param skipped number of times that started none
    */
-  public record Runs(long lastRun, long skipped, long lastSkipped) {}
+  public record Runs(long lastRun, long skipped, long lastSkipped) {
+
+    /** Adds the past of the same schedule in another partition. */
+    public Runs plus(Runs other) {
+      return new Runs(
+          Math.max(lastRun, other.lastRun),
+          skipped + other.skipped,
+          Math.max(lastSkipped, other.lastSkipped));
+    }
+  }
 
   public boolean accepts(PlannedTime time) {
     Long before = last.get(time.schedule());

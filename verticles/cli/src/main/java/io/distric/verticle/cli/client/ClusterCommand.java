@@ -214,6 +214,9 @@ public final class ClusterCommand implements CliCommand {
         terminal.print("Preferred zones for leaders: " + names(status.leaderZones()));
       }
       status.defaultKeys().ifPresent(keys -> terminal.print("Default idempotency keys: " + keys));
+      if (!status.partitionBy().isEmpty()) {
+        terminal.print("Partitions are selected by: " + String.join(", ", status.partitionBy()));
+      }
     }
     // A cluster without further namespaces has nothing to add, and -o name lists only the logs.
     if (status.namespaces().size() > 1 && !output.names()) {

@@ -95,6 +95,14 @@ public final class NamespaceCommand implements CliCommand {
   private @Nullable Integer rate;
 
   @Option(
+      names = "--partition-by",
+      paramLabel = "FIELDS",
+      description =
+          "create: fields that select the partition of a message, separated by commas. The list"
+              + " cannot be changed.")
+  private @Nullable String partitionBy;
+
+  @Option(
       names = "--timeout",
       paramLabel = "TIME",
       description =
@@ -149,6 +157,7 @@ public final class NamespaceCommand implements CliCommand {
     allow("--on", on, Verb.create, Verb.place);
     allow("--memory", memory, Verb.create, Verb.limit);
     allow("--rate", rate, Verb.create, Verb.limit);
+    allow("--partition-by", partitionBy, Verb.create);
     allow("--dry-run", dryRun ? true : null, Verb.limit);
     allow("--timeout", timeout, Verb.place);
     allow("--confirm", confirm, Verb.recover, Verb.delete);
@@ -165,7 +174,11 @@ public final class NamespaceCommand implements CliCommand {
     String created = name();
     List<String> coordinators = on == null ? List.of() : nodeIds(on);
     Namespaces.Limits limits = limits();
-    Namespace namespace = namespaces().create(created, coordinators, limits);
+    List<String> fields =
+        partitionBy == null
+            ? List.of()
+            : Stream.of(partitionBy.split(",", -1)).map(String::strip).toList();
+    Namespace namespace = namespaces().create(created, coordinators, limits, fields);
     print(terminal, output, List.of(namespace));
     warn(
         terminal,

@@ -1,0 +1,113 @@
+package io.distric.verticle.evaluate;
+
+import io.distric.command.Command;
+import io.distric.command.MessageSignals;
+import io.distric.command.Starter;
+import io.distric.command.TaggedFields.Field;
+import io.distric.dsl.ast.Model;
+import io.distric.dsl.match.MessageView;
+import io.distric.partition.DeclaredKeys;
+import io.distric.partition.PartitionChoice;
+import io.distric.protocol.InboundMessage;
+import io.distric.workflow.state.messages.HomePartition;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Chooses the partitions of messages, with one version of the rules. Confined to the evaluator's
+ * context.
+ */
+final class PartitionChooser {
+
+  private final EvaluationSettings settings;
+  private final PartitionChoice choice;
+  private final MessageView view;
+  private final DeclaredKeys keys;
+
+  /** The last message of a namespace with fields. Its evaluation asks several times. */
+  private @Nullable InboundMessage last;
+
+  private int partition;
+  private boolean hasKey;
+
+  /** Creates a chooser for the messages that a view reads. */
+  PartitionChooser(EvaluationSettings settings, Model model, MessageView view) {
+    this.settings = settings;
+    this.choice = settings.choice();
+    this.view = view;
+    this.keys = new DeclaredKeys(settings.partitions() == 1 ? Model.EMPTY : model);
+  }
+
+  /** Returns the partition of the message that the view has read. */
+  @SuppressWarnings("ReferenceEquality") // equal messages can share a buffer with other content
+  int of(InboundMessage message, String id) {
+    if (choice.fields().isEmpty()) {
+      hasKey = message.key() != null;
+      return settings.slots().partition(Objects.requireNonNullElse(message.key(), id));
+    }
+    if (message != last) {
+      choose(message, message.key(), id, Evaluation.sentId(message, view) != null);
+    }
+    return partition;
+  }
+
+  /** Returns the partition of a start without a rule. A restart stays in its partition. */
+  int ofStart(InboundMessage message, Command.AcceptMessage command) {
+    if (choice.fields().isEmpty()) {
+      return of(message, command.messageId());
+    }
+    HomePartition home = HomePartition.of(message.start());
+    if (home != null) {
+      return home.number();
+    }
+    String key = message.key() == null ? keys.ofFirstRun(command) : message.key();
+    choose(message, key, command.messageId(), message.idempotencyKey() != null);
+    return partition;
+  }
+
+  private void choose(
+      InboundMessage message, @Nullable String given, String id, boolean canRepeat) {
+    String key =
+        given == null
+            ? choice.fields().valueIn(message.bytes(), message.offset(), message.length())
+            : given;
+    int selected = choice.ofKey(key == null ? id : key);
+    partition = canRepeat ? choice.ofFirstCopy(selected, message.client(), id) : selected;
+    hasKey = key != null;
+    last = message;
+  }
+
+  /** Returns whether the partition of a message has accepted its id. */
+  boolean hasAccepted(InboundMessage message, String id) {
+    return settings.accepted().contains(of(message, id), message.client(), id);
+  }
+
+  /** Returns the command of the last message for the log, and counts it if it lacks a key. */
+  Command.AcceptMessage complete(int chosen, InboundMessage sent, Command.AcceptMessage command) {
+    if (settings.partitions() > 1
+        && !hasKey
+        && !sent.repeated()
+        && !sent.client().equals(Starter.RETRIES)) {
+      countIfKeyed(command);
+    }
+    return choice.fields().isEmpty() ? command : choice.home(chosen).addTo(command);
+  }
+
+  private void countIfKeyed(Command.AcceptMessage command) {
+    boolean searches =
+        MessageSignals.of(command.fields()).signals().stream().anyMatch(it -> it.key() != null);
+    boolean starts = false;
+    for (Command.Run run : command.runs()) {
+      if (keys.hasKey(run.workflow(), run.fields())) {
+        starts = true;
+        searches |=
+            run.fields().text(Field.KEY_LIMIT) != null
+                || run.fields().text(Field.BATCH) != null
+                || run.fields().text(Field.COOLDOWN) != null;
+      }
+    }
+    if (starts || searches) {
+      settings.unkeyed().add(searches);
+    }
+  }
+}
