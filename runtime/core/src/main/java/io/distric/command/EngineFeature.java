@@ -617,6 +617,12 @@ public enum EngineFeature {
   /** An attempt that its worker hands back after its code began has a possible effect. */
   HANDED_BACK(10),
 
+  /**
+   * New instances get a current plan beside one from before {@link #COMPUTED_SCHEDULING}. Old
+   * instances ignore the computed options whose values they lack.
+   */
+  RENEWED_PLANS(10),
+
   /** Fields of a message can select its partition, and instances then store this partition. */
   PARTITION_FIELDS(10),
 

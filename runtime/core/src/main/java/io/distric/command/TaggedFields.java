@@ -130,6 +130,8 @@ public final class TaggedFields {
     PARALLEL(188),
     /** The workflow instances around a child workflow, see {@code Ancestors}. */
     ANCESTORS(219),
+    /** Which plans an instance uses if a definition has two, see {@code PlanAge}. */
+    PLAN_AGE(420),
     /** The inputs of the tasks of an ended instance, see {@code SentInputs}. */
     SENT_INPUTS(165),
     /** The effects of an instance that stand, see {@code StandingEffects}. */

@@ -129,6 +129,15 @@ public final class Metrics {
   /** Gauge: 1 while open instances fill a partition, by tag {@link #PARTITION}. */
   public static final String INSTANCES_FULL = "distric.instances.full";
 
+  /** Gauge: tasks of type message.send on this node that wait for room in a full partition. */
+  public static final String SENDS_WAITING = "distric.sends.waiting";
+
+  /** Gauge: 1 if coordinators run a task type, by tags {@link #PARTITION} and {@link #TYPE}. */
+  public static final String TASKS_INTERNAL = "distric.tasks.internal";
+
+  /** Gauge: workflow versions whose old instances can ignore labels, by tag {@link #PARTITION}. */
+  public static final String DEFINITIONS_OLD = "distric.definitions.old";
+
   /** Gauge: failed instances that can be retried, by tag {@link #PARTITION}. */
   public static final String DEAD_LETTERS = "distric.dead.letters";
 

@@ -301,8 +301,7 @@ final class AcceptMessageProcessor {
       if (lacksDefinition(decision, run)) {
         return plans;
       }
-      DefinitionTable.Use use =
-          Objects.requireNonNull(state.definitions.get(run.workflow(), run.version()));
+      DefinitionTable.Use use = Objects.requireNonNull(state.definitions.forStart(run));
       if (use.plan == null && decision.has(EngineFeature.INVALID_WORKFLOW_FAILS_INSTANCE)) {
         plans.add(unusable(run, "cannot be run: " + use.fault));
         continue;

@@ -2,8 +2,10 @@ package io.distric.workflow.state;
 
 import io.distric.codec.WireReader;
 import io.distric.command.ChildWorkflows;
+import io.distric.command.Command;
 import io.distric.command.EngineFeature;
 import io.distric.command.Entry;
+import io.distric.command.TaggedFields;
 import io.distric.dsl.task.SchedulingOptions;
 import io.distric.workflow.plan.PlanBuilder;
 import io.distric.workflow.plan.PlanNode;
@@ -16,9 +18,9 @@ import io.distric.workflow.state.snapshot.SnapshotWriter;
 import io.distric.workflow.state.snapshot.StatePart;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -34,20 +36,18 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DefinitionTable implements StatePart<DefinitionTable.Use> {
 
-  private static final SortedMap<String, Long> NO_CHILDREN = Collections.emptySortedMap();
-
   /** The last level at which a definition gets {@link Use#hasOldPlan an old plan}. */
   private static final int OLD_PLAN_LEVEL = EngineFeature.COMPUTED_SCHEDULING.level() - 1;
 
   private final WorkflowLanguage language;
 
-  /** The definitions with old plans. Each gets a new plan when it has no open instances. */
+  /** The definitions with old plans. Each is removed when it has no open instances. */
   private final Set<Key> oldPlans = new TreeSet<>();
 
   private final ConcurrentSkipListMap<Key, Use> uses = new ConcurrentSkipListMap<>();
 
   /** The engine level, see {@link EngineFeature}. */
-  private int level = EngineFeature.LEVEL_MIN;
+  private volatile int level = EngineFeature.LEVEL_MIN;
 
   /** Number of definitions without open instances. */
   private int idle;
@@ -72,7 +72,16 @@ public final class DefinitionTable implements StatePart<DefinitionTable.Use> {
     public final String fault;
 
     /** Whether the plan ignores what the computed labels of its tasks read, as older levels do. */
-    final boolean hasOldPlan;
+    public final boolean hasOldPlan;
+
+    /**
+     * Beside an old plan: the same version for new instances. It has a source of its own, because
+     * the old one lacks the constants of labels. Null until a log entry contains that source.
+     */
+    private volatile @Nullable Use renewed;
+
+    /** How many of the open instances do not use {@link #renewed}. */
+    private int openUnrenewed;
 
     int open;
     long lastUsed;
@@ -93,6 +102,25 @@ public final class DefinitionTable implements StatePart<DefinitionTable.Use> {
       this.lastUsed = lastUsed;
     }
 
+    /** Returns the definition and the plan for instances of an age. */
+    public Use at(PlanAge age) {
+      Use current = renewed;
+      return current != null && age == PlanAge.RENEWED ? current : this;
+    }
+
+    /** Returns the same plans without open instances. */
+    Use unused() {
+      Use copy =
+          new Use(
+              definition,
+              plan,
+              fault,
+              lastUsed,
+              hasOldPlan ? OLD_PLAN_LEVEL : EngineFeature.LEVEL_MAX);
+      copy.renewed = renewed;
+      return copy;
+    }
+
     Key key() {
       return new Key(definition.workflow(), definition.version());
     }
@@ -109,9 +137,62 @@ public final class DefinitionTable implements StatePart<DefinitionTable.Use> {
     return copy;
   }
 
-  /** Returns whether the table contains a definition. Any thread. */
+  /** Returns whether the table contains a definition for new instances. Any thread. */
   public boolean has(String workflow, long version) {
-    return uses.containsKey(new Key(workflow, version));
+    Use use = get(workflow, version);
+    return use != null
+        && !(use.hasOldPlan && use.renewed == null && EngineFeature.RENEWED_PLANS.isIn(level));
+  }
+
+  /** Returns the definition with which a run starts, or null. */
+  public @Nullable Use forStart(Command.Run run) {
+    Use use = get(run.workflow(), run.version());
+    return use == null ? null : use.at(ageOf(run));
+  }
+
+  /** Returns the age with which a run starts. */
+  public PlanAge ageOf(Command.Run run) {
+    return oldPlans.isEmpty()
+        ? PlanAge.UNMARKED
+        : ageOf(needed(new Key(run.workflow(), run.version()), run.fields()), Map.of());
+  }
+
+  /** The plans of an open instance must not change, so it is renewed only if all of them are. */
+  private PlanAge ageOf(List<Key> needed, Map<Key, Use> added) {
+    List<Use> old =
+        needed.stream()
+            .filter(oldPlans::contains)
+            .map(key -> added.getOrDefault(key, use(key)))
+            .toList();
+    return !old.isEmpty() && old.stream().allMatch(use -> use.renewed != null)
+        ? PlanAge.RENEWED
+        : PlanAge.UNMARKED;
+  }
+
+  /**
+   * Returns the age of an instance after a move.
+   *
+   * @param children the fields that name the child workflows of the new version
+   * @param added the definitions that the move adds
+   */
+  public PlanAge ageAfterMove(
+      InstanceHeader instance, long version, TaggedFields children, Map<Key, Use> added) {
+    PlanAge age = PlanAge.of(instance.fields);
+    if (!EngineFeature.RENEWED_PLANS.isIn(level) || age == PlanAge.MOVED_FROM_OLD) {
+      return age;
+    }
+    if (age == PlanAge.UNMARKED && needed(instance).stream().anyMatch(oldPlans::contains)) {
+      return PlanAge.MOVED_FROM_OLD;
+    }
+    return ageOf(
+        needed(new Key(instance.plan.workflow, version), instance.fields.with(children)), added);
+  }
+
+  /** Returns the number of old plans that instances still need after their upgrade. */
+  int oldPlansInUse() {
+    return oldPlans.isEmpty() || !EngineFeature.RENEWED_PLANS.isIn(level)
+        ? 0
+        : (int) oldPlans.stream().filter(key -> use(key).openUnrenewed > 0).count();
   }
 
   public int size() {
@@ -149,13 +230,22 @@ public final class DefinitionTable implements StatePart<DefinitionTable.Use> {
 
   /** Adds a definition, unless it exists. Invalid definitions are added without a plan. */
   public void add(Entry.Definition definition, long index) {
-    add(definition, index, level);
+
+    if (!has(definition.workflow(), definition.version())) {
+      apply(planned(definition, index));
+    }
   }
 
-  private void add(Entry.Definition definition, long index, int atLevel) {
-    if (!has(definition.workflow(), definition.version())) {
-      apply(withPlan(definition, index, atLevel));
+  /** Returns a new definition, or a copy of one with an old plan that also has a current plan. */
+  private Use planned(Entry.Definition definition, long index) {
+    Use current = withPlan(definition, index, level);
+    Use old = uses.get(current.key());
+    if (old == null) {
+      return current;
     }
+    Use both = old.unused();
+    both.renewed = current;
+    return both;
   }
 
   /** Creates the plans of those definitions that the table does not contain. Changes nothing. */
@@ -163,8 +253,8 @@ public final class DefinitionTable implements StatePart<DefinitionTable.Use> {
     SortedMap<Key, Use> unknown = new TreeMap<>();
     for (Entry.Definition definition : definitions) {
       Key key = new Key(definition.workflow(), definition.version());
-      if (!uses.containsKey(key)) {
-        unknown.computeIfAbsent(key, _ -> withPlan(definition, index, level));
+      if (!has(key.workflow, key.version)) {
+        unknown.computeIfAbsent(key, _ -> planned(definition, index));
       }
     }
     return unknown;
@@ -175,10 +265,14 @@ public final class DefinitionTable implements StatePart<DefinitionTable.Use> {
     return SnapshotSection.DEFINITIONS;
   }
 
-  /** Adds a definition that the table does not contain. */
+  /** Adds a definition, or the current plan of one that has an old plan. */
   @Override
   public void apply(Use added) {
-    uses.put(added.key(), added);
+    Use old = uses.putIfAbsent(added.key(), added);
+    if (old != null) {
+      old.renewed = added.renewed;
+      return;
+    }
     idle++;
     if (added.hasOldPlan) {
       oldPlans.add(added.key());
@@ -200,6 +294,7 @@ public final class DefinitionTable implements StatePart<DefinitionTable.Use> {
                 old.lastUsed,
                 old.hasOldPlan ? Math.min(newLevel, OLD_PLAN_LEVEL) : newLevel);
         use.open = old.open;
+        use.openUnrenewed = old.openUnrenewed;
         changed.put(use.key(), use);
       }
     }
@@ -240,12 +335,15 @@ public final class DefinitionTable implements StatePart<DefinitionTable.Use> {
         idle--;
       }
       use.open += count;
+      use.openUnrenewed += PlanAge.of(instance.fields) == PlanAge.RENEWED ? 0 : count;
     }
   }
 
   void closed(InstanceHeader instance) {
     for (Key key : needed(instance)) {
-      if (--use(key).open == 0) {
+      Use use = use(key);
+      use.openUnrenewed -= PlanAge.of(instance.fields) == PlanAge.RENEWED ? 0 : 1;
+      if (--use.open == 0) {
         idle++;
       }
     }
@@ -255,8 +353,11 @@ public final class DefinitionTable implements StatePart<DefinitionTable.Use> {
   private static List<Key> needed(InstanceHeader instance) {
     Key own = new Key(instance.plan.workflow, instance.plan.version);
     // The outermost instance keeps the definitions for all nested ones.
-    var children =
-        instance.nesting == null ? ChildWorkflows.of(instance.fields).versions() : NO_CHILDREN;
+    return instance.nesting == null ? needed(own, instance.fields) : List.of(own);
+  }
+
+  private static List<Key> needed(Key own, TaggedFields fields) {
+    var children = ChildWorkflows.of(fields).versions();
     if (children.isEmpty()) {
       return List.of(own);
     }
@@ -306,7 +407,7 @@ public final class DefinitionTable implements StatePart<DefinitionTable.Use> {
   public Copy copy() {
     List<Kept> all =
         uses.values().stream()
-            .map(use -> new Kept(use.definition, use.lastUsed, use.hasOldPlan))
+            .map(use -> new Kept(use.definition, use.lastUsed, use.hasOldPlan, use.renewed))
             .toList();
     return new Copy(all.size(), snapshot -> write(all, snapshot));
   }
@@ -320,6 +421,9 @@ public final class DefinitionTable implements StatePart<DefinitionTable.Use> {
       if (snapshot.level > OLD_PLAN_LEVEL) {
         snapshot.block.flag(kept.hasOldPlan);
       }
+      if (kept.hasOldPlan && EngineFeature.RENEWED_PLANS.isIn(snapshot.level)) {
+        snapshot.block.bytesOrNull(kept.renewed == null ? null : kept.renewed.definition.source());
+      }
       snapshot.flushIfFull();
     }
   }
@@ -331,7 +435,12 @@ public final class DefinitionTable implements StatePart<DefinitionTable.Use> {
     long lastUsed = in.varint();
     // Only snapshots of later levels have this flag.
     boolean hasOldPlan = level > OLD_PLAN_LEVEL && in.flag();
-    add(definition, lastUsed, hasOldPlan ? OLD_PLAN_LEVEL : level);
+    apply(withPlan(definition, lastUsed, hasOldPlan ? OLD_PLAN_LEVEL : level));
+    byte[] renewed =
+        hasOldPlan && EngineFeature.RENEWED_PLANS.isIn(level) ? in.bytesOrNull() : null;
+    if (renewed != null) {
+      add(new Entry.Definition(definition.workflow(), definition.version(), renewed), lastUsed);
+    }
   }
 
   /**
@@ -339,7 +448,8 @@ public final class DefinitionTable implements StatePart<DefinitionTable.Use> {
    *
    * @param lastUsed log index of the entry that last started an instance
    */
-  private record Kept(Entry.Definition definition, long lastUsed, boolean hasOldPlan) {}
+  private record Kept(
+      Entry.Definition definition, long lastUsed, boolean hasOldPlan, @Nullable Use renewed) {}
 
   /** Creates the plan of a definition. */
   private Use withPlan(Entry.Definition definition, long index, int atLevel) {

@@ -17,6 +17,8 @@ import java.util.TreeSet;
  * @param index log index of the entry
  * @param now engine time in milliseconds since the epoch
  * @param openInstances number of workflow instances that have not ended
+ * @param outermostInstances the same without elements, rounds and child workflows
+ * @param oldPlans number of workflow versions whose open instances can lack the values of labels
  * @param openBytes estimated memory of the open instances, and of the cooldowns of their keys, as
  *     if none were on disk; see {@link InstanceMemory}
  * @param readyTasks number of tasks that wait for a free worker slot
@@ -52,6 +54,8 @@ public record EngineGauges(
     long index,
     long now,
     int openInstances,
+    int outermostInstances,
+    int oldPlans,
     long openBytes,
     int readyTasks,
     int heldTasks,
@@ -100,6 +104,8 @@ public record EngineGauges(
         state.index,
         state.now,
         state.instances.size(),
+        state.outermost.count(),
+        state.definitions.oldPlansInUse(),
         state.instances.bytes() + state.cooldowns.bytes(),
         state.ready.size() - state.ready.types.gated() - held.plain() - held.special(),
         held.plain(),

@@ -3,6 +3,7 @@ package io.distric.workflow.state;
 import io.distric.codec.DamagedBytesException;
 import io.distric.codec.WireReader;
 import io.distric.command.EngineFeature;
+import io.distric.command.TaggedFields;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.plan.WorkflowPlan;
 import io.distric.workflow.state.codec.InstanceReader;
@@ -264,9 +265,13 @@ public final class SnapshotFormat {
 
   /** Finds the plan of an instance. Its definition and its outer instance were read before. */
   private InstanceReader.Origin origin(
-      UUID id, String workflow, long version, NestedCodec.@Nullable Place place) {
+      UUID id,
+      String workflow,
+      long version,
+      TaggedFields fields,
+      NestedCodec.@Nullable Place place) {
     if (place == null) {
-      return new InstanceReader.Origin(plan(workflow, version), null);
+      return new InstanceReader.Origin(plan(workflow, version, fields), null);
     }
     if (restoring != null && state.instances.slot(place.outer()) == null) {
       restoring.flush();
@@ -276,7 +281,7 @@ public final class SnapshotFormat {
       throw in.block.damaged("the outer instance of '" + id + "' is missing");
     }
     Nesting nesting = Nesting.of(outer.header, place.ordinal(), place.number(), id);
-    WorkflowPlan declared = plan(workflow, version);
+    WorkflowPlan declared = plan(workflow, version, fields);
     WorkflowPlan plan =
         switch (outer.header.plan.node(place.ordinal()).work()) {
           case PlanNode.Foreach loop -> loop.body();
@@ -295,9 +300,9 @@ public final class SnapshotFormat {
         plan, new StoredInstance.Nested(nesting, outer.header.history));
   }
 
-  private WorkflowPlan plan(String workflow, long version) {
+  private WorkflowPlan plan(String workflow, long version, TaggedFields fields) {
     DefinitionTable.Use use = state.definitions.get(workflow, version);
-    WorkflowPlan plan = use == null ? null : use.plan;
+    WorkflowPlan plan = use == null ? null : use.at(PlanAge.of(fields)).plan;
     if (plan == null) {
       throw in.block.damaged(
           "workflow '" + workflow + "' version " + version + " has no valid definition");

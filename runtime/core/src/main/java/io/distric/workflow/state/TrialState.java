@@ -37,9 +37,8 @@ public final class TrialState {
     trial.values.share(real.values);
     trial.definitions.level(real.level, List.of());
     for (DefinitionTable.Use use : definitions) {
-      if (!trial.definitions.has(use.definition.workflow(), use.definition.version())) {
-        trial.definitions.apply(
-            new DefinitionTable.Use(use.definition, use.plan, use.fault, use.lastUsed, real.level));
+      if (trial.definitions.get(use.definition.workflow(), use.definition.version()) == null) {
+        trial.definitions.apply(use.unused());
       }
     }
     for (InstanceState instance : family) {

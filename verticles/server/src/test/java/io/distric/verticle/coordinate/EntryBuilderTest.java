@@ -174,6 +174,8 @@ final class EntryBuilderTest {
         0,
         waitingTasks,
         0,
+        0,
+        0,
         waitingTasks,
         0,
         Long.MAX_VALUE,

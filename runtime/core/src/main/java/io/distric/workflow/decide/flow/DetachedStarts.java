@@ -50,6 +50,7 @@ public final class DetachedStarts {
   private static final List<Field> INHERITED =
       List.of(
           Field.SENDER,
+          Field.PLAN_AGE,
           Field.CLIENT,
           Field.STARTER_UNIDENTIFIED,
           Field.BATCH_SENDERS,

@@ -7,6 +7,7 @@ import io.distric.workflow.decide.draft.InstanceDraft;
 import io.distric.workflow.decide.values.NestedHeaders;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.state.DefinitionTable;
+import io.distric.workflow.state.PlanAge;
 import io.distric.workflow.state.instance.InstanceHeader;
 import io.distric.workflow.state.steps.NestedRuns;
 import io.distric.workflow.state.steps.StoppedRun;
@@ -49,7 +50,10 @@ public final class NestedStarts {
     Long version = ChildWorkflows.of(outer.header().fields).versions().get(workflow);
     DefinitionTable.Use use =
         version == null ? null : outer.context().definitions().get(workflow, version);
-    String why = use == null ? "did not exist in the catalog" : "cannot be run: " + use.fault;
+    String why =
+        use == null
+            ? "did not exist in the catalog"
+            : "cannot be run: " + use.at(PlanAge.of(outer.header().fields)).fault;
     String code = use == null ? "workflow_missing" : "workflow_invalid";
     return new Event.Failure(code, "workflow '" + workflow + "' " + why);
   }

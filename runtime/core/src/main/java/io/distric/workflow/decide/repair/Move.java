@@ -9,6 +9,7 @@ import io.distric.workflow.outcome.Outcome;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.plan.TaskPolicy;
 import io.distric.workflow.plan.WorkflowPlan;
+import io.distric.workflow.state.PlanAge;
 import io.distric.workflow.state.instance.InstanceHeader;
 import io.distric.workflow.state.instance.InstanceState;
 import io.distric.workflow.state.steps.TaskState;
@@ -23,11 +24,21 @@ import org.jspecify.annotations.Nullable;
  *
  * @param plan the plan of that version
  * @param open false for a dead letter
+ * @param age the age of the instance after the move
  */
-record Move(Command.MoveInstance command, InstanceState instance, WorkflowPlan plan, boolean open) {
+record Move(
+    Command.MoveInstance command,
+    InstanceState instance,
+    WorkflowPlan plan,
+    boolean open,
+    PlanAge age) {
 
   /** Returns the fields that name the child workflows of the new version. */
   TaggedFields children() {
+    return children(command);
+  }
+
+  static TaggedFields children(Command.MoveInstance command) {
     SortedMap<String, Long> versions = new TreeMap<>();
     // The first definition is that of the workflow itself.
     command.definitions().stream()

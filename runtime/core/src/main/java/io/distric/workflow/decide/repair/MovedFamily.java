@@ -86,7 +86,10 @@ final class MovedFamily {
     }
     InstanceHeader old = instance.header;
     byte[] input = move.plan().inputDefaults.complete(old.input, decision.context().language());
-    InstanceHeader target = old.movedTo(move.plan(), move.children(), old.history).withInput(input);
+    InstanceHeader target =
+        old.with(old.deadline, move.age().mark(old.fields))
+            .movedTo(move.plan(), move.children(), old.history)
+            .withInput(input);
     carries.given.checkNames(old, target);
     obstacle = carries.obstacle();
     add(instance, target);
@@ -200,7 +203,7 @@ final class MovedFamily {
         fresh.plan.body == null
             ? old.fields.with(TaggedFields.Field.CHILD_WORKFLOWS, children)
             : fresh.fields;
-    add(nested, old.movedLike(fresh, fields));
+    add(nested, old.movedLike(fresh, move.age().mark(fields)));
   }
 
   private InstanceState skipInserted(InstanceState old, InstanceState moved) {

@@ -7,6 +7,7 @@ import io.distric.workflow.decide.draft.Decision;
 import io.distric.workflow.outcome.Outcome;
 import io.distric.workflow.state.DefinitionTable;
 import io.distric.workflow.state.EngineState;
+import io.distric.workflow.state.PlanAge;
 import io.distric.workflow.state.instance.InstanceState;
 
 /**
@@ -45,15 +46,19 @@ public final class Moves {
     // The definitions are added even if the move is refused.
     var added = state.definitions.planUnknown(command.definitions(), decision.context().index());
     decision.define(state.definitions, added);
-    DefinitionTable.Use use =
+    PlanAge age =
+        state.definitions.ageAfterMove(
+            instance.header, command.version(), Move.children(command), added);
+    DefinitionTable.Use known =
         decision.context().definitions().get(instance.header.plan.workflow, command.version());
+    DefinitionTable.Use use = known == null ? null : known.at(age);
     if (use == null || use.plan == null) {
       String why = use == null ? "is unknown" : "cannot be run: " + use.fault;
       decision.answer(refused(instance, command, "this version " + why));
       return;
     }
     Move move =
-        new Move(command, instance, use.plan, state.instances.get(command.instance()) != null);
+        new Move(command, instance, use.plan, state.instances.get(command.instance()) != null, age);
     if (state.has(EngineFeature.SAFE_MOVES)) {
       new SafeMoves(state).decide(decision, move, added.keySet());
     } else {

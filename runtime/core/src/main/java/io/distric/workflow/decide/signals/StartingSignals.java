@@ -97,7 +97,7 @@ public record StartingSignals(EngineState state, Headers headers) {
   }
 
   private DefinitionTable.@Nullable Use definition(RoutedSignal routed) {
-    return state.definitions.get(routed.workflow(), routed.signal().requireStart().run().version());
+    return state.definitions.forStart(routed.signal().requireStart().run());
   }
 
   private static String key(RoutedSignal routed) {

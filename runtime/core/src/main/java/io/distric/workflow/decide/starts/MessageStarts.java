@@ -27,6 +27,7 @@ import io.distric.workflow.plan.WorkflowPlan;
 import io.distric.workflow.state.EngineState;
 import io.distric.workflow.state.KeyOrigin;
 import io.distric.workflow.state.OpenInstances;
+import io.distric.workflow.state.PlanAge;
 import io.distric.workflow.state.StoredMeaning;
 import io.distric.workflow.state.instance.InstanceHeader;
 import io.distric.workflow.state.instance.InstanceState;
@@ -321,6 +322,7 @@ public final class MessageStarts {
   private boolean takes(Start open, InstanceHeader run) {
     return !isDue(open)
         && open.header.plan.version == run.plan.version
+        && PlanAge.of(open.header.fields) == PlanAge.of(run.fields)
         && Objects.equals(
             open.header.fields.text(Field.CHILD_WORKFLOWS), run.fields.text(Field.CHILD_WORKFLOWS))
         && (open.before == null || new Guards(decision.context()).mayChangeInput(open.before));

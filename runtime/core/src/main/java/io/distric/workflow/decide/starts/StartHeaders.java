@@ -49,7 +49,7 @@ public record StartHeaders(EngineState state, EntryContext context, AcceptMessag
     DeclaredKey.Start start = new DeclaredKey.Start(input, message.payload(), message.receivedAt());
     long deadline = plan.deadlineMillis(run.options(), start);
     TaggedFields given = Restarts.instanceFields(fields(run, keys), context, message, run, plan);
-    TaggedFields fields = withKeys(given, plan, start);
+    TaggedFields fields = withKeys(state.definitions.ageOf(run).mark(given), plan, start);
     if (context.has(EngineFeature.INPUT_VIOLATIONS)) {
       fields = InputChecks.withViolations(fields, context, plan, input);
     }

@@ -101,15 +101,22 @@ public final class SchedulingValues {
   /** Takes an option from the task, else from the action of the rule, else from the defaults. */
   private Optional<Found> find(String name) {
     return written(node.task().options(), name)
+        .filter(this::hasValues)
         .map(it -> new Found(it.value(), evaluate(it, false)))
         .or(
             () ->
                 written(instance.header().options.options(), name)
+                    .filter(it -> !OldValues.isUncomputed(instance, it))
                     .map(it -> new Found(it.value(), constant(it))))
         .or(
             () ->
                 written(instance.plan().defaults, name)
+                    .filter(this::hasValues)
                     .map(it -> new Found(it.value(), evaluate(it, true))));
+  }
+
+  private boolean hasValues(Expr.Entry option) {
+    return !OldValues.lacksAny(instance, node, SchedulingOptions.expression(option));
   }
 
   /** A {@code locality} of another form is like no option. The checker warns of it. */
@@ -133,7 +140,8 @@ public final class SchedulingValues {
     return SchedulingOptions.valueOf(SchedulingOptions.expression(option));
   }
 
-  private Locality locality(Found option) {
+  /** Returns null if the task ignores the option. */
+  private @Nullable Locality locality(Found option) {
     Optional<Locality> texts = Locality.of(option.written);
     if (texts.isPresent()) {
       return texts.get();
@@ -145,6 +153,8 @@ public final class SchedulingValues {
       String text = KeyText.of(value);
       if (text != null && !text.isEmpty() && text.length() <= LABEL_CHARS_MAX) {
         labels.put(label.key(), text);
+      } else if (isRequired && OldValues.hasOldPlan(instance)) {
+        return null;
       } else if (isRequired) {
         refuse(
             Locality.OPTION,

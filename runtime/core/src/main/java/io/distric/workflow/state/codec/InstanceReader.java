@@ -44,7 +44,12 @@ public final class InstanceReader {
 
   /** Finds the origin of an instance: in the state that a snapshot fills, or in its slot. */
   public interface Origins {
-    Origin find(UUID id, String workflow, long version, NestedCodec.@Nullable Place place);
+    Origin find(
+        UUID id,
+        String workflow,
+        long version,
+        TaggedFields fields,
+        NestedCodec.@Nullable Place place);
   }
 
   /**
@@ -66,7 +71,7 @@ public final class InstanceReader {
 
   /** Reads the record of an instance on disk. Any thread. */
   public InstanceState read(StoredInstance stored) {
-    InstanceState instance = read((_, _, _, _) -> new Origin(stored.plan, stored.nested));
+    InstanceState instance = read((_, _, _, _, _) -> new Origin(stored.plan, stored.nested));
     if (instance.high != stored.high || instance.low != stored.low) {
       throw in.damaged("the record belongs to the instance " + instance.header.id());
     }
@@ -127,7 +132,7 @@ public final class InstanceReader {
     TaggedFields more =
         hasFields ? Repeated.read(in, fields, TaggedFields::read) : TaggedFields.NONE;
     Origin origin =
-        origins.find(id, workflow, version, hasNested ? NestedCodec.readPlace(in) : null);
+        origins.find(id, workflow, version, more, hasNested ? NestedCodec.readPlace(in) : null);
     StoredInstance.Nested nested = origin.nested;
     return new InstanceHeader(
         id,

@@ -49,6 +49,8 @@ public record InstanceSummary(long shape, int bytes, long due, int keyHash) {
     // A text must follow a mixed value, or its first letter could cancel a small difference.
     long shape = Mix.mix(InstanceIndex.Group.of(instance).fingerprint(), header.plan.version);
     shape = Mix.mix(Mix.mix(shape, workflow), header.fields.textOrEmpty(Field.CHILD_WORKFLOWS));
+    String age = header.fields.text(Field.PLAN_AGE);
+    shape = age == null ? shape : Mix.mix(shape, age);
     // A release with another hash function for keys gets other shapes.
     shape = Mix.mix(shape, StoredKeys.hash(workflow, "key"));
     int keyHash = key == null ? 0 : StoredKeys.hash(workflow, key);

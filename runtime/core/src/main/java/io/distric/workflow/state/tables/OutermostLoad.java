@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 public final class OutermostLoad {
 
   private long bytes;
+  private int count;
 
   public OutermostLoad() {}
 
@@ -19,13 +20,20 @@ public final class OutermostLoad {
     return bytes;
   }
 
+  /** Returns the number of the outermost instances. */
+  public int count() {
+    return count;
+  }
+
   public void replace(@Nullable InstanceState old, @Nullable InstanceState next) {
     bytes += bytesOf(next) - bytesOf(old);
+    count += Long.signum(bytesOf(next)) - Long.signum(bytesOf(old));
   }
 
   /** Adds an outermost instance on disk. */
   public void add(StoredInstance stored) {
     bytes += room(stored.bytes);
+    count++;
   }
 
   private static long room(long instanceBytes) {
