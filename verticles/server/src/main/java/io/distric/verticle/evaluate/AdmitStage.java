@@ -6,6 +6,7 @@ import io.distric.catalog.ActiveCatalog;
 import io.distric.protocol.InboundMessage;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -107,5 +108,10 @@ final class AdmitStage {
   /** See {@link BatchQueue#removeOlder}. */
   List<Batch> removeOlder(long epochMillis) {
     return queue.removeOlder(epochMillis);
+  }
+
+  /** See {@link BatchQueue#remove}. */
+  Map<Batch, List<InboundMessage>> remove(Predicate<InboundMessage> selected) {
+    return queue.remove(selected);
   }
 }

@@ -7,6 +7,8 @@ import io.distric.protocol.ReplyBatch;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** A batch of messages on its way through the stages. Confined to the evaluator's context. */
@@ -34,9 +36,19 @@ final class Batch {
     return open.messages().size();
   }
 
-  /** Removes all other messages. After the {@link CountStage}, only {@link #skip} may do this. */
+  /** Removes all other messages. Call it before the {@link CountStage}. */
   void retain(List<InboundMessage> messages) {
     open = new MessageBatch(open.replyTo(), open.receivedAt(), List.copyOf(messages));
+  }
+
+  /** Removes some messages, with the values of their windows. */
+  void remove(Predicate<InboundMessage> selected) {
+    List<InboundMessage> all = open.messages();
+    int[] kept = IntStream.range(0, all.size()).filter(i -> !selected.test(all.get(i))).toArray();
+    retain(IntStream.of(kept).mapToObj(all::get).toList());
+    if (facts != null) {
+      facts.retain(kept);
+    }
   }
 
   /** Removes the first messages, which are evaluated. */

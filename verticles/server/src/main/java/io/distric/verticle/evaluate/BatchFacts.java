@@ -29,6 +29,14 @@ final class BatchFacts {
     refused[skipped + position] = problem;
   }
 
+  /** Keeps only the messages at some positions, which must be in ascending order. */
+  void retain(int[] positions) {
+    for (int i = 0; i < positions.length; i++) {
+      messages[skipped + i] = messages[skipped + positions[i]];
+      refused[skipped + i] = refused[skipped + positions[i]];
+    }
+  }
+
   /** See {@link Batch#skip}. */
   void skip(int count) {
     skipped += count;

@@ -1,9 +1,13 @@
 package io.distric.verticle.evaluate;
 
+import io.distric.protocol.InboundMessage;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,6 +48,20 @@ final class BatchQueue {
     while (!others.isEmpty() && others.element().open().receivedAt() < epochMillis) {
       removed.add(others.remove());
     }
+    return removed;
+  }
+
+  /** Removes some messages from the batches that hold no memory, and returns them. */
+  Map<Batch, List<InboundMessage>> remove(Predicate<InboundMessage> selected) {
+    Map<Batch, List<InboundMessage>> removed = new LinkedHashMap<>();
+    for (Batch batch : others) {
+      List<InboundMessage> messages = batch.open().messages().stream().filter(selected).toList();
+      if (!messages.isEmpty()) {
+        removed.put(batch, messages);
+        batch.remove(selected);
+      }
+    }
+    others.removeIf(batch -> batch.size() == 0);
     return removed;
   }
 }

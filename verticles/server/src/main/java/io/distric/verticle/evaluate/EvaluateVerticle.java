@@ -9,6 +9,7 @@ import io.distric.config.NodeConfig;
 import io.distric.partition.PartitionChoice;
 import io.distric.protocol.Addresses;
 import io.distric.protocol.Evaluator;
+import io.distric.protocol.InboundMessage;
 import io.distric.protocol.MessageBatch;
 import io.distric.protocol.Question;
 import io.distric.protocol.ReplyBatch;
@@ -22,9 +23,13 @@ import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -250,15 +255,23 @@ public final class EvaluateVerticle extends VerticleBase implements Evaluator {
   }
 
   /**
-   * Continues when there is memory again. Refuses the batches that have waited for too long. If
-   * earlier messages were refused, refuses all, so that they do not overtake these.
+   * Continues when there is memory again. Refuses the batches that have waited for too long. Also
+   * refuses the waiting messages of refused senders, so that these keep their order.
    */
-  private void resume(boolean refused) {
+  private void resume(Set<Expansions.Sender> refused) {
     long timeout = config.coordinate().proposalTimeout().toMillis();
-    long oldest = refused ? Long.MAX_VALUE : config.scope().clock().millis() - timeout;
+    long oldest = config.scope().clock().millis() - timeout;
     List<Batch> late = new ArrayList<>(match.removeOlder(oldest));
     late.addAll(admit.removeOlder(oldest));
-    late.forEach(batch -> outbox.refuse(batch, batch.open().messages(), NO_MEMORY));
+    // A reply can add a batch and run the stages, so all messages are removed before the first one.
+    Map<Batch, List<InboundMessage>> removed = new LinkedHashMap<>();
+    late.forEach(batch -> removed.put(batch, batch.open().messages()));
+    if (!refused.isEmpty()) {
+      Predicate<InboundMessage> isBehind = it -> refused.contains(Expansions.Sender.of(it));
+      removed.putAll(match.remove(isBehind));
+      removed.putAll(admit.remove(isBehind));
+    }
+    removed.forEach((batch, messages) -> outbox.refuse(batch, messages, NO_MEMORY));
     wake();
   }
 }

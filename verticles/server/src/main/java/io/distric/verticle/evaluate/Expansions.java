@@ -13,7 +13,11 @@ import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.Message;
 import io.vertx.core.eventbus.MessageConsumer;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.LongSupplier;
 
 /**
@@ -40,7 +44,20 @@ final class Expansions {
   private volatile long held;
   private long watched;
   private boolean full;
-  private boolean refused;
+
+  /** The senders that were refused while the memory was full. No reservation is added meanwhile. */
+  private final Set<Sender> refused = new HashSet<>();
+
+  /** The messages of a client on one connection, or of one source. They keep their order. */
+  record Sender(String client, int connection) {
+    private static final int ALL_ATTEMPTS = 1;
+
+    static Sender of(InboundMessage message) {
+      int connection = message.connection();
+      return new Sender(
+          message.client(), InboundMessage.isAttempt(connection) ? ALL_ATTEMPTS : connection);
+    }
+  }
 
   /** Continues the evaluation. */
   @FunctionalInterface
@@ -48,9 +65,9 @@ final class Expansions {
     /**
      * The memory was full and is free again.
      *
-     * @param refused whether messages that held it have to be sent again
+     * @param refused the senders of the messages that held it and have to be sent again
      */
-    void released(boolean refused);
+    void released(Set<Sender> refused);
   }
 
   /**
@@ -118,7 +135,12 @@ final class Expansions {
   List<EvaluatedBatch> hold(List<EvaluatedBatch> batches, long bytes) {
     held += bytes;
     full |= held > bytesMax.getAsLong();
-    int messages = batches.stream().mapToInt(batch -> batch.messages().size()).sum();
+    Map<Long, Sender> messages = new HashMap<>();
+    for (EvaluatedBatch batch : batches) {
+      for (int i = 0; i < batch.messages().size(); i++) {
+        messages.put(batch.correlations()[i], Sender.of(batch.inbound().get(i)));
+      }
+    }
     String address = ADDRESS + instance + "-" + watched++;
     new Reservation(address, batches.getFirst().replyTo(), messages, bytes).open();
     return batches.stream().map(batch -> batch.withReplyTo(address)).toList();
@@ -131,11 +153,11 @@ final class Expansions {
       return;
     }
     boolean wasFull = full;
-    boolean wasRefused = refused;
+    Set<Sender> senders = Set.copyOf(refused);
     full = false;
-    refused = false;
+    refused.clear();
     if (wasFull) {
-      listener.released(wasRefused);
+      listener.released(senders);
     }
   }
 
@@ -144,10 +166,13 @@ final class Expansions {
     private final MessageConsumer<ReplyBatch> consumer;
     private final String server;
     private final long bytes;
-    private int missing;
+
+    /** The senders of the messages without a reply, by the correlations. */
+    private final Map<Long, Sender> missing;
+
     private long timer;
 
-    Reservation(String address, String server, int messages, long bytes) {
+    Reservation(String address, String server, Map<Long, Sender> messages, long bytes) {
       this.consumer = vertx.eventBus().localConsumer(address);
       this.server = server;
       this.missing = messages;
@@ -161,18 +186,29 @@ final class Expansions {
 
     private void onReplies(Message<ReplyBatch> message) {
       vertx.eventBus().send(server, message.body(), Delivery.LOCAL);
-      for (Reply reply : message.body().replies()) {
-        refused |= reply instanceof Problem problem && problem.retryAfterSeconds() > 0;
+      List<Reply> replies = message.body().replies();
+      for (int i = 0; i < replies.size(); i++) {
+        Sender sender = missing.remove(message.body().correlations()[i]);
+        if (sender != null
+            && replies.get(i) instanceof Problem problem
+            && problem.retryAfterSeconds() > 0) {
+          noteRefusal(sender);
+        }
       }
-      missing -= message.body().replies().size();
-      if (missing <= 0 && vertx.cancelTimer(timer)) {
+      if (missing.isEmpty() && vertx.cancelTimer(timer)) {
         close();
       }
     }
 
     private void onLost() {
-      refused = true;
+      missing.values().forEach(this::noteRefusal);
       close();
+    }
+
+    private void noteRefusal(Sender sender) {
+      if (full && sender.connection != InboundMessage.ALONE) {
+        refused.add(sender);
+      }
     }
 
     private void close() {

@@ -2,6 +2,7 @@ package io.distric.verticle.evaluate;
 
 import io.distric.catalog.ActiveCatalog;
 import io.distric.protocol.EvaluatedBatch;
+import io.distric.protocol.InboundMessage;
 import io.distric.protocol.ReplyBatch;
 import io.distric.telemetry.EvaluateSpan;
 import io.distric.telemetry.Metrics;
@@ -9,8 +10,10 @@ import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -142,5 +145,10 @@ final class MatchStage {
   /** See {@link BatchQueue#removeOlder}. A batch whose evaluation has begun stays. */
   List<Batch> removeOlder(long epochMillis) {
     return queue.removeOlder(epochMillis);
+  }
+
+  /** See {@link BatchQueue#remove}. */
+  Map<Batch, List<InboundMessage>> remove(Predicate<InboundMessage> selected) {
+    return queue.remove(selected);
   }
 }

@@ -17,6 +17,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -32,7 +33,7 @@ final class MatchStageTest {
           + "\nrule big { when n == 2  emit \"e\" { text: \"%s\" } }".formatted("x".repeat(3000));
 
   @RegisterExtension private final Stages stages = new Stages();
-  private final CompletableFuture<Boolean> released = new CompletableFuture<>();
+  private final CompletableFuture<Set<Expansions.Sender>> released = new CompletableFuture<>();
   private ActiveCatalog latest = Stages.catalog(1, EXPANDING);
   private final MatchStage stage =
       new MatchStage(
@@ -92,7 +93,7 @@ final class MatchStageTest {
             stored.get(20, TimeUnit.SECONDS).replyTo(),
             new ReplyBatch(new long[] {1}, List.of(answer)),
             Delivery.LOCAL);
-    assertFalse(released.get(20, TimeUnit.SECONDS));
+    assertEquals(Set.of(), released.get(20, TimeUnit.SECONDS));
     advanceAll();
 
     // then
@@ -132,6 +133,33 @@ final class MatchStageTest {
             "2: v1 {'seen':1,'card':'b'}",
             "3: 400",
             "4: v1 {'seen':2,'card':'a'}"),
+        stages.replies);
+  }
+
+  @Test
+  void shouldKeepTheWindowsOfTheOtherMessagesWhenOneIsRemoved() {
+    // given
+    String paid = "{'t':'pay','card':'%s'}";
+    Batch batch =
+        stages.batch(
+            Stages.catalog(1, Stages.WINDOW),
+            paid.formatted("b"),
+            "{",
+            paid.formatted("a"),
+            paid.formatted("a"));
+    CountStage count = stages.countStage(Duration.ofHours(1));
+    count.add(batch);
+    count.prepare(Stages.noDeadline());
+    stages.commit();
+    count.removeComplete().forEach(stage::add);
+
+    // when
+    assertEquals(Set.of(batch), stage.remove(it -> it.correlation() == 1).keySet());
+    advanceAll();
+
+    // then
+    assertEquals(
+        List.of("2: 400", "3: v1 {'seen':1,'card':'a'}", "4: v1 {'seen':2,'card':'a'}"),
         stages.replies);
   }
 
