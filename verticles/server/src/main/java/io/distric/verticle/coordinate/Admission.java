@@ -1,5 +1,7 @@
 package io.distric.verticle.coordinate;
 
+import io.distric.access.Client;
+import io.distric.api.Event;
 import io.distric.api.Problem;
 import io.distric.api.ProblemCode;
 import io.distric.catalog.ActiveCatalog;
@@ -20,7 +22,9 @@ import io.distric.telemetry.MessageLimit;
 import io.distric.verticle.refusal.MessageSubjects;
 import io.distric.verticle.refusal.RefusedAttempts;
 import io.distric.verticle.refusal.RefusedMessages;
+import io.distric.verticle.refusal.SendReserve;
 import io.distric.verticle.refusal.StorageLimits;
+import io.distric.workflow.state.EngineGauges;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -32,8 +36,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Refuses messages when a limit of the node is reached. Messages that can end instances pass the
- * limits of open instances, unless they would overtake a refused message. Confined to the
- * partition's context.
+ * limits of open instances, unless they would overtake a refused message. The messages of workflows
+ * also have a {@link SendReserve}. Confined to the partition's context.
  */
 final class Admission {
 
@@ -50,6 +54,7 @@ final class Admission {
   private final CoordinateMeters meters;
   private final RefusedMessages refused;
   private final RefusedAttempts attempts;
+  private final SendReserve reserve;
   private @Nullable MessageSubjects subjects;
   private long subjectsVersion;
 
@@ -68,6 +73,16 @@ final class Admission {
     this.refused =
         new RefusedMessages(RefusedMessages.placesMax(StorageLimits.openBytesMax(this.config)));
     this.attempts = new RefusedAttempts(StorageLimits.openBytesMax(this.config));
+    this.reserve =
+        new SendReserve(
+            this.config.openInstancesMax(),
+            () -> StorageLimits.openBytesMax(config.coordinate()),
+            this.config.proposalTimeout());
+  }
+
+  /** Notes that a log entry was applied. */
+  void onApplied(List<Event> events, EngineGauges state) {
+    reserve.applied(events, state.outermostInstances());
   }
 
   /**
@@ -165,6 +180,9 @@ final class Admission {
         return reply(busy);
       }
       boolean uncounted = message.fields().bytes(Field.UNCOUNTED) != null;
+      if (!uncounted && message.client().equals(Client.WORKFLOWS)) {
+        return refusalOfSend(message);
+      }
       MessageLimit limit = limit(message);
       if (limit == null && !uncounted) {
         return behindEarlier(position);
@@ -183,6 +201,45 @@ final class Admission {
       return limit == null ? StorageLimits.PARTITION_FULL : reply(limit);
     }
 
+    /** The sender of this message is an open instance, which cannot end while it waits. */
+    private @Nullable Problem refusalOfSend(AcceptMessage message) {
+      MessageLimit limit =
+          full == null && exceedsPriority(message) ? MessageLimit.PRIORITIES : full;
+      if (limit == null) {
+        reserve.refill();
+      }
+      if ((limit == null && !refusesStarts) || wasAccepted(message)) {
+        return null;
+      }
+      List<Command.Run> starts = starts(message);
+      if (refusesStarts && !starts.isEmpty()) {
+        meters.refused(MessageLimit.DEAD_LETTERS, 1);
+        return StorageLimits.DEAD_LETTERS_FULL;
+      }
+      if (limit == null
+          || (starts.isEmpty()
+              ? hasMemory(MessageSignals.of(message.fields()))
+              : takeReserve(message, starts))) {
+        return null;
+      }
+      meters.refused(limit, 1);
+      return StorageLimits.RESERVE_FULL;
+    }
+
+    private boolean takeReserve(AcceptMessage message, List<Command.Run> starts) {
+      long bytes = starts.stream().mapToLong(run -> bytes(message, run)).sum();
+      int depth =
+          Integer.parseInt(
+              Objects.requireNonNullElse(message.fields().text(Field.CHAIN_DEPTH), "1"));
+      return leader.resultMemory().takesSignals(openBytes)
+          && reserve.take(
+              message.messageId(), new SendReserve.Starts(starts.size(), bytes, depth, nanos));
+    }
+
+    private static long bytes(AcceptMessage message, Command.Run run) {
+      return (long) INSTANCE_BYTES + message.payload().length + run.input().length;
+    }
+
     /** Notes that a message has passed. */
     void admit(int position) {
       if (!isAttempt) {
@@ -195,7 +252,7 @@ final class Admission {
           && EngineFeature.ORDERED_REFUSALS.isIn(leader.state().level())) {
         for (Command.Run run : starts(message)) {
           open++;
-          openBytes += INSTANCE_BYTES + message.payload().length + run.input().length;
+          openBytes += bytes(message, run);
         }
         full = StorageLimits.ofPartition(config, open, openBytes);
       }
@@ -221,11 +278,11 @@ final class Admission {
               .anyMatch(it -> it.fields().bytes(Field.EARLIER_INPUT) == null)) {
         return MessageLimit.DEAD_LETTERS;
       }
-      return !priorities.areEqual()
-              && openUse() >= priorities.percent(message.client())
-              && !mayFreeRoom(message)
-          ? MessageLimit.PRIORITIES
-          : null;
+      return exceedsPriority(message) && !mayFreeRoom(message) ? MessageLimit.PRIORITIES : null;
+    }
+
+    private boolean exceedsPriority(AcceptMessage message) {
+      return !priorities.areEqual() && openUse() >= priorities.percent(message.client());
     }
 
     private boolean mayFreeRoom(AcceptMessage message) {
@@ -233,21 +290,25 @@ final class Admission {
         return false;
       }
       MessageSignals sent = MessageSignals.of(message.fields());
-      return !sent.isEmpty()
-          && (sent.signals().stream().allMatch(it -> it.reach().cancels())
-              || leader.resultMemory().takesSignals(openBytes));
+      return !sent.isEmpty() && hasMemory(sent);
+    }
+
+    private boolean hasMemory(MessageSignals sent) {
+      return sent.signals().stream().allMatch(it -> it.reach().cancels())
+          || leader.resultMemory().takesSignals(openBytes);
     }
 
     /** Returns the runs of a message, and those of its signals that find no instance. */
     private List<Command.Run> starts(AcceptMessage message) {
-      List<Command.Run> starts = new ArrayList<>(message.runs());
+      List<Command.Run> starts = null;
       for (MessageSignals.RuleSignal signal : MessageSignals.of(message.fields()).signals()) {
         Command.Run start = signal.start();
         if (start != null && machine.engine().lists().isFree(signal.workflow(), signal.key())) {
+          starts = starts == null ? new ArrayList<>(message.runs()) : starts;
           starts.add(start);
         }
       }
-      return starts;
+      return starts == null ? message.runs() : starts;
     }
 
     private boolean wasAccepted(AcceptMessage message) {

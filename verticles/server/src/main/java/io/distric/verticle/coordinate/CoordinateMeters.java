@@ -4,8 +4,10 @@ import io.distric.api.Event;
 import io.distric.api.InstanceRecord;
 import io.distric.api.SignalStatus;
 import io.distric.api.Status;
+import io.distric.command.TaskOwners;
 import io.distric.command.ViolationText;
 import io.distric.config.CoordinateConfig;
+import io.distric.dsl.task.TaskDescriptions;
 import io.distric.partition.PartitionMachine;
 import io.distric.telemetry.InstanceSpan;
 import io.distric.telemetry.MessageLimit;
@@ -86,6 +88,7 @@ final class CoordinateMeters {
     gauge(Metrics.INSTANCES_BYTES, machine, it -> it.engine().memory().heapBytes());
     gauge(Metrics.INSTANCES_ON_DISK, machine, it -> it.engine().memory().instancesOnDisk());
     gauge(Metrics.INSTANCES_ROOM_FULL, machine, it -> it.engine().isRoomFull() ? 1 : 0);
+    gauge(Metrics.DEFINITIONS_OLD, machine, it -> it.gauges().oldPlans());
     gauge(Metrics.DEAD_LETTERS, machine, it -> it.gauges().deadLetters());
     gauge(Metrics.DEAD_LETTER_BYTES, machine, it -> it.gauges().deadLetterBytes());
     gauge(Metrics.PAUSES, machine, it -> it.engine().pauses().named().size());
@@ -124,7 +127,7 @@ final class CoordinateMeters {
   }
 
   /** Registers a gauge for each task type that has its first task. */
-  void registerTaskTypes(PartitionLeader leader) {
+  void registerTaskTypes(PartitionLeader leader, PartitionMachine machine) {
     for (String type : leader.state().tasksByType().keySet()) {
       if (taskTypes.add(type)) {
         Gauge.builder(
@@ -132,8 +135,17 @@ final class CoordinateMeters {
             .tag(Metrics.PARTITION, partition)
             .tag(Metrics.TYPE, type)
             .register(registry);
+        if (TaskDescriptions.runsOnCoordinators(type)) {
+          Gauge.builder(Metrics.TASKS_INTERNAL, machine, it -> isBuiltIn(type, it) ? 1 : 0)
+              .tags(Metrics.PARTITION, partition, Metrics.TYPE, type)
+              .register(registry);
+        }
       }
     }
+  }
+
+  private static boolean isBuiltIn(String type, PartitionMachine machine) {
+    return TaskOwners.allowsBuiltIn(type, machine.gauges().level(), machine.engine().values());
   }
 
   void proposed(ProposedEntry entry) {

@@ -446,6 +446,7 @@ public final class CoordinateVerticle extends VerticleBase {
       context.runOnContext(
           event -> {
             waiting.decrementAndGet();
+            admission.onApplied(applied.events(), gauges);
             leader.onApplied(seed, applied, gauges);
           });
     }

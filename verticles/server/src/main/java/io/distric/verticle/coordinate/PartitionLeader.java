@@ -311,7 +311,7 @@ final class PartitionLeader {
 
   /** Fails commands that wait too long, and ends the sessions of silent workers. */
   void checkTimeouts() {
-    meters.registerTaskTypes(this);
+    meters.registerTaskTypes(this, machine);
     long now = System.nanoTime();
     long gap = now - timeoutsCheckedAt;
     timeoutsCheckedAt = now;

@@ -117,6 +117,7 @@ public final class Diagnosis {
     diagnosis.checkStuckWorkers(reports);
     reports.forEach(report -> diagnosis.findings.addAll(TaskDelivery.findings(report)));
     diagnosis.findings.addAll(OverloadFindings.of(reports));
+    diagnosis.findings.addAll(AcceptedWorkFindings.of(reports));
     diagnosis.checkInstances(reports);
     diagnosis.checkForgottenIds(reports);
     diagnosis.findings.addAll(NamespaceFindings.of(reports));
@@ -300,7 +301,7 @@ public final class Diagnosis {
       types.forEach(type -> offered.add(type.toString()));
     }
     Map<String, Long> waiting = new TreeMap<>();
-    partitionFigures(reports, "distric_tasks_demand")
+    AcceptedWorkFindings.demandForWorkers(reports)
         .forEach(
             (labels, count) -> waiting.merge(labels.getOrDefault("type", ""), count, Long::sum));
     waiting.keySet().removeAll(offered);

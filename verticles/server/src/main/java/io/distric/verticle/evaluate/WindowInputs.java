@@ -1,5 +1,6 @@
 package io.distric.verticle.evaluate;
 
+import io.distric.access.Client;
 import io.distric.api.Problem;
 import io.distric.catalog.ActiveCatalog;
 import io.distric.codec.WireWriter;
@@ -230,7 +231,11 @@ final class WindowInputs {
    * its partition would refuse. Decisions alone need no partition.
    */
   private void checkRoom(MessageFacts facts, int partition) {
-    boolean full = parts.access().partitionIsFull().test(partition);
+    // Only the leader knows the reserve for the messages of workflows. Their repetitions count
+    // once.
+    boolean full =
+        parts.access().partitionIsFull().test(partition)
+            && !facts.windowed.client().equals(Client.WORKFLOWS);
     if (!full && !parts.access().refusesStarts().test(partition)) {
       return;
     }

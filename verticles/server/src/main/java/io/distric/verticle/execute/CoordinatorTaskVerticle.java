@@ -2,6 +2,7 @@ package io.distric.verticle.execute;
 
 import io.distric.command.Command;
 import io.distric.config.NodeConfig;
+import io.distric.dsl.task.TaskDescriptions;
 import io.distric.protocol.Addresses;
 import io.distric.protocol.Assignment;
 import io.distric.protocol.AssignmentBatch;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntSupplier;
 
 /**
  * Runs the tasks that change the cluster itself, such as {@code message.send}, so that workers need
@@ -35,6 +37,7 @@ public final class CoordinatorTaskVerticle extends VerticleBase {
   private final String session;
   private final TaskRegistry registry;
   private final TaskRunner runner;
+  private final IntSupplier furtherSends;
   private final RunningAttempts attempts = new RunningAttempts();
   private ReportSender reports;
 
@@ -43,16 +46,19 @@ public final class CoordinatorTaskVerticle extends VerticleBase {
    *
    * @param node id of this node
    * @param tasks the task types. A repeated attempt must have no further effect
+   * @param furtherSends the slots that {@code message.send} has in addition
    */
   @SuppressWarnings("NullAway.Init") // start() sets the reports
   public CoordinatorTaskVerticle(
       NodeConfig config,
       String node,
       List<HideableTask> tasks,
+      IntSupplier furtherSends,
       InstantSource clock,
       Tracing tracing) {
     this.config = config;
     this.clock = clock;
+    this.furtherSends = furtherSends;
     this.worker = WorkerHello.coordinator(node);
     this.session = WorkerHello.session(worker, UUID.randomUUID().toString());
     this.registry = TaskRegistry.of(tasks);
@@ -86,12 +92,17 @@ public final class CoordinatorTaskVerticle extends VerticleBase {
   private void sendHeartbeat() {
     List<WorkerHello.Slots> slots =
         registry.types().stream()
-            .map(type -> new WorkerHello.Slots(type, SLOTS, attempts.size(type), true))
+            .map(type -> new WorkerHello.Slots(type, slots(type), attempts.size(type), true))
             .toList();
+    int capacity = slots.stream().mapToInt(WorkerHello.Slots::capacity).max().orElse(SLOTS);
     WorkerHello hello =
         new WorkerHello(
-            worker, session, Addresses.worker(session), slots, SLOTS, null, Map.of(), null);
+            worker, session, Addresses.worker(session), slots, capacity, null, Map.of(), null);
     vertx.eventBus().publish(Addresses.COORDINATOR_TASKS, hello, Delivery.LOCAL);
+  }
+
+  private int slots(String type) {
+    return SLOTS + (type.equals(TaskDescriptions.MESSAGE_SEND) ? furtherSends.getAsInt() : 0);
   }
 
   private void onOrders(AssignmentBatch batch) {

@@ -7,6 +7,8 @@ import io.distric.api.Status;
 import io.distric.api.TaskDemand;
 import io.distric.command.PauseMark;
 import io.distric.command.TaggedFields;
+import io.distric.dsl.task.TaskDescriptions;
+import io.distric.protocol.WorkerHello;
 import io.distric.verticle.instances.Reason.Kind;
 import io.distric.workflow.InstanceQueries;
 import io.distric.workflow.state.views.DeadLetter;
@@ -108,11 +110,19 @@ public final class Reasons {
                   + event.map(it -> ", and waits for " + it).orElse(", and is tried again")
                   + error(task.error());
           case READY -> " waits for " + event.orElse("a worker for '" + task.type() + "'");
-          case RUNNING -> " runs on worker '" + task.worker() + "'";
+          case RUNNING -> running(task);
           case WAITING -> event.map(it -> " waits for " + it).orElse(" waits");
         };
     boolean attention = kind.compareTo(Kind.FAILING) <= 0;
     return new Reason(kind, subject + state, attention, step.instance(), task.step());
+  }
+
+  private static String running(TaskRecord task) {
+    return task.type().equals(TaskDescriptions.MESSAGE_SEND)
+            && WorkerHello.isCoordinator(String.valueOf(task.worker()))
+        ? " waits until the cluster accepts its message; if this takes long, 'distric doctor' says"
+            + " why"
+        : " runs on worker '" + task.worker() + "'";
   }
 
   private Kind kind(OpenStep step, TaskRecord task) {

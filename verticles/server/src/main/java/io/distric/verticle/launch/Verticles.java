@@ -12,6 +12,7 @@ import io.distric.protocol.Evaluator;
 import io.distric.replica.ReplicaGroup;
 import io.distric.task.HideableTask;
 import io.distric.task.PlacementPlugins;
+import io.distric.telemetry.Metrics;
 import io.distric.tracing.Tracing;
 import io.distric.verticle.catalog.CatalogSubject;
 import io.distric.verticle.cluster.GroupHealth;
@@ -26,6 +27,7 @@ import io.distric.verticle.execute.ExecuteVerticle;
 import io.distric.verticle.facts.FactsSubject;
 import io.distric.verticle.ingest.source.MessageSendTask;
 import io.distric.verticle.ingest.source.SourceIngest;
+import io.distric.verticle.ingest.source.WaitingSends;
 import io.distric.verticle.refusal.StorageLimits;
 import io.distric.verticle.running.RunningNamespace;
 import io.distric.verticle.workers.WorkerSubject;
@@ -132,12 +134,14 @@ final class Verticles {
             config, "workflows", Client.named(MessageSendTask.CLIENT, List.of()), true, registry);
     deploy("ingest of workflows", ingest);
     List<HideableTask> tasks = new ArrayList<>(facts.tasks());
-    tasks.add(new MessageSendTask(ingest));
+    WaitingSends waiting = new WaitingSends(() -> config.coordinate().openBytesMax().each(1) / 4);
+    registry.gauge(Metrics.SENDS_WAITING, waiting, WaitingSends::count);
+    tasks.add(new MessageSendTask(ingest, waiting));
     tasks.add(CatalogSubject.task(namespace));
     tasks.add(workers.task());
     deploy(
         "tasks of the coordinator",
-        new CoordinatorTaskVerticle(config, node, tasks, clock, tracing));
+        new CoordinatorTaskVerticle(config, node, tasks, waiting::slots, clock, tracing));
     if (config.execute().capacity() > 0) {
       String session = namespace.shared.session();
       deploy(

@@ -27,6 +27,13 @@ public final class StorageLimits {
               + " the message was not counted or accepted; try again",
           1);
 
+  /** The reply to a {@code message.send} for which the {@link SendReserve} has no room. */
+  public static final Problem RESERVE_FULL =
+      ProblemCode.OVERLOADED.retry(
+          "open workflow instances fill coordinate.openInstancesMax or coordinate.openBytesMax, and"
+              + " the reserve for the messages of workflows",
+          1);
+
   /** The reply to a message that would start a workflow, see {@link #refusesStarts}. */
   public static final Problem DEAD_LETTERS_FULL =
       ProblemCode.OVERLOADED.retry(

@@ -13,11 +13,13 @@ import io.distric.task.HideableTask;
 import io.distric.task.PlainJson;
 import io.distric.task.api.TaskContext;
 import io.distric.task.api.TaskOutcome;
+import io.distric.verticle.refusal.StorageLimits;
 import java.math.BigDecimal;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
@@ -37,10 +39,12 @@ public final class MessageSendTask implements HideableTask {
   private static final long WAIT_MILLIS_MAX = 1000;
 
   private final SourceIngest ingest;
+  private final WaitingSends waiting;
 
   /** Creates the task type. */
-  public MessageSendTask(SourceIngest ingest) {
+  public MessageSendTask(SourceIngest ingest, WaitingSends waiting) {
     this.ingest = ingest;
+    this.waiting = waiting;
   }
 
   @Override
@@ -106,18 +110,39 @@ public final class MessageSendTask implements HideableTask {
                 false,
                 InboundMessage.ALONE,
                 false);
-    // The time limit of the task ends this loop with an interrupt.
-    for (long wait = WAIT_MILLIS_MIN; ; wait = Math.min(2 * wait, WAIT_MILLIS_MAX)) {
-      switch (reply(json.length, message)) {
-        case Receipt receipt -> {
-          return TaskOutcome.completed(result(receipt));
-        }
-        case Problem problem when problem.retryAfterSeconds() > 0 || problem.outcomeUnknown() ->
-            TimeUnit.MILLISECONDS.sleep(wait);
-        case Problem problem -> {
-          return TaskOutcome.rejected(
+    return switch (finalReply(json.length, message)) {
+      case Receipt receipt -> TaskOutcome.completed(result(receipt));
+      case Problem problem ->
+          TaskOutcome.rejected(
               "message_refused", "the cluster refused the message: " + problem.detail());
+    };
+  }
+
+  /** Repeats a message after temporary refusals. The time limit ends this with an interrupt. */
+  private Reply finalReply(int bytes, LongFunction<InboundMessage> message)
+      throws InterruptedException {
+    boolean waitsForRoom = false;
+    try {
+      // With a millisecond for each waiting task, all of them repeat about 1000 messages a second.
+      for (long wait = WAIT_MILLIS_MIN;
+          ;
+          wait = Math.min(2 * wait, Math.max(WAIT_MILLIS_MAX, waiting.count()))) {
+        Reply reply = reply(bytes, message);
+        if (!(reply instanceof Problem problem)
+            || (problem.retryAfterSeconds() <= 0 && !problem.outcomeUnknown())) {
+          return reply;
         }
+        if (!waitsForRoom && problem.equals(StorageLimits.RESERVE_FULL)) {
+          waitsForRoom = true;
+          waiting.add(bytes);
+        }
+        // Tasks that repeat at the same moment would get only one reserve between them.
+        TimeUnit.MILLISECONDS.sleep(
+            ThreadLocalRandom.current().nextLong(wait / 2, wait + wait / 2));
+      }
+    } finally {
+      if (waitsForRoom) {
+        waiting.remove(bytes);
       }
     }
   }
