@@ -115,13 +115,14 @@ final class AcceptedWorkTest {
         send(node, "asked", from, from + 200);
       }
       node.post("/api/v1/task-types/message.send/resume", "application/json", "{}".getBytes(UTF_8));
-      await("the reserve", () -> node.count("running") == 3301);
+      await("the reserve", () -> running(node) == 3301);
 
       // when
       echo(node, "resume");
 
       // then
-      await("all ends", () -> node.count("completed") == 4400);
+      await("all ends", () -> running(node) == 0);
+      assertEquals(0, node.count("failed"));
     }
   }
 
@@ -182,6 +183,10 @@ final class AcceptedWorkTest {
         IntStream.range(from, to).mapToObj(id -> json(kind, id)).collect(Collectors.joining("\n"));
     var response = node.post("/api/v1/messages", "application/x-ndjson", body.getBytes(UTF_8));
     assertEquals(2, response.statusCode() / 100, response::body);
+  }
+
+  private static int running(LocalNode node) {
+    return node.json("/api/v1/instance-counts").getJsonObject("total").getInteger("running");
   }
 
   private static String json(String kind, int id) {
