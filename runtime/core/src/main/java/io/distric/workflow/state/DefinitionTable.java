@@ -154,7 +154,7 @@ public final class DefinitionTable implements StatePart<DefinitionTable.Use> {
   public PlanAge ageOf(Command.Run run) {
     return oldPlans.isEmpty()
         ? PlanAge.UNMARKED
-        : ageOf(needed(new Key(run.workflow(), run.version()), run.fields()), Map.of());
+        : ageOf(needed(new Key(run.workflow(), run.version()), run.fields()), new TreeMap<>());
   }
 
   /** The plans of an open instance must not change, so it is renewed only if all of them are. */
