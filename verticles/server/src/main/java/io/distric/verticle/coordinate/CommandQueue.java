@@ -16,6 +16,7 @@ final class CommandQueue {
   private final Deque<Pending> messages = new ArrayDeque<>();
   private int size;
   private long resultBytes;
+  private long receivedBytes;
 
   /** Commands of which the first ones may already be in a log entry. */
   private static final class Pending {
@@ -53,7 +54,16 @@ final class CommandQueue {
     return resultBytes;
   }
 
+  /**
+   * Bytes of the task results and logs as the workers have sent them. A batch stays in memory until
+   * its last report has left the queue, also if failures have replaced its results.
+   */
+  long receivedBytes() {
+    return receivedBytes;
+  }
+
   void add(Work work) {
+    receivedBytes += receivedBytesOf(work);
     queue(work).addLast(new Pending(work));
     size += work.size();
     if (work instanceof Work.Reports) {
@@ -121,9 +131,16 @@ final class CommandQueue {
         return false;
       }
       queue.removeFirst();
+      receivedBytes -= receivedBytesOf(head.work);
       head = queue.peekFirst();
     }
     return true;
+  }
+
+  private static long receivedBytesOf(Work work) {
+    return work instanceof Work.Reports reports
+        ? reports.received().reports().stream().mapToLong(report -> resultBytes(report)).sum()
+        : 0;
   }
 
   private static int resultBytes(Command command) {

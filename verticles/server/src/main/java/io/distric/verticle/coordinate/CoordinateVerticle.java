@@ -341,7 +341,7 @@ public final class CoordinateVerticle extends VerticleBase {
       case ReportBatch batch ->
           ScopedReports.limit(withinLevel(batch), machine::sessionOf, context)
               .map(limited -> leader.resultMemory().limit(limited, leader.openBytes()))
-              .onSuccess(limited -> leader.add(new Work.Reports(limited, message)))
+              .onSuccess(limited -> leader.add(new Work.Reports(limited, message, batch)))
               .onFailure(failure -> message.fail(RELAY_FAILED, failure.getMessage()));
       default -> throw new IllegalArgumentException(message.body().getClass().getName());
     }

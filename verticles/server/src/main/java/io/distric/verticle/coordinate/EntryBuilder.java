@@ -10,6 +10,7 @@ import io.distric.command.EntryEncoder;
 import io.distric.command.MessageSignals;
 import io.distric.config.CoordinateConfig;
 import io.distric.telemetry.CommitSpan;
+import io.distric.verticle.refusal.StorageLimits;
 import io.distric.workflow.state.EngineGauges;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -170,8 +171,7 @@ final class EntryBuilder {
       return null;
     }
     List<Entry.SlotReservation> reservations =
-        workers.reserve(
-            readyTasks, workers.demands(state), memoryIsFull ? endedTasks + 1 : Integer.MAX_VALUE);
+        workers.reserve(readyTasks, workers.demands(state), slotsMax(memoryIsFull));
     List<Entry.Definition> added = List.copyOf(definitions.values());
     long seed = random.nextLong();
     boolean confirms = EngineFeature.CONFIRMED_ENDS.isIn(state.level());
@@ -189,6 +189,18 @@ final class EntryBuilder {
         commands,
         System.nanoTime(),
         CommitSpan.open());
+  }
+
+  /**
+   * A report frees its slot when it arrives, and an entry can start more tasks than it has room for
+   * long results. So slots alone do not limit the results that wait for the log.
+   */
+  private int slotsMax(boolean memoryIsFull) {
+    long nextEntries = (long) config.entriesInflightMax() * config.entryBytesMax();
+    if (queue.receivedBytes() > Math.max(nextEntries, StorageLimits.openBytesMax(config) / 4)) {
+      return 0;
+    }
+    return memoryIsFull ? endedTasks + 1 : Integer.MAX_VALUE;
   }
 
   /**

@@ -61,8 +61,9 @@ sealed interface Work {
    *
    * @param batch task results
    * @param request event-bus request to reply to when all results are in the log
+   * @param received the batch in the request, with the results that {@link ResultMemory} replaced
    */
-  record Reports(ReportBatch batch, Message<?> request) implements Work {
+  record Reports(ReportBatch batch, Message<?> request, ReportBatch received) implements Work {
     @Override
     public List<Command> commands() {
       return batch.reports();

@@ -338,7 +338,9 @@ public final class ExecuteVerticle extends VerticleBase {
       return;
     }
     if (!begun && !attempts.hasRoomFor(assignment, this::inputBytesMax)) {
-      release(assignment, "the inputs of the running tasks fill the memory of the worker");
+      release(
+          assignment,
+          "the inputs of the running tasks fill the memory of the worker, with unstored results");
       return;
     }
     measures.started(assignment);
@@ -375,7 +377,7 @@ public final class ExecuteVerticle extends VerticleBase {
   }
 
   private long inputBytesMax() {
-    return Math.max(ValueBudget.BYTES_MIN, openBytesMax.bytes() / 2);
+    return Math.max(ValueBudget.BYTES_MIN, openBytesMax.bytes() / 2) - reports.longResultBytes();
   }
 
   private boolean hasSlot(Assignment assignment) {

@@ -11,6 +11,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.DeliveryOptions;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -22,12 +23,14 @@ import java.util.function.Consumer;
  * Sends task results to the partitions of the tasks, and repeats them until they are in the log.
  * Results that arrive together are sent as one batch. Confined to the worker's context.
  *
- * <p>The number of waiting results has no limit of its own: it cannot exceed the number of tasks
- * that the worker was assigned.
+ * <p>The waiting results have no limit of their own. The worker takes fewer tasks instead, see
+ * {@link #longResultBytes}.
  */
 final class ReportSender {
 
   static final long RETRY_MILLIS = 200;
+
+  private static final int SHORT_RESULT_BYTES = 4 << 10;
 
   private final Vertx vertx;
   private final String worker;
@@ -41,6 +44,11 @@ final class ReportSender {
 
   /** The attempts whose confirmed end is not stored yet. The leader keeps asking for them. */
   private final Set<AttemptId> unstoredEnds = new HashSet<>();
+
+  /** The sizes of unconfirmed long results. A failure can replace a result before it is stored. */
+  private final Map<AttemptId, Integer> longResults = new HashMap<>();
+
+  private long longResultBytes;
 
   /** Why the waiting batches return tasks; empty if they return none. */
   private String releaseReason = "";
@@ -78,6 +86,11 @@ final class ReportSender {
     return unacknowledged;
   }
 
+  /** Memory of the long results that no coordinator has confirmed yet. */
+  long longResultBytes() {
+    return longResultBytes;
+  }
+
   /** Whether reports from a broken stream are being repeated. Other messages must wait for them. */
   boolean isRecovering() {
     return broken.needsStream();
@@ -87,6 +100,11 @@ final class ReportSender {
     if (report instanceof Command.ConfirmEnd end
         && !unstoredEnds.add(new AttemptId(end.task(), end.attempt()))) {
       return;
+    }
+    if (report instanceof Command.CompleteTask(var task, var attempt, var result, _)
+        && result.length > SHORT_RESULT_BYTES
+        && longResults.putIfAbsent(new AttemptId(task, attempt), result.length) == null) {
+      longResultBytes += result.length;
     }
     waiting.computeIfAbsent(partition, p -> new ArrayList<>()).add(report);
     unacknowledged++;
@@ -167,6 +185,10 @@ final class ReportSender {
     unacknowledged -= batch.reports().size();
     for (Command report : batch.reports()) {
       storedListener.accept(report);
+      if (longResultBytes > 0 && report instanceof Command.EndAttempt end) {
+        Integer bytes = longResults.remove(new AttemptId(end.task(), end.attempt()));
+        longResultBytes -= bytes == null ? 0 : bytes;
+      }
       if (report instanceof Command.ConfirmEnd end) {
         unstoredEnds.remove(new AttemptId(end.task(), end.attempt()));
       }

@@ -1,6 +1,7 @@
 package io.distric.verticle.coordinate;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.distric.catalog.ActiveCatalog;
 import io.distric.catalog.CatalogReference;
@@ -16,7 +17,9 @@ import io.distric.dsl.match.DecoderLimits;
 import io.distric.placement.StandardStrategies;
 import io.distric.protocol.EvaluatedBatch;
 import io.distric.protocol.ReportBatch;
+import io.distric.protocol.WorkerHello;
 import io.distric.verticle.coordinate.CommandQueue.Slice;
+import io.distric.verticle.refusal.StorageLimits;
 import io.distric.workflow.PartitionEngine;
 import io.distric.workflow.state.EngineGauges;
 import io.distric.workflow.state.queue.WaitingDemands;
@@ -39,13 +42,14 @@ final class EntryBuilderTest {
   private static final int FEW_TASKS = 4096;
 
   private final CommandQueue queue = new CommandQueue();
+  private final Workers workers = new Workers(100, StandardStrategies.LEAST_LOADED);
   private final EntryBuilder builder =
       new EntryBuilder(
           NodeConfig.defaults().coordinate(),
           1000,
           new CatalogReference(emptyCatalog()),
           queue,
-          new Workers(100, StandardStrategies.LEAST_LOADED),
+          workers,
           new EngineClock(InstantSource.system(), System::nanoTime, () -> 0, () -> false),
           new SplittableRandom(1));
 
@@ -115,6 +119,29 @@ final class EntryBuilderTest {
     assertEquals(List.of(new Slice(signals, 256, 1000)), next(0));
   }
 
+  @Test
+  void shouldStartNoTasksWhileManyResultsWaitAlsoIfFailuresHaveReplacedThem() {
+    // given: more results than one entry takes, which fill the memory
+    List<WorkerHello.Slots> slots = List.of(new WorkerHello.Slots("core.echo", 10, 0, true));
+    var _ = workers.heartbeat(new WorkerHello("w", "w/1", "a", slots, 10, null, Map.of(), null), 0);
+    int count = NodeConfig.defaults().coordinate().entryCommandsMax() + 1;
+    long bytes = StorageLimits.openBytesMax(NodeConfig.defaults().coordinate());
+    Command result = new Command.CompleteTask(new UUID(1, 1), 1, new byte[(int) (bytes / count)]);
+    ReportBatch sent = new ReportBatch(0, "w", "w/1", Collections.nCopies(count, result), "");
+    Command failure = new Command.FailTask(new UUID(1, 1), 1, "result_too_large", "", false);
+    queue.add(new Work.Reports(sent.with(Collections.nCopies(count, failure)), null, sent));
+    EngineGauges state = state(10, PartitionEngine.LEVEL_MAX);
+
+    // when
+    ProposedEntry first = Objects.requireNonNull(builder.next(state, false, false, true));
+    ProposedEntry last = Objects.requireNonNull(builder.next(state, false, false, false));
+
+    // then
+    assertEquals(List.of(), first.reservations());
+    assertFalse(last.reservations().isEmpty());
+    assertEquals(0, queue.receivedBytes());
+  }
+
   /** Returns the commands of the next entry. */
   private List<Slice> next(int waitingTasks) {
     return Objects.requireNonNull(
@@ -154,8 +181,8 @@ final class EntryBuilderTest {
   /** Returns task results whose worker expects no reply. */
   private static Work results(int size) {
     Command result = new Command.CompleteTask(new UUID(1, 1), 1, new byte[0]);
-    return new Work.Reports(
-        new ReportBatch(0, "w", "w/1", Collections.nCopies(size, result), ""), null);
+    ReportBatch batch = new ReportBatch(0, "w", "w/1", Collections.nCopies(size, result), "");
+    return new Work.Reports(batch, null, batch);
   }
 
   private static ActiveCatalog emptyCatalog() {
