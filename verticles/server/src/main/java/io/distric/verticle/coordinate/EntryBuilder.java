@@ -231,6 +231,8 @@ final class EntryBuilder {
       // Messages after this need a format that can contain all their fields.
       level = newLevel;
       raisesLevel = true;
+      // The new level can need a source again. Signals would overtake a start that is repeated.
+      known.clear();
     }
     readyTasks += tasksMadeReady(command);
     waking += usesDisk ? instancesWoken(command) : 0;

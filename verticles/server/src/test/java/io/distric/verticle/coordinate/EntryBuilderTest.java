@@ -7,11 +7,13 @@ import io.distric.catalog.ActiveCatalog;
 import io.distric.catalog.CatalogReference;
 import io.distric.command.Command;
 import io.distric.command.EngineLimits;
+import io.distric.command.Entry;
 import io.distric.command.EntryCodec;
 import io.distric.command.FieldChanges;
 import io.distric.command.TaggedFields;
 import io.distric.config.NodeConfig;
 import io.distric.dsl.ast.Model;
+import io.distric.dsl.ast.Options;
 import io.distric.dsl.compile.MatcherCompiler;
 import io.distric.dsl.match.DecoderLimits;
 import io.distric.placement.StandardStrategies;
@@ -37,6 +39,7 @@ import org.junit.jupiter.api.Test;
 final class EntryBuilderTest {
 
   private static final int CATALOG_VERSION = 1;
+  private static final Entry.Definition MAIN = new Entry.Definition("main", 1, new byte[1]);
 
   /** With more waiting tasks, an entry has at most 256 more messages than task results. */
   private static final int FEW_TASKS = 4096;
@@ -105,6 +108,22 @@ final class EntryBuilderTest {
   }
 
   @Test
+  void shouldSendADefinitionAgainAfterANewEngineLevel() {
+    // given
+    builder.definitionsApplied(List.of(MAIN));
+    queue.add(new Work.LeaderCommands(List.of(new Command.RaiseLevel(10))));
+    queue.add(
+        messages(1, new Command.Run("r", "main", 1, new byte[0], Options.NONE, TaggedFields.NONE)));
+
+    // when
+    var _ = builder.next(state(0, 9), false, false, true);
+    ProposedEntry start = Objects.requireNonNull(builder.next(state(0, 9), false, false, false));
+
+    // then
+    assertEquals(1, EntryCodec.decode(ByteBuffer.wrap(start.bytes())).definitions().size());
+  }
+
+  @Test
   void shouldTakeFewSignalsWhileInstancesAreOnDisk() {
     // given
     Command signal = new Command.SendSignal(new UUID(1, 1), "answer", new byte[0], "ann");
@@ -149,7 +168,7 @@ final class EntryBuilderTest {
         .slices();
   }
 
-  private static Work messages(int size) {
+  private static Work messages(int size, Command.Run... runs) {
     Command.AcceptMessage message =
         new Command.AcceptMessage(
             "c",
@@ -162,7 +181,7 @@ final class EntryBuilderTest {
             List.of(),
             new byte[0],
             FieldChanges.NONE,
-            List.of(),
+            List.of(runs),
             List.of(),
             Command.AcceptMessage.fields("alice", List.of()));
     return new Work.Messages(
@@ -174,7 +193,7 @@ final class EntryBuilderTest {
             Collections.nCopies(size, message),
             0,
             List.of(),
-            null),
+            new EvaluatedBatch.Relayed(List.of(MAIN), new long[size])),
         0);
   }
 
