@@ -6,6 +6,7 @@ import io.distric.command.TaskOwners;
 import io.distric.dsl.meaning.Meaning;
 import io.distric.workflow.decide.draft.Decision;
 import io.distric.workflow.decide.effects.WithheldSignals;
+import io.distric.workflow.decide.values.OldValues;
 import io.distric.workflow.plan.WorkflowPlan;
 import io.distric.workflow.state.DefinitionTable;
 import io.distric.workflow.state.EngineState;
@@ -46,6 +47,11 @@ final class LevelProcessor {
         && !state.has(EngineFeature.WITHHELD_SIGNALS)
         && state.has(EngineFeature.EFFECT_RECORD)) {
       decision.change(state.values, WithheldSignals.tracedFrom(state.nextSequence));
+    }
+    if (state.has(EngineFeature.COMPUTED_SCHEDULING)
+        && !state.has(EngineFeature.RENEWED_PLANS)
+        && state.definitions.hasOldPlans()) {
+      decision.change(state.values, OldValues.enforced());
     }
     for (TaskOwners.Group group : TaskOwners.GROUPS) {
       if (group.feature().isIn(level) && !state.has(group.feature())) {

@@ -188,6 +188,10 @@ public final class DefinitionTable implements StatePart<DefinitionTable.Use> {
         needed(new Key(instance.plan.workflow, version), instance.fields.with(children)), added);
   }
 
+  public boolean hasOldPlans() {
+    return !oldPlans.isEmpty();
+  }
+
   /** Returns the number of old plans that instances still need after their upgrade. */
   int oldPlansInUse() {
     return oldPlans.isEmpty() || !EngineFeature.RENEWED_PLANS.isIn(level)
@@ -230,7 +234,6 @@ public final class DefinitionTable implements StatePart<DefinitionTable.Use> {
 
   /** Adds a definition, unless it exists. Invalid definitions are added without a plan. */
   public void add(Entry.Definition definition, long index) {
-
     if (!has(definition.workflow(), definition.version())) {
       apply(planned(definition, index));
     }

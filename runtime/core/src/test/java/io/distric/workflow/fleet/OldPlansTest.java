@@ -109,6 +109,44 @@ final class OldPlansTest {
   }
 
   @Test
+  void shouldStillRequireTheHostOfAnInstanceFromLevel9() {
+    // given
+    FleetRig fleet = withLabel("input.host");
+    start(fleet, "old", Options.NONE);
+    fleet.apply(new Command.RaiseLevel(9));
+    start(fleet, "later", Options.NONE);
+
+    // when
+    fleet.apply(new Command.RaiseLevel(10));
+
+    // then
+    assertEquals(List.of(), fleet.advance(MINUTE));
+    assertTrue(fleet.error().startsWith("option_invalid"), fleet::error);
+  }
+
+  @Test
+  void shouldNotIgnoreALimitThatAMoveAdds() {
+    // given
+    FleetRig fleet = withLabel("message.id");
+    UUID old = start(fleet, "old", Options.NONE);
+    fleet.apply(new Command.RaiseLevel(10));
+    String limited =
+        """
+        workflow main {
+          wait hold: 1m
+          task a: t after hold with { concurrency: { key: message.id, max: 1 } }
+        }
+        """;
+
+    // when
+    fleet.apply(new Command.MoveInstance(old, 2, fleet.starts.world.nextVersion(limited)));
+
+    // then
+    assertEquals(List.of(), fleet.advance(MINUTE));
+    assertTrue(fleet.error().startsWith("option_invalid"), fleet::error);
+  }
+
+  @Test
   void shouldIgnoreLabelsThatAnOldRuleHasNotComputed() {
     // given
     FleetRig fleet = beforeUpgrade("workflow main { wait hold: 1m  task a: t after hold }");

@@ -1,9 +1,11 @@
 package io.distric.workflow.decide.values;
 
+import io.distric.command.Command;
 import io.distric.command.EngineFeature;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Locality;
 import io.distric.dsl.expand.ReadPaths;
+import io.distric.dsl.task.SchedulingOptions;
 import io.distric.dsl.value.Value;
 import io.distric.workflow.decide.draft.InstanceDraft;
 import io.distric.workflow.decide.draft.InstanceScope;
@@ -16,12 +18,24 @@ import io.distric.workflow.state.PlanAge;
  * Finds the scheduling options that an instance cannot compute, because it began with a plan that
  * ignored them. Such a plan does not keep the values that they read, or wait for their steps.
  */
-final class OldValues {
+public final class OldValues {
+
+  /** A partition has this value if its old plans have run at a level that enforces labels. */
+  private static final String ENFORCED = "plans/labels-enforced";
 
   private OldValues() {}
 
-  /** Returns whether an instance may ignore labels without a valid value. */
-  static boolean hasOldPlan(InstanceDraft instance) {
+  /** Returns the value to store if the level before an upgrade has enforced computed labels. */
+  public static Command.SetValue enforced() {
+    return new Command.SetValue(ENFORCED, new byte[] {1}, null);
+  }
+
+  /** Returns whether an instance ignores a label that it can compute, if the value is invalid. */
+  static boolean ignoresInvalid(InstanceDraft instance) {
+    return hasOldPlan(instance) && !instance.context().values().containsKey(ENFORCED);
+  }
+
+  private static boolean hasOldPlan(InstanceDraft instance) {
     if (!instance.has(EngineFeature.RENEWED_PLANS)) {
       return false;
     }
@@ -42,9 +56,13 @@ final class OldValues {
    * Returns whether an option reads a value that the instance has not kept. The result of the
    * option does not show this: {@code message.host ?? "spare"} would choose the wrong host.
    */
-  static boolean lacksAny(InstanceDraft instance, PlanNode task, Expr option) {
-    return (hasOldPlan(instance) || PlanAge.of(instance.header().fields) == PlanAge.MOVED_FROM_OLD)
-        && ReadPaths.of(option).stream().anyMatch(path -> lacks(instance, task, path));
+  static boolean lacksAny(InstanceDraft instance, PlanNode task, Expr.Entry option) {
+    boolean isMovedLabel =
+        option.key().equals(Locality.OPTION)
+            && PlanAge.of(instance.header().fields) == PlanAge.MOVED_FROM_OLD;
+    return (hasOldPlan(instance) || isMovedLabel)
+        && ReadPaths.of(SchedulingOptions.expression(option)).stream()
+            .anyMatch(path -> lacks(instance, task, path));
   }
 
   private static boolean lacks(InstanceDraft instance, PlanNode task, Expr.Path path) {

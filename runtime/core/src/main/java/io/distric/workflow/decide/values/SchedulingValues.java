@@ -116,7 +116,7 @@ public final class SchedulingValues {
   }
 
   private boolean hasValues(Expr.Entry option) {
-    return !OldValues.lacksAny(instance, node, SchedulingOptions.expression(option));
+    return !OldValues.lacksAny(instance, node, option);
   }
 
   /** A {@code locality} of another form is like no option. The checker warns of it. */
@@ -153,7 +153,7 @@ public final class SchedulingValues {
       String text = KeyText.of(value);
       if (text != null && !text.isEmpty() && text.length() <= LABEL_CHARS_MAX) {
         labels.put(label.key(), text);
-      } else if (isRequired && OldValues.hasOldPlan(instance)) {
+      } else if (isRequired && OldValues.ignoresInvalid(instance)) {
         return null;
       } else if (isRequired) {
         refuse(
