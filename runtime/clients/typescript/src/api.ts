@@ -3109,6 +3109,8 @@ export interface components {
             rate?: number;
             /** @description true: only counts the instances; a move is also tried, and a retry lists what it forgets */
             dry_run?: boolean;
+            /** @description id of a completed dry run with the same action and filter; the action leaves out newer instances, and fails before it exceeds its counts */
+            confirms?: string;
             /** @description for cancel and pause */
             reason?: string;
             /** @description for cancel: do not undo tasks */

@@ -632,6 +632,9 @@ public enum EngineFeature {
   /** An endpoint can name the header and the prefix of its token. */
   TOKEN_HEADERS(10),
 
+  /** A bulk action can store the counts of its dry run as a limit. */
+  CONFIRMED_DRY_RUNS(10),
+
   /** A signal can name its wait, and workflows can use {@code approval}. */
   NAMED_WAITS(10),
 

@@ -8,9 +8,11 @@ import io.distric.qa.fixtures.LocalCluster;
 import io.distric.qa.fixtures.LocalNode;
 import io.distric.verticle.cli.Console;
 import io.vertx.core.json.JsonObject;
+import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -82,6 +84,54 @@ final class MistakesTest {
   }
 
   @Test
+  void shouldLeaveOutAnInstanceThatStartsDuringTheQuestion() throws Exception {
+    // given
+    String counted = openLoan("late1");
+    FutureTask<String> late = new FutureTask<>(() -> openLoan("late2"));
+
+    // when
+    var _ = agreeAfter(late, 0, "bulk cancel --search late");
+
+    // then
+    assertEquals("cancelled", status(counted));
+    assertEquals("running", status(late.get()));
+  }
+
+  @Test
+  void shouldCancelNothingIfMoreInstancesMatchAfterTheQuestion() throws Exception {
+    // given
+    String counted = openLoan("more1");
+    String paused = openLoan("more2");
+    run(0, "bulk pause --business-key more2", "");
+
+    // when
+    Console console =
+        agreeAfter(
+            () -> run(0, "bulk resume --business-key more2", ""),
+            1,
+            "bulk cancel --search more --paused=false");
+
+    // then
+    assertContains("more instances match than in the confirmed dry run", console.out());
+    assertEquals("running", status(counted));
+    assertEquals("running", status(paused));
+  }
+
+  @Test
+  void shouldStartOneActionForTwoAnswersWithTheSameKey() throws Exception {
+    // given
+    openLoan("twice");
+    String command =
+        "bulk signal paid -d {\"amount\":1} --search twice --ask --idempotency-key t --detach";
+
+    // when
+    String first = run(0, command, "y").out();
+
+    // then
+    assertEquals(first, run(0, command, "y").out());
+  }
+
+  @Test
   void shouldNameTheBalanceAndThePayoutBeforeANewStart() throws Exception {
     // given
     String id = openLoan("lost");
@@ -128,6 +178,23 @@ final class MistakesTest {
   private static Console run(int exitCode, String command, String input) {
     Console console = new Console().input(input);
     assertEquals(exitCode, console.run(command + " --url " + node.node().url()), console::err);
+    return console;
+  }
+
+  private static Console agreeAfter(Runnable change, int exitCode, String command) {
+    Console console =
+        new Console()
+            .input(
+                new ByteArrayInputStream("yes\n".getBytes(StandardCharsets.UTF_8)) {
+                  @Override
+                  public synchronized int read(byte[] bytes, int offset, int length) {
+                    change.run();
+                    return super.read(bytes, offset, length);
+                  }
+                });
+    assertEquals(
+        exitCode, console.run(command + " --ask --url " + node.node().url()), console::err);
+    assertContains("cancel 1 instance?", console.err());
     return console;
   }
 

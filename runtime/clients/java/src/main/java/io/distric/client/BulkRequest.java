@@ -127,6 +127,14 @@ public final class BulkRequest {
     return with("dry_run", true);
   }
 
+  /**
+   * Limits the action by its completed dry run. It leaves out newer instances, and fails before it
+   * exceeds the counts of that run.
+   */
+  public BulkRequest confirms(String dryRunId) {
+    return with("confirms", dryRunId);
+  }
+
   /** Sets the idempotency key. Without one, only the attempts of one call share a key. */
   public BulkRequest id(@Nullable String key) {
     return new BulkRequest(body, key);

@@ -12,10 +12,12 @@ import io.distric.verticle.node.RunningNode;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** Runs commands and records their output. */
 public final class Console {
@@ -23,7 +25,7 @@ public final class Console {
   private final ByteArrayOutputStream out = new ByteArrayOutputStream();
   private final ByteArrayOutputStream err = new ByteArrayOutputStream();
   private final NodeLauncher launcher;
-  private byte[] input = {};
+  private Supplier<InputStream> input = () -> new ByteArrayInputStream(new byte[0]);
 
   /** Creates a console without input. */
   public Console() {
@@ -53,7 +55,13 @@ public final class Console {
   }
 
   Console input(byte[] bytes) {
-    input = bytes;
+    input = () -> new ByteArrayInputStream(bytes);
+    return this;
+  }
+
+  /** Sets standard input for one command. */
+  public Console input(InputStream stream) {
+    input = () -> stream;
     return this;
   }
 
@@ -67,7 +75,7 @@ public final class Console {
     err.reset();
     Terminal terminal =
         new Terminal(
-            new ByteArrayInputStream(input),
+            input.get(),
             new PrintStream(out, true, StandardCharsets.UTF_8),
             new PrintStream(err, true, StandardCharsets.UTF_8),
             false);

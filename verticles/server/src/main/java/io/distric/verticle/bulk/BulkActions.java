@@ -143,18 +143,56 @@ final class BulkActions {
       return repeated(earlier.get(), request, body);
     }
     requireRoom();
-    UUID before = InstanceIds.lowestAt(engineTime.getAsLong() + 1);
-    filters.check(request, allowed, before);
-    String stored = filters.bodyToStore(request, body, allowed, before);
-    BulkOrder order =
-        new BulkOrder(
-            id, stored, sender, clock.millis(), before, commands.versions(request.operation()));
+    BulkOrder order = order(id, request, body, sender, allowed);
     // The log entry wakes the runner, which can end the action before this request is answered.
     Action started = Action.of(order, table.values());
     String position =
         gateway.submit(
             ClusterTable.PARTITION, new Command.SetValue(order.key(), order.toBytes(), null));
     return new Changed<>(started, position);
+  }
+
+  private BulkOrder order(
+      String id, BulkRequest request, String body, BulkSender sender, NamePatterns allowed)
+      throws IOException {
+    String confirms = request.confirms();
+    Action trial = confirms == null ? null : dryRun(confirms, sender);
+    UUID before =
+        trial == null ? InstanceIds.lowestAt(engineTime.getAsLong() + 1) : trial.order.before();
+    filters.check(request, allowed, before);
+    String stored = filters.bodyToStore(request, body, allowed, before);
+    if (trial == null) {
+      String versions = commands.versions(request.operation());
+      return new BulkOrder(id, stored, sender, clock.millis(), before, versions, BulkLimit.NONE);
+    }
+    BulkRequest tried = BulkBody.parse(trial.order.body());
+    if (!tried.operation().word().equals(request.operation().word())
+        || !tried.filterJson().equals(BulkBody.parse(stored).filterJson())) {
+      throw RefusedException.badParameter(
+          "dry run %s has another action or filter; confirm a new one".formatted(confirms),
+          BulkBody.CONFIRMS);
+    }
+    BulkLimit limit = BulkLimit.of(trial.progress);
+    return new BulkOrder(id, stored, sender, clock.millis(), before, trial.order.versions(), limit);
+  }
+
+  private Action dryRun(String id, BulkSender sender) {
+    if (!table.has(EngineFeature.CONFIRMED_DRY_RUNS)) {
+      throw new RefusedException(
+          ProblemCode.UPGRADE_UNFINISHED.problem(
+              "confirming a dry run needs a finished upgrade; run 'distric cluster finish-upgrade',"
+                  + " or leave out --ask or \"confirms\""));
+    }
+    return BulkOrder.find(table.values(), id)
+        .filter(order -> order.sender().name().equals(sender.name()))
+        .filter(order -> BulkBody.parse(order.body()).dryRun())
+        .map(order -> Action.of(order, table.values()))
+        .filter(action -> action.progress.state() == BulkState.COMPLETED)
+        .orElseThrow(
+            () ->
+                RefusedException.badParameter(
+                    "you have no completed dry run with the id %s; confirm a new one".formatted(id),
+                    BulkBody.CONFIRMS));
   }
 
   private Changed<Action> repeated(BulkOrder earlier, BulkRequest request, String body) {

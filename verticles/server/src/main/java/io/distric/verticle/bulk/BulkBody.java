@@ -37,12 +37,15 @@ import org.jspecify.annotations.Nullable;
  * condition would select more instances than the client meant.
  */
 final class BulkBody {
+  static final String CONFIRMS = "confirms";
+
   private static final int RATE = 100;
   private static final int RATE_MAX = 10_000;
   private static final int REASON_LENGTH_MAX = 500;
   private static final int STEPS_MAX = 100;
 
-  private static final List<String> SHARED = List.of("action", "filter", "all", "rate", "dry_run");
+  private static final List<String> SHARED =
+      List.of("action", "filter", "all", "rate", "dry_run", CONFIRMS);
   private static final List<String> ACTIONS =
       List.of("cancel", "signal", "retry", "discard", "move", "move_and_retry", "pause", "resume");
   private static final List<String> FLAGS = List.of("needs_attention", "approvals", "paused");
@@ -110,6 +113,13 @@ final class BulkBody {
     return Json.text(new Value.Fields(body));
   }
 
+  /** Leaves out the confirmed dry run, because a repeated command has made a new one. */
+  static String toStore(Value.Fields body) {
+    SequencedMap<String, Value> kept = new LinkedHashMap<>(body.fields());
+    kept.remove(CONFIRMS);
+    return new String(Json.write(new Value.Fields(kept)), StandardCharsets.UTF_8);
+  }
+
   static BulkRequest read(JsonBody body) {
     return new BulkBody(body, false).request();
   }
@@ -143,7 +153,8 @@ final class BulkBody {
             given.flag("needs_attention"),
             rate(),
             flag("dry_run"),
-            new String(body.json("filter"), StandardCharsets.UTF_8));
+            new String(body.json("filter"), StandardCharsets.UTF_8),
+            optionalText(CONFIRMS));
     requireReach(request);
     return request;
   }

@@ -23,9 +23,16 @@ import java.util.stream.Collectors;
  * @param sender the client that started the action
  * @param before only instances with lower ids existed at the start
  * @param versions for a move: the versions of the workflow and its children at the start
+ * @param limit if there is one, the start is that of the confirmed dry run
  */
 record BulkOrder(
-    String id, String body, BulkSender sender, long createdAt, UUID before, String versions) {
+    String id,
+    String body,
+    BulkSender sender,
+    long createdAt,
+    UUID before,
+    String versions,
+    BulkLimit limit) {
   private static final String PREFIX = "bulk/order/";
 
   /** Returns all orders, the newest first. */
@@ -48,7 +55,7 @@ record BulkOrder(
 
   /** Returns the command that stores another body; none if it is the same. */
   List<Command.SetValue> changesTo(String other) {
-    BulkOrder changed = new BulkOrder(id, other, sender, createdAt, before, versions);
+    BulkOrder changed = new BulkOrder(id, other, sender, createdAt, before, versions, limit);
     return other.equals(body)
         ? List.of()
         : List.of(new Command.SetValue(key(), changed.toBytes(), null));
@@ -89,6 +96,10 @@ record BulkOrder(
     out.varint(createdAt);
     out.uuid(before);
     out.text(versions);
+    if (!limit.equals(BulkLimit.NONE)) {
+      out.varint(limit.matches());
+      out.varint(limit.targets());
+    }
     return out.toByteArray();
   }
 
@@ -106,6 +117,7 @@ record BulkOrder(
             in.text()),
         in.varint(),
         in.uuid(),
-        in.text());
+        in.text(),
+        in.remaining() == 0 ? BulkLimit.NONE : new BulkLimit(in.varint(), in.varint()));
   }
 }

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param attention whether only instances count that need attention
  * @param rate maximum number of instances in a second; a dry run has no limit
  * @param filterJson the conditions as the client wrote them
+ * @param confirms id of the dry run that limits the action; null in a stored request
  */
 record BulkRequest(
     BulkOperation operation,
@@ -23,7 +24,8 @@ record BulkRequest(
     boolean attention,
     int rate,
     boolean dryRun,
-    String filterJson) {
+    String filterJson,
+    @Nullable String confirms) {
 
   /** Returns whether open instances can match. */
   boolean selectsOpen() {

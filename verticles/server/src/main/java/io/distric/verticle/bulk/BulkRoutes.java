@@ -4,7 +4,6 @@ import io.distric.access.Client;
 import io.distric.access.KeyScope;
 import io.distric.access.Role;
 import io.distric.codec.JsonText;
-import io.distric.dsl.value.Json;
 import io.distric.verticle.bulk.OtherActions.Listed;
 import io.distric.verticle.gateway.Changed;
 import io.distric.verticle.instances.DeadLetterSelection;
@@ -20,7 +19,6 @@ import io.distric.verticle.route.JsonBody;
 import io.distric.verticle.route.Parameters;
 import io.distric.verticle.route.PositionJson;
 import io.distric.verticle.route.Routes;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -67,7 +65,7 @@ record BulkRoutes(
         body -> {
           BulkRequest request = BulkBody.read(body);
           check(call, request);
-          String json = new String(Json.write(body.fields()), StandardCharsets.UTF_8);
+          String json = BulkBody.toStore(body.fields());
           Changed<BulkActions.Action> started =
               actions.start(request, json, sender, key, call.workflows());
           AuditedActions.describe(

@@ -98,6 +98,7 @@ record BulkStep(
       }
       reached = part.reached();
     }
+    order.limit().require(progress, targets.size());
     progress.selected(targets, needless, reached);
     return true;
   }

@@ -81,7 +81,7 @@ final class StoredBulkActionsTest {
   private BulkOrder storeRunning(String id, UUID... selected) {
     String body = "{\"action\":\"discard\",\"filter\":{\"error_text\":\"IBAN\"}}";
     BulkSender sender = new BulkSender("ops", "ops", List.of(), NamePatterns.ALL, "", "");
-    BulkOrder order = new BulkOrder(id, body, sender, 0, new UUID(3, 3), "");
+    BulkOrder order = new BulkOrder(id, body, sender, 0, new UUID(3, 3), "", BulkLimit.NONE);
     BulkProgress progress = order.progress(values);
     progress.counted(10, false);
     progress.matched(List.of(selected));

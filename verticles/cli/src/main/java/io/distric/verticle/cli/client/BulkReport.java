@@ -58,7 +58,7 @@ final class BulkReport {
       terminal.printError("nothing was changed, because the answer was not yes");
       return ExitCode.FAILED;
     }
-    return start(request, detach);
+    return start(request.confirms(trial.id()), detach);
   }
 
   private boolean agrees(BulkAction trial) throws IOException {
