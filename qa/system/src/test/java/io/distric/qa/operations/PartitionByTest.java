@@ -98,6 +98,25 @@ final class PartitionByTest {
   }
 
   @Test
+  @Tag("all")
+  void shouldReportUnkeyedMessagesOfOtherNamespaces() throws Exception {
+    try (LocalNode own = LocalNode.start(dir, "rules: []", COUNT, "4")) {
+      // given
+      assertHas(output(own, "namespace create plain"), "plain");
+      apply(own, RULES, " --namespace plain");
+
+      // when
+      place(own, "a", "Namespace", "plain");
+
+      // then
+      String found = output(own, "doctor");
+      assertTrue(
+          found.lines().anyMatch(it -> it.matches("(?i)problem.*'plain'.* 1 messages without.*")),
+          found);
+    }
+  }
+
+  @Test
   void shouldKnowAnIdInEachPartition() throws Exception {
 
     for (int i = 0; i < KEYS; i++) {

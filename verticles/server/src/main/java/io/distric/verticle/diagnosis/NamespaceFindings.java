@@ -138,6 +138,7 @@ final class NamespaceFindings {
     findings.addAll(OverloadFindings.of(inside));
     inside.forEach(report -> findings.addAll(EndpointFindings.refusals(report)));
     inside.forEach(report -> findings.addAll(RetentionFindings.of(report)));
+    inside.forEach(report -> findings.addAll(PartitionHints.unkeyed(report)));
     if (highest(reports, "distric_namespace_full", name) > 0
         && !DeadLetterFindings.refusesStarts(inside)) {
       findings.add(

@@ -58,31 +58,39 @@ final class PartitionHints {
     return hints;
   }
 
-  private static List<Finding> ofKeys(Report report) {
-    List<Finding> found = new ArrayList<>();
-    String place = report.isOfDefault() ? "" : "namespace '%s': ".formatted(report.namespace());
-    JsonArray stored = report.cluster().getJsonArray("partition_by", new JsonArray());
+  /** Finds messages that lack a partition key. Needs only the metrics of the report. */
+  static List<Finding> unkeyed(Report report) {
     long unkeyed = report.metrics().sum("distric_unkeyed_messages_total");
-    if (unkeyed > 0) {
-      found.add(
-          new Finding(
-              report.metrics().sum("distric_unkeyed_searches") > 0,
-              ("%s%s has got %d messages without a partition key that start or signal by a business"
-                      + " key, so signals can miss their instance, and a key can run twice")
-                  .formatted(place, report.name(), unkeyed),
-              "send the business key as header Message-Key, or "
-                  + (stored.isEmpty()
-                      ? "name its fields for a new cluster or namespace"
-                      : "in one of the fields " + stored.encode())
-                  + "; see docs/operate/partitions.md"));
+    if (unkeyed == 0) {
+      return List.of();
     }
+    return List.of(
+        new Finding(
+            report.metrics().sum("distric_unkeyed_searches") > 0,
+            ("%s%s has got %d messages without a partition key that start or signal by a business"
+                    + " key, so signals can miss their instance, and a key can run twice")
+                .formatted(place(report), report.name(), unkeyed),
+            "send the business key as header Message-Key, or in a partition field if "
+                + report.command("cluster status")
+                + " names some; see docs/operate/partitions.md"));
+  }
+
+  private static String place(Report report) {
+    return report.isOfDefault() ? "" : "namespace '%s': ".formatted(report.namespace());
+  }
+
+  private static List<Finding> ofKeys(Report report) {
+    List<Finding> found = new ArrayList<>(unkeyed(report));
+    JsonArray stored = report.cluster().getJsonArray("partition_by", new JsonArray());
     if (report.metrics().sum("distric_partition_by_ignored") > 0) {
       found.add(
           new Finding(
               true,
               "%scoordinate.partitionBy of %s has no effect, because the data was created with %s"
                   .formatted(
-                      place, report.name(), stored.isEmpty() ? "no fields" : stored.encode()),
+                      place(report),
+                      report.name(),
+                      stored.isEmpty() ? "no fields" : stored.encode()),
               "the list cannot be changed; remove the setting, and for other fields use 'distric"
                   + " namespace create NAME --partition-by FIELDS'"));
     }

@@ -6,6 +6,7 @@ import io.distric.command.Starter;
 import io.distric.command.TaggedFields.Field;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.match.MessageView;
+import io.distric.message.PartitionFields;
 import io.distric.partition.DeclaredKeys;
 import io.distric.partition.PartitionChoice;
 import io.distric.protocol.InboundMessage;
@@ -46,7 +47,8 @@ final class PartitionChooser {
       return settings.slots().partition(Objects.requireNonNullElse(message.key(), id));
     }
     if (message != last) {
-      choose(message, message.key(), id, Evaluation.sentId(message, view) != null);
+      choose(
+          message, keyOf(message, choice.fields()), id, Evaluation.sentId(message, view) != null);
     }
     return partition;
   }
@@ -60,17 +62,30 @@ final class PartitionChooser {
     if (home != null) {
       return home.number();
     }
-    String key = message.key() == null ? keys.ofFirstRun(command) : message.key();
+    String business = message.key() == null ? keys.ofFirstRun(command) : null;
+    String key = business == null ? keyOf(message, choice.fields()) : business;
     choose(message, key, command.messageId(), message.idempotencyKey() != null);
     return partition;
   }
 
-  private void choose(
-      InboundMessage message, @Nullable String given, String id, boolean canRepeat) {
-    String key =
-        given == null
-            ? choice.fields().valueIn(message.bytes(), message.offset(), message.length())
-            : given;
+  /** Returns the message's own key, or else a partition field, or else its MQTT topic, or null. */
+  static @Nullable String keyOf(InboundMessage message, PartitionFields fields) {
+    if (message.key() != null && !hasTopicAsKey(message)) {
+      return message.key();
+    }
+    String value = fields.valueIn(message.bytes(), message.offset(), message.length());
+    return value == null ? message.key() : value;
+  }
+
+  /** MQTT is the source without offsets. Its senders can choose a key only in a CloudEvent. */
+  private static boolean hasTopicAsKey(InboundMessage message) {
+    return InboundMessage.isAttempt(message.connection())
+        && message.start().text(Field.SOURCE_OFFSET) == null
+        && message.context() != null
+        && !message.context().headers().containsKey("partitionkey");
+  }
+
+  private void choose(InboundMessage message, @Nullable String key, String id, boolean canRepeat) {
     int selected = choice.ofKey(key == null ? id : key);
     partition = canRepeat ? choice.ofFirstCopy(selected, message.client(), id) : selected;
     hasKey = key != null;
