@@ -33,6 +33,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -55,7 +56,7 @@ public final class PartitionMachine implements LogMachine {
   private volatile boolean restores;
 
   /** The state before a fault. Queries read it until the log is replayed up to its index. */
-  private @Nullable StateView viewBeforeReplay;
+  private volatile @Nullable StateView viewBeforeReplay;
 
   /** The lists of the same state. */
   private @Nullable InstanceLists listsBeforeReplay;
@@ -63,7 +64,8 @@ public final class PartitionMachine implements LogMachine {
   /** Keeps the waiting instances of the same state on disk. */
   private InstanceFiles.@Nullable Hold filesBeforeReplay;
 
-  private long indexBeforeReplay;
+  private volatile long indexBeforeReplay;
+  private volatile BooleanSupplier caughtUp = () -> true;
 
   /**
    * Creates a machine with an empty state.
@@ -320,6 +322,24 @@ public final class PartitionMachine implements LogMachine {
   /** See {@link PartitionEngine#searched}. Blocks, so that event loops must not call it. */
   public synchronized SearchedState searched() {
     return engine.searched();
+  }
+
+  /** Sets the check whether this node has had all entries of the log once since its start. */
+  public void followStart(BooleanSupplier hasCaughtUp) {
+    caughtUp = hasCaughtUp;
+  }
+
+  /**
+   * Returns whether the engine passes through old states, after a start or a fault. Any thread;
+   * never blocks.
+   */
+  public boolean replays() {
+    return !caughtUp.getAsBoolean() || engine.gauges().index() < indexBeforeReplay;
+  }
+
+  /** Returns whether {@link #find} reads these old states, too. Any thread; never blocks. */
+  public boolean findsOldState() {
+    return viewBeforeReplay == null ? replays() : !caughtUp.getAsBoolean();
   }
 
   /** Returns the engine. Call only its methods that any thread may call. */

@@ -86,8 +86,7 @@ public final class PartitionQueries implements InstanceQueries {
 
   @Override
   public Optional<InstanceRecord> find(UUID instance) throws IOException {
-    Optional<InstanceRecord> open =
-        machines.stream().flatMap(it -> it.find(instance).stream()).findFirst();
+    Optional<InstanceRecord> open = first(machine -> machine.find(instance));
     return open.isPresent() ? open : history.find(instance).map(this::withLateLogs);
   }
 
@@ -152,9 +151,7 @@ public final class PartitionQueries implements InstanceQueries {
 
   @Override
   public Optional<DeadLetter> deadLetter(UUID instance) {
-    return machines.stream()
-        .flatMap(machine -> machine.read(lists -> lists.deadLetter(instance)).stream())
-        .findFirst();
+    return first(machine -> machine.read(lists -> lists.deadLetter(instance)));
   }
 
   @Override
@@ -289,9 +286,12 @@ public final class PartitionQueries implements InstanceQueries {
 
   @Override
   public Optional<InstanceRecord> forNewStart(UUID deadLetter) {
-    return machines.stream()
-        .flatMap(machine -> machine.forNewStart(deadLetter).stream())
-        .findFirst();
+    return first(machine -> machine.forNewStart(deadLetter));
+  }
+
+  @Override
+  public boolean replays() {
+    return machines.stream().anyMatch(PartitionMachine::replays);
   }
 
   @Override

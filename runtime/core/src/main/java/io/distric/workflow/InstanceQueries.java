@@ -245,4 +245,9 @@ public interface InstanceQueries {
   default SignalReceipt locate(int partition, SignalReceipt earlier, PassedSignals.Sought signal) {
     return earlier;
   }
+
+  /** Returns whether a partition replays its log, and so has old states. Never blocks. */
+  default boolean replays() {
+    return false;
+  }
 }

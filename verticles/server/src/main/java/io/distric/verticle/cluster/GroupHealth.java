@@ -4,7 +4,9 @@ import io.distric.replica.ReplicaGroup;
 import io.distric.telemetry.Health;
 import io.distric.verticle.coordinate.CoordinateVerticle;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -69,18 +71,22 @@ public final class GroupHealth {
     this.nanoTime = nanoTime;
   }
 
-  public static void register(ReplicaGroup group, Health health) {
+  /** Adds the check of a log. The result says whether the check has passed at least once. */
+  public static BooleanSupplier register(ReplicaGroup group, Health health) {
     GroupHealth check = new GroupHealth(System::nanoTime);
     LeaderChange change = new LeaderChange(System::nanoTime);
-    health.register(
-        "log-" + group.name(),
+    AtomicBoolean passed = new AtomicBoolean();
+    Supplier<Health.Result> current =
         () -> {
           boolean knowsCommit = group.knowsCommit();
           ReplicaGroup.Status status = group.status();
           boolean awaitsLeader = status.leader().isEmpty() || (status.elected() && !status.leads());
-          return change.tolerate(
-              check.of(knowsCommit, status, group.votes()), awaitsLeader && group.expectsLeader());
-        });
+          Health.Result result = check.of(knowsCommit, status, group.votes());
+          passed.compareAndSet(false, result.up());
+          return change.tolerate(result, awaitsLeader && group.expectsLeader());
+        };
+    health.register("log-" + group.name(), current);
+    return () -> passed.get() || (current.get().up() && passed.get());
   }
 
   /** Returns the check of a partition, which fails while its new leader accepts no messages. */

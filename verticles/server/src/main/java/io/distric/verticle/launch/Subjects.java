@@ -26,6 +26,7 @@ import io.distric.verticle.pauses.PauseSubject;
 import io.distric.verticle.route.ApiDocuments;
 import io.distric.verticle.route.ApiRouter;
 import io.distric.verticle.route.CatalogGate;
+import io.distric.verticle.route.ReplayGate;
 import io.distric.verticle.route.RequestGate;
 import io.distric.verticle.route.Routes;
 import io.distric.verticle.running.Readiness;
@@ -138,7 +139,7 @@ final class Subjects {
             ApiDocuments.operations());
     List<Routes> routes = new ArrayList<>(List.of(new ApiDocuments(namespace.reads)));
     subjects.forEach(subject -> routes.addAll(subject.routes()));
-    return new ApiRouter(requests, catalog, routes);
+    return new ApiRouter(requests, catalog, new ReplayGate(namespace.machines()), routes);
   }
 
   /**

@@ -36,6 +36,7 @@ public final class ApiRouter {
   private final Operations operations;
   private final RequestGate gate;
   private final @Nullable CatalogGate catalog;
+  private final ReplayGate replay;
   private final List<Routes> routes;
 
   /** Creates a router that takes the catalog of its node as the newest one. */
@@ -44,6 +45,12 @@ public final class ApiRouter {
   }
 
   public ApiRouter(RequestGate gate, @Nullable CatalogGate catalog, List<Routes> routes) {
+    this(gate, catalog, new ReplayGate(List.of()), routes);
+  }
+
+  public ApiRouter(
+      RequestGate gate, @Nullable CatalogGate catalog, ReplayGate replay, List<Routes> routes) {
+    this.replay = replay;
     this.catalog = catalog;
     this.operations = gate.operations();
     this.gate = gate;
@@ -66,10 +73,8 @@ public final class ApiRouter {
         route.method(HttpMethod.valueOf(method));
         methods.add(method);
       }
-      Consumer<Call> handler =
-          catalog == null
-              ? handlers.of(operation)
-              : catalog.around(operation, handlers.of(operation));
+      Consumer<Call> own = replay.around(operation, handlers.of(operation));
+      Consumer<Call> handler = catalog == null ? own : catalog.around(operation, own);
       route.handler(context -> gate.pass(context, operation, handler));
       if (catalog != null) {
         route.failureHandler(catalog::failed);

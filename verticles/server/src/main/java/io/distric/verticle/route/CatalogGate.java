@@ -33,7 +33,15 @@ public final class CatalogGate {
 
   /** Reads of the stored catalog. They also work if its newest version cannot be activated. */
   private static final List<String> STORED =
-      List.of("catalog/", "rules", "workflows", "schedules", "descriptors", "proposals", "tokens");
+      List.of(
+          "catalog/",
+          "rules",
+          "workflows",
+          "schedules",
+          "descriptors",
+          "proposals",
+          "tokens",
+          "audit");
 
   /** Reads of the active catalog. */
   private static final List<String> ACTIVE =

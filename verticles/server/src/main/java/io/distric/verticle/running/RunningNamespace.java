@@ -13,6 +13,7 @@ import io.distric.config.Scope;
 import io.distric.dsl.ast.Model;
 import io.distric.job.Jobs;
 import io.distric.partition.PartitionChoice;
+import io.distric.partition.PartitionMachine;
 import io.distric.partition.PartitionQueries;
 import io.distric.replica.LocalMember;
 import io.distric.replica.ReplicaGroup;
@@ -185,7 +186,10 @@ public final class RunningNamespace {
         "deletion of old data", shared.disk().add(missing -> partitions.retain(folder, missing)));
     sweep.start(jobs, registry);
     for (ReplicaGroup group : replicas.groups()) {
-      GroupHealth.register(group, health);
+      BooleanSupplier caughtUp = GroupHealth.register(group, health);
+      IntStream.range(0, partitions.size())
+          .filter(p -> Partitions.group(p).equals(group.name()))
+          .forEach(p -> partitions.machine(p).followStart(caughtUp));
       NodeWatch.measure(group, registry);
     }
     LeaderChange.watch(health, jobs);
@@ -235,6 +239,11 @@ public final class RunningNamespace {
   /** Returns the status with the reports of the other coordinators. */
   public ClusterStatus reportedStatus() {
     return cluster.addReports(status.get()).withHold(partitions.isHeld());
+  }
+
+  /** Returns the state machines of the partitions, in order. */
+  public List<PartitionMachine> machines() {
+    return IntStream.range(0, partitions.size()).mapToObj(partitions::machine).toList();
   }
 
   /** Returns the ids of the coordinators of the namespace. */

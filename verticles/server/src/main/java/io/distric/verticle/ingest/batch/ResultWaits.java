@@ -67,7 +67,8 @@ public final class ResultWaits {
    * @param client sender of the message
    * @param memory reserves bytes for a result; if it returns false, the result is dropped
    * @param complete runs when the last instance ends, unless all have already ended
-   * @return null if the limit of awaited instances is reached
+   * @return null if the limit of awaited instances is reached, or if a replay could give a failure
+   *     from before a retry as the result
    */
   public @Nullable ResultWait begin(
       Receipt receipt, Client client, LongPredicate memory, Runnable complete) {
@@ -75,21 +76,25 @@ public final class ResultWaits {
     if (wait.isComplete()) {
       return wait;
     }
-    if (instances + receipt.instances().size() > instancesMax) {
+    if (instances + receipt.instances().size() > instancesMax
+        || (hasOldInstances(receipt) && queries.replays())) {
       return null;
     }
     for (UUID instance : receipt.instances()) {
       waits.computeIfAbsent(instance, id -> new ArrayList<>(1)).add(wait);
       instances++;
     }
-    // The instance that has begun a cooldown may have ended long ago.
-    boolean coolsDown =
-        receipt.starts().stream().anyMatch(it -> it.effect() == StartReceipt.Effect.COOLDOWN);
-    if (receipt.duplicate() || coolsDown || isPublished(receipt)) {
+    if (hasOldInstances(receipt) || isPublished(receipt)) {
       toLookUp.add(wait);
       lookUp();
     }
     return wait;
+  }
+
+  /** The instance that has begun a cooldown may have ended long ago. */
+  private static boolean hasOldInstances(Receipt receipt) {
+    return receipt.duplicate()
+        || receipt.starts().stream().anyMatch(it -> it.effect() == StartReceipt.Effect.COOLDOWN);
   }
 
   /** Stops waiting. */

@@ -1,5 +1,8 @@
 package io.distric.verticle.ingest.batch;
 
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
+
 import io.distric.access.Client;
 import io.distric.access.Role;
 import io.distric.api.Cursor;
@@ -51,7 +54,7 @@ final class ResultWaitsTest {
           waits.onEvents(new EventBatch(0, ACCEPTED_AT + 2, List.of(completed())));
 
           // when, then
-          waits.begin(receipt(), CLIENT, bytes -> true, test::completeNow);
+          waits.begin(receipt(false), CLIENT, bytes -> true, test::completeNow);
         });
   }
 
@@ -60,7 +63,7 @@ final class ResultWaitsTest {
     context.runOnContext(
         turn -> {
           // given
-          waits.begin(receipt(), CLIENT, bytes -> true, test::completeNow);
+          waits.begin(receipt(false), CLIENT, bytes -> true, test::completeNow);
           ended.add(INSTANCE);
 
           // when, then
@@ -68,12 +71,22 @@ final class ResultWaitsTest {
         });
   }
 
-  private static Receipt receipt() {
+  @Test
+  void shouldWaitOnlyForNewInstancesDuringAReplay() {
+    // given
+    ended.replays = true;
+
+    // when, then
+    assertNull(waits.begin(receipt(true), CLIENT, bytes -> true, () -> {}));
+    assertNotNull(waits.begin(receipt(false), CLIENT, bytes -> true, () -> {}));
+  }
+
+  private static Receipt receipt(boolean duplicate) {
     String position = Cursor.after(0, ACCEPTED_AT, 0).text();
     return new Receipt(
         "m",
         true,
-        false,
+        duplicate,
         1,
         List.of("r"),
         List.of(INSTANCE),
@@ -94,6 +107,12 @@ final class ResultWaitsTest {
   /** Instances that have ended. */
   private static final class Ended implements InstanceQueries {
     private final Map<UUID, InstanceRecord> instances = new ConcurrentHashMap<>();
+    private boolean replays;
+
+    @Override
+    public boolean replays() {
+      return replays;
+    }
 
     void add(UUID id) {
       instances.put(
