@@ -14,6 +14,7 @@ import { Status } from '../ui/status.tsx';
 import { Who } from '../ui/who.tsx';
 import { Actions } from './actions.tsx';
 import { useBlocks } from './blocks.ts';
+import { ClockNotice } from './clock.tsx';
 import { EffectsNote, StandingEffects, UncountedNote } from './effects.tsx';
 import { Graph } from './graph.tsx';
 import { Labels } from './labels.tsx';
@@ -75,6 +76,7 @@ export function InstancePage({ id }: { id: string }) {
         {({ instance, graph }) => (
           <>
             <Summary instance={instance} />
+            {open && <ClockNotice />}
             <State instance={instance} steps={steps} />
             <Problem error={nested.error} />
             {graph.length === 0 && steps.length > 1 && (

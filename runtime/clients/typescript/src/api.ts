@@ -1843,6 +1843,57 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/clock": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Says whether timers wait, because engine time is behind the wall clock */
+        get: operations["getClock"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/clock/preview": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Counts the timers and data that expire when the clock is confirmed */
+        get: operations["previewClock"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/clock/confirm": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Lets the engine time of the namespace jump to the wall clock; has no effect if it is not behind */
+        post: operations["confirmClock"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/clock/advance": {
         parameters: {
             query?: never;
@@ -2625,6 +2676,29 @@ export interface components {
              * @description receipts that took at most this time
              */
             count: number;
+        };
+        EngineTime: {
+            /**
+             * Format: date-time
+             * @description the wall clock of this coordinator
+             */
+            time: string;
+            /** @description the highest lag of a partition; 0 below one minute */
+            behind_seconds: number;
+            /** @description time until engine time may jump without a confirmation */
+            wait_seconds: number;
+            /** @description describes the lag, if there is one */
+            notice?: string;
+            /** @description says how to end the lag */
+            advice?: string;
+            /** @description only in a preview */
+            expiring?: {
+                /** @enum {string} */
+                kind: "deadline" | "wait_timeout" | "start_timeout" | "running_task" | "delay" | "unexamined" | "kept_signal" | "dead_letter" | "message_id" | "schedule";
+                workflow_id?: string;
+                count: number;
+                effect: string;
+            }[];
         };
         Findings: {
             findings: components["schemas"]["Finding"][];
@@ -8543,6 +8617,74 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["ClusterStatus"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    getClock: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The clock */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["EngineTime"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    previewClock: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The clock */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["EngineTime"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    confirmClock: {
+        parameters: {
+            query: {
+                /** @description the current time; at most 15 minutes old */
+                time: string;
+                /** @description does not wait for running tasks, which can then time out */
+                force?: boolean;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The clock */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["EngineTime"];
                 };
             };
             default: components["responses"]["Problem"];

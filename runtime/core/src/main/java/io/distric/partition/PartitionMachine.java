@@ -11,6 +11,7 @@ import io.distric.protocol.EventBatch;
 import io.distric.replica.LogMachine;
 import io.distric.storage.EventJournal;
 import io.distric.storage.StoredRetention;
+import io.distric.workflow.DueWork;
 import io.distric.workflow.InstanceLists;
 import io.distric.workflow.PartitionEngine;
 import io.distric.workflow.StepGraph;
@@ -322,6 +323,15 @@ public final class PartitionMachine implements LogMachine {
   /** See {@link PartitionEngine#searched}. Blocks, so that event loops must not call it. */
   public synchronized SearchedState searched() {
     return engine.searched();
+  }
+
+  /** Adds this partition to the counts. Blocks, so that event loops must not call it. */
+  public void count(DueWork due) {
+    for (UUID instance : read(due::addPartition)) {
+      synchronized (this) {
+        due.addTimers(engine.lists(), instance);
+      }
+    }
   }
 
   /** Sets the check whether this node has had all entries of the log once since its start. */

@@ -15,6 +15,9 @@ public record Question(String topic, byte[] body) {
   /** The health checks, metrics and endpoints, as JSON. */
   public static final String CONDITION = "condition";
 
+  /** The clocks of the partitions that it leads, as JSON. The body can have a confirmation. */
+  public static final String CLOCKS = "clocks";
+
   /** Whether the coordinator can be a first member of a new namespace. The answer is empty. */
   public static final String ROLL_CALL = "roll-call";
 

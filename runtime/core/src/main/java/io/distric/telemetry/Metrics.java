@@ -21,6 +21,12 @@ public final class Metrics {
   /** Gauge: term of a replicated log, by tag {@link #GROUP}; rises with each election. */
   public static final String LOG_TERM = "distric.log.term";
 
+  /** Gauge: how far the engine time of a leader is behind its wall clock. */
+  public static final String CLOCK_BEHIND = "distric.clock.behind.seconds";
+
+  /** Gauge: time until engine time may jump to the wall clock without an operator. */
+  public static final String CLOCK_WAIT = "distric.clock.wait.seconds";
+
   /** Counter: received messages, including rejected ones. */
   public static final String MESSAGES_RECEIVED = "distric.messages.received";
 

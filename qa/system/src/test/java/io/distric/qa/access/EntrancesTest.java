@@ -146,7 +146,7 @@ final class EntrancesTest {
           pauseWorkflow resumeWorkflow pauseInstance
           releaseTask previewRetry runCommand
           limitTasks removeTaskLimit finishUpgrade releaseCluster createWebhook deleteWebhook createToken
-          revokeToken revokeCertificates createTicket Subscribe openStream advanceClock
+          revokeToken revokeCertificates createTicket Subscribe openStream advanceClock confirmClock
           createNamespace placeNamespace limitNamespace recoverNamespace deleteNamespace
           """
               .strip()

@@ -60,6 +60,10 @@ final class OpenApiAnswersTest {
       200 GET /api/v1/instances/INSTANCE/graph
       404 GET /api/v1/instances/00000000-0000-8000-8000-000000000000
       200 POST /api/v1/cluster/release
+      200 GET /api/v1/clock
+      200 GET /api/v1/clock/preview
+      200 POST /api/v1/clock/confirm?time=2026-05-04T10:00:00Z
+      400 POST /api/v1/clock/confirm?time=today
       409 POST /api/v1/clock/advance?by=1d
       200 GET /api/v1/instance-counts
       200 GET /api/v1/instances?needs_attention=true

@@ -8,8 +8,11 @@ import io.distric.client.model.Health;
 import io.distric.client.model.MemberList;
 import io.distric.client.model.OpenPoint;
 import io.distric.client.model.SourceList;
+import io.distric.client.model.View;
 import java.io.InputStream;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Shows and changes the coordinators. The answers describe the view of the coordinator that gets
@@ -83,6 +86,53 @@ public final class Cluster {
   /** Lets a cluster start its work that was restored from a backup with a hold. */
   public ClusterStatus release() {
     return call(Request.post("/cluster/release"));
+  }
+
+  /**
+   * How far the time of workflows is behind the wall clock.
+   *
+   * @param json the object as the node sent it
+   */
+  public record EngineTime(JsonMap json) implements View {
+
+    /** The wall clock of the coordinator. */
+    public Instant time() {
+      return json.time("time");
+    }
+
+    /** Describes the lag; empty if timers do not wait. */
+    public Optional<String> notice() {
+      return json.findText("notice");
+    }
+
+    /** Says how to end the lag. */
+    public Optional<String> advice() {
+      return json.findText("advice");
+    }
+  }
+
+  /** Reads whether timers wait, as they do after a long stop. */
+  public EngineTime clock() {
+    return transport.call(Request.get("/clock"), EngineTime::new);
+  }
+
+  /**
+   * Does the same, and counts the timers and data that would expire in the field {@code expiring}.
+   */
+  public EngineTime previewClock() {
+    return transport.call(Request.get("/clock/preview"), EngineTime::new);
+  }
+
+  /**
+   * Lets the time of workflows jump to the wall clock. This cannot be undone.
+   *
+   * @param time the current time; at most 15 minutes old
+   * @param force does not wait for running tasks, which can then time out
+   */
+  public EngineTime confirmClock(Instant time, boolean force) {
+    return transport.call(
+        Request.post("/clock/confirm").query("time", time.toString()).query("force", force),
+        EngineTime::new);
   }
 
   private ClusterStatus call(Request request) {

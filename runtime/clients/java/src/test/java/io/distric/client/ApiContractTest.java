@@ -184,6 +184,7 @@ final class ApiContractTest {
         List.of(cluster.add("n"), cluster.remove("n"), cluster.drain("n")),
         List.of(cluster.transferLeader("n"), cluster.finishUpgrade(), cluster.release()),
         List.of(cluster.readiness(), cluster.liveness()),
+        List.of(cluster.clock(), cluster.previewClock(), cluster.confirmClock(Instant.EPOCH, true)),
         cluster.endpoints(),
         cluster.findings().stream().map(it -> it.what() + it.advice()).toList(),
         client.namespaces().list(),

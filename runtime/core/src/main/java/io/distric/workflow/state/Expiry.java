@@ -32,9 +32,14 @@ public final class Expiry {
 
   /** Returns expired dead letters, up to a number and an estimated memory. */
   public List<UUID> deadLetters(int countMax, long bytesMax) {
+    return deadLettersAt(state.now, countMax, bytesMax);
+  }
+
+  /** Does the same for a later engine time. */
+  public List<UUID> deadLettersAt(long time, int countMax, long bytesMax) {
     return limits.deadLetterMillis() <= 0
         ? List.of()
-        : state.deadLetters.failedUntil(state.now - limits.deadLetterMillis(), countMax, bytesMax);
+        : state.deadLetters.failedUntil(time - limits.deadLetterMillis(), countMax, bytesMax);
   }
 
   /** Returns the change that removes the expired notes about refused records. */

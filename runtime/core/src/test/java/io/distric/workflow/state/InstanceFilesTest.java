@@ -194,6 +194,8 @@ final class InstanceFilesTest {
 
       // then
       assertEquals(bytes, it.files.bytes());
+      assertTrue(machine.replays());
+      assertFalse(machine.findsOldState());
       assertEquals(id, machine.find(id).orElseThrow().id());
     }
   }
@@ -215,8 +217,10 @@ final class InstanceFilesTest {
 
       // then
       assertEquals(0, it.files.bytes());
+      assertTrue(machine.findsOldState());
       machine.reset();
       machine.restore(100, new ByteArrayInputStream(snapshot));
+      assertFalse(machine.replays());
       assertEquals(id, machine.find(id).orElseThrow().id());
     }
   }

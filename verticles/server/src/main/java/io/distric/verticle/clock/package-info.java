@@ -1,4 +1,4 @@
-/** Lets tests skip time on a node that was started for them. */
+/** Lets operators confirm the wall clock after a long stop, and lets test nodes skip time. */
 @NullMarked
 package io.distric.verticle.clock;
 

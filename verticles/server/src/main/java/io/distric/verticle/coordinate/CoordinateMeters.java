@@ -77,7 +77,9 @@ final class CoordinateMeters {
     Arrays.stream(FailureKind.values()).forEach(kind -> removed(kind.word()));
   }
 
-  void registerGauges(PartitionLeader leader) {
+  void registerGauges(PartitionLeader leader, LeaderClock clock) {
+    gauge(Metrics.CLOCK_BEHIND, clock, it -> it.lastLag().behindSeconds());
+    gauge(Metrics.CLOCK_WAIT, clock, it -> it.lastLag().waitSeconds());
     gauge(Metrics.COORDINATE_QUEUE, leader, PartitionLeader::queued);
     gauge(Metrics.ENTRIES_INFLIGHT, leader, PartitionLeader::inflight);
     gauge(Metrics.INSTANCES_OPEN, leader, it -> it.state().openInstances());

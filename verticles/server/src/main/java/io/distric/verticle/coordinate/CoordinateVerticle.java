@@ -27,6 +27,8 @@ import io.distric.protocol.WorkerHello;
 import io.distric.replica.ReplicaGroup;
 import io.distric.task.api.PlacementStrategy;
 import io.distric.tracing.Tracing;
+import io.distric.verticle.coordinate.time.EngineClock;
+import io.distric.verticle.coordinate.time.SleepTime;
 import io.distric.verticle.node.PendingWork;
 import io.distric.verticle.refusal.StorageLimits;
 import io.distric.verticle.vertx.Delivery;
@@ -85,6 +87,7 @@ public final class CoordinateVerticle extends VerticleBase {
   private final ScheduledRuns schedules;
   private EngineClock clock;
   private PartitionLeader leader;
+  private LeaderClock leaderClock;
   private LeaderRoute route;
   private boolean draining;
 
@@ -148,6 +151,11 @@ public final class CoordinateVerticle extends VerticleBase {
     return workers.paused();
   }
 
+  /** Returns the clock for operators. Any thread, after the start. */
+  public LeaderClock clock() {
+    return leaderClock;
+  }
+
   @Override
   public Future<?> start() {
     EventBus bus = vertx.eventBus();
@@ -198,7 +206,8 @@ public final class CoordinateVerticle extends VerticleBase {
             held,
             leaders,
             config.coordinate().proposalTimeout());
-    meters.registerGauges(leader);
+    leaderClock = new LeaderClock(context, clock, leader, workers);
+    meters.registerGauges(leader, leaderClock);
     meters.registerGauges(machine, config.coordinate());
     meters.registerGauges(machine, config.scope().clock());
     listen(bus);
@@ -233,6 +242,7 @@ public final class CoordinateVerticle extends VerticleBase {
           workers.setHeld(isHeld(), System.nanoTime());
           workers.checkPauses(System.nanoTime());
           leader.checkTimeouts();
+          leaderClock.check();
           followSkips();
           startScheduled();
         });

@@ -1,5 +1,6 @@
 package io.distric.verticle.coordinate;
 
+import io.distric.verticle.coordinate.time.EngineClock;
 import io.vertx.core.Vertx;
 
 /** Runs a callback when the engine's next timer is due. Confined to the partition's context. */

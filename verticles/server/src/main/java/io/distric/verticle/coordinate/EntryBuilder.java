@@ -10,6 +10,7 @@ import io.distric.command.EntryEncoder;
 import io.distric.command.MessageSignals;
 import io.distric.config.CoordinateConfig;
 import io.distric.telemetry.CommitSpan;
+import io.distric.verticle.coordinate.time.EngineClock;
 import io.distric.verticle.refusal.StorageLimits;
 import io.distric.workflow.state.EngineGauges;
 import java.util.HashSet;

@@ -9,6 +9,7 @@ import io.distric.protocol.AssignmentBatch;
 import io.distric.protocol.EventBatch;
 import io.distric.protocol.HostSession;
 import io.distric.protocol.TaskReferences;
+import io.distric.verticle.coordinate.time.EngineClock;
 import io.distric.verticle.vertx.Delivery;
 import io.distric.workflow.outcome.Applied;
 import io.vertx.core.Context;

@@ -9,6 +9,7 @@ import io.distric.partition.PartitionMachine;
 import io.distric.protocol.ReportBatch;
 import io.distric.protocol.WorkerHello;
 import io.distric.replica.ReplicaGroup;
+import io.distric.verticle.coordinate.time.EngineClock;
 import io.distric.verticle.refusal.StorageLimits;
 import io.distric.workflow.outcome.Applied;
 import io.distric.workflow.state.EngineGauges;

@@ -51,6 +51,8 @@ final class Workers {
   private volatile Map<String, String> paused = Map.of();
   private WorkerContacts contacts = WorkerContacts.UNKNOWN;
   private boolean held;
+  private boolean draining;
+  private int reservationsInflight;
   private boolean gainedFreeSlots;
   private long leadsSince;
 
@@ -98,6 +100,16 @@ final class Workers {
       leadsSince = nanos;
     }
     held = nowHeld;
+  }
+
+  /** While this is true, no task gets a slot. Running tasks and leases continue. */
+  void setDraining(boolean nowDraining) {
+    draining = nowDraining;
+  }
+
+  /** Whether an entry that is not applied yet can start tasks. */
+  boolean hasReservations() {
+    return reservationsInflight > 0;
   }
 
   /** Returns the names of built-in types that workers have offered as types of their own. */
@@ -283,7 +295,8 @@ final class Workers {
 
   /** Whether a waiting task could start, so that an entry to assign it is useful. */
   boolean hasFreeSlots(EngineGauges state) {
-    return state.plainTasks() > 0 ? loads.hasRoom() : hasFreeSlots(demands(state).keySet());
+    return !draining
+        && (state.plainTasks() > 0 ? loads.hasRoom() : hasFreeSlots(demands(state).keySet()));
   }
 
   /** Returns the numbers of the waiting tasks that need certain workers, if these may exist. */
@@ -320,7 +333,10 @@ final class Workers {
    */
   List<Entry.SlotReservation> reserve(
       int plain, SequencedMap<TaskDemand, Integer> special, int slotsMax) {
-    return loads.reserve(plain, special, slotsMax);
+    List<Entry.SlotReservation> reserved =
+        draining ? List.of() : loads.reserve(plain, special, slotsMax);
+    reservationsInflight += reserved.size();
+    return reserved;
   }
 
   /** Tells the engine which of the workers with reserved slots confirm the ends of attempts. */
@@ -345,6 +361,7 @@ final class Workers {
 
   /** Ends the reservations of an entry. Tasks that use the slots are counted by themselves. */
   void release(List<Entry.SlotReservation> reservations) {
+    reservationsInflight -= reservations.size();
     loads.release(reservations);
   }
 

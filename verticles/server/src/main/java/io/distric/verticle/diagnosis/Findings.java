@@ -22,6 +22,9 @@ public final class Findings {
   private final List<Finding> found = new ArrayList<>();
   private final List<Report> reports = new ArrayList<>();
 
+  /** From a coordinator that has asked all others. The reports can lack the leaders. */
+  private List<Finding> lateTimers = List.of();
+
   /**
    * Adds the answer of a coordinator.
    *
@@ -56,6 +59,7 @@ public final class Findings {
    * the others, why a backup failed, and where old copies are.
    */
   public void addOfCoordinator(List<OpenPoint> all) {
+    takeLateTimers(all);
     all.stream()
         .filter(
             it ->
@@ -66,9 +70,18 @@ public final class Findings {
         .forEach(this::add);
   }
 
-  /** Adds only the old copies among the findings of a coordinator. */
-  public void addOldCopies(List<OpenPoint> all) {
+  /** Adds only the old copies and late timers among the findings of a coordinator. */
+  public void addOfWholeCluster(List<OpenPoint> all) {
+    takeLateTimers(all);
     all.stream().filter(it -> it.what().startsWith(OLD_COPY)).forEach(this::add);
+  }
+
+  private void takeLateTimers(List<OpenPoint> all) {
+    lateTimers =
+        all.stream()
+            .filter(it -> it.what().startsWith(ClockFindings.LATE))
+            .map(it -> new Finding(it.isProblem(), it.what(), it.advice()))
+            .toList();
   }
 
   /** Returns the hint for a copy of the data that only an operator can remove. */
@@ -114,6 +127,7 @@ public final class Findings {
     reports.stream().limit(1).map(ZoneFindings::of).forEach(all::addAll);
     all.addAll(BackupFindings.of(reports));
     all.addAll(ReconnectFindings.of(reports));
+    all.addAll(lateTimers.isEmpty() ? ClockFindings.of(reports) : lateTimers);
     all.addAll(found);
     return all.stream()
         .map(new HostNames(reports)::addTo)

@@ -8,7 +8,9 @@ import io.distric.verticle.backup.BackupSubject;
 import io.distric.verticle.backup.NamespaceBackups;
 import io.distric.verticle.bulk.BulkSubject;
 import io.distric.verticle.catalog.CatalogSubject;
+import io.distric.verticle.clock.ConfirmationRoutes;
 import io.distric.verticle.clock.TestClock;
+import io.distric.verticle.coordinate.CoordinateVerticle;
 import io.distric.verticle.doctor.DoctorSubject;
 import io.distric.verticle.entrance.Entrance;
 import io.distric.verticle.erasure.ErasureSubject;
@@ -41,6 +43,7 @@ import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerRequest;
 import java.io.IOException;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -89,7 +92,8 @@ final class Subjects {
     evaluators = verticles.deployEvaluators(facts.log(), unmatched);
     refusals = new RecentRefusals(namespace.registry, System::nanoTime);
     overloads = new OverloadReport(config.scope(), namespace.registry);
-    Subject clock = testClock.add(namespace, facts, verticles.deployPartitions());
+    List<CoordinateVerticle> partitions = verticles.deployPartitions();
+    Subject clock = testClock.add(namespace, facts, partitions);
     workers = new WorkerSubject(namespace);
     verticles.deployWorkers(facts, workers);
     instances = new InstanceSubject(namespace, workers.connected());
@@ -124,6 +128,7 @@ final class Subjects {
             new DoctorSubject(
                 namespace, monitoring, members, secrets, workers, pauses, backup.oldCopies()),
             clock,
+            () -> List.of(new ConfirmationRoutes(namespace, partitions, InstantSource.system())),
             ofCluster);
     api = router(all, catalog.gate());
   }

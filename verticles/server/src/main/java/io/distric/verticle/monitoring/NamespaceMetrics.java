@@ -30,6 +30,7 @@ public final class NamespaceMetrics {
   /** The beginnings of the metrics of other namespaces that {@code doctor} reads. */
   private static final List<String> FOR_DOCTOR =
       List.of(
+          "distric_clock_",
           "distric_dead_letters",
           "distric_stored_",
           "distric_ingest_overload_",

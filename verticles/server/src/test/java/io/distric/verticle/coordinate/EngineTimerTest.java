@@ -2,6 +2,7 @@ package io.distric.verticle.coordinate;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.distric.verticle.coordinate.time.EngineClock;
 import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.time.Instant;

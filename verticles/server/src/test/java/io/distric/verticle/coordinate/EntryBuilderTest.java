@@ -21,6 +21,7 @@ import io.distric.protocol.EvaluatedBatch;
 import io.distric.protocol.ReportBatch;
 import io.distric.protocol.WorkerHello;
 import io.distric.verticle.coordinate.CommandQueue.Slice;
+import io.distric.verticle.coordinate.time.EngineClock;
 import io.distric.verticle.refusal.StorageLimits;
 import io.distric.workflow.PartitionEngine;
 import io.distric.workflow.state.EngineGauges;

@@ -247,6 +247,9 @@ final class OpenApiTest {
                     "runSchedule",
                     "runCommand",
                     "advanceClock",
+                    "getClock",
+                    "previewClock",
+                    "confirmClock",
                     "getActivity",
                     "listFindings",
                     "getChecklist")

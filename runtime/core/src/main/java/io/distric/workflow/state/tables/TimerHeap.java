@@ -6,6 +6,8 @@ import io.distric.workflow.state.instance.StoredInstance;
 import io.distric.workflow.state.instance.Timed;
 import java.util.Arrays;
 import java.util.UUID;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -89,6 +91,14 @@ public final class TimerHeap {
   /** Returns the id of the instance with the first timer if that is due at a time, else null. */
   public @Nullable UUID due(long now) {
     return next() > now || size == 0 ? null : new UUID(high(at(0)), low(at(0)));
+  }
+
+  /** Returns the instances that can have a timer until a time, in no order. Reads no disk. */
+  public Stream<UUID> candidates(long time) {
+    return IntStream.range(0, size)
+        .mapToObj(this::at)
+        .filter(it -> key(it) <= time)
+        .map(it -> new UUID(high(it), low(it)));
   }
 
   private void insert(Timed instance) {

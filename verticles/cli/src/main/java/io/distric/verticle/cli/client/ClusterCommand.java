@@ -8,6 +8,7 @@ import io.distric.client.model.MemberList;
 import io.distric.client.model.Namespace;
 import io.distric.client.model.ReplicatedLog;
 import io.distric.command.Hold;
+import io.distric.verticle.cli.clock.ClockConfirmation;
 import io.distric.verticle.cli.session.AnswerJson;
 import io.distric.verticle.cli.session.CliCommand;
 import io.distric.verticle.cli.session.CliException;
@@ -30,11 +31,12 @@ import picocli.CommandLine.Parameters;
 
 /**
  * {@code distric cluster
- * status|nodes|add|remove|transfer-leader|drain|finish-upgrade|recover|release}.
+ * status|nodes|add|remove|transfer-leader|drain|finish-upgrade|confirm-clock|recover|release}.
  */
 @Command(
     description = {
       "Shows the cluster, or changes its coordinators.",
+      "confirm-clock: after a long stop, shows what will expire, asks, and lets timers continue.",
       "add: adds a coordinator that cluster.coordinators does not list. remove: removes a"
           + " coordinator. transfer-leader: makes a coordinator the leader of all replicated logs."
           + " drain: prepares a coordinator for a stop, if each namespace keeps a majority: others"
@@ -55,6 +57,7 @@ public final class ClusterCommand implements CliCommand {
     transferLeader,
     drain,
     finishUpgrade,
+    confirmClock,
     recover,
     release;
 
@@ -67,6 +70,7 @@ public final class ClusterCommand implements CliCommand {
 
   @Mixin private final NodeOption node = new NodeOption();
   @Mixin private final OutputOption output = new OutputOption();
+  @Mixin private final ClockConfirmation clock = new ClockConfirmation();
 
   @Parameters(index = "0", arity = "0..1", description = "${COMPLETION-CANDIDATES}")
   private @Nullable Verb verb;
@@ -109,7 +113,13 @@ public final class ClusterCommand implements CliCommand {
       throw CliException.usage(
           "'distric cluster %s' does not take --confirm; leave it out".formatted(verb));
     }
+    if (clock.hasOptions() && verb != Verb.confirmClock) {
+      throw CliException.usage(
+          "'distric cluster %s' does not take --dry-run, --yes or --force; leave them out"
+              .formatted(verb));
+    }
     return switch (verb) {
+      case confirmClock -> clock.run(terminal, output, node.client(), node.namespace() != null);
       case recover -> new Recovery(terminal, output).run(node.data(), acceptLoss);
       case nodes -> print(terminal, cluster().members());
       case status -> print(terminal, cluster().status());

@@ -2,6 +2,8 @@ package io.distric.verticle.cli.client;
 
 import io.distric.access.VisibleText;
 import io.distric.client.Client;
+import io.distric.client.Cluster;
+import io.distric.client.DistricException;
 import io.distric.verticle.cli.session.AnswerJson;
 import io.distric.verticle.cli.session.ItemList;
 import io.distric.verticle.cli.session.OutputOption;
@@ -12,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -73,7 +76,10 @@ record WhyReport(Terminal terminal, OutputOption output, Client client) {
                 .filter(it -> it.getInteger("attempt") > 0)
                 .sorted(Comparator.comparing(it -> String.valueOf(it.getString("started_at"))))
                 .toList());
+    Optional<String> late =
+        instance.getValue("completed_at") == null ? lateTimers() : Optional.empty();
     if (output.json()) {
+      late.ifPresent(text -> item.put("clock_notice", text));
       if (!faults.isEmpty()) {
         item.put(FAULTS, new JsonArray(faults));
       }
@@ -89,6 +95,7 @@ record WhyReport(Terminal terminal, OutputOption output, Client client) {
       terminal.print("it waits for " + instance.getString("waiting_for"));
     }
     printWaiting(terminal, new JsonArray(tasks));
+    late.ifPresent(terminal::print);
     for (JsonObject fault : faults) {
       terminal.print(
           "in the condition of '%s', %s"
@@ -97,6 +104,16 @@ record WhyReport(Terminal terminal, OutputOption output, Client client) {
     terminal.print("");
     new ItemList(STEP, "attempt", "assigned_worker", "started_at", "completed_at", "error")
         .print(terminal, output, attempts);
+  }
+
+  /** The report also works without a leader, and with a node of an older release. */
+  private Optional<String> lateTimers() {
+    try {
+      Cluster.EngineTime clock = client.cluster().clock();
+      return clock.notice().map(notice -> notice + "; " + clock.advice().orElse(""));
+    } catch (DistricException unknown) {
+      return Optional.empty();
+    }
   }
 
   static void printWaiting(Terminal terminal, JsonArray tasks) {

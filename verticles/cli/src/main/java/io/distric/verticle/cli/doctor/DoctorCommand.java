@@ -73,7 +73,7 @@ public final class DoctorCommand implements CliCommand {
           optional(client.cluster()::findings).ifPresent(collected::addOfCoordinator);
         } else if (!asked) {
           // One coordinator names the copies of all.
-          optional(client.cluster()::findings).ifPresent(collected::addOldCopies);
+          optional(client.cluster()::findings).ifPresent(collected::addOfWholeCluster);
         }
         asked = true;
         if (production) {

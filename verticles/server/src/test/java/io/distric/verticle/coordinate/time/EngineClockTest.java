@@ -1,4 +1,4 @@
-package io.distric.verticle.coordinate;
+package io.distric.verticle.coordinate.time;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -218,6 +218,49 @@ final class EngineClockTest {
     // then
     assertEquals(50, clock.millisUntil(START + 50));
     assertEquals(1, clock.millisUntil(START - 100));
+  }
+
+  @Test
+  void shouldEndTheWaitWhenAnOperatorConfirmsTheClock() {
+    // given
+    clock.restart(START - 40 * DAY, true);
+    ClockLag before = clock.lag();
+    run(60_000, true);
+
+    // when
+    clock.confirm(START);
+
+    // then
+    assertEquals(new ClockLag(40 * DAY / 1000, 200 * 60), before);
+    assertEquals(wall, clock.now());
+    assertEquals(ClockLag.NONE, clock.lag());
+  }
+
+  @Test
+  void shouldIgnoreAConfirmationOfAnotherTimeOrOfAContradictedClock() {
+    // given
+    clock.restart(START - 40 * DAY, true);
+
+    // when
+    clock.confirm(START - HOUR);
+    clock.confirm(START + HOUR);
+    wrong = true;
+    clock.confirm(START);
+
+    // then
+    assertEquals(START - 40 * DAY, clock.now());
+  }
+
+  @Test
+  void shouldNotRunBackwardsAfterAConfirmation() {
+    // given
+    clock.restart(START + DAY, true);
+
+    // when
+    clock.confirm(START);
+
+    // then
+    assertEquals(START + DAY, clock.now());
   }
 
   private void assertSpeed(long millis, long min, long max) {

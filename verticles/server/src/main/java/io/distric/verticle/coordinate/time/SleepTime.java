@@ -1,4 +1,4 @@
-package io.distric.verticle.coordinate;
+package io.distric.verticle.coordinate.time;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,7 +11,7 @@ import java.util.function.LongSupplier;
  * difference between the uptime, which includes suspension, and the monotonic clock. On other
  * systems the value is always 0.
  */
-final class SleepTime implements LongSupplier {
+public final class SleepTime implements LongSupplier {
 
   private static final Path UPTIME = Path.of("/proc/uptime");
   private static final double MILLIS_PER_SECOND = 1000;

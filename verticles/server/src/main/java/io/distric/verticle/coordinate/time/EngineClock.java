@@ -1,4 +1,4 @@
-package io.distric.verticle.coordinate;
+package io.distric.verticle.coordinate.time;
 
 import java.time.Instant;
 import java.time.InstantSource;
@@ -16,9 +16,10 @@ import org.slf4j.LoggerFactory;
  * <p>If the wall clock is less than a second ahead, engine time follows it at once. With any other
  * difference, it runs up to 10 % faster or slower until both agree. It jumps further only if the
  * wall clock has run steadily for some time, no task is running, and the clocks of other
- * coordinators agree, because a jump to a wrong time would end tasks and delete message ids.
+ * coordinators agree, because a jump to a wrong time would end tasks and delete message ids. An
+ * operator can confirm the wall clock instead of the wait.
  */
-final class EngineClock {
+public final class EngineClock {
 
   private static final Logger LOG = LoggerFactory.getLogger(EngineClock.class);
   private static final long MICROS_PER_MILLI = 1000;
@@ -43,6 +44,12 @@ final class EngineClock {
 
   /** For each day that the wall clock is ahead, it must run steadily for 5 minutes. */
   private static final long STEADY_PARTS = 24 * 60 / 5;
+
+  /** Operators are not told of smaller differences. */
+  private static final long TOLERANCE_MILLIS = TimeUnit.MINUTES.toMillis(1);
+
+  /** How long an operator can take to confirm a time. */
+  private static final long CONFIRMATION_MILLIS_MAX = TimeUnit.MINUTES.toMillis(15);
 
   private final InstantSource wall;
   private final LongSupplier nanos;
@@ -72,7 +79,7 @@ final class EngineClock {
    * @param suspendedMillis how long the machine has been suspended since it was started
    * @param wallIsWrong whether the wall clock differs too much from those of other coordinators
    */
-  EngineClock(
+  public EngineClock(
       InstantSource wall,
       LongSupplier nanos,
       LongSupplier suspendedMillis,
@@ -91,7 +98,7 @@ final class EngineClock {
    * @param stamp engine time of the last entry; 0: the log is empty
    * @param onlyMember whether the group has no other members, which could have led in between
    */
-  void restart(long stamp, boolean onlyMember) {
+  public void restart(long stamp, boolean onlyMember) {
     if (running) {
       micros = Math.max(unskipped(), stamp - skippedMillis) * MICROS_PER_MILLI;
       return;
@@ -111,7 +118,7 @@ final class EngineClock {
   }
 
   /** Engine time in milliseconds since the epoch. */
-  long now() {
+  public long now() {
     return unskipped() + skippedMillis;
   }
 
@@ -120,7 +127,7 @@ final class EngineClock {
    *
    * @return whether engine time has moved
    */
-  boolean setSkipped(long millis) {
+  public boolean setSkipped(long millis) {
     boolean moves = millis != skippedMillis;
     skippedMillis = millis;
     return moves;
@@ -143,7 +150,7 @@ final class EngineClock {
    *
    * @param mayJump whether engine time may jump forward: no task is running
    */
-  void checkWallClock(boolean mayJump) {
+  public void checkWallClock(boolean mayJump) {
     long jump = jump();
     if (Math.abs(jump) >= JUMP_MILLIS) {
       long before = lastSuspended;
@@ -154,6 +161,40 @@ final class EngineClock {
     }
     long ahead = wall.millis() - unskipped();
     if (mayJump && isTrusted(ahead)) {
+      jumpBy(ahead);
+    }
+  }
+
+  /** Returns how far engine time is behind the wall clock. */
+  public ClockLag lag() {
+    long ahead = wall.millis() - unskipped();
+    long wait = Math.max(0, steadyMillisMin(ahead) - steadyMillis());
+    return ahead < TOLERANCE_MILLIS
+        ? ClockLag.NONE
+        : new ClockLag(
+            TimeUnit.MILLISECONDS.toSeconds(ahead), TimeUnit.MILLISECONDS.toSeconds(wait));
+  }
+
+  /** Whether the wall clock fits the time that an operator confirms, and the other coordinators. */
+  public boolean agreesWith(long confirmed) {
+    long shown = wall.millis();
+    return confirmed <= shown + TOLERANCE_MILLIS
+        && confirmed >= shown - CONFIRMATION_MILLIS_MAX
+        && !wallIsWrong.getAsBoolean();
+  }
+
+  /** Jumps forward to the wall clock, if it {@link #agreesWith} a time. */
+  public void confirm(long confirmed) {
+    // A later check would add the time of a suspension for a second time.
+    checkWallClock(false);
+    long ahead = wall.millis() - unskipped();
+    if (agreesWith(confirmed)) {
+      jumpBy(ahead);
+    }
+  }
+
+  private void jumpBy(long ahead) {
+    if (ahead > 0) {
       LOG.info(
           "The clock for the time limits of workflows was behind the wall clock, and was set to {}."
               + " Time limits that have passed in the meantime take effect",
@@ -167,7 +208,7 @@ final class EngineClock {
    * if that is ahead and has run steadily: unlike time limits, schedules need not wait until no
    * task is running.
    */
-  long scheduleTime() {
+  public long scheduleTime() {
     long now = now();
     long ahead = wall.millis() + skippedMillis - now;
     return isTrusted(ahead) ? now + ahead : now;
@@ -178,11 +219,14 @@ final class EngineClock {
    * long enough, and agrees with those of other coordinators.
    */
   private boolean isTrusted(long ahead) {
-    long steady = TimeUnit.NANOSECONDS.toMillis(nanos.getAsLong() - steadySince);
     return ahead >= JUMP_MILLIS
-        && steady >= steadyMillisMin(ahead)
+        && steadyMillis() >= steadyMillisMin(ahead)
         && Math.abs(jump()) < JUMP_MILLIS
         && !wallIsWrong.getAsBoolean();
+  }
+
+  private long steadyMillis() {
+    return TimeUnit.NANOSECONDS.toMillis(nanos.getAsLong() - steadySince);
   }
 
   /** By how much the wall clock was set since the last check. */
@@ -191,17 +235,17 @@ final class EngineClock {
   }
 
   /** Wall-clock time in milliseconds since the epoch. */
-  long wallMillis() {
+  public long wallMillis() {
     return wall.millis();
   }
 
   /** Converts engine time to wall-clock time. */
-  long toWall(long time) {
+  public long toWall(long time) {
     return wall.millis() + time - now();
   }
 
   /** Milliseconds until an engine time, at least 1. */
-  long millisUntil(long time) {
+  public long millisUntil(long time) {
     return Math.max(1, time - now());
   }
 
@@ -215,8 +259,8 @@ final class EngineClock {
     if (ahead > 0) {
       LOG.warn(
           "The wall clock shows {}, but the last log entry is from {}. If the node was stopped for"
-              + " this long, no action is needed: in {} min, the time limits of workflows use the"
-              + " wall clock again. Otherwise correct the clock",
+              + " this long, the timers of workflows wait for {} min, or until you run 'distric"
+              + " cluster confirm-clock'. Otherwise correct the clock",
           wall.instant(),
           Instant.ofEpochMilli(stamp),
           TimeUnit.MILLISECONDS.toMinutes(steadyMillisMin(ahead)));

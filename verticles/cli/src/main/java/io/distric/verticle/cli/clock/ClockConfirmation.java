@@ -1,0 +1,108 @@
+package io.distric.verticle.cli.clock;
+
+import io.distric.client.Client;
+import io.distric.client.Cluster.EngineTime;
+import io.distric.client.model.Namespace;
+import io.distric.verticle.cli.session.AnswerJson;
+import io.distric.verticle.cli.session.ExitCode;
+import io.distric.verticle.cli.session.ItemList;
+import io.distric.verticle.cli.session.OutputOption;
+import io.distric.verticle.cli.session.Terminal;
+import io.vertx.core.json.JsonObject;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import picocli.CommandLine.Option;
+
+/** {@code distric cluster confirm-clock} and its options. */
+public final class ClockConfirmation {
+
+  @Option(names = "--dry-run", description = "For confirm-clock: only show what will expire.")
+  private boolean dryRun;
+
+  @Option(names = "--yes", description = "For confirm-clock: do not ask.")
+  private boolean yes;
+
+  @Option(
+      names = "--force",
+      description = "For confirm-clock: do not wait for running tasks, which can then time out.")
+  private boolean force;
+
+  /** Whether the user has given one of the options. */
+  public boolean hasOptions() {
+    return dryRun || yes || force;
+  }
+
+  /**
+   * Shows the previews, asks, and confirms. Returns the exit code.
+   *
+   * @param onlyOwn whether an admin of the cluster leaves out the other namespaces
+   */
+  public int run(Terminal terminal, OutputOption output, Client client, boolean onlyOwn)
+      throws IOException {
+    Map<String, Instant> late = new LinkedHashMap<>();
+    for (String name : namespaces(client, onlyOwn)) {
+      EngineTime preview = client.inNamespace(name).cluster().previewClock();
+      print(terminal, output, name, preview);
+      preview.notice().ifPresent(_ -> late.put(name, preview.time()));
+    }
+    if (late.isEmpty() || dryRun) {
+      return ExitCode.OK;
+    }
+    if (!yes && !agrees(terminal)) {
+      terminal.printError("the clock was not confirmed; answer 'yes', or add --yes");
+      return ExitCode.FAILED;
+    }
+    late.forEach(
+        (name, time) -> {
+          var _ = client.inNamespace(name).cluster().confirmClock(time, force);
+          if (!output.json() && !output.names()) {
+            terminal.print("Confirmed the clock of namespace '%s'.".formatted(name));
+          }
+        });
+    return ExitCode.OK;
+  }
+
+  private static List<String> namespaces(Client client, boolean onlyOwn) {
+    List<Namespace> all = onlyOwn ? List.of() : client.cluster().status().namespaces();
+    return all.isEmpty()
+        ? List.of(client.access().identity().namespace())
+        : all.stream().map(Namespace::name).toList();
+  }
+
+  private static void print(
+      Terminal terminal, OutputOption output, String name, EngineTime preview) {
+    JsonObject json = AnswerJson.of(preview);
+    if (output.json()) {
+      terminal.print(json.put("namespace", name).encode());
+    } else if (output.names()) {
+      preview.notice().ifPresent(_ -> terminal.print(name));
+    } else if (preview.notice().isEmpty()) {
+      terminal.print("The clock of namespace '%s' needs no confirmation.".formatted(name));
+    } else {
+      terminal.print(preview.notice().get());
+      terminal.print(
+          "The clock of the coordinator shows %s, and that of this machine %s. After a confirmation:"
+              .formatted(
+                  preview.time().truncatedTo(ChronoUnit.SECONDS),
+                  Instant.now().truncatedTo(ChronoUnit.SECONDS)));
+      new ItemList("count", "workflow_id", "effect")
+          .print(terminal, output, json.getJsonArray("expiring"));
+      terminal.print("Cooldowns end, and history beyond its retention is deleted.");
+    }
+  }
+
+  private static boolean agrees(Terminal terminal) throws IOException {
+    terminal.err().print("This cannot be undone. Is the clock right? [yes/no] ");
+    terminal.err().flush();
+    String answer =
+        new BufferedReader(new InputStreamReader(terminal.in(), StandardCharsets.UTF_8)).readLine();
+    return answer != null && answer.strip().matches("(?i)y|yes");
+  }
+}
