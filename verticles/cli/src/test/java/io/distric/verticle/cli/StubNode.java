@@ -20,6 +20,7 @@ final class StubNode implements AutoCloseable {
   private final Map<String, ProblemCode> problems = new ConcurrentHashMap<>();
   private final Vertx vertx = Vertx.vertx();
   private final HttpServer server;
+  private volatile boolean knowsNamespaces;
 
   StubNode() {
     server =
@@ -45,6 +46,12 @@ final class StubNode implements AutoCloseable {
     return this;
   }
 
+  /** Refuses a request in only one namespace. From then on, answers repeat their namespace. */
+  StubNode refusesIn(String namespace, String request, ProblemCode code) {
+    knowsNamespaces = true;
+    return refuses(namespace + " " + request, code);
+  }
+
   @Override
   public void close() {
     vertx.close().await();
@@ -57,7 +64,11 @@ final class StubNode implements AutoCloseable {
   private void answer(HttpServerRequest request, Buffer body) {
     String name = request.method() + " " + request.uri();
     seen.add(name + " " + request.getHeader("X-API-Key") + " " + body);
-    ProblemCode problem = problems.get(name);
+    String namespace = request.getHeader("Namespace");
+    if (knowsNamespaces && namespace != null) {
+      request.response().putHeader("Namespace", namespace);
+    }
+    ProblemCode problem = problems.getOrDefault(namespace + " " + name, problems.get(name));
     if (problem != null) {
       request
           .response()

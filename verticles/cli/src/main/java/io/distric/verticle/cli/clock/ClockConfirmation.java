@@ -2,6 +2,7 @@ package io.distric.verticle.cli.clock;
 
 import io.distric.client.Client;
 import io.distric.client.Cluster.EngineTime;
+import io.distric.client.ProblemException;
 import io.distric.client.model.Namespace;
 import io.distric.verticle.cli.session.AnswerJson;
 import io.distric.verticle.cli.session.ExitCode;
@@ -15,9 +16,12 @@ import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.function.Consumer;
 import picocli.CommandLine.Option;
 
 /** {@code distric cluster confirm-clock} and its options. */
@@ -46,27 +50,54 @@ public final class ClockConfirmation {
    */
   public int run(Terminal terminal, OutputOption output, Client client, boolean onlyOwn)
       throws IOException {
+    List<String> names = namespaces(client, onlyOwn);
+    Refusals refusals = new Refusals(terminal);
     Map<String, Instant> late = new LinkedHashMap<>();
-    for (String name : namespaces(client, onlyOwn)) {
-      EngineTime preview = client.inNamespace(name).cluster().previewClock();
-      print(terminal, output, name, preview);
-      preview.notice().ifPresent(_ -> late.put(name, preview.time()));
-    }
+    refusals.tryEach(
+        names,
+        name -> {
+          EngineTime preview = client.inNamespace(name).cluster().previewClock();
+          print(terminal, output, name, preview);
+          preview.notice().ifPresent(_ -> late.put(name, preview.time()));
+        });
     if (late.isEmpty() || dryRun) {
-      return ExitCode.OK;
+      return refusals.exitCode;
     }
     if (!yes && !agrees(terminal)) {
       terminal.printError("the clock was not confirmed; answer 'yes', or add --yes");
       return ExitCode.FAILED;
     }
-    late.forEach(
-        (name, time) -> {
+    refusals.tryEach(
+        late.keySet(),
+        name -> {
+          Instant time = Objects.requireNonNull(late.get(name));
           var _ = client.inNamespace(name).cluster().confirmClock(time, force);
           if (!output.json() && !output.names()) {
             terminal.print("Confirmed the clock of namespace '%s'.".formatted(name));
           }
         });
-    return ExitCode.OK;
+    return refusals.exitCode;
+  }
+
+  /** Reports the namespaces that refuse a request, so that they do not keep the others waiting. */
+  private static final class Refusals {
+    private final Terminal terminal;
+    private int exitCode = ExitCode.OK;
+
+    Refusals(Terminal terminal) {
+      this.terminal = terminal;
+    }
+
+    void tryEach(Collection<String> names, Consumer<String> request) {
+      for (String name : names) {
+        try {
+          request.accept(name);
+        } catch (ProblemException refused) {
+          terminal.printError("namespace '%s': %s".formatted(name, refused.getMessage()));
+          exitCode = ExitCode.ofStatus(refused.status());
+        }
+      }
+    }
   }
 
   private static List<String> namespaces(Client client, boolean onlyOwn) {
@@ -94,7 +125,10 @@ public final class ClockConfirmation {
                   Instant.now().truncatedTo(ChronoUnit.SECONDS)));
       new ItemList("count", "workflow_id", "effect")
           .print(terminal, output, json.getJsonArray("expiring"));
-      terminal.print("Cooldowns end, and history beyond its retention is deleted.");
+      terminal.print(
+          "Cooldowns end. Finished instances, events, stored messages and notes about refused"
+              + " records are deleted if they are beyond their retention.");
+      terminal.print("The jump also applies to work that arrives before you confirm.");
     }
   }
 
