@@ -5,6 +5,7 @@ import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.expand.ReadPaths;
 import io.distric.dsl.expand.WorkflowConstants;
+import io.distric.dsl.task.SchedulingOptions;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
@@ -57,7 +58,16 @@ public final class StepReads {
 
   /** Returns whether an expression of a workflow reads the message. */
   public static boolean readsMessage(Workflow workflow) {
-    return WorkflowConstants.expressions(workflow).stream()
+    return anyReadsMessage(WorkflowConstants.expressions(workflow).stream());
+  }
+
+  /** Returns whether a scheduling option of a workflow reads the message. */
+  public static boolean schedulesByMessage(Workflow workflow) {
+    return anyReadsMessage(SchedulingOptions.computed(workflow).stream().map(Expr.Entry::value));
+  }
+
+  private static boolean anyReadsMessage(Stream<Expr> expressions) {
+    return expressions
         .flatMap(expression -> ReadPaths.of(expression).stream())
         .anyMatch(path -> path.head().equals(WorkflowPlan.MESSAGE));
   }

@@ -125,6 +125,21 @@ final class OldPlansTest {
   }
 
   @Test
+  void shouldRefuseAMoveToALabelFromAMessageThatWasNotKept() {
+    // given
+    FleetRig fleet = new FleetRig("workflow main { wait hold: 1m  task a: t after hold }", 10);
+    UUID id = start(fleet, "new", Options.NONE);
+    var next = fleet.starts.world.nextVersion("workflow main { %s }".formatted(OF_MESSAGE));
+
+    // when
+    var outcome = fleet.apply(new Command.MoveInstance(id, 2, next)).outcomes().getFirst();
+
+    // then
+    assertEquals(1, fleet.starts.open(id).version());
+    assertTrue(outcome.toString().contains("reads the message"), outcome::toString);
+  }
+
+  @Test
   void shouldNotIgnoreALimitThatAMoveAdds() {
     // given
     FleetRig fleet = withLabel("message.id");

@@ -25,6 +25,7 @@ import io.distric.workflow.state.DeadLetters;
 import io.distric.workflow.state.DefinitionTable;
 import io.distric.workflow.state.EngineState;
 import io.distric.workflow.state.OpenInstances;
+import io.distric.workflow.state.PlanAge;
 import io.distric.workflow.state.instance.InstanceHeader;
 import io.distric.workflow.state.instance.InstanceState;
 import io.distric.workflow.state.instance.Phase;
@@ -91,15 +92,23 @@ final class SafeMoves {
   }
 
   /** A plan with a child step keeps the message, also if no workflow reads it. */
-  private static boolean readsMessage(Decision decision, Move move) {
+  private boolean readsMessage(Decision decision, Move move) {
     InstanceHeader header = move.instance().header;
     if (!move.plan().readsMessage || header.message != null) {
       return move.plan().readsMessage;
     }
+    // An instance with an old plan ignores the labels whose values it lacks.
+    DefinitionTable.Use use = state.definitions.get(header.plan.workflow, header.plan.version);
+    boolean computesOptions =
+        state.has(EngineFeature.RENEWED_PLANS)
+            && (use == null || !use.at(PlanAge.of(header.fields)).hasOldPlan);
     TaggedFields fields = header.fields.with(move.children());
     return Stream.concat(
             Stream.of(move.plan()), decision.context().definitions().allChildren(fields))
-        .anyMatch(each -> StepReads.readsMessage(each.source));
+        .anyMatch(
+            each ->
+                StepReads.readsMessage(each.source)
+                    || (computesOptions && StepReads.schedulesByMessage(each.source)));
   }
 
   private Verdict verdict(Decision decision, MovedFamily family, Requester sender) {
