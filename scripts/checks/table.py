@@ -68,6 +68,7 @@ NAMESPACES = " ".join(
     f"qa/faults/*/{name}IT.java" for name in ("NamespaceCreation", "PlacementFaults", "Sites")
 )
 CLUSTER_FAULTS = "qa/faults/*/ClusterFaultsIT.java"
+SITES = "qa/faults/*/LostSiteIT.java"
 UPGRADE = "qa/faults/*/UpgradeIT.java"
 PROXY = "qa/faults/*/WorkersBehindNginxTest.java"
 # Two cores give a node one event loop. With more, the messages of these tests cross threads.
@@ -179,10 +180,12 @@ SHARDS = [
              f"rule-dsl {CORE} verticles,verticles/server,verticles/cli"),
 
     java("crashes", "faults",
-         "qa/faults " + without(f"{NAMESPACES} {PROCESSES} {CLUSTER_FAULTS} {UPGRADE} {PROXY}"),
+         "qa/faults "
+         + without(f"{NAMESPACES} {PROCESSES} {CLUSTER_FAULTS} {SITES} {UPGRADE} {PROXY}"),
          FULL, NODE, "linux"),
     java("namespace-faults", "faults", NAMESPACES, FULL, NODE, "linux"),
     java("members", "faults", PROCESSES, FULL, NODE, "linux"),
+    java("sites", "faults", SITES, FULL, NODE, "linux"),
     java("mistakes", "faults", CLUSTER_FAULTS, FULL, NODE, "linux"),
     faults("network", "SILENCE,DEAFNESS,PACKET_LOSS,CERTIFICATES"),
     faults("clocks", "CLOCK_AHEAD,CLOCK_BEHIND", "faketime"),

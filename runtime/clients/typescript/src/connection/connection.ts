@@ -34,6 +34,8 @@ export interface Listener {
   greeting(): Hello;
   received(connection: Connection, message: CoordinatorMessage): void;
   broken(connection: Connection): void;
+  /** Whether a recovery has replaced the cluster with this id. */
+  isReplaced(cluster: string): boolean;
   log(level: "info" | "warn", text: string): void;
 }
 
@@ -50,6 +52,8 @@ export class Connection {
   denial: { since: number; last: number; reason: string } | undefined;
   /** The addresses to which the coordinator refers, if it does not hold the namespace. */
   holders: string[] = [];
+  /** The cluster ids that the last Welcome has named as replaced. They outlast the stream. */
+  replaces: string[] = [];
   /** When the last message arrived, and when the first Welcome of the present stream did. */
   heardAt = 0;
   welcomedAt = 0;
@@ -131,7 +135,19 @@ export class Connection {
     this.#listener.broken(this);
   }
 
+  /** Breaks the stream if a recovery has replaced the cluster of a Welcome. Returns whether it has. */
+  leaveIfReplaced(welcome = this.welcome): boolean {
+    if (!welcome || !this.#listener.isReplaced(welcome.cluster)) return false;
+    const reason = `a recovery has replaced its cluster ${welcome.cluster}; stop this coordinator`;
+    this.#broken(grpc.status.FAILED_PRECONDITION, reason);
+    return true;
+  }
+
   #received(message: CoordinatorMessage): void {
+    if (message.welcome) {
+      this.replaces = message.welcome.replaces;
+      if (this.leaveIfReplaced(message.welcome)) return;
+    }
     this.heardAt = now();
     if (message.welcome && !this.welcome) {
       this.coordinator = message.welcome.coordinator;

@@ -508,6 +508,15 @@ export const descriptor: object = {
         "liveLogs": {
          "type": "bool",
          "id": 8
+        },
+        "cluster": {
+         "type": "string",
+         "id": 9
+        },
+        "replaces": {
+         "rule": "repeated",
+         "type": "string",
+         "id": 10
         }
        }
       },

@@ -108,6 +108,8 @@ export interface Welcome {
   coordinators: Record<string, string>;
   resultBytesMax: number;
   liveLogs: boolean;
+  cluster: string;
+  replaces: string[];
 }
 
 export interface Assignments {

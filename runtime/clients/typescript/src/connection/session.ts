@@ -49,6 +49,7 @@ export class Session implements Listener {
   readonly #timer = setInterval(this.#tick.bind(this), TICK_MILLIS);
   #leaseMillis = 10_000;
   #heartbeatAt = 0;
+  #replaced = "";
   #stoppedAt = Infinity;
 
   constructor(data: ThreadData, post: (message: ToTasks) => void) {
@@ -107,6 +108,10 @@ export class Session implements Listener {
     this.#liveLogs.broken(connection);
   }
 
+  isReplaced(cluster: string): boolean {
+    return this.#cluster.connections.some(({ replaces }) => replaces.includes(cluster));
+  }
+
   log(level: "info" | "warn", text: string): void {
     this.#post({ kind: "log", level, text });
   }
@@ -146,7 +151,18 @@ export class Session implements Listener {
     this.#leaseMillis = welcome.leaseMillis || this.#leaseMillis;
     this.#attempts.resultBytesMax = welcome.resultBytesMax;
     this.#cluster.welcomed(connection, welcome);
+    this.#chooseCluster();
     this.#outbox.send();
+  }
+
+  /** Leaves the clusters that a recovery has replaced. The next leaders can have lower terms. */
+  #chooseCluster(): void {
+    const { connections } = this.#cluster;
+    const replaced = [...new Set(connections.flatMap(({ replaces }) => replaces))].sort().join();
+    if (replaced === this.#replaced) return;
+    this.#replaced = replaced;
+    for (const connection of connections) connection.leaveIfReplaced();
+    for (const partition of this.#partitions.values()) partition.term = 0;
   }
 
   #assigned(assignments: Assignments): void {

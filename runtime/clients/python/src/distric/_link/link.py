@@ -39,6 +39,7 @@ class Link:
         self._heartbeat_due = 0.0
         self._grace_end = math.inf
         self._signalled = False
+        self._replaced: set[str] = set()
         self._coordinators = Coordinators(
             self._settings.coordinators, lambda address: Stream(address, self._settings, self)
         )
@@ -88,10 +89,14 @@ class Link:
     def broken(self, stream: Stream) -> None:
         self._attempts.reports.broken(stream, time.monotonic())
 
+    def is_replaced(self, cluster: str) -> bool:
+        return any(cluster in it.replaces for it in self._coordinators.streams.values())
+
     def received(self, stream: Stream, message: protocol.CoordinatorMessage) -> None:
         match message.WhichOneof("content"):
             case "welcome":
                 self._coordinators.welcomed(stream, message.welcome)
+                self._choose_cluster()
             case "assignments":
                 if self._attempts.assign(message.assignments):
                     self._coordinators.assigned(stream, message.assignments.partition)
@@ -131,6 +136,12 @@ class Link:
             if self._signalled:
                 self._grace_end = min(self._grace_end, time.monotonic())
             self._signalled = True
+
+    def _choose_cluster(self) -> None:
+        replaced = {it for stream in self._coordinators.streams.values() for it in stream.replaces}
+        if replaced != self._replaced:
+            self._replaced = replaced
+            self._attempts.forget_terms()
 
     def _drain(self) -> None:
         if not self._attempts.draining:

@@ -267,7 +267,7 @@ class CoordinatorMessage(_message.Message):
     def __init__(self, welcome: _Optional[_Union[Welcome, _Mapping]] = ..., assignments: _Optional[_Union[Assignments, _Mapping]] = ..., acknowledgement: _Optional[_Union[Acknowledgement, _Mapping]] = ..., scale: _Optional[_Union[Scale, _Mapping]] = ..., check_secrets: _Optional[_Union[CheckSecrets, _Mapping]] = ...) -> None: ...
 
 class Welcome(_message.Message):
-    __slots__ = ("protocol", "coordinator", "partitions", "leads", "lease_millis", "coordinators", "result_bytes_max", "live_logs")
+    __slots__ = ("protocol", "coordinator", "partitions", "leads", "lease_millis", "coordinators", "result_bytes_max", "live_logs", "cluster", "replaces")
     class CoordinatorsEntry(_message.Message):
         __slots__ = ("key", "value")
         KEY_FIELD_NUMBER: _ClassVar[int]
@@ -283,6 +283,8 @@ class Welcome(_message.Message):
     COORDINATORS_FIELD_NUMBER: _ClassVar[int]
     RESULT_BYTES_MAX_FIELD_NUMBER: _ClassVar[int]
     LIVE_LOGS_FIELD_NUMBER: _ClassVar[int]
+    CLUSTER_FIELD_NUMBER: _ClassVar[int]
+    REPLACES_FIELD_NUMBER: _ClassVar[int]
     protocol: int
     coordinator: str
     partitions: int
@@ -291,7 +293,9 @@ class Welcome(_message.Message):
     coordinators: _containers.ScalarMap[str, str]
     result_bytes_max: int
     live_logs: bool
-    def __init__(self, protocol: _Optional[int] = ..., coordinator: _Optional[str] = ..., partitions: _Optional[int] = ..., leads: _Optional[_Iterable[int]] = ..., lease_millis: _Optional[int] = ..., coordinators: _Optional[_Mapping[str, str]] = ..., result_bytes_max: _Optional[int] = ..., live_logs: _Optional[bool] = ...) -> None: ...
+    cluster: str
+    replaces: _containers.RepeatedScalarFieldContainer[str]
+    def __init__(self, protocol: _Optional[int] = ..., coordinator: _Optional[str] = ..., partitions: _Optional[int] = ..., leads: _Optional[_Iterable[int]] = ..., lease_millis: _Optional[int] = ..., coordinators: _Optional[_Mapping[str, str]] = ..., result_bytes_max: _Optional[int] = ..., live_logs: _Optional[bool] = ..., cluster: _Optional[str] = ..., replaces: _Optional[_Iterable[str]] = ...) -> None: ...
 
 class Assignments(_message.Message):
     __slots__ = ("partition", "term", "complete", "start", "cancel", "awaited")

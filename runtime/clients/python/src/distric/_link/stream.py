@@ -39,6 +39,9 @@ class Listener(Protocol):
     def broken(self, stream: "Stream") -> None:
         """Handles the end of a stream, also of one that had no Welcome."""
 
+    def is_replaced(self, cluster: str) -> bool:
+        """Returns whether a recovery has replaced the cluster with this id."""
+
     def notice(self, level: int, text: str) -> None:
         """Writes a line to the log."""
 
@@ -58,6 +61,9 @@ class Stream:
         self.denial: tuple[float, str] | None = None
         #: The addresses to which the coordinator refers, if it does not hold the namespace.
         self.holders: list[str] = []
+        #: The cluster ids that the last Welcome has named as replaced. They outlast the stream.
+        self.replaces: list[str] = []
+        self._cluster = ""
         #: Counts the connections. Messages that were sent over an earlier one may be lost.
         self.generation = 0
         self.heard_at = self.welcomed_at = time.monotonic()
@@ -75,7 +81,11 @@ class Stream:
         return not self._queue.empty()
 
     def leads(self, partition: int) -> bool:
-        return self.welcome is not None and partition in self.welcome.leads
+        return (
+            self.welcome is not None
+            and partition in self.welcome.leads
+            and not self._listener.is_replaced(self._cluster)
+        )
 
     def send(self, message: protocol.WorkerMessage) -> None:
         """Sends a message, unless there is no connection."""
@@ -165,6 +175,11 @@ class Stream:
                     return self._deny(
                         f"it has not confirmed the namespace '{namespace}'; upgrade the node"
                     )
+                if message.HasField("welcome"):
+                    self._cluster = message.welcome.cluster
+                    self.replaces = list(message.welcome.replaces)
+                if self._listener.is_replaced(self._cluster):
+                    return f"a recovery has replaced its cluster {self._cluster}; stop this node"
                 self._received(message)
         finally:
             writing.cancel()

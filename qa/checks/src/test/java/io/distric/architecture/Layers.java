@@ -52,7 +52,7 @@ record Layers(String parent, List<Set<String>> layers) {
             Set.of("majority", "rows"),
             Set.of("data", "http", "reach"),
             Set.of("coordinate", "evaluate", "execute", "gossip", "link"),
-            Set.of("process"),
+            Set.of("lineage", "process"),
             Set.of("refusal", "vertx"),
             Set.of("node")));
   }

@@ -111,6 +111,7 @@ public final class RecoveredFolder {
    */
   public String separate() throws IOException {
     try (FileChannel _ = RestoredFolder.lock(data)) {
+      new LineageFiles(data).requireNoStop();
       check();
       // The namespaces come first: the node could start without them once its own logs are changed.
       for (Path namespace : namespaces()) {
@@ -120,8 +121,11 @@ public final class RecoveredFolder {
       // If the logs have another cluster id, an interrupted call has already changed the identity.
       if (SoleMember.fits(member(cluster))) {
         next = UUID.randomUUID().toString();
+        writeLineage(next);
         writeIdentity(next);
       }
+      // With these addresses, a copy for a drill would gossip with the real cluster.
+      Files.deleteIfExists(data.resolve("members"));
       SoleMember.adopt(member(next));
       SoleMember.removeOthers(member(next));
       for (String changed : List.of("raft", IdentityFile.NAME, "lock")) {
@@ -173,6 +177,14 @@ public final class RecoveredFolder {
 
   private LocalMember member(String clusterId) {
     return new LocalMember(data.resolve("raft"), clusterId, node, LocalMember.Start.ALONE, null);
+  }
+
+  private void writeLineage(String next) throws IOException {
+    LineageFiles files = new LineageFiles(data);
+    List<String> replaced = new ArrayList<>(files.predecessors(cluster));
+    replaced.addFirst(cluster);
+    files.setPredecessors(next, replaced);
+    RestoredFolder.copyOwner(data, data.resolve(LineageFiles.LINEAGE));
   }
 
   private void writeIdentity(String clusterId) throws IOException {

@@ -41,6 +41,9 @@ public final class Addresses {
    */
   public static final String ISOLATED = "distric.isolated";
 
+  /** Tells the worker that it works for another cluster, whose leaders can have lower terms. */
+  public static final String CLUSTER_CHANGED = "distric.cluster-changed";
+
   /**
    * Publishes the number of a partition if this node's worker has heard nothing from its leader for
    * the length of a lease. The worker then returns the exclusive tasks of the partition.

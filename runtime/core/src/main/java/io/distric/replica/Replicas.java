@@ -255,6 +255,13 @@ public final class Replicas implements AutoCloseable {
     return List.copyOf(groups.values());
   }
 
+  /** Returns the index of the last entry of each log; 0 for one that does not run. */
+  public Map<String, Long> lastEntries() {
+    Map<String, Long> last = new LinkedHashMap<>();
+    groups.forEach((name, group) -> last.put(name, Math.max(0, group.lastEntry())));
+    return last;
+  }
+
   /** Lets the logs of a new cluster accept entries. Called when enough members have joined. */
   public void acceptEntries() {
     accepting.set(true);

@@ -42,6 +42,25 @@ public final class SoleMember {
     return entries;
   }
 
+  /** Returns the node ids of the last members of a closed log; none if they are not stored. */
+  public static List<String> lastMembers(Path dir, String log) throws IOException {
+    Path folder = GroupFolders.stored(dir).get(log);
+    return folder == null
+        ? List.of()
+        : peers(MetadataCheck.membersFile(folder))
+            .map(peer -> peer.getId().toStringUtf8())
+            .toList();
+  }
+
+  private static Stream<RaftPeerProto> peers(Path file) throws IOException {
+    if (!Files.exists(file)) {
+      return Stream.empty();
+    }
+    RaftConfigurationProto members =
+        LogEntryProto.parseFrom(Files.readAllBytes(file)).getConfigurationEntry();
+    return Stream.concat(members.getPeersList().stream(), members.getOldPeersList().stream());
+  }
+
   /**
    * Whether the logs have the ids of the member's cluster. Otherwise, {@link #adopt} must follow.
    */
@@ -110,16 +129,10 @@ public final class SoleMember {
 
   /** Returns the node with the address by which other members have reached it. */
   private static RaftPeerProto find(String log, Path file, String node) throws IOException {
-    if (Files.exists(file)) {
-      RaftConfigurationProto members =
-          LogEntryProto.parseFrom(Files.readAllBytes(file)).getConfigurationEntry();
-      Optional<RaftPeerProto> found =
-          Stream.concat(members.getPeersList().stream(), members.getOldPeersList().stream())
-              .filter(peer -> peer.getId().toStringUtf8().equals(node))
-              .findFirst();
-      if (found.isPresent()) {
-        return found.get();
-      }
+    Optional<RaftPeerProto> found =
+        peers(file).filter(peer -> peer.getId().toStringUtf8().equals(node)).findFirst();
+    if (found.isPresent()) {
+      return found.get();
     }
     throw new IOException(
         ("the data of node '%s' is old or incomplete: the node is not among the last members of"

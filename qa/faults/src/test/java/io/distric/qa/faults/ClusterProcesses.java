@@ -70,7 +70,7 @@ final class ClusterProcesses implements AutoCloseable {
     this.releaseOptions = agents.isEmpty() ? cacheOptions(dir) : agents;
     this.certificates =
         faults.contains(ClusterFault.CERTIFICATES)
-            ? NodeCertificates.create(dir.resolve("certificates"), size)
+            ? NodeCertificates.create(dir.resolve("certificates"), size + 1)
             : null;
     this.jars = new ArrayList<>(Collections.nCopies(size + 1, FIRST_JAR));
     this.nodes = new NodeLaunch(dir, shape);
@@ -363,7 +363,12 @@ final class ClusterProcesses implements AutoCloseable {
   private Process launchWorker(String name) throws IOException {
     List<String> arguments = jvmOptions(FIRST_JAR);
     arguments.add("worker");
-    return nodes.process(name, links.directHosts(), arguments, nodes.worker(name)).start();
+    ProcessBuilder process =
+        nodes.process(name, links.directHosts(), arguments, nodes.worker(name));
+    if (certificates != null) {
+      process.environment().putAll(certificates.environment(size()));
+    }
+    return process.start();
   }
 
   private List<String> jvmOptions(String jar) {

@@ -87,9 +87,12 @@ final class ClusterMembersTest {
     assertEquals(0, cli("cluster", "recover", "--accept-loss", "--data", data));
     var _ = cluster.startAloneLater(2);
 
-    // then: it accepts nothing while its former cluster runs
+    // then: its former cluster accepts nothing
     LocalCluster.await(
-        "refusal", () -> health(2).contains("lists this node in cluster.coordinators"));
+        "refusal",
+        () ->
+            health(0).contains("answers as its successor")
+                && health(1).contains("answers as its successor"));
     cluster.stop(0);
     cluster.stop(1);
     assertEquals("completed", status(cluster.node(2), whileAlone));

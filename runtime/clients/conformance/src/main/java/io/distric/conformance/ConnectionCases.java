@@ -5,6 +5,8 @@ import io.distric.grpc.v1.Hello;
 import io.distric.grpc.v1.Parameter;
 import io.distric.grpc.v1.Signature;
 import io.distric.grpc.v1.TaskType;
+import io.distric.grpc.v1.Welcome;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -27,6 +29,7 @@ final class ConnectionCases {
               ConnectionCases::oneWay),
           new Case("delay", "tasks run once over slow connections", ConnectionCases::delay),
           new Case("not-ready", "a temporary refusal is retried", ConnectionCases::notReady),
+          new Case("successor", "a replaced cluster starts no task", ConnectionCases::successor),
           new Case(
               "unknown-message",
               "a message of an unknown kind is ignored",
@@ -34,6 +37,8 @@ final class ConnectionCases {
 
   private static final Duration DELAY = Duration.ofMillis(250);
   private static final int REFUSALS = 6;
+  private static final Duration MARGIN = Duration.ofSeconds(1);
+  private static final int TERMS_AHEAD = 100;
 
   private ConnectionCases() {}
 
@@ -145,6 +150,44 @@ final class ConnectionCases {
     trial.proxy().wires().forEach(Wire::cut);
     trial.await("the worker keeps trying", () -> trial.proxy().refusals() >= REFUSALS);
     trial.proxy().repair();
+    trial.expectWorking();
+  }
+
+  private static void successor(Trial trial) {
+    Run run = trial.start(Workflow.WAIT, 0);
+    Order old = run.order();
+    ReportCases.expectOneRun(run);
+    Order ahead = old.withTerm(old.term() + TERMS_AHEAD);
+    ahead.awaitHandled();
+    int next = (old.leader() + 1) % trial.proxy().wires().size();
+    trial
+        .proxy()
+        .alter(
+            (coordinator, message) -> {
+              if (coordinator == next && message.hasWelcome()) {
+                Welcome.Builder welcome = message.getWelcomeBuilder();
+                welcome
+                    .addReplaces(welcome.getCluster())
+                    .setCluster("next")
+                    .addLeads(old.partition());
+              }
+            });
+    trial.await(
+        "a coordinator answers as the successor",
+        () -> trial.proxy().streams().stream().anyMatch(it -> it.welcome().getReplacesCount() > 0));
+    // The worker ignores this task if it remembers the higher term.
+    new Order(trial, next, old.partition(), old.term(), old.assignment()).awaitHandled();
+    trial.proxy().wires().get(next).close();
+    Path marks = trial.lane().newFile();
+    Order refused = ahead.forOtherTask(marks, 0);
+    Expect.during(
+        MARGIN,
+        () -> {
+          refused.send();
+          Expect.that(marks.toFile().length() == 0, "no task of the replaced cluster", "a start");
+        });
+    trial.proxy().repair();
+    trial.awaitConnected();
     trial.expectWorking();
   }
 

@@ -23,6 +23,7 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
@@ -74,6 +75,11 @@ final class Link {
   private List<String> referrals = List.of();
   private boolean needed = true;
 
+  /** The last Welcome from this address. It outlasts the stream. */
+  private Welcome lastWelcome = Welcome.getDefaultInstance();
+
+  private Set<String> replaced = Set.of();
+
   Link(
       String address,
       Credentials credentials,
@@ -103,6 +109,30 @@ final class Link {
   /** The last message of the coordinator about itself; empty without a connection. */
   Welcome welcome() {
     return welcome;
+  }
+
+  /** The cluster ids that the last answer from this address has named as replaced. */
+  List<String> replaces() {
+    return lastWelcome.getReplacesList();
+  }
+
+  /** Ends this stream and further ones if the coordinator belongs to one of these clusters. */
+  void refuse(Set<String> clusters) {
+    replaced = clusters;
+    if (isConnected() && isReplaced()) {
+      endAsReplaced();
+    }
+  }
+
+  private boolean isReplaced() {
+    return replaced.contains(lastWelcome.getCluster());
+  }
+
+  private void endAsReplaced() {
+    broken(
+        Status.FAILED_PRECONDITION.withDescription(
+            "a recovery has replaced its cluster %s; stop this coordinator"
+                .formatted(lastWelcome.getCluster())));
   }
 
   /** Is replaced each time that a stream ends. */
@@ -198,6 +228,11 @@ final class Link {
   private void received(CoordinatorMessage message) {
     activeAt = System.nanoTime();
     if (message.hasWelcome()) {
+      lastWelcome = message.getWelcome();
+      if (isReplaced()) {
+        endAsReplaced();
+        return;
+      }
       if (!isConnected()) {
         usage.welcomed(activeAt);
         Level level = keepsBreaking() && problem.isEmpty() ? Level.DEBUG : Level.INFO;

@@ -65,6 +65,7 @@ final class Session {
   private long leaseNanos = TimeUnit.SECONDS.toNanos(10);
   private long heartbeatAt = System.nanoTime();
   private boolean flushPlanned;
+  private Set<String> replaced = Set.of();
 
   Session(Settings settings, Map<String, Offer<?>> offers) {
     this.settings = settings;
@@ -114,6 +115,7 @@ final class Session {
       return;
     }
     coordinators.follow();
+    chooseCluster();
     coordinators.links().forEach(link -> link.check(() -> slots.hello(true, attempts::stuck)));
     if (System.nanoTime() - heartbeatAt >= HEARTBEAT_NANOS) {
       heartbeat();
@@ -180,7 +182,19 @@ final class Session {
     }
   }
 
+  /** Leaves the clusters that a recovery has replaced. The next leaders can have lower terms. */
+  private void chooseCluster() {
+    Set<String> named = new HashSet<>();
+    coordinators.links().forEach(link -> named.addAll(link.replaces()));
+    coordinators.links().forEach(link -> link.refuse(named));
+    if (!named.equals(replaced)) {
+      replaced = named;
+      partitions.values().forEach(Partition::forgetTerm);
+    }
+  }
+
   private void welcomed(Link link, Welcome welcome) {
+    chooseCluster();
     leaseNanos = TimeUnit.MILLISECONDS.toNanos(welcome.getLeaseMillis());
     List<Integer> before = led.put(link.address(), welcome.getLeadsList());
     for (int number : welcome.getLeadsList()) {

@@ -89,6 +89,9 @@ public final class Cluster {
     this.config = config;
     this.folder = folder;
     this.host = null;
+    if (folder.hasLogs()) {
+      folder.lineage().belongTo(folder.identity().clusterId());
+    }
     this.bus = loops.vertx().eventBus();
     this.tls = NodeTls.open(config).orElse(null);
     this.member =
@@ -178,6 +181,8 @@ public final class Cluster {
     if (host == null && start == LocalMember.Start.JOIN && !member.hadLogs()) {
       folder.markNew(true);
     }
+    String id = folder.identity().clusterId();
+    folder.lineage().belongTo(id);
     Replicas replicas =
         partitions.openLogs(
             folder,
@@ -188,12 +193,18 @@ public final class Cluster {
             tls,
             others,
             host == null ? null : host.logs);
+    replicas.refuseWhile(host == null ? folder.lineage()::refusal : () -> host.refusal(id));
     logs = replicas;
     member.use(replicas, partitions);
     if (config.cluster().enabled()) {
       missingEvents.start(partitions, jobs);
     }
     return replicas;
+  }
+
+  /** Returns why a recovery keeps the namespace with an id from running; empty if none does. */
+  public String refusal(String namespace) {
+    return folder.lineage().refusal(namespace);
   }
 
   /**
@@ -216,9 +227,9 @@ public final class Cluster {
       tls.register(registry, InstantSource.system());
       tls.followRenewals(jobs);
     }
-    if (host == null && config.cluster().addresses().size() <= 1) {
-      // The configuration lists no other coordinators, but theirs can list this node.
-      OtherCluster other = new OtherCluster(folder, link);
+    if (host == null) {
+      folder.lineage().reportNamespaces(() -> catalog.access().state().namespaceList().replaced());
+      OtherCluster other = new OtherCluster(folder, config.cluster().addresses().size() <= 1);
       replicas.refuseWhile(other::conflict);
       health.register("other-cluster", other::health);
     }

@@ -10,6 +10,7 @@ import io.distric.replica.Replicas;
 import io.distric.replica.SupervisedGroup;
 import io.distric.verticle.data.DataFolder;
 import io.distric.verticle.data.Partitions;
+import io.distric.verticle.lineage.Lineage;
 import io.distric.verticle.link.Contacts;
 import io.distric.verticle.link.Hosting;
 import io.distric.verticle.link.LocalCoordinator;
@@ -229,7 +230,7 @@ final class ClusterMember implements LocalCoordinator {
         engineLevelMax,
         System.currentTimeMillis(),
         pausedWorkers(),
-        open == null ? Map.of() : lastEntries(open),
+        open == null ? Map.of() : open.lastEntries(),
         resources.sample(),
         replicaReport(),
         startup(),
@@ -251,12 +252,9 @@ final class ClusterMember implements LocalCoordinator {
         : settings.report(all.replicas(open), open.recentFault());
   }
 
-  private static Map<String, Long> lastEntries(Replicas open) {
-    Map<String, Long> last = new TreeMap<>();
-    for (SupervisedGroup group : open.groups()) {
-      last.put(group.name(), Math.max(0, group.lastEntry()));
-    }
-    return last;
+  @Override
+  public Lineage lineage() {
+    return folder.lineage();
   }
 
   /** CPU and memory of this coordinator. */

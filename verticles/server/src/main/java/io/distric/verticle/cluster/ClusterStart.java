@@ -42,7 +42,7 @@ final class ClusterStart {
 
   private static final long NAMESPACE_REPORT_NANOS = TimeUnit.SECONDS.toNanos(30);
 
-  /** How long a node with data waits for coordinators that neither answer nor refuse. */
+  /** How long a node waits for coordinators that neither answer nor refuse. */
   private static final long ANSWER_NANOS = TimeUnit.SECONDS.toNanos(3);
 
   private final NodeConfig config;
@@ -90,6 +90,7 @@ final class ClusterStart {
     }
     if (folder.hasLogs()) {
       awaitAnswers();
+      folder.lineage().requireNoSuccessor();
       refuse(member.settings().refusalToRun(replicas.members()));
       if (!setOldCopyAside(identity)) {
         return identity.membership().start();
@@ -230,6 +231,8 @@ final class ClusterStart {
 
   private LocalMember.Start joinOrCreate(DataFolder.Identity identity)
       throws IOException, InterruptedException {
+    // The first answer can come from a cluster that another one has replaced.
+    awaitAnswers();
     long reportedAt = System.nanoTime();
     while (true) {
       LinkVerticle.Coordinators others = link.coordinators();
@@ -275,7 +278,7 @@ final class ClusterStart {
    * Waits until the cluster does not count this node as a member. If it did, then this node has
    * lost its data, and an open log would get a vote before it has all entries again.
    */
-  private void awaitRemoval(String node) throws InterruptedException {
+  private void awaitRemoval(String node) throws IOException, InterruptedException {
     for (String group : Partitions.groups(config)) {
       awaitRemoval(node, group);
     }
@@ -287,9 +290,10 @@ final class ClusterStart {
     }
   }
 
-  private void awaitRemoval(String node, String group) throws InterruptedException {
+  private void awaitRemoval(String node, String group) throws IOException, InterruptedException {
     long reportedAt = System.nanoTime();
     while (link.peers().stream().noneMatch(peer -> peer.excludes(node, group))) {
+      folder.lineage().requireNoSuccessor();
       if (System.nanoTime() - reportedAt > REPORT_NANOS) {
         reportedAt = System.nanoTime();
         LOG.info(

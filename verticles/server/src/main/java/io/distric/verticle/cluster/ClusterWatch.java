@@ -4,6 +4,7 @@ import io.distric.catalog.CatalogService;
 import io.distric.job.Jobs;
 import io.distric.job.NextRound;
 import io.distric.job.RunsOn;
+import io.distric.replica.Member;
 import io.distric.replica.ReplicaGroup;
 import io.distric.telemetry.Health;
 import io.distric.verticle.data.DataFolder;
@@ -121,6 +122,9 @@ final class ClusterWatch {
   }
 
   private NextRound check() throws IOException {
+    List<Member> members = cluster.replicas().group("catalog").members();
+    folder.lineage().useMembers(members.stream().map(Member::nodeId).toList());
+    folder.lineage().store();
     catalog.catchUp();
     stoppedLeaders.check(System.nanoTime());
     changes.check();

@@ -2,41 +2,45 @@ package io.distric.verticle.cluster;
 
 import io.distric.telemetry.Health;
 import io.distric.verticle.data.DataFolder;
-import io.distric.verticle.link.LinkVerticle;
-import io.distric.verticle.link.PeerStatus;
+import io.distric.verticle.lineage.Strangers.Stranger;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds out whether a node without other coordinators is a second cluster by mistake. For example,
- * a coordinator has lost its data, and starts with the configuration from its time as a single
- * node. The others still list it and connect to it, but would never get the messages that it
- * accepts. Thread-safe.
+ * Reports other clusters. Also finds out whether a node without other coordinators is a second
+ * cluster by mistake. For example, a coordinator has lost its data, and starts with the
+ * configuration from its time as a single node. The others still list it and connect to it, but
+ * would never get the messages that it accepts. Thread-safe.
  */
 final class OtherCluster {
 
   private static final Logger LOG = LoggerFactory.getLogger(OtherCluster.class);
 
   private final DataFolder folder;
-  private final LinkVerticle link;
+  private final boolean alone;
   private final AtomicBoolean reported = new AtomicBoolean();
 
   /**
    * Creates the check.
    *
-   * @param link connections of a node whose configuration lists no other coordinators
+   * @param alone whether the configuration lists no other coordinators
    */
-  OtherCluster(DataFolder folder, LinkVerticle link) {
+  OtherCluster(DataFolder folder, boolean alone) {
     this.folder = folder;
-    this.link = link;
+    this.alone = alone;
   }
 
   /** Returns why this node must not accept anything; empty if it may. */
   String conflict() {
-    for (PeerStatus peer : link.peers()) {
+    String replaced = folder.lineage().refusal();
+    if (!alone || !replaced.isEmpty()) {
+      return replaced;
+    }
+    for (Stranger peer : folder.lineage().strangers().list()) {
       String own = folder.identity().clusterId();
-      if (!peer.cluster().isEmpty() && !peer.cluster().equals(own)) {
+      if (!peer.related() && !peer.node().equals(folder.identity().nodeId())) {
         String conflict =
             ("coordinator '%s' of cluster %s lists this node in cluster.coordinators, but the data"
                  + " folder of this node belongs to cluster %s. To move this node to the cluster of"
@@ -55,6 +59,10 @@ final class OtherCluster {
 
   Health.Result health() {
     String conflict = conflict();
-    return conflict.isEmpty() ? Health.Result.ok() : Health.Result.down(conflict);
+    List<String> others =
+        folder.lineage().strangers().list().stream().map(Stranger::description).toList();
+    return conflict.isEmpty()
+        ? Health.Result.ok(String.join("; ", others))
+        : Health.Result.down(conflict);
   }
 }

@@ -4,6 +4,7 @@ import io.distric.config.NodeConfig;
 import io.distric.replica.IdentityFile;
 import io.distric.replica.LocalMember;
 import io.distric.replica.Replicas;
+import io.distric.verticle.lineage.Lineage;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -45,6 +46,7 @@ public final class DataFolder implements AutoCloseable {
   private final FileChannel channel;
   private final FileLock lock;
   private final Opening opening;
+  private final Lineage lineage;
   private final Map<Path, Object> watched = new ConcurrentSkipListMap<>();
   private volatile Identity identity = new Identity("", "", Membership.FOUNDER);
 
@@ -56,6 +58,7 @@ public final class DataFolder implements AutoCloseable {
     this.channel = channel;
     this.lock = lock;
     this.opening = new Opening(dir);
+    this.lineage = new Lineage(dir);
   }
 
   /**
@@ -213,6 +216,10 @@ public final class DataFolder implements AutoCloseable {
     return opening;
   }
 
+  public Lineage lineage() {
+    return lineage;
+  }
+
   public Path dir() {
     return dir;
   }
@@ -278,6 +285,7 @@ public final class DataFolder implements AutoCloseable {
               .formatted(configuredCluster, coordinator, clusterId));
     }
     setCluster(clusterId, Membership.JOINING);
+    lineage.belongTo(clusterId);
   }
 
   /** Stores the cluster to which this node belongs. */

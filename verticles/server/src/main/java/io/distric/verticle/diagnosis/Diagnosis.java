@@ -104,6 +104,7 @@ public final class Diagnosis {
    */
   static List<Finding> of(List<Report> reports) {
     Diagnosis diagnosis = new Diagnosis();
+    ClusterIdFindings.of(reports).ifPresent(diagnosis.findings::add);
     reports.forEach(diagnosis::checkHealth);
     reports.forEach(report -> diagnosis.findings.addAll(CatalogFindings.of(report)));
     Report first = reports.getFirst();

@@ -14,6 +14,8 @@ final class ReplicaFindings {
   /** By the name of the check. */
   private static final Map<String, Advice> ADVICE =
       Map.of(
+          "other-cluster",
+          new Advice(true, ClusterIdFindings.ADVICE),
           "equal-settings",
           new Advice(true, "set the same value on all coordinators, and restart the changed ones"),
           "equal-replicas",

@@ -1,5 +1,6 @@
 package io.distric.verticle.launch;
 
+import io.distric.backup.LineageFiles;
 import io.distric.config.HostPort;
 import io.distric.config.NamespaceSettings;
 import io.distric.config.NodeConfig;
@@ -188,6 +189,12 @@ public final class Node implements RunningNode {
     }
   }
 
+  private void endAsReplaced(String why) {
+    handsOver = false;
+    LOG.error("The node stops: {}", why);
+    ended.complete(Optional.of(why));
+  }
+
   private void run(Consumer<RunningNode> onWaiting) throws IOException, InterruptedException {
     long startedAt = System.currentTimeMillis();
     DiskWatch disk = openFolder();
@@ -256,6 +263,8 @@ public final class Node implements RunningNode {
   private DiskWatch openFolder() throws IOException, InterruptedException {
     folder = DataFolder.open(config.node().data());
     resources.add("data folder", folder);
+    new LineageFiles(folder.dir()).requireNoStop();
+    folder.lineage().onStop(this::endAsReplaced);
     TestFolder.claim(folder, config);
     StoredData.check(folder, config, engineLevelMax);
     DiskWatch disk = new DiskWatch(folder.dir(), config.replica().freeSpaceMin());
@@ -330,8 +339,16 @@ public final class Node implements RunningNode {
                 () -> Optional.of(!replicas.group("catalog").status().leader().isEmpty())));
     resources.add("gossip", member::close);
     home.status.setGossip(member);
-    health.register("gossip", member::health);
+    health.register("gossip", () -> gossipHealth(member));
     return member.address().toString();
+  }
+
+  /** A copy of this node in another cluster has its id, but must not make it unready. */
+  private Health.Result gossipHealth(GossipMember member) {
+    Health.Result result = member.health();
+    return folder.lineage().strangers().include(nodeId())
+        ? Health.Result.ok(result.detail())
+        : result;
   }
 
   private void writeNodeFile(long startedAt, Replicas replicas, int grpcPort, String gossip)

@@ -335,6 +335,15 @@ final class ClientStream<Q, A> {
             });
   }
 
+  /** Replaces the stream by a new one. */
+  void reopen() {
+    GrpcClientRequest<Q, A> open = request;
+    if (open != null) {
+      breakOff(open, null);
+      open.cancel();
+    }
+  }
+
   void close() {
     closed = true;
     GrpcClientRequest<Q, A> open = request;

@@ -20,7 +20,6 @@ import io.distric.replica.Relay;
 import io.distric.replica.RelayedEntry;
 import io.distric.replica.ReplicaGroup;
 import io.distric.security.NodeTls;
-import io.distric.verticle.link.wire.WorkerMessages;
 import io.distric.verticle.vertx.Delivery;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -324,7 +323,8 @@ public final class LinkVerticle extends VerticleBase implements Relay {
     var method = guest == null ? Methods.CALL_AS_COORDINATOR : Methods.CALL_AS_HOLDER;
     peerStreams.add(
         address,
-        new PeerClient(vertx.eventBus(), coordinator, peer -> open(address, method, peer)));
+        new PeerClient(vertx.eventBus(), coordinator, peer -> open(address, method, peer)),
+        coordinator.lineage());
   }
 
   private <Q, A> ClientStream<Q, A> open(
@@ -432,15 +432,11 @@ public final class LinkVerticle extends VerticleBase implements Relay {
   }
 
   private Welcome welcome() {
-    return Welcome.newBuilder()
-        .setProtocol(WorkerMessages.PROTOCOL)
+    return WorkerStreams.describe(Objects.requireNonNull(local))
         .setCoordinator(node)
-        .setPartitions(local == null ? 0 : local.partitions())
         .addAllLeads(leads)
         .setLeaseMillis((int) lease.toMillis())
         .putAllCoordinators(members.addresses())
-        .setResultBytesMax(local == null ? 0 : local.resultBytesMax())
-        .setLiveLogs(true)
         .build();
   }
 
@@ -459,10 +455,9 @@ public final class LinkVerticle extends VerticleBase implements Relay {
 
   private void tick(LocalCoordinator coordinator) {
     if (guest != null) {
-      List<String> holders = addresses();
-      peerStreams.list(holders, address -> connect(address, coordinator));
-      workerClients.useAddresses(holders);
+      peerStreams.list(addresses(), address -> connect(address, coordinator));
     }
+    workerClients.useAddresses(peerStreams.withoutStrangers());
     List<Integer> led = leads;
     leads = coordinator.leads();
     workerStreams.sendWelcome();
@@ -486,7 +481,7 @@ public final class LinkVerticle extends VerticleBase implements Relay {
 
   private void exchangeStatus(LocalCoordinator coordinator) {
     PeerStatus own = coordinator.status();
-    peerStreams.sendStatus(own);
+    peerStreams.sendStatus(coordinator.lineage().addTo(own.encode()));
     peerStreams.closeOwn(coordinator);
     peerStreams.noteAddresses();
     coordinators = peerStreams.coordinators();

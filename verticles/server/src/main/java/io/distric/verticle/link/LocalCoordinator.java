@@ -3,6 +3,7 @@ package io.distric.verticle.link;
 import io.distric.protocol.JournalPart;
 import io.distric.protocol.MemberChange;
 import io.distric.replica.RelayedEntry;
+import io.distric.verticle.lineage.Lineage;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -12,6 +13,9 @@ public interface LocalCoordinator {
 
   /** The status that this coordinator sends to the others. */
   PeerStatus status();
+
+  /** Tells the cluster of this coordinator from others. */
+  Lineage lineage();
 
   /**
    * Whether other members should lead, because this node drains or stops, its disk is full or

@@ -68,6 +68,7 @@ final class PeerClient implements ClientStream.Listener<PeerRequest, PeerRespons
 
   private final ClientStream<PeerRequest, PeerResponse> stream;
   private @Nullable PeerStatus status;
+  private Consumer<Status> onStatus = _ -> {};
   private Consumer<List<String>> onWorkers = sessions -> {};
   private CompletableFuture<JournalPart> reading = new CompletableFuture<>();
   private @Nullable Set<String> sentWorkers;
@@ -116,19 +117,29 @@ final class PeerClient implements ClientStream.Listener<PeerRequest, PeerRespons
     stream.close();
   }
 
-  /** The last status of the coordinator; null if there is no connection. */
+  /** Sets a receiver of each status, also of a coordinator of another cluster. */
+  void onStatus(Consumer<Status> receiver) {
+    onStatus = receiver;
+  }
+
+  /** The last status of the coordinator; null if there is no connection, or it is a stranger. */
   @Nullable PeerStatus status() {
-    return stream.isConnected() ? status : null;
+    return stream.isConnected() && !isStranger() ? status : null;
+  }
+
+  /** Whether the last answer came from another cluster. */
+  boolean isStranger() {
+    return status != null && local.lineage().isOther(status.cluster());
   }
 
   /** Whether the coordinator has neither answered nor refused the connection. */
   boolean isAwaited() {
-    return status() == null && !stream.isRefused();
+    return status() == null && !isStranger() && !stream.isRefused();
   }
 
   /** Adds when the coordinator last answered, by {@link System#nanoTime}, if it ever has. */
   void addLastAnswer(Map<String, Long> byNode) {
-    if (status != null) {
+    if (status != null && !isStranger()) {
       byNode.merge(status.node(), answeredAt, (one, other) -> one - other > 0 ? one : other);
     }
   }
@@ -140,7 +151,9 @@ final class PeerClient implements ClientStream.Listener<PeerRequest, PeerRespons
 
   @Override
   public PeerRequest greeting() {
-    return PeerRequest.newBuilder().setStatus(local.status().encode()).build();
+    return PeerRequest.newBuilder()
+        .setStatus(local.lineage().addTo(local.status().encode()))
+        .build();
   }
 
   void sendStatus(Status latest) {
@@ -273,7 +286,11 @@ final class PeerClient implements ClientStream.Listener<PeerRequest, PeerRespons
   public void received(PeerResponse response) {
     answeredAt = System.nanoTime();
     switch (response.getContentCase()) {
-      case STATUS -> status = PeerStatus.decode(response.getStatus());
+      case STATUS -> {
+        onStatus.accept(response.getStatus());
+        local.lineage().heard(response.getStatus());
+        status = PeerStatus.decode(response.getStatus());
+      }
       case REPLIES -> onReplies(response.getId(), response.getReplies());
       case SUBMITTED -> onSubmitted(response.getId(), response.getSubmitted());
       case CONNECTED_WORKERS -> onWorkers.accept(response.getConnectedWorkers().getSessionsList());

@@ -75,11 +75,17 @@ final class PeerServer {
   }
 
   /**
-   * The last status of the coordinator; null if it is silent. A machine that lost its power does
-   * not close its connections.
+   * The last status of the coordinator; null if it is silent or of another cluster. A machine that
+   * lost its power does not close its connections.
    */
   @Nullable PeerStatus status() {
-    return System.nanoTime() - heardAt > ClientStream.SILENCE_NANOS_MAX ? null : status;
+    return System.nanoTime() - heardAt > ClientStream.SILENCE_NANOS_MAX || isStranger()
+        ? null
+        : status;
+  }
+
+  private boolean isStranger() {
+    return status != null && local.lineage().isOther(status.cluster());
   }
 
   /**
@@ -100,13 +106,17 @@ final class PeerServer {
 
   private void received(PeerRequest request) {
     heardAt = System.nanoTime();
+    if (!request.hasStatus() && isStranger()) {
+      return;
+    }
     switch (request.getContentCase()) {
       case STATUS -> {
         boolean first = status == null;
+        local.lineage().heard(request.getStatus());
         status = PeerStatus.decode(request.getStatus());
         if (first) {
           // Otherwise, the other coordinator would wait for the next regular status.
-          sendStatus(local.status().encode());
+          sendStatus(local.lineage().addTo(local.status().encode()));
         }
       }
       case MESSAGES -> onMessages(request.getId(), request.getMessages());

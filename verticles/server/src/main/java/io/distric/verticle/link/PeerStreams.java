@@ -1,6 +1,7 @@
 package io.distric.verticle.link;
 
 import io.distric.grpc.v1.Status;
+import io.distric.verticle.lineage.Lineage;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -68,8 +69,22 @@ final class PeerStreams {
     }
   }
 
-  void add(String address, PeerClient client) {
+  void add(String address, PeerClient client, Lineage lineage) {
     clients.put(address, client);
+    client.onStatus(
+        status -> {
+          // Any other address comes from a coordinator that has called in.
+          if (listed.contains(address)) {
+            lineage.answered(address, status);
+          }
+        });
+  }
+
+  /** The listed addresses, without those at which another cluster has answered last. */
+  List<String> withoutStrangers() {
+    return listed.stream()
+        .filter(address -> !clients.containsKey(address) || !clients.get(address).isStranger())
+        .toList();
   }
 
   void add(PeerServer server) {
@@ -104,8 +119,8 @@ final class PeerStreams {
   }
 
   /** Sends the status of this node. It passes on the status of those that another one misses. */
-  void sendStatus(PeerStatus own) {
-    Status.Builder builder = own.encode().toBuilder();
+  void sendStatus(Status own) {
+    Status.Builder builder = own.toBuilder();
     List<PeerStatus> peers = collectPeers();
     for (PeerStatus peer : peers) {
       builder.addHeard(peer.node());

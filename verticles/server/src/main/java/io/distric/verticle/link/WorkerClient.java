@@ -24,6 +24,8 @@ import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The connection of this process's worker to a coordinator on another node. Confined to the context
@@ -33,6 +35,8 @@ final class WorkerClient implements ClientStream.Listener<WorkerMessage, Coordin
 
   static final int NOT_STORED = 503;
 
+  private static final Logger LOG = LoggerFactory.getLogger(WorkerClient.class);
+
   private final EventBus bus;
   private final InstantSource clock;
   private final Map<Long, Message<?>> reports = new LinkedHashMap<>();
@@ -41,6 +45,11 @@ final class WorkerClient implements ClientStream.Listener<WorkerMessage, Coordin
   private WorkerHello hello;
   private Welcome welcome = Welcome.getDefaultInstance();
   private String coordinator = "";
+  private boolean ignored;
+
+  /** The last Welcome from this address. It outlasts the stream. */
+  private Welcome lastWelcome = Welcome.getDefaultInstance();
+
   private long lastId;
   private long heardAt;
 
@@ -95,7 +104,29 @@ final class WorkerClient implements ClientStream.Listener<WorkerMessage, Coordin
    * without a connection.
    */
   Welcome welcome() {
-    return welcome;
+    return ignored ? Welcome.getDefaultInstance() : welcome;
+  }
+
+  /** The cluster ids that the last answer from this address has named as replaced. */
+  List<String> replaces() {
+    return lastWelcome.getReplacesList();
+  }
+
+  /** Ignores the coordinator, or uses it again, depending on the id of its cluster. */
+  void ignoreIf(Predicate<String> unwanted) {
+    boolean before = ignored;
+    ignored = unwanted.test(lastWelcome.getCluster());
+    if (ignored && !before) {
+      LOG.warn(
+          "The worker ignores coordinator '{}', because another cluster has taken the place of its"
+              + " cluster {}. Stop this coordinator; see docs/reference/successors.md",
+          coordinator,
+          lastWelcome.getCluster());
+      failReports(_ -> true, NOT_STORED, "the cluster of the coordinator was replaced");
+    } else if (before && !ignored) {
+      // A leader repeats its assignments only on a new stream.
+      stream.reopen();
+    }
   }
 
   boolean leads(int partition) {
@@ -108,7 +139,7 @@ final class WorkerClient implements ClientStream.Listener<WorkerMessage, Coordin
   }
 
   boolean isConnected() {
-    return stream.isConnected();
+    return stream.isConnected() && !ignored;
   }
 
   /** Whether the coordinator's machine answers that the coordinator does not run. */
@@ -134,6 +165,9 @@ final class WorkerClient implements ClientStream.Listener<WorkerMessage, Coordin
   void heartbeat(WorkerHello latest) {
     boolean changed = !signatures(latest).equals(signatures(hello));
     hello = latest;
+    if (ignored) {
+      return;
+    }
     WorkerMessage.Builder message =
         WorkerMessage.newBuilder()
             .setHello(changed ? StreamSignatures.firstHello(hello) : WorkerMessages.encode(hello));
@@ -184,6 +218,9 @@ final class WorkerClient implements ClientStream.Listener<WorkerMessage, Coordin
   @Override
   public void received(CoordinatorMessage message) {
     heardAt = System.nanoTime();
+    if (ignored && !message.hasWelcome()) {
+      return;
+    }
     switch (message.getContentCase()) {
       case WELCOME -> {
         Welcome last = welcome;
@@ -191,6 +228,7 @@ final class WorkerClient implements ClientStream.Listener<WorkerMessage, Coordin
           connectedAt = heardAt;
         }
         welcome = message.getWelcome();
+        lastWelcome = welcome;
         coordinator = welcome.getCoordinator();
         onWelcome.accept(this, last);
       }

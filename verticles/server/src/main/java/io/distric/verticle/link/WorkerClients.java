@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -55,6 +56,7 @@ final class WorkerClients {
 
   private List<String> addresses;
   private long leaseNanos;
+  private Set<String> replaced = Set.of();
 
   /** When a coordinator last admitted the worker, or none denied it, in nanoseconds. */
   private long undeniedAt = System.nanoTime();
@@ -103,7 +105,7 @@ final class WorkerClients {
     clients.values().forEach(client -> client.heartbeat(hello));
   }
 
-  /** Replaces the configured addresses, because the coordinators of a namespace have changed. */
+  /** Replaces the configured addresses, because the coordinators have changed. */
   void useAddresses(List<String> current) {
     current.stream().filter(address -> !addresses.contains(address)).forEach(unopened::add);
     unopened.retainAll(current);
@@ -201,6 +203,10 @@ final class WorkerClients {
   }
 
   private void onWelcome(WorkerClient client, Welcome last) {
+    chooseCluster();
+    if (!client.isConnected()) {
+      return;
+    }
     Welcome welcome = client.welcome();
     leaseNanos = Duration.ofMillis(welcome.getLeaseMillis()).toNanos();
     expectPartitions(welcome.getPartitions());
@@ -212,6 +218,23 @@ final class WorkerClients {
         }
         vertx.eventBus().publish(Addresses.LEADER_REACHED, partition, Delivery.LOCAL);
       }
+    }
+  }
+
+  /**
+   * Ignores replaced clusters. The worker of a coordinator works only for the cluster of that one.
+   */
+  private void chooseCluster() {
+    if (local != null) {
+      clients.values().forEach(client -> client.ignoreIf(local.lineage()::isOther));
+      return;
+    }
+    Set<String> named = new HashSet<>();
+    clients.values().forEach(client -> named.addAll(client.replaces()));
+    clients.values().forEach(client -> client.ignoreIf(named::contains));
+    if (!named.equals(replaced)) {
+      replaced = named;
+      vertx.eventBus().publish(Addresses.CLUSTER_CHANGED, "", Delivery.LOCAL);
     }
   }
 

@@ -104,6 +104,17 @@ final class WorkerStreams {
             this::closed));
   }
 
+  /** Returns the part of a {@link Welcome} that does not depend on the link. */
+  static Welcome.Builder describe(LocalCoordinator local) {
+    return Welcome.newBuilder()
+        .setProtocol(WorkerMessages.PROTOCOL)
+        .setPartitions(local.partitions())
+        .setResultBytesMax(local.resultBytesMax())
+        .setLiveLogs(true)
+        .setCluster(local.lineage().cluster())
+        .addAllReplaces(local.lineage().predecessors());
+  }
+
   void reserveNames(Predicate<String> ofAgents) {
     isAgent = ofAgents;
   }

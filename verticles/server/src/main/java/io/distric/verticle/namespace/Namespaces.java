@@ -147,13 +147,17 @@ final class Namespaces implements AutoCloseable {
     return list.withId(id).filter(info -> info.holders().contains(host.node()));
   }
 
+  private boolean isReplaced(String id) {
+    return !host.home().cluster.refusal(id).isEmpty();
+  }
+
   private void follow(String id, HeldNamespace namespace, NamespaceList list) {
     Optional<NamespaceInfo> info = heldHere(list, id);
     if (namespace.hasEnded()) {
       held.remove(id);
       compared = null;
       info.ifPresent(it -> pauses.put(id, pauseAfter(namespace, it)));
-    } else if (info.isEmpty()) {
+    } else if (info.isEmpty() || isReplaced(id)) {
       namespace.stop(false);
     } else {
       namespace.check();
@@ -221,6 +225,7 @@ final class Namespaces implements AutoCloseable {
   private void openIfDue(NamespaceInfo info, boolean current) {
     if (held.containsKey(info.id())
         || suspended.containsKey(info.id())
+        || isReplaced(info.id())
         || !info.holders().contains(host.node())) {
       return;
     }

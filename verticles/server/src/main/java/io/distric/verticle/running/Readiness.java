@@ -104,6 +104,7 @@ public final class Readiness {
     long lastWithoutFault = System.nanoTime();
     while (!health.report().checks().stream()
         .allMatch(check -> isUpWithLeader(check.result()) || ignored.test(check.name()))) {
+      folder.lineage().requireNoSuccessor();
       if (folder.identity().membership() == DataFolder.Membership.REMOVED) {
         throw new RemovedException();
       }

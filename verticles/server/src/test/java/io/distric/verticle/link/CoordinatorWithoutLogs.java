@@ -4,6 +4,8 @@ import io.distric.protocol.JournalPart;
 import io.distric.protocol.MemberChange;
 import io.distric.replica.RelayedEntry;
 import io.distric.replica.ReplicaGroup;
+import io.distric.verticle.lineage.Lineage;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +16,7 @@ public final class CoordinatorWithoutLogs implements LocalCoordinator {
 
   private final String node;
   private final String leader;
+  private final Lineage lineage = new Lineage(Path.of("unused"));
   private volatile String address = "";
 
   /**
@@ -25,6 +28,11 @@ public final class CoordinatorWithoutLogs implements LocalCoordinator {
   public CoordinatorWithoutLogs(String node, String leader) {
     this.node = node;
     this.leader = leader;
+  }
+
+  @Override
+  public Lineage lineage() {
+    return lineage;
   }
 
   @Override

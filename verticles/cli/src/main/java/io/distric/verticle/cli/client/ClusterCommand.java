@@ -31,7 +31,7 @@ import picocli.CommandLine.Parameters;
 
 /**
  * {@code distric cluster
- * status|nodes|add|remove|transfer-leader|drain|finish-upgrade|confirm-clock|recover|release}.
+ * status|nodes|add|remove|transfer-leader|drain|finish-upgrade|confirm-clock|recover|resume|release}.
  */
 @Command(
     description = {
@@ -44,7 +44,9 @@ import picocli.CommandLine.Parameters;
           + " finish-upgrade: lets the cluster use the new features of the release that all"
           + " coordinators run; older releases cannot open the data after that. recover: if a"
           + " majority of the coordinators is lost for good, makes the stopped one with the data"
-          + " folder --data the only member of a new cluster. release: lets a cluster start its"
+          + " folder --data the only member of a new cluster. resume: lets the coordinator with"
+          + " the data folder --data start again after a recovered cluster has stopped it."
+          + " release: lets a cluster start its"
           + " work after 'backup restore --hold'."
     })
 public final class ClusterCommand implements CliCommand {
@@ -59,6 +61,7 @@ public final class ClusterCommand implements CliCommand {
     finishUpgrade,
     confirmClock,
     recover,
+    resume,
     release;
 
     /** Returns the word of the user: {@code transfer-leader}. */
@@ -104,10 +107,10 @@ public final class ClusterCommand implements CliCommand {
       throw CliException.usage(
           "distric cluster needs a command, such as status or init; see distric cluster --help");
     }
-    if (verb == Verb.recover && node.hasNamespaceOption()) {
+    if ((verb == Verb.recover || verb == Verb.resume) && node.hasNamespaceOption()) {
       throw CliException.usage(
-          "cluster recover changes the whole data folder, with all its namespaces; leave out"
-              + " --namespace");
+          "cluster %s changes the whole data folder, with all its namespaces; leave out --namespace"
+              .formatted(verb));
     }
     if (!confirmed.isEmpty() && verb != Verb.drain && verb != Verb.remove) {
       throw CliException.usage(
@@ -121,6 +124,7 @@ public final class ClusterCommand implements CliCommand {
     return switch (verb) {
       case confirmClock -> clock.run(terminal, output, node.client(), node.namespace() != null);
       case recover -> new Recovery(terminal, output).run(node.data(), acceptLoss);
+      case resume -> new Recovery(terminal, output).resume(node.data());
       case nodes -> print(terminal, cluster().members());
       case status -> print(terminal, cluster().status());
       case finishUpgrade -> print(terminal, cluster().finishUpgrade());

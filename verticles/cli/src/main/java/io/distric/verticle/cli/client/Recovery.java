@@ -1,7 +1,9 @@
 package io.distric.verticle.cli.client;
 
+import io.distric.backup.LineageFiles;
 import io.distric.backup.RecoveredFolder;
 import io.distric.backup.RestoredNamespace;
+import io.distric.replica.IdentityFile;
 import io.distric.replica.SoleMember;
 import io.distric.verticle.cli.session.CliException;
 import io.distric.verticle.cli.session.ExitCode;
@@ -11,9 +13,10 @@ import io.distric.verticle.cli.session.Terminal;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** {@code distric cluster recover}. Works on the data folder of a stopped coordinator. */
+/** {@code distric cluster recover|resume}. Works on the data folder of a stopped coordinator. */
 record Recovery(Terminal terminal, OutputOption output) {
 
   /**
@@ -49,12 +52,35 @@ record Recovery(Terminal terminal, OutputOption output) {
         output.json()
             ? new JsonObject().put("node_id", folder.node()).put("cluster_id", cluster).encode()
             : ("Coordinator '%s' is the only member of the new cluster %s. Start it again, and the"
-                    + " others with new, empty data folders. Never start a coordinator with its old"
-                    + " data: it could continue the old cluster, and run the same workflows again.")
+                    + " others with new, empty data folders. A coordinator with old data stops when"
+                    + " it reaches this one at its present address. Until then it can run the same"
+                    + " workflows again, so keep the lost machines from starting.")
                 .formatted(folder.node(), cluster));
     if (!output.json() && !RestoredNamespace.in(data).isEmpty()) {
       terminal.print(
           "Its namespaces start on it alone; add coordinators with 'distric namespace place'.");
+    }
+    return ExitCode.OK;
+  }
+
+  /** Lifts the stop of a coordinator whose cluster was replaced. Returns the exit code. */
+  int resume(Path data) throws IOException {
+    if (!Files.exists(data.resolve(IdentityFile.NAME))) {
+      throw new IOException(
+          "'%s' is not the data folder of a coordinator; name one with --data".formatted(data));
+    }
+    String node = IdentityFile.read(data).nodeId();
+    boolean resumed = new LineageFiles(data).resume();
+    if (output.json()) {
+      terminal.print(new JsonObject().put("node_id", node).put("resumed", resumed).encode());
+    } else if (resumed) {
+      terminal.print(
+          ("Coordinator '%s' can start again with its old cluster. Stop the recovered cluster"
+                  + " first, or it stops this coordinator again.")
+              .formatted(node));
+    } else {
+      terminal.print(
+          "Nothing was changed: no recovery has stopped coordinator '%s'.".formatted(node));
     }
     return ExitCode.OK;
   }
