@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.util.ArrayList;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.distric.client.Client;
@@ -19,6 +18,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -196,12 +196,16 @@ final class LostSiteIT {
 
   /** Returns the id of the instance that the successor cancels. */
   private String startWithPayouts() throws Exception {
-// Without load, a quick start matters more than fast encryption.
-List<String> options = new ArrayList<>(JavaCommand.cacheOptions());
-options.add("-XX:TieredStopAtLevel=1");
+    // Without load, a quick start matters more than fast encryption.
+    List<String> options = new ArrayList<>(JavaCommand.cacheOptions());
+    options.add("-XX:TieredStopAtLevel=1");
     cluster =
         ClusterProcesses.start(
-            dir, rules(), new ClusterShape(3, 1, 1, false), List.of(ClusterFault.CERTIFICATES), options);
+            dir,
+            rules(),
+            new ClusterShape(3, 1, 1, false),
+            List.of(ClusterFault.CERTIFICATES),
+            options);
     var _ = payout(SURVIVOR, "wanted");
     String unwanted = payout(SURVIVOR, "unwanted").id();
     probe(SURVIVOR);

@@ -164,7 +164,10 @@ final class ConnectionCases {
         .proxy()
         .alter(
             (coordinator, message) -> {
-              if (coordinator == next && message.hasWelcome()) {
+              if (coordinator == next && message.hasAcknowledgement()) {
+                // It only seems to lead, and a refused report can hold up the next ones.
+                message.getAcknowledgementBuilder().setStored(true);
+              } else if (coordinator == next && message.hasWelcome()) {
                 Welcome.Builder welcome = message.getWelcomeBuilder();
                 welcome
                     .addReplaces(welcome.getCluster())
