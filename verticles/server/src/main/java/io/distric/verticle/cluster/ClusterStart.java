@@ -90,6 +90,7 @@ final class ClusterStart {
     }
     if (folder.hasLogs()) {
       awaitAnswers();
+      folder.lineage().store();
       folder.lineage().requireNoSuccessor();
       refuse(member.settings().refusalToRun(replicas.members()));
       if (!setOldCopyAside(identity)) {
@@ -293,6 +294,7 @@ final class ClusterStart {
   private void awaitRemoval(String node, String group) throws IOException, InterruptedException {
     long reportedAt = System.nanoTime();
     while (link.peers().stream().noneMatch(peer -> peer.excludes(node, group))) {
+      folder.lineage().store();
       folder.lineage().requireNoSuccessor();
       if (System.nanoTime() - reportedAt > REPORT_NANOS) {
         reportedAt = System.nanoTime();

@@ -19,7 +19,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Knows which clusters that of a coordinator replaces, and whether it was replaced itself. It
  * believes only the answers from the addresses in the coordinator's own list: any copy of a data
- * folder can call in. Each namespace has a lineage too. Thread-safe.
+ * folder can call in. Each namespace has a lineage too. Thread-safe, except for the two methods
+ * that block: the starting thread calls them, and then the watch of the cluster.
  */
 public final class Lineage {
 
@@ -49,7 +50,7 @@ public final class Lineage {
   }
 
   /** Sets the cluster of the coordinator, and reads what the folder knows of it. Blocks. */
-  public synchronized void belongTo(String id) throws IOException {
+  public void belongTo(String id) throws IOException {
     if (id.equals(cluster)) {
       return;
     }
@@ -171,7 +172,7 @@ public final class Lineage {
   }
 
   /** Writes new predecessors and a stop to the data folder. Call it regularly. Blocks. */
-  public synchronized void store() {
+  public void store() {
     if (!refusal.isEmpty() && !stopped.isDone()) {
       stopped.complete(storeStop());
     }
@@ -199,12 +200,11 @@ public final class Lineage {
   }
 
   /**
-   * Ends a start during which a successor has answered. Blocks.
+   * Ends a start if {@link #store} has stored a stop.
    *
    * @throws IOException in this case; the message is for the operator
    */
   public void requireNoSuccessor() throws IOException {
-    store();
     if (stopped.isDone()) {
       throw new IOException(stopped.join());
     }

@@ -27,6 +27,7 @@ final class LineageTest {
 
     // when
     lineage.answered(ADDRESS, status("n2", "third", "second", "first"));
+    lineage.store();
 
     // then
     String message = assertThrows(IOException.class, lineage::requireNoSuccessor).getMessage();
