@@ -53,7 +53,7 @@ export class Attempts {
   readonly #interruptedAt = new Map<Attempt, number>();
   /** The attempts that have had this warning and still run. */
   readonly #stuck = new Set<Attempt>();
-  readonly #ended = new EndedAttempts();
+  #ended = new EndedAttempts();
   #lastNumber = 0;
 
   constructor({ offers, settings }: ThreadData, outbox: Outbox, liveLogs: LiveLogs, post: (message: ToTasks) => void) {
@@ -105,6 +105,11 @@ export class Attempts {
       else starts.push(this.#start(attempt));
     }
     if (starts.length > 0) this.#post({ kind: "start", starts });
+  }
+
+  /** Lets another cluster assign the numbers of ended attempts again. */
+  forgetEnded(): void {
+    this.#ended = new EndedAttempts();
   }
 
   logged(number: number, line: LogLine): void {

@@ -161,6 +161,7 @@ export class Session implements Listener {
     const replaced = [...new Set(connections.flatMap(({ replaces }) => replaces))].sort().join();
     if (replaced === this.#replaced) return;
     this.#replaced = replaced;
+    this.#attempts.forgetEnded();
     for (const connection of connections) connection.leaveIfReplaced();
     for (const partition of this.#partitions.values()) partition.term = 0;
   }

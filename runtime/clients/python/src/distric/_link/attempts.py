@@ -85,9 +85,10 @@ class Attempts:
         """Returns how many functions of a type ignore their cancellation or time limit."""
         return sum(self._started[number].type == task_type for number in self._stuck)
 
-    def forget_terms(self) -> None:
-        """Accepts the leaders of another cluster, which can have lower terms."""
+    def forget_cluster(self) -> None:
+        """Accepts the leaders of another cluster, which can have lower terms and attempts."""
         self._terms.clear()
+        self._history.forget_before(time.monotonic())
 
     def assign(self, orders: protocol.Assignments) -> bool:
         """Follows the orders of a leader. Returns false if they come from a former one."""

@@ -141,7 +141,7 @@ class Link:
         replaced = {it for stream in self._coordinators.streams.values() for it in stream.replaces}
         if replaced != self._replaced:
             self._replaced = replaced
-            self._attempts.forget_terms()
+            self._attempts.forget_cluster()
 
     def _drain(self) -> None:
         if not self._attempts.draining:

@@ -202,6 +202,11 @@ final class Attempts {
     endings.forgetOld(leaseNanos);
   }
 
+  /** Lets another cluster assign the numbers of ended attempts again. */
+  void forgetEnded() {
+    endings.forgetOld(0);
+  }
+
   void stored(Report report) {
     endings.stored(report);
   }

@@ -189,6 +189,7 @@ final class Session {
     coordinators.links().forEach(link -> link.refuse(named));
     if (!named.equals(replaced)) {
       replaced = named;
+      attempts.forgetEnded();
       partitions.values().forEach(Partition::forgetTerm);
     }
   }

@@ -41,6 +41,12 @@ final class EndedAttempts {
     newerSince = nanos;
   }
 
+  /** Forgets all attempts, because another cluster can assign the same numbers again. */
+  void clear() {
+    newer.clear();
+    older.clear();
+  }
+
   /** Whether this attempt or a later one of the task has ended. */
   boolean contains(UUID task, int attempt) {
     return newer.getOrDefault(task, -1) >= attempt || older.getOrDefault(task, -1) >= attempt;

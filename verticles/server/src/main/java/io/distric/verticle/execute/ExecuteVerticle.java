@@ -161,7 +161,7 @@ public final class ExecuteVerticle extends VerticleBase {
     bus.<Integer>localConsumer(Addresses.scale(address), message -> scale(message.body()));
     bus.<JsonArray>localConsumer(Addresses.secrets(address), this::checkSecrets);
     bus.<Integer>localConsumer(Addresses.ISOLATED, message -> onIsolated(message.body()));
-    bus.localConsumer(Addresses.CLUSTER_CHANGED, _ -> terms.clear());
+    bus.localConsumer(Addresses.CLUSTER_CHANGED, _ -> onClusterChanged());
     bus.<Integer>localConsumer(Addresses.LEASE_ENDED, message -> onLeaseEnded(message.body()));
     bus.<Integer>localConsumer(Addresses.LEADER_REACHED, it -> liveLogs.reached(it.body()));
     bus.<LiveLogBatch>localConsumer(Addresses.SKIPPED_LOGS, it -> liveLogs.skipped(it.body()));
@@ -251,6 +251,11 @@ public final class ExecuteVerticle extends VerticleBase {
         ? Math.max(
             capacity, (int) Math.min(openBytesMax.bytes() / WAITING_BYTES, WAITING_SLOTS_MAX))
         : capacity;
+  }
+
+  private void onClusterChanged() {
+    terms.clear();
+    ended.clear();
   }
 
   private void onOrders(AssignmentBatch batch) {
