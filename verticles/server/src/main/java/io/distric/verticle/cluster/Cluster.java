@@ -89,9 +89,6 @@ public final class Cluster {
     this.config = config;
     this.folder = folder;
     this.host = null;
-    if (folder.hasLogs()) {
-      folder.lineage().belongTo(folder.identity().clusterId());
-    }
     this.bus = loops.vertx().eventBus();
     this.tls = NodeTls.open(config).orElse(null);
     this.member =

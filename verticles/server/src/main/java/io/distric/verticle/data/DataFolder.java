@@ -261,6 +261,10 @@ public final class DataFolder implements AutoCloseable {
     boolean founder = stored.membership().isBlank();
     Membership membership = founder ? Membership.FOUNDER : Membership.valueOf(stored.membership());
     identity = new Identity(stored.nodeId(), stored.clusterId(), membership);
+    if (hasLogs() && membership != Membership.REMOVED) {
+      // Workers connect before the logs open. Without these ids, they return to a replaced cluster.
+      lineage.belongTo(stored.clusterId());
+    }
     return identity;
   }
 
