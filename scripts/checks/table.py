@@ -63,12 +63,12 @@ CLUSTERS = "qa/system/*/cluster qa/system/*/namespaces qa/system/*/hosts qa/syst
 APPLICATIONS = " ".join(
     f"qa/system/*/{name}IT.java" for name in ("Applications", "InitProjects", "VertxTutorial")
 )
-PROCESSES = "qa/faults/*/GrowthIT.java qa/faults/*/MemberFaultsIT.java qa/faults/*/RecoveryIT.java"
-NAMESPACES = " ".join(
-    f"qa/faults/*/{name}IT.java" for name in ("NamespaceCreation", "PlacementFaults", "Sites")
-)
+GROWTH = "qa/faults/*/GrowthIT.java"
+MEMBERS = "qa/faults/*/MemberFaultsIT.java qa/faults/*/RecoveryIT.java"
+NAMESPACES = "qa/faults/*/NamespaceCreationIT.java qa/faults/*/PlacementFaultsIT.java"
 CLUSTER_FAULTS = "qa/faults/*/ClusterFaultsIT.java"
-SITES = "qa/faults/*/LostSiteIT.java"
+LOST_SITE = "qa/faults/*/LostSiteIT.java"
+ZONES = "qa/faults/*/SitesIT.java"
 UPGRADE = "qa/faults/*/UpgradeIT.java"
 PROXY = "qa/faults/*/WorkersBehindNginxTest.java"
 # Two cores give a node one event loop. With more, the messages of these tests cross threads.
@@ -86,6 +86,8 @@ FULL = "-Dtest.excluded=long -Dtest.all=true '-Dtest.timeout=15 m'"
 TAGGED = f"{FULL} -Dgroups=all"
 LINUX = "-Dtest.excluded=all,long -Dgroups=linux"
 LONG = "-Plong"
+# Simulations compute for minutes, so they gain from the optimizing compiler.
+SIMULATED = f"{FULL} -Dtest.jit=-XX:+UseSerialGC"
 COVERED = '"-Djacoco.destFile=$OUT/jacoco.exec"'
 
 
@@ -163,8 +165,8 @@ SHARDS = [
 
     java("language-full", "system", "rule-dsl", f"{FULL} {COVERED}", OF_LANGUAGE),
     java("core-full", "system", f"{CORE} !{WORKFLOWS}", f"{FULL} {COVERED}", OF_ENGINE, "linux cc"),
-    java("engine-full", "system", f"{WORKFLOWS} !{LEDGER}", f"{FULL} {COVERED}", OF_ENGINE),
-    java("ledger", "system", LEDGER, FULL, OF_ENGINE),
+    java("engine-full", "system", f"{WORKFLOWS} !{LEDGER}", f"{SIMULATED} {COVERED}", OF_ENGINE),
+    java("ledger", "system", LEDGER, SIMULATED, OF_ENGINE),
     java("server-full", "system", "verticles", f"{FULL} {COVERED}", OF_SERVER, "linux cc make"),
     java("nodes-full", "system", f"qa/system {without(CLUSTERS)} {without(APPLICATIONS)}",
          f"{TAGGED} {COVERED}", OF_SYSTEM, "linux npm openssl python cc make"),
@@ -180,12 +182,14 @@ SHARDS = [
              f"rule-dsl {CORE} verticles,verticles/server,verticles/cli"),
 
     java("crashes", "faults",
-         "qa/faults "
-         + without(f"{NAMESPACES} {PROCESSES} {CLUSTER_FAULTS} {SITES} {UPGRADE} {PROXY}"),
+         "qa/faults " + without(f"{NAMESPACES} {GROWTH} {MEMBERS} {LOST_SITE} {ZONES}"
+                                f" {CLUSTER_FAULTS} {UPGRADE} {PROXY}"),
          FULL, NODE, "linux"),
     java("namespace-faults", "faults", NAMESPACES, FULL, NODE, "linux"),
-    java("members", "faults", PROCESSES, FULL, NODE, "linux"),
-    java("sites", "faults", SITES, FULL, NODE, "linux"),
+    java("growth", "faults", GROWTH, FULL, NODE, "linux"),
+    java("members", "faults", MEMBERS, FULL, NODE, "linux"),
+    java("lost-site", "faults", LOST_SITE, FULL, NODE, "linux"),
+    java("zones", "faults", ZONES, FULL, NODE, "linux"),
     java("mistakes", "faults", CLUSTER_FAULTS, FULL, NODE, "linux"),
     faults("network", "SILENCE,DEAFNESS,PACKET_LOSS,CERTIFICATES"),
     faults("clocks", "CLOCK_AHEAD,CLOCK_BEHIND", "faketime"),
