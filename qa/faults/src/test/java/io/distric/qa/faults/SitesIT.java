@@ -19,6 +19,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Restarts the coordinators of several sites under load. The site of n2 is 50 ms away. */
@@ -36,7 +37,8 @@ final class SitesIT {
   /** A window gives its namespace the log of facts. */
   private static final String WINDOW = "windows: [{name: per_kind, key: kind, over: 1h}]";
 
-  @TempDir private Path dir;
+  @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+  private Path dir;
 
   @Test
   void shouldReturnAllLeadersToThePreferredZoneAfterARollingRestart() throws Exception {
