@@ -17,10 +17,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Knows which clusters that of a coordinator replaces, and whether it was replaced itself. It
- * believes only the answers from the addresses in the coordinator's own list: any copy of a data
- * folder can call in. Each namespace has a lineage too. Thread-safe, except for the two methods
- * that block: the starting thread calls them, and then the watch of the cluster.
+ * Knows the predecessors of a coordinator's cluster, and whether it has a successor. It believes
+ * only the answers from the addresses in the coordinator's own list: any copy of a data folder can
+ * call in. Each namespace has a lineage too. Thread-safe, except for the two methods that block:
+ * the starting thread calls them, and then the watch of the cluster.
  */
 public final class Lineage {
 

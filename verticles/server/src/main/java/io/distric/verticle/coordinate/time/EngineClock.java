@@ -45,7 +45,7 @@ public final class EngineClock {
   /** For each day that the wall clock is ahead, it must run steadily for 5 minutes. */
   private static final long STEADY_PARTS = 24 * 60 / 5;
 
-  /** Operators are not told of smaller differences. */
+  /** A smaller lag behind the system clock is not reported. */
   private static final long TOLERANCE_MILLIS = TimeUnit.MINUTES.toMillis(1);
 
   /** How long an operator can take to confirm a time. */
