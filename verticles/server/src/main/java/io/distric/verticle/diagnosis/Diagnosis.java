@@ -21,6 +21,10 @@ public final class Diagnosis {
   /** Seconds that the history database can be behind without a finding. */
   private static final int HISTORY_LAG_MAX = 60;
 
+  /** Without a majority, no member can be removed. */
+  private static final String RECOVER =
+      "If the majority is gone for good, see 'distric cluster recover' in docs/operate/recovery.md";
+
   private final List<Finding> findings = new ArrayList<>();
 
   /**
@@ -82,10 +86,14 @@ public final class Diagnosis {
           : "the share with 'distric namespace limit %s --memory PERCENT'".formatted(namespace);
     }
 
+    private boolean hasMajority() {
+      return new JsonArray().equals(cluster.getJsonArray("not_voting"))
+          || cluster.getInteger("survives_failures", 0) >= 0;
+    }
+
     /** Returns the advice if a namespace other than {@code default} has no majority. */
     Optional<String> recovery() {
-      boolean allVote = new JsonArray().equals(cluster.getJsonArray("not_voting"));
-      return isOfDefault() || allVote || cluster.getInteger("survives_failures", 0) >= 0
+      return isOfDefault() || hasMajority()
           ? Optional.empty()
           : Optional.of(
               ("the namespace has no majority. Start its stopped coordinators. If half of all or"
@@ -214,8 +222,10 @@ public final class Diagnosis {
                   report.isOfDefault() ? "the cluster" : "the namespace",
                   NamespaceFindings.survives(report.cluster().getInteger("survives_failures"))),
           report.isOfDefault()
-              ? "start them, or see their logs. Run 'distric cluster remove' for those that are"
-                  + " gone for good"
+              ? "start them, or see their logs. "
+                  + (report.hasMajority()
+                      ? "Run 'distric cluster remove' for those that are gone for good"
+                      : RECOVER)
               : report
                   .recovery()
                   .orElse(
@@ -246,7 +256,7 @@ public final class Diagnosis {
     for (JsonObject node : objects(report.nodes()).toList()) {
       String id = node.getString("node_id");
       if (!"active".equals(node.getString("status"))) {
-        addInactive(node);
+        addInactive(report, node);
       }
       if (node.getString("paused") != null) {
         addHint(
@@ -264,7 +274,7 @@ public final class Diagnosis {
     }
   }
 
-  private void addInactive(JsonObject node) {
+  private void addInactive(Report report, JsonObject node) {
     String id = node.getString("node_id");
     String type = node.getString("node_type");
     String what =
@@ -282,6 +292,8 @@ public final class Diagnosis {
           what,
           "run 'distric gossip' again if you need it. It stays in the list of nodes for"
               + " gossip.failedRetention");
+    } else if (report.isOfDefault() && !report.hasMajority()) {
+      addProblem(what, "start it again. " + RECOVER);
     } else {
       addProblem(
           what,

@@ -85,7 +85,9 @@ public final class ZoneFindings {
     if (!unknown.isEmpty() && status.notVoting().isEmpty()) {
       hint(
           "cluster.leaderZones names %s, but no coordinator is there".formatted(unknown),
-          "correct it, or node.zone; the coordinators have the zones " + present);
+          "add a coordinator there, or correct this setting or node.zone; the coordinators have the"
+              + " zones "
+              + present);
     }
     List<String> needed = needed(status.zones());
     if (status.zones().stream().mapToInt(it -> it.coordinators().size()).sum() > 1) {

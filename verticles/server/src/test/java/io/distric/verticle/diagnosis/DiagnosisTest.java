@@ -41,6 +41,29 @@ final class DiagnosisTest {
   }
 
   @Test
+  void shouldAdviseARecoveryAndNoRemovalWithoutAMajority() {
+    // given
+    JsonObject cluster =
+        cluster("n1", "n1", "n2", "n3")
+            .put("not_voting", JsonArray.of("n2", "n3"))
+            .put("survives_failures", -1);
+    Diagnosis.Report report =
+        new Diagnosis.Report(
+            "n1",
+            new JsonObject(),
+            cluster,
+            nodes("failed"),
+            new JsonArray(),
+            Metrics.parse(HEALTHY));
+
+    // when
+    String found = Diagnosis.of(List.of(report)).toString();
+
+    // then
+    assertTrue(found.contains("cluster recover") && !found.contains("cluster remove"), found);
+  }
+
+  @Test
   void shouldWarnBeforeAndAfterDeadLettersAreRemoved() {
     // given
     String metrics =
