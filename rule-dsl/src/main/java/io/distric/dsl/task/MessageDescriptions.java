@@ -24,7 +24,11 @@ final class MessageDescriptions {
                 "Sends a message to this cluster, whose rules evaluate it like that of a client.")
             .required("message", MAP, "the fields of the message")
             .optional("type", TEXT, "none", "declared type of the message: the name of a schema")
-            .optional("key", ANY, "the message id", "partition key, a text or a number")
+            .optional(
+                "key",
+                ANY,
+                "a partition field, or the message id",
+                "partition key, a text or a number")
             .result("message_id", TEXT, "id of the message: the idempotency key of the task")
             .result("accepted", BOOLEAN, "`false` if the message had no effect, and was not stored")
             .result("duplicate", BOOLEAN, "`true` if the cluster already had the message")

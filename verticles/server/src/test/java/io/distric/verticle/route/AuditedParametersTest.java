@@ -23,6 +23,7 @@ final class AuditedParametersTest {
           "confirm",
           "cursor",
           "dry_run",
+          "force",
           "from",
           "instances",
           "limit",
@@ -35,6 +36,7 @@ final class AuditedParametersTest {
           "run",
           "running",
           "since",
+          "time",
           "to");
 
   @Test
