@@ -68,6 +68,12 @@ final class InstanceListsTest {
   }
 
   @Test
+  void shouldGroupTheFailuresOfOneChildThatTwoStepsRun() throws IOException {
+    new Story(6).run();
+    assertTrue(deadLettersCompared > 0);
+  }
+
+  @Test
   void shouldListAndCountAsIfAllInstancesWereSorted() throws IOException {
     // given
     long first = Seed.get();
@@ -306,7 +312,12 @@ final class InstanceListsTest {
       }
       assertEquals(expected, listed, name);
       List<DeadLetterGroup> groups =
-          expected.stream().collect(Collectors.groupingBy(DeadLetter::cause)).values().stream()
+          expected.stream()
+              .collect(
+                  Collectors.groupingBy(
+                      it -> List.of(it.workflow(), it.innermostStep(), it.error().code())))
+              .values()
+              .stream()
               .map(it -> new DeadLetterGroup(it.getFirst(), it.size(), it.getLast().failedAt()))
               .sorted(Comparator.comparingInt(group -> expected.indexOf(group.newest())))
               .toList();
