@@ -193,7 +193,9 @@ SHARDS = [
     java("mistakes", "faults", CLUSTER_FAULTS, FULL, NODE, "linux"),
     faults("network", "SILENCE,DEAFNESS,PACKET_LOSS,CERTIFICATES"),
     faults("clocks", "CLOCK_AHEAD,CLOCK_BEHIND", "faketime"),
-    faults("disks", "FULL_DISK,HANGING_DISK,POWER_FAILURE,FULL_DISK_RESTART", "root loop-disks"),
+    faults("disks", "FULL_DISK,HANGING_DISK,POWER_FAILURE", "root loop-disks"),
+    # After a power failure, the same messages would wait for two stops of the whole cluster.
+    faults("all-disks-full", "FULL_DISK_RESTART", "root loop-disks"),
     faults("two-of-five", "KILL_TWO", options="-Ddistric.fault.coordinators=5"),
     java("upgrade", "faults", UPGRADE,
          f'{FULL} "-Ddistric.fault.jar=$({NEEDS["previous-release"]})"', NODE,
