@@ -95,6 +95,11 @@ public interface MessageView {
     return null;
   }
 
+  /** Frees the values of {@code let} variables. Call it before the view waits for a message. */
+  default void releaseLets() {
+    // Only the views of compiled rules keep them.
+  }
+
   /** Returns the text in the field {@code message_id}, or null if it is missing. */
   @Nullable String messageId();
 }

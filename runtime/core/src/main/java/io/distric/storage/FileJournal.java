@@ -3,7 +3,6 @@ package io.distric.storage;
 import io.distric.api.ErasedIds;
 import io.distric.api.Event;
 import io.distric.api.InstanceRecord;
-import io.distric.codec.WireWriter;
 import io.distric.config.JournalConfig;
 import io.distric.protocol.EventBatch;
 import io.distric.protocol.JournalPart;
@@ -196,12 +195,12 @@ public final class FileJournal implements EventJournal {
       segment = roll(segment.extent().lastIndex() + 1);
       from = segment.extent().length();
     }
-    WireWriter frame = encoder.encode(batch, finished, expiries);
-    ByteBuffer bytes = ByteBuffer.wrap(frame.buffer(), 0, frame.size());
-    for (long at = from; bytes.hasRemaining(); ) {
-      at += channel.write(bytes, at);
+    long to = from;
+    for (ByteBuffer part : encoder.encodeInParts(batch, finished, expiries)) {
+      while (part.hasRemaining()) {
+        to += channel.write(part, to);
+      }
     }
-    long to = from + frame.size();
     Iterable<UUID> ids = () -> finished.stream().map(InstanceRecord::id).iterator();
     segment.expires(expiries.min());
     segment.note(batch.index(), from, to, ids, messages(batch));

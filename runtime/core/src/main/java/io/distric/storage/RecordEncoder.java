@@ -6,6 +6,8 @@ import io.distric.api.Status;
 import io.distric.codec.WireWriter;
 import io.distric.command.TaggedFields;
 import io.distric.protocol.EventBatch;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.zip.CRC32C;
@@ -58,6 +60,7 @@ final class RecordEncoder {
 
   private static final int CAPACITY = 1 << 16;
   private static final int CAPACITY_KEPT = 4 << 20;
+  private static final int LONG_VALUE_BYTES = 64 << 10;
 
   private final boolean messages;
   private final StringTable texts = new StringTable();
@@ -67,6 +70,13 @@ final class RecordEncoder {
 
   /** The last time that was written. Each time is stored as the difference to it. */
   private long time;
+
+  private final List<LongValue> longValues = new ArrayList<>();
+  private int longBytes;
+  private boolean inParts;
+
+  /** A value that is not copied, and the position in the buffer at which it belongs. */
+  private record LongValue(int position, ByteBuffer bytes) {}
 
   /**
    * Creates an encoder.
@@ -84,6 +94,28 @@ final class RecordEncoder {
 
   /** Encodes a frame whose records can expire. */
   WireWriter encode(EventBatch batch, List<InstanceRecord> finished, Expiries expiries) {
+    inParts = false;
+    write(batch, finished, expiries);
+    seal(takeParts());
+    return out;
+  }
+
+  /**
+   * Encodes the same frame without copying its long values. A frame repeats them, so that one array
+   * for it may not fit into a heap that is half empty. The parts are valid until the next call.
+   */
+  List<ByteBuffer> encodeInParts(
+      EventBatch batch, List<InstanceRecord> finished, Expiries expiries) {
+    inParts = true;
+    write(batch, finished, expiries);
+    List<ByteBuffer> parts = takeParts();
+    seal(parts);
+    return parts;
+  }
+
+  private void write(EventBatch batch, List<InstanceRecord> finished, Expiries expiries) {
+    longValues.clear();
+    longBytes = 0;
     if (out.buffer().length > CAPACITY_KEPT) {
       out = new WireWriter(CAPACITY);
     }
@@ -104,21 +136,46 @@ final class RecordEncoder {
       offsets = new int[finished.size()];
     }
     for (int i = 0; i < finished.size(); i++) {
-      offsets[i] = out.size() - HEADER_BYTES;
+      offsets[i] = payloadBytes();
       instance(finished.get(i));
       if (hasFields) {
-        out.bytesOrNull(fields.get(i).toByteArray());
+        value(fields.get(i).toByteArray());
       }
     }
     ending(batch.events().size(), finished, expiries);
-    seal();
-    return out;
+  }
+
+  private void value(byte @Nullable [] value) {
+    if (value == null || value.length < LONG_VALUE_BYTES || !inParts) {
+      out.bytesOrNull(value);
+      return;
+    }
+    out.varint(value.length + 1L);
+    longValues.add(new LongValue(out.size(), ByteBuffer.wrap(value)));
+    longBytes = Math.addExact(longBytes, value.length);
+  }
+
+  private int payloadBytes() {
+    return Math.addExact(out.size(), longBytes) - HEADER_BYTES;
+  }
+
+  private List<ByteBuffer> takeParts() {
+    List<ByteBuffer> parts = new ArrayList<>(2 * longValues.size() + 1);
+    int from = 0;
+    for (LongValue value : longValues) {
+      parts.add(ByteBuffer.wrap(out.buffer(), from, value.position() - from));
+      parts.add(value.bytes());
+      from = value.position();
+    }
+    parts.add(ByteBuffer.wrap(out.buffer(), from, out.size() - from));
+    longValues.clear();
+    return parts;
   }
 
   private void ending(int events, List<InstanceRecord> finished, Expiries expiries) {
-    int textsAt = out.size() - HEADER_BYTES;
+    int textsAt = payloadBytes();
     texts.writeTo(out);
-    int directoryAt = out.size() - HEADER_BYTES;
+    int directoryAt = payloadBytes();
     for (int i = 0; i < finished.size(); i++) {
       out.uuid(finished.get(i).id());
       out.i32(offsets[i]);
@@ -131,10 +188,15 @@ final class RecordEncoder {
     out.i32(directoryAt);
   }
 
-  private void seal() {
+  private void seal(List<ByteBuffer> parts) {
     crc.reset();
-    crc.update(out.buffer(), 8, out.size() - 8);
-    out.patchI32(0, out.size() - HEADER_BYTES);
+    int skipped = 8; // the length and the checksum
+    for (ByteBuffer part : parts) {
+      crc.update(
+          part.array(), part.arrayOffset() + part.position() + skipped, part.remaining() - skipped);
+      skipped = 0;
+    }
+    out.patchI32(0, payloadBytes());
     out.patchI32(4, (int) crc.getValue());
   }
 
@@ -158,7 +220,7 @@ final class RecordEncoder {
         text(emitted.messageId());
         text(emitted.ruleId());
         text(emitted.topic());
-        out.bytesOrNull(emitted.data());
+        value(emitted.data());
       }
       case Event.SignalChanged signal -> signal(signal);
       case Event.InstanceChanged changed -> instanceChanged(INSTANCE_CHANGED, changed);
@@ -175,7 +237,7 @@ final class RecordEncoder {
         begin(CLUSTER_CHANGED, changed.time());
         text(changed.type());
         text(changed.subject());
-        out.bytesOrNull(changed.data());
+        value(changed.data());
       }
     }
   }
@@ -188,7 +250,7 @@ final class RecordEncoder {
     text(changed.messageId());
     text(changed.ruleId());
     status(changed.status());
-    out.bytesOrNull(changed.output());
+    value(changed.output());
     failure(changed.error());
   }
 
@@ -202,7 +264,7 @@ final class RecordEncoder {
     status(changed.status());
     out.varint(changed.attempt());
     text(changed.worker());
-    out.bytesOrNull(changed.result());
+    value(changed.result());
     failure(changed.error());
   }
 
@@ -222,11 +284,11 @@ final class RecordEncoder {
     if (instance != null) {
       out.uuid(instance);
     }
-    out.bytesOrNull(signal.payload());
+    value(signal.payload());
     text(signal.reason());
     if (broadcast) {
       out.flag(signal.cancels());
-      out.bytesOrNull(signal.labels().addTo(TaggedFields.NONE).toByteArray());
+      value(signal.labels().addTo(TaggedFields.NONE).toByteArray());
     }
   }
 
@@ -237,7 +299,7 @@ final class RecordEncoder {
   private void message(Event.KeptMessage message) {
     text(message.type());
     time(message.receivedAt());
-    out.bytesOrNull(message.payload());
+    value(message.payload());
     texts(message.changes().added());
     texts(message.changes().lost());
     if (kind(message) == MESSAGE_WITH_ROLES) {
@@ -259,8 +321,8 @@ final class RecordEncoder {
     status(instance.status());
     text(instance.messageId());
     text(instance.ruleId());
-    out.bytesOrNull(instance.input());
-    out.bytesOrNull(instance.output());
+    value(instance.input());
+    value(instance.output());
     failure(instance.error());
     timeOrNone(instance.completedAt());
     out.varint(instance.tasks().size());
@@ -273,7 +335,7 @@ final class RecordEncoder {
       timeOrNone(task.startedAt());
       timeOrNone(task.completedAt());
       out.varint(task.attempt());
-      out.bytesOrNull(task.result());
+      value(task.result());
       failure(task.error());
     }
   }

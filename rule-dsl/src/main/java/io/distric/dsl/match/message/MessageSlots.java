@@ -470,6 +470,11 @@ public final class MessageSlots {
     Arrays.fill(lets, 0, count, null);
   }
 
+  /** Frees the values of all {@code let} variables. */
+  public void releaseLets() {
+    Arrays.fill(lets, null);
+  }
+
   /** Returns the value of a {@code let} variable, or null if it was not computed yet. */
   public @Nullable Value let(int position) {
     return lets[position];

@@ -157,6 +157,11 @@ final class SlotView implements MessageView {
     return schema;
   }
 
+  @Override
+  public void releaseLets() {
+    slots.releaseLets();
+  }
+
   void setSchema(@Nullable String selected) {
     schema = selected;
   }

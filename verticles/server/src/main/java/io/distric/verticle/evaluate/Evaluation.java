@@ -183,6 +183,7 @@ final class Evaluation {
   }
 
   void end() {
+    view.releaseLets();
     facts = null;
     known = null;
   }
