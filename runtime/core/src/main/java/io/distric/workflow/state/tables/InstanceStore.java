@@ -13,10 +13,12 @@ import io.distric.workflow.state.instance.StoredInstance;
 import io.distric.workflow.state.tables.InstanceFiles.Segment;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.ref.WeakReference;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -42,6 +44,7 @@ public final class InstanceStore {
 
   private static final long CACHE_BYTES_MAX = 8 << 20;
   private static final int CACHE_PARTS = 64;
+  private static final int LARGE_BYTES = 256 << 10;
 
   private final InstanceFiles files;
   private final long state;
@@ -49,6 +52,9 @@ public final class InstanceStore {
 
   /** The instances that were read last, the least recent first. */
   private final LinkedHashMap<StoredInstance, InstanceState> cache = new LinkedHashMap<>();
+
+  /** The large instances that were read, for as long as they are in the heap anyway. */
+  private final Map<StoredInstance, WeakReference<InstanceState>> large = new LinkedHashMap<>();
 
   private final long cacheBytesMax;
   private long cacheBytes;
@@ -157,7 +163,7 @@ public final class InstanceStore {
   public InstanceState get(StoredInstance stored) {
     InstanceState instance = cache.get(stored);
     if (instance == null) {
-      instance = new Reader().read(stored);
+      instance = stored.length < LARGE_BYTES ? new Reader().read(stored) : readLarge(stored);
       cacheBytes += stored.bytes;
     }
     cache.putLast(stored, instance);
@@ -169,8 +175,23 @@ public final class InstanceStore {
     return instance;
   }
 
+  /**
+   * A nested step reads its outer instances in turn, so that they displace each other from the
+   * cache. Each read would add a copy to those that are still in use.
+   */
+  private InstanceState readLarge(StoredInstance stored) {
+    WeakReference<InstanceState> known = large.get(stored);
+    InstanceState instance = known == null ? null : known.get();
+    if (instance == null) {
+      instance = new Reader().read(stored);
+      large.put(stored, new WeakReference<>(instance));
+    }
+    return instance;
+  }
+
   /** Frees the record of an instance that is in the heap again. Earlier views still read it. */
   public void release(StoredInstance stored) {
+    large.remove(stored);
     if (cache.remove(stored) != null) {
       cacheBytes -= stored.bytes;
     }

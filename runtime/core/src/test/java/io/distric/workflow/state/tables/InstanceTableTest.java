@@ -17,8 +17,11 @@ import io.distric.workflow.state.instance.InstanceHeader;
 import io.distric.workflow.state.instance.InstanceState;
 import io.distric.workflow.state.instance.KeyHistory;
 import io.distric.workflow.state.instance.Phase;
+import io.distric.workflow.state.instance.StoredInstance;
 import io.distric.workflow.state.steps.AttemptHistory;
 import io.distric.workflow.state.steps.TaskState;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -26,6 +29,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 final class InstanceTableTest {
 
@@ -35,6 +39,7 @@ final class InstanceTableTest {
           new Entry.Definition("f", 1, EngineRig.bytes("{}")),
           rig.language(),
           EngineFeature.LEVEL_MAX);
+  private byte[] input = {};
 
   @Test
   void shouldBehaveLikeAMapAndNotChangeItsCopies() {
@@ -118,6 +123,24 @@ final class InstanceTableTest {
     }
   }
 
+  @Test
+  void shouldReadNoSecondCopyOfALargeInstanceThatIsInUse(@TempDir Path dir) throws IOException {
+    try (InstanceFiles files = InstanceFiles.open(dir, 1 << 20)) {
+      // given: the cache has room for one of them
+      input = EngineRig.bytes('"' + "x".repeat(300_000) + '"');
+      InstanceStore store = new InstanceStore(new InstanceDisk(files, 1 << 20));
+      List<StoredInstance> stored =
+          store.write(List.of(state(new UUID(1, 0)), state(new UUID(2, 0))));
+
+      // when
+      List<InstanceState> inUse = stored.stream().map(store::get).toList();
+
+      // then
+      assertSame(inUse.getFirst(), store.get(stored.getFirst()));
+      assertSame(inUse.getLast(), store.get(stored.getLast()));
+    }
+  }
+
   private InstanceState state(UUID id) {
     return new InstanceState(
         header(id, Long.MAX_VALUE),
@@ -161,7 +184,7 @@ final class InstanceTableTest {
         plan,
         "m",
         "r",
-        new byte[0],
+        input,
         null,
         Options.NONE,
         null,
