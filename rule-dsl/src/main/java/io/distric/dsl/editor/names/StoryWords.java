@@ -58,7 +58,6 @@ record StoryWords(FileWords words, NameGraph graph, PossibleSchemas schemas) {
       case Test.Direct.Signal signal -> {
         signal.key().ifPresent(scope::read);
         step.map(id -> Name.of(Kind.WORKFLOW, signal.workflow()).part(Kind.STEP, id))
-            .filter(graph::isDeclared)
             .ifPresent(words::use);
         yield Set.of(words.use(workflow(signal.workflow()).part(Kind.SIGNAL, signal.name())));
       }
