@@ -34,6 +34,10 @@ import org.junit.jupiter.api.io.TempDir;
 final class GrowthIT {
 
   private static final String HEAP = "256m";
+
+  /** What the manual asks for six namespaces: three fixed ones, two teams, and one that closes. */
+  private static final String HEAP_OF_TEAMS = "512m";
+
   private static final String RULES = "text/x-distric";
   private static final String JSON = "application/json";
   private static final String CALM =
@@ -69,7 +73,7 @@ final class GrowthIT {
     // given
     GrowingCatalogs catalogs = new GrowingCatalogs(Seed.random());
     Map<Integer, Integer> statuses = new TreeMap<>();
-    try (NodeProcess node = NodeProcess.startWithHeap(HEAP, data, catalog)) {
+    try (NodeProcess node = NodeProcess.startWithHeap(HEAP_OF_TEAMS, data, catalog)) {
       create(node, "calm", 4, CALM);
       create(node, "text", 4, LONG_TEXT);
       create(node, "loops", 4, LOOPS);
@@ -99,7 +103,7 @@ final class GrowthIT {
     System.out.println("statuses: " + statuses);
     assertTrue(
         Set.of(200, 202, 413, 422, 429, 503).containsAll(statuses.keySet()), statuses::toString);
-    try (NodeProcess node = NodeProcess.startWithHeap(HEAP, data, catalog)) {
+    try (NodeProcess node = NodeProcess.startWithHeap(HEAP_OF_TEAMS, data, catalog)) {
       awaitOpen(node, "calm");
       awaitOpen(node, "loops");
       awaitOpen(node, "text");

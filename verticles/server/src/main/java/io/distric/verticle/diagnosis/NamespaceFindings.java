@@ -20,6 +20,12 @@ final class NamespaceFindings {
   /** A longer creation or move is reported. */
   private static final Duration UNSETTLED_MAX = Duration.ofMinutes(10);
 
+  /** The limits for one entry and one instance have minimums, which no share lowers. */
+  private static final long HEAP_MIB_PER_NAMESPACE = 64;
+
+  /** For the node itself, with the namespace {@code default}. */
+  private static final long HEAP_MIB_OF_NODE = 128;
+
   private NamespaceFindings() {}
 
   /**
@@ -58,7 +64,34 @@ final class NamespaceFindings {
               check(namespace, absent, reports, findings);
               checkFull(namespace.getString("name"), reports, findings);
             });
+    reports.stream().filter(Report::isOfDefault).forEach(report -> checkHeap(report, findings));
     return findings;
+  }
+
+  private static void checkHeap(Report report, List<Finding> findings) {
+    long namespaces =
+        report.metrics().samples().stream()
+            .filter(it -> it.name().equals("distric_namespace_ready"))
+            .count();
+    // ZGC reports the whole heap for each generation.
+    long bytes =
+        report
+            .metrics()
+            .positive("jvm_memory_max_bytes")
+            .filter(pool -> "heap".equals(pool.labels().get("area")))
+            .mapToLong(pool -> Math.round(pool.value()))
+            .distinct()
+            .sum();
+    long neededMib = HEAP_MIB_OF_NODE + namespaces * HEAP_MIB_PER_NAMESPACE;
+    if (namespaces > 0 && bytes > 0 && bytes < neededMib << 20) {
+      findings.add(
+          new Finding(
+              false,
+              "%s has a heap of %d MiB, which its %d namespaces can fill despite their shares"
+                  .formatted(report.name(), bytes >> 20, namespaces + 1),
+              "if their workflows compute values of several megabytes, start it with DISTRIC_JAVA_OPTS=-Xmx%dm or more"
+                  .formatted(neededMib)));
+    }
   }
 
   private static void check(

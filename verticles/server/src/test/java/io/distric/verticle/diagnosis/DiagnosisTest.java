@@ -64,6 +64,29 @@ final class DiagnosisTest {
   }
 
   @Test
+  void shouldReportAHeapThatIsTooSmallForItsNamespaces() {
+    // given
+    String two =
+        """
+        jvm_memory_max_bytes{area="heap",id="ZGC Old Generation"} 2.68435456E8
+        jvm_memory_max_bytes{area="heap",id="ZGC Young Generation"} 2.68435456E8
+        jvm_memory_max_bytes{area="nonheap",id="Compressed Class Space"} 1.073741824E9
+        distric_namespace_ready{namespace="a"} 1.0
+        distric_namespace_ready{namespace="b"} 1.0
+        """;
+    String three = two + "distric_namespace_ready{namespace=\"c\"} 1.0\n";
+    JsonObject cluster = cluster("n1", "n1", "n2", "n3");
+
+    // then
+    assertEquals(List.of(), findings(cluster, nodes("active"), two));
+    assertEquals(
+        List.of(
+            "hint: http://n1 has a heap of 256 MiB, which its 4 namespaces can fill despite their"
+                + " shares"),
+        findings(cluster, nodes("active"), three));
+  }
+
+  @Test
   void shouldWarnBeforeAndAfterDeadLettersAreRemoved() {
     // given
     String metrics =
