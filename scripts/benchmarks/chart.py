@@ -5,8 +5,8 @@ from dataclasses import dataclass
 
 from benchmarks.results import Result, rounded
 
-WIDTH = 720
-LABEL_WIDTH = 130
+WIDTH = 750
+LABEL_WIDTH = 160
 BAR_WIDTH_MAX = 490
 BAR_HEIGHT = 16
 LINE_HEIGHT = 24
@@ -23,22 +23,31 @@ class Panel:
     title: str
     bars: Mapping[str, str]
 
+    def is_measured(self, results: Mapping[str, Result]) -> bool:
+        return self.part in results and set(self.bars.values()) <= set(results[self.part].figures)
+
     def rates(self, result: Result) -> Iterator[tuple[str, float]]:
         for label, name in self.bars.items():
-            if figure := result.figures.get(name):
-                yield label, 1e6 / figure.median if figure.unit == "µs" else figure.median
+            figure = result.figures[name]
+            yield label, 1e6 / figure.median if figure.unit == "µs" else figure.median
 
 
+# The products of a panel have the same job, warm-up and CPU time or cores.
 PANELS = (
     Panel(
         "decisions",
-        "Replies with two time windows: one node with HTTP and disk, Drools in memory",
-        {"DistriC": "batch_rate", "Drools": "drools_rate"},
+        "Replies with two windows, per CPU second: a node with HTTP and disk, Drools in memory",
+        {"DistriC": "batch_cpu", "Drools": "drools_cpu"},
     ),
     Panel(
         "workflows",
-        "Durable workflows of three tasks: one node, and a worker in another process",
-        {"DistriC": "rate", "Restate": "restate_rate"},
+        "Durable workflows of three steps, with each product's client and worker for Node.js",
+        {
+            "DistriC, warm": "typescript_rate",
+            "DistriC, first minute": "typescript_first",
+            "Restate, warm": "restate-steps_rate",
+            "Restate, first minute": "restate-steps_first",
+        },
     ),
     Panel(
         "engines",
@@ -54,10 +63,10 @@ PANELS = (
 
 
 def svg(results: Mapping[str, Result]) -> str:
-    """Returns an empty text if no part of the chart has a result."""
+    """Returns an empty text if no panel has all its figures."""
     elements: list[str] = []
     y = 0
-    for panel in (panel for panel in PANELS if panel.part in results):
+    for panel in (panel for panel in PANELS if panel.is_measured(results)):
         y += LINE_HEIGHT
         elements.append(f'<text y="{y}" font-weight="bold">{panel.title}</text>')
         rates = dict(panel.rates(results[panel.part]))
@@ -76,7 +85,7 @@ def svg(results: Mapping[str, Result]) -> str:
 
 def _bar(label: str, rate: float, highest: float, y: int) -> list[str]:
     width = max(1, round(BAR_WIDTH_MAX * rate / highest))
-    color = OUR_COLOR if label == "DistriC" else TEXT_COLOR
+    color = OUR_COLOR if label.startswith("DistriC") else TEXT_COLOR
     size = f'width="{width}" height="{BAR_HEIGHT}"'
     return [
         f'<text y="{y}">{label}</text>',

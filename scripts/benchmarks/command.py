@@ -14,16 +14,15 @@ from contextlib import suppress
 
 from benchmarks import ROOT, BenchmarkError, pages, results
 from benchmarks.goals import GOALS
-from benchmarks.parts import GROUPS, PARTS, USUAL, agent, availability
+from benchmarks.parts import GROUPS, PARTS, USUAL, agent, availability, regression, workflows
 from benchmarks.product import Product
 from benchmarks.run import LONG_FACTOR, Options, Part, Run
 
 WORK = ROOT / "target/benchmark"
-WITH_BASELINE = {"messages", "workflows", "commands"}
 DESCRIPTION = """\
 Measures DistriC on this machine, and writes the figures into README.md and
 docs/internals/benchmarks.md.
-Without a name, all parts except agent and availability run, which takes about 100 minutes.
+Without a name, all parts except agent and availability run, which takes about two hours.
 Exits with 1 if a part fails or a goal is missed; the other parts still run.
 
 Run it on a quiet machine with Linux, Maven and Node.js. Logs are in target/benchmark,
@@ -39,11 +38,15 @@ def positive(text: str) -> float:
     raise argparse.ArgumentTypeError(f"'{text}' must be a number above 0")
 
 
-def command(text: str) -> Product:
+def release(text: str) -> Product:
     product = Product(text)
-    if not product.words or not shutil.which(product.words[0]):
-        raise argparse.ArgumentTypeError(f"'{text}' cannot be run; give the path of ./distric")
-    return product
+    if product.words and shutil.which(product.words[0]):
+        return product
+    try:
+        return Product.of_release(text)
+    except BenchmarkError as failure:
+        advice = "give a commit that builds, or the path of ./distric"
+        raise argparse.ArgumentTypeError(f"'{text}' cannot be run; {advice}. {failure}") from None
 
 
 def list_of_parts() -> str:
@@ -63,9 +66,17 @@ def parse() -> argparse.Namespace:
     parser.add_argument("parts", nargs="*", metavar="PART", help="one of the parts below")
     parser.add_argument(
         "--baseline",
-        type=command,
-        metavar="COMMAND",
-        help="the ./distric of another release, for the parts messages, workflows and commands",
+        type=release,
+        metavar="RELEASE",
+        help="a commit or its ./distric, for the parts regression and commands."
+        " With messages or workflows, it adds the part regression",
+    )
+    parser.add_argument(
+        "--only",
+        action="append",
+        choices=workflows.SETUPS,
+        default=[],
+        help="run only this setup of the part workflows, and save no figures; can be repeated",
     )
     add = parser.add_mutually_exclusive_group().add_argument
     add("--quick", action="store_true", help="try the parts with little work; save no figures")
@@ -81,13 +92,20 @@ def parse() -> argparse.Namespace:
     for name in given.parts:
         if name not in PARTS and name not in GROUPS:
             parser.error(f"there is no part '{name}'; choose from {', '.join([*PARTS, *GROUPS])}")
-    if given.baseline and given.parts and not WITH_BASELINE & set(given.parts):
-        parser.error("--baseline needs the part messages, workflows or commands")
+    if given.only and given.parts != ["workflows"]:
+        parser.error("--only needs the part workflows, and no other")
+    if given.baseline and given.parts and "regression" not in given.parts:
+        if {"messages", "workflows"} & set(given.parts):
+            given.parts.append("regression")
+        elif "commands" not in given.parts:
+            parser.error("--baseline needs the part regression or commands")
     return given
 
 
 def arguments_of(part: Part, options: Options) -> str:
     words = ["--long"] if options.long else []
+    if part is regression.PART:
+        words.append(f"--baseline {regression.baseline(options).commit()}")
     if part is agent.PART:
         words.append(f"--minutes {options.minutes:g}")
     if part is availability.PART:
@@ -100,6 +118,7 @@ def measure(part: Part, options: Options) -> results.Result:
     """Runs a part. Its figures are also saved beside its logs, even if it fails."""
     today, load = datetime.date.today().isoformat(), round(os.getloadavg()[0], 2)
     result = results.Result(part.name, today, results.hardware(), load, arguments_of(part, options))
+    result.commit = options.product.commit()
     folder = WORK / part.name
     shutil.rmtree(folder, ignore_errors=True)
     folder.mkdir(parents=True)
@@ -107,7 +126,8 @@ def measure(part: Part, options: Options) -> results.Result:
         part.measure(Run(options, folder, result))
     finally:
         result.save(folder)
-    pages.check_complete(result)
+    if not options.only:
+        pages.check_complete(result)
     return result
 
 
@@ -125,7 +145,7 @@ def run_parts(parts: list[Part], options: Options, prepare_only: bool) -> bool:
         except Exception:
             traceback.print_exc()
             failed.append(part.name)
-        if part.name in done and not options.quick:
+        if part.name in done and not options.quick and not options.only:
             done[part.name].save(results.FOLDER)
             pages.write(results.read_all(results.FOLDER))
         print(f"-- {part.name} took {time.monotonic() - began:.0f} s", flush=True)
@@ -134,7 +154,7 @@ def run_parts(parts: list[Part], options: Options, prepare_only: bool) -> bool:
         print("With --quick, the sizes are smaller than these rows say. No figure was saved.")
     if failed:
         print(f"These parts have failed: {', '.join(failed)}", file=sys.stderr)
-    reached = all(it.is_reached(done[it.part].figures) for it in GOALS if it.part in done)
+    reached = not any(it.is_missed(done[it.part].figures) for it in GOALS if it.part in done)
     return not failed and (reached or options.quick)
 
 
@@ -154,6 +174,7 @@ def main() -> int:
         fault_every=given.fault_every or (30 if given.quick else 180),
         rate=given.rate,
         seed=given.seed,
+        only=tuple(given.only),
     )
     try:
         for product in filter(None, (options.product, options.baseline)):

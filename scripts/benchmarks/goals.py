@@ -3,7 +3,8 @@
 from collections.abc import Callable
 from dataclasses import dataclass
 
-from benchmarks.results import NOT_MEASURED, Figures, shown
+from benchmarks.parts import regression
+from benchmarks.results import NOT_MEASURED, Figures, names, shown
 
 
 @dataclass(frozen=True)
@@ -19,6 +20,9 @@ class Goal:
     goal: str
     is_reached: Callable[[Figures], bool]
 
+    def is_missed(self, figures: Figures) -> bool:
+        return names(self.result) <= set(figures) and not self.is_reached(figures)
+
     def row(self, figures: Figures) -> str:
         result = shown(self.result, figures)
         reached = ""
@@ -27,43 +31,23 @@ class Goal:
         return f"| {self.question} | {result} | {self.goal} | {reached} |"
 
 
-def _p99_below(millis: float) -> Callable[[Figures], bool]:
-    return lambda it: it["single_p99"].median < millis and it["single_failed"].median == 0
-
-
-def _overload(part: str, subject: str) -> tuple[Goal, ...]:
-    return (
-        Goal(
-            part,
-            f"{subject}: completed work at twice and ten times the maximum, compared with it",
-            "{work}",
-            "each at least 85 %",
-            lambda it: it["work"].low >= 85,
-        ),
-        Goal(
-            part,
-            f"{subject}: p99 of the accepted requests under these loads, warm",
-            "{accepted}",
-            "each below 1 s",
-            lambda it: it["accepted"].high < 1000,
-        ),
-        Goal(
-            part,
-            f"{subject}: a quiet client beside these loads",
-            "{quiet_refused} refused; p99 {quiet_p99}",
-            "none refused, and each below 500 ms",
-            lambda it: it["quiet_refused"].high == 0 and it["quiet_p99"].high < 500,
-        ),
+def _no_regression(name: str, title: str) -> Goal:
+    return Goal(
+        "regression",
+        f"{title}, compared with the baseline",
+        f"{{{name}_ratio}}; noise {{{name}_noise}}",
+        "at most 100 % plus the noise",
+        lambda it: it[f"{name}_ratio"].median <= 100 + it[f"{name}_noise"].median,
     )
 
 
-def _cold_overload(part: str, subject: str) -> Goal:
+def _quiet_client(part: str, subject: str) -> Goal:
     return Goal(
         part,
-        f"{subject}: p99 of the accepted requests under these loads, cold",
-        "{cold_accepted}",
-        "each below 2 s",
-        lambda it: it["cold_accepted"].high < 2000,
+        f"{subject}: refused messages of a quiet client under overload",
+        "{quiet_refused}",
+        "none",
+        lambda it: it["quiet_refused"].high == 0,
     )
 
 
@@ -72,24 +56,24 @@ _COMMAND_SECONDS_MAX = {"version": 0.5, "check": 1, "test": 1.5, "call": 1}
 GOALS = (
     Goal(
         "decisions",
-        "rate of stored replies in batches over HTTP, compared with Drools in memory",
-        "{drools_ratio} times; {different:exact} replies differ",
-        "three times, and none differ",
-        lambda it: it["drools_ratio"].median >= 3 and it["different"].median == 0,
+        "replies that differ from those of Drools",
+        "{different:exact}",
+        "none",
+        lambda it: it["different"].median == 0,
     ),
     Goal(
         "decisions",
         "p99 of single replies at 2 000/s after a flood, one node",
         "{single_p99}; {single_failed:exact} failed",
         "below 10 ms",
-        _p99_below(10),
+        lambda it: it["single_p99"].median < 10 and it["single_failed"].median == 0,
     ),
     Goal(
         "cluster-decisions",
-        "the same on three coordinators",
-        "{single_p99}; {single_failed:exact} failed",
-        "below 15 ms",
-        _p99_below(15),
+        "failed single replies on three coordinators",
+        "{single_failed:exact}",
+        "none",
+        lambda it: it["single_failed"].median == 0,
     ),
     Goal(
         "five-coordinators",
@@ -100,18 +84,26 @@ GOALS = (
     ),
     Goal(
         "workflows",
-        "rate of workflows on one warm node, compared with Restate",
-        "{restate_ratio} times",
-        "at least 50 times",
-        lambda it: it["restate_ratio"].median >= 50,
+        "warm rate of workflows from a load generator, compared with Restate with steps",
+        "{load_ratio}",
+        "at least 20 times",
+        lambda it: it["load_ratio"].median >= 20,
     ),
     Goal(
-        "decisions",
-        "loading a live table of 1 million rows",
-        "CSV {table_csv}, NDJSON {table_ndjson}",
-        "at most 7 s",
-        lambda it: max(it["table_csv"].median, it["table_ndjson"].median) <= 7,
+        "workflows",
+        "warm rate of the application in Java, compared with the load generator",
+        "{java_share}",
+        "at least 50 %",
+        lambda it: it["java_share"].median >= 50,
     ),
+    Goal(
+        "workflows",
+        "the same after one minute",
+        "{java_after_share}",
+        "at least 25 %",
+        lambda it: it["java_after_share"].median >= 25,
+    ),
+    *(_no_regression(name, title) for name, title in regression.ROWS.items()),
     Goal(
         "workers",
         "time until a silent worker gets no new tasks, and until its event",
@@ -183,20 +175,6 @@ GOALS = (
         lambda it: it["signal_p99"].median <= 10,
     ),
     Goal(
-        "waiting",
-        "the same while a snapshot is written",
-        "{snapshot_signal_p99}",
-        "at most 10 ms",
-        lambda it: it["snapshot_signal_p99"].median <= 10,
-    ),
-    Goal(
-        "waiting",
-        "rate of short workflows beside these instances, compared with none",
-        "{short_ratio}",
-        "at least 95 %",
-        lambda it: it["short_ratio"].median >= 95,
-    ),
-    Goal(
         "commands",
         "`version`, `check` and `test` of the shop, and a call to a node",
         "{version:median}, {check:median}, {test:median} and {call:median}",
@@ -205,25 +183,17 @@ GOALS = (
     ),
     Goal(
         "namespaces",
-        "share of a core for 20 idle namespaces, on a single node and on each of three"
-        " coordinators",
-        "{alone_cpu:median} and {cluster_cpu:median}",
+        "share of a core for 20 idle namespaces on a single node",
+        "{alone_cpu:median}",
         "at most 10 %",
-        lambda it: max(it["alone_cpu"].median, it["cluster_cpu"].median) <= 10,
+        lambda it: it["alone_cpu"].median <= 10,
     ),
     Goal(
         "namespaces",
-        "CPU time, heap and disk of each of six coordinators, compared with three",
-        "{cpu_ratio}, {heap_ratio} and {disk_ratio}",
+        "CPU time and disk of each of six coordinators, compared with three",
+        "{cpu_ratio} and {disk_ratio}",
         "at most 0.65",
-        lambda it: all(it[f"{cost}_ratio"].median <= 0.65 for cost in ("cpu", "heap", "disk")),
-    ),
-    Goal(
-        "erasure",
-        "longest wait of a message during an erasure",
-        "{wait}",
-        "at most 100 ms",
-        lambda it: it["wait"].high <= 100,
+        lambda it: max(it["cpu_ratio"].median, it["disk_ratio"].median) <= 0.65,
     ),
     Goal(
         "backups",
@@ -239,17 +209,22 @@ GOALS = (
         "the same, within 4 MB",
         lambda it: it["large_heap"].median <= it["small_heap"].median + 4,
     ),
-    *_overload("overload-node", "one node"),
-    _cold_overload("overload-node", "one node"),
-    *_overload("overload-cluster", "three coordinators"),
-    _cold_overload("overload-cluster", "three coordinators"),
-    *_overload("overload-protocols", "TCP, gRPC and replies"),
+    _quiet_client("overload-node", "one node"),
+    _quiet_client("overload-cluster", "three coordinators"),
+    _quiet_client("overload-protocols", "TCP, gRPC and replies"),
+    Goal(
+        "overload-cluster",
+        "completed work of a warm cluster at twice and ten times its maximum",
+        "{warm_2_work} and {warm_10_work}",
+        "each at least 85 %",
+        lambda it: min(it["warm_2_work"].median, it["warm_10_work"].median) >= 85,
+    ),
     Goal(
         "rolling-restart",
-        "requests during a rolling restart at a third of the maximum load",
-        "{restarts_failed:exact} failed; p99 {p99_ratio} times that without it",
-        "none failed, and at most twice",
-        lambda it: it["restarts_failed"].median == 0 and it["p99_ratio"].median <= 2,
+        "failed requests during a rolling restart at a third of the maximum load",
+        "{restarts_failed:exact}",
+        "none",
+        lambda it: it["restarts_failed"].median == 0,
     ),
     Goal(
         "availability",

@@ -3,7 +3,6 @@
 import json
 import time
 from collections.abc import Callable, Iterator, Mapping, Sequence
-from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
 from dataclasses import dataclass
 from functools import partial
@@ -12,7 +11,6 @@ from pathlib import Path
 from benchmarks import BenchmarkError
 from benchmarks.nodes import Cluster, Node
 from benchmarks.processes import Process, wait_until
-from benchmarks.results import Figure
 from benchmarks.run import Run
 
 WORKFLOW_CONNECTIONS = 256
@@ -164,16 +162,15 @@ def flood(
         yield Flood(run, cluster, load, count)
 
 
-def compare(run: Run, name: str, ours: Flood, theirs: Flood) -> None:
-    """Runs both at once. In turns, the machine's speed would vary more than releases differ."""
-    ours.resume()
-    theirs.resume()
-    with ThreadPoolExecutor(2) as pool:
-        pairs = [list(pool.map(lambda it: it.turn(6), (ours, theirs))) for _ in run.turns(7)]
-    rates = (100 * one.rate / other.rate for one, other in pairs)
-    costs = (100 * one.micros("n1") / other.micros("n1") for one, other in pairs)
-    print(f"  {name}: rate compared with the baseline: {Figure.of(rates, '%')}")
-    print(f"  {name}: CPU time of the server compared with the baseline: {Figure.of(costs, '%')}")
+def in_turns(run: Run, floods: list[Flood]) -> list[list[Turn]]:
+    """Lets clusters take short turns, so that changes of the machine's speed affect them alike."""
+    turns: list[list[Turn]] = [[] for _ in floods]
+    for _ in run.turns(5):
+        for flood, own in zip(floods, turns, strict=True):
+            flood.resume()
+            own.append(flood.turn(2.5))
+            flood.pause()
+    return turns
 
 
 def paced(request: Callable[[], object], rate: float, going_on: Callable[[], bool]) -> list[float]:

@@ -41,7 +41,7 @@ HEADLINES = (
         "3",
         "{single_p50:median} (median), {single_p99:median} (p99)",
     ),
-    ("workflows", "a workflow of three tasks", "1 + worker", "{result_p50} (median)"),
+    ("workflows", "a workflow of three tasks", "1 + worker", "{load_p50} (median)"),
     ("rule-changes", "changing one rule among 100 000", "1", "{edit_p50} (median)"),
     (
         "availability",
@@ -85,10 +85,10 @@ def runs(results: Results) -> str:
         return f"`{result.part} {result.arguments}".strip() + "`"
 
     rows = [
-        f"| {command(it)} | {it.date} | {it.hardware} | {it.load_average} |"
+        f"| {command(it)} | {it.commit} | {it.date} | {it.hardware} | {it.load_average} |"
         for it in (results[name] for name in PARTS if name in results)
     ]
-    return table("| part | date | machine | load average before |", rows)
+    return table("| part | commit | date | machine | load average before |", rows)
 
 
 def headlines(results: Results) -> str:
@@ -96,7 +96,7 @@ def headlines(results: Results) -> str:
         f"| {question} | {nodes} | {shown(result, figures_of(part, results))} |"
         for part, question, nodes, result in HEADLINES
     ]
-    image = "![One node beside Drools, Restate and others](docs/internals/benchmarks.svg)"
+    image = "![DistriC beside other products](docs/internals/benchmarks.svg)"
     blocks = image if chart.svg(results) else "", table("| measurement | nodes | result |", rows)
     return "\n\n".join(filter(None, blocks))
 

@@ -7,12 +7,14 @@ import time
 from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
 from pathlib import Path
+from typing import TypeVar
 
 from benchmarks import BenchmarkError
 
 STOP_SECONDS_MAX = 60
 WAIT_SECONDS_MAX = 180
 _LAUNCHER_VARIABLES = ("DISTRIC_JAVA_OPTS", "DISTRIC_AOT")
+_Self = TypeVar("_Self", bound="Process")
 
 
 def environment(more: Mapping[str, str] | None = None) -> dict[str, str]:
@@ -56,7 +58,7 @@ class Process:
         self.variables = environment(variables)
         self.start()
 
-    def __enter__(self) -> "Process":
+    def __enter__(self: _Self) -> _Self:
         return self
 
     def __exit__(self, *failure: object) -> None:
@@ -119,6 +121,16 @@ class Process:
         self.require_running()
         # The clock of another process, as clock_getcpuclockid(3) returns it.
         return sum(time.clock_gettime(~pid << 3 | 2) for pid in _family(self.pid))
+
+    def compiler_seconds(self) -> float:
+        """Returns the CPU time of the threads in which a JVM compiles."""
+        ticks = 0
+        for thread in Path(f"/proc/{self.pid}/task").iterdir():
+            with suppress(FileNotFoundError, ProcessLookupError):
+                name, _, fields = (thread / "stat").read_text().rpartition(")")
+                if "CompilerThre" in name:
+                    ticks += sum(map(int, fields.split()[11:13]))
+        return ticks / os.sysconf("SC_CLK_TCK")
 
     def resident_mebibytes(self) -> float:
         """Returns the resident memory of the process and its children, with shared pages."""

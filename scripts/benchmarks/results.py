@@ -14,6 +14,7 @@ from benchmarks import ROOT, BenchmarkError
 
 FOLDER = ROOT / "scripts/benchmarks/results"
 NOT_MEASURED = "not measured"
+NOT_RECORDED = "not recorded"
 
 
 @dataclass(frozen=True)
@@ -63,6 +64,7 @@ class Result:
     load_average: float
     arguments: str
     figures: dict[str, Figure] = field(default_factory=dict)
+    commit: str = NOT_RECORDED
 
     def save(self, folder: Path) -> None:
         """Writes a file with one line for each figure."""

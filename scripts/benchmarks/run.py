@@ -24,6 +24,7 @@ class Options:
     fault_every: float
     rate: float
     seed: int
+    only: tuple[str, ...] = ()
 
     def size(self, usual: int) -> int:
         return usual // QUICK_SIZE_DIVISOR if self.quick else usual

@@ -120,7 +120,17 @@ def test_headlines_and_chart_use_figures_of_the_tables() -> None:
 
 
 def test_bars_are_as_long_as_their_rates() -> None:
-    figures = {"rate": Figure.of([9800], "/s"), "restate_rate": Figure.of([980], "/s")}
-    image = ElementTree.fromstring(chart.svg({"workflows": replace(LOST_WORKER, figures=figures)}))
+    figures = {"batch_cpu": Figure.of([10], "µs"), "drools_cpu": Figure.of([100], "µs")}
+    image = ElementTree.fromstring(chart.svg({"decisions": replace(LOST_WORKER, figures=figures)}))
     assert [bar.get("width") for bar in image.findall("{*}rect")] == ["490", "49"]
-    assert "9 800/s" in image.itertext()
+    assert "100 000/s" in image.itertext()
+
+
+def test_chart_leaves_out_a_panel_without_its_peer() -> None:
+    alone = replace(LOST_WORKER, figures={"batch_cpu": Figure.of([10], "µs")})
+    assert chart.svg({"decisions": alone}) == ""
+
+
+def test_run_names_its_commit() -> None:
+    saved = {"lost-worker": replace(LOST_WORKER, commit="0123abcde")}
+    assert "| `lost-worker` | 0123abcde | 2026-01-15 |" in pages.runs(saved)

@@ -14,6 +14,7 @@ export default defineConfig(
           "test/tsconfig.json",
           "test/users/tsconfig.json",
           "../../../examples/vertx/jsconfig.json",
+          "../../../scripts/benchmarks/restate/jsconfig.json",
         ],
         tsconfigRootDir: import.meta.dirname,
       },

@@ -11,6 +11,7 @@ from benchmarks.nodes import Cluster, Node
 from benchmarks.processes import output
 from benchmarks.run import Part, Run
 
+WARMUP_SECONDS = 80
 KEYS = 1_000_000
 ROWS = 1_000_000
 BATCH_BESIDE_LOAD = 20
@@ -33,7 +34,7 @@ def first_letters(node: Node, messages: list[str]) -> str:
 def measure_batches(run: Run, cluster: Cluster, messages: list[str]) -> None:
     kinds = {"batch": payments.batches(messages), "ids": payments.batches_with_ids(messages)}
     with payments.flood(cluster, kinds["batch"] + kinds["ids"]):
-        time.sleep(run.seconds(80))
+        time.sleep(run.seconds(WARMUP_SECONDS))
     node = {"node": cluster.first.process}
     for name, bodies in kinds.items():
         with payments.flood(cluster, bodies) as counts:
@@ -93,13 +94,13 @@ def measure_table(run: Run, node: Node, messages: list[str]) -> None:
 
 def measure_drools(run: Run, messages: list[str], ours: str) -> None:
     letters = run.folder / "drools.txt"
-    arguments = run.file("payments.ndjson", messages), f"{run.seconds(15):.0f}", letters
+    seconds = run.seconds(WARMUP_SECONDS + 9)
+    arguments = run.file("payments.ndjson", messages), f"{seconds:.0f}", letters
     main = "io.distric.peers.DroolsVelocity"
     printed = output(java.command(java.peers(run.product), "-Xmx2g", main, *arguments))
     rate, micros = map(float, printed.splitlines()[-1].split())
     run.record("drools_rate", [rate], "/s")
     run.record("drools_cpu", [micros], "µs")
-    run.record("drools_ratio", [run.result.figures["batch_rate"].median / rate])
     pairs = zip(ours, letters.read_text(), strict=True)
     run.record("compared", [len(ours)])
     run.record("different", [sum(one != other for one, other in pairs)])

@@ -7,7 +7,6 @@ from pathlib import Path
 
 from benchmarks import catalogs, loads, web
 from benchmarks.nodes import Cluster, Layout
-from benchmarks.parts.workflows import in_turns
 from benchmarks.processes import wait_until
 from benchmarks.results import percentile
 from benchmarks.run import Part, Run
@@ -62,7 +61,7 @@ def measure_rates(run: Run, cluster: Cluster, messages: Path) -> None:
             run.record("first_rate", [flood.turn(FIRST_SECONDS).rate], "/s")
             time.sleep(run.seconds(COORDINATORS * WARMUP_SECONDS - FIRST_SECONDS))
             flood.pause()
-            five, one = in_turns(run, [flood, alone])
+            five, one = loads.in_turns(run, [flood, alone])
     run.record("rate", (turn.rate for turn in five), "/s")
     run.record("one_rate", (turn.rate for turn in one), "/s")
     run.record("ratio", (a.rate / b.rate for a, b in zip(five, one, strict=True)))

@@ -1,15 +1,11 @@
 """Workflows with a worker of each library: the programs of the conformance suite."""
 
-import shutil
-from pathlib import Path
-
-from benchmarks import ROOT, java, loads
-from benchmarks.cache import cached
+from benchmarks import ROOT, loads
+from benchmarks.applications import CLIENTS, java_program, typescript_package
 from benchmarks.nodes import Cluster, Layout
 from benchmarks.processes import Process, output, wait_until
 from benchmarks.run import Options, Part, Run
 
-CLIENTS = ROOT / "runtime/clients"
 TASKS = 3
 CATALOG = """
 rule order { when kind == "order"  run order { amount: amount } }
@@ -24,28 +20,8 @@ workflow order {
 """
 
 
-def typescript_worker() -> list[str]:
-    folder = CLIENTS / "typescript"
-    names = output(["git", "-C", folder, "ls-files"]).splitlines()
-
-    def build(copy: Path) -> None:
-        for name in names:
-            (copy / name).parent.mkdir(parents=True, exist_ok=True)
-            shutil.copy(folder / name, copy / name)
-        output(["npm", "ci", "--ignore-scripts", "--no-audit", "--no-fund", "--prefix", copy])
-        output(["npm", "run", "--prefix", copy, "build:tests"])
-
-    return [str(cached("typescript", (folder / it for it in names), build) / "conformance-worker")]
-
-
 def java_worker(options: Options) -> list[str]:
-    module = CLIENTS / "java-worker"
-    sources = sorted((module / "src/main/java/io").rglob("*.java"))
-    sources.append(module / "src/test/java/io/distric/worker/ConformanceWorker.java")
-    libraries = java.libraries("runtime/clients/java-worker")
-    classes = java.compiled("java-worker", options.product, sources, libraries)
-    main = "io.distric.worker.ConformanceWorker"
-    return java.command(classes, "--enable-native-access=ALL-UNNAMED", main)
+    return java_program(options.product, "ConformanceWorker")
 
 
 def prepare(options: Options) -> dict[str, list[str]]:
@@ -53,7 +29,7 @@ def prepare(options: Options) -> dict[str, list[str]]:
     output([ROOT / "config/tools/find-python"])
     return {
         "java": java_worker(options),
-        "typescript": typescript_worker(),
+        "typescript": [str(typescript_package() / "conformance-worker")],
         "python": [str(CLIENTS / "python/conformance-worker")],
     }
 

@@ -1,11 +1,9 @@
 """Messages on one node, beside an HTTP server that only answers."""
 
-import time
 from dataclasses import replace
 
-from benchmarks import catalogs, loads, nodes
+from benchmarks import catalogs, loads
 from benchmarks.nodes import Cluster, Layout
-from benchmarks.product import Product
 from benchmarks.run import Part, Run
 
 LAYOUT = Layout(catalogs.many_rules() + catalogs.THREE_TASKS)
@@ -24,20 +22,6 @@ def measure_messages(run: Run, name: str, cluster: Cluster) -> None:
             record(run, f"{name}_{kind}", flood.turns(warmup, count=3, seconds=1.5))
 
 
-def compare(run: Run, baseline: Product) -> None:
-    mixed = catalogs.mixed_messages(run)
-    kinds = {
-        "single messages": (mixed, SINGLE, loads.answered),
-        "batches": (mixed, loads.IN_BATCHES, loads.answered),
-        "workflows": (catalogs.three_task_messages(run), loads.UNTIL_RESULTS, loads.completed),
-    }
-    with run.start(LAYOUT) as ours, nodes.start(baseline, LAYOUT, run.folder) as theirs:
-        for name, load in kinds.items():
-            with loads.flood(run, ours, *load) as one, loads.flood(run, theirs, *load) as other:
-                time.sleep(run.seconds(60))
-                loads.compare(run, name, one, other)
-
-
 def measure(run: Run) -> None:
     times = loads.duration(run.seconds(6), run.seconds(3))
     echo = loads.send(run, ["load", "--echo", "--output=json", *SINGLE, *times])
@@ -50,8 +34,6 @@ def measure(run: Run) -> None:
             record(run, "tasks", it.turns(warmup=10, count=3, seconds=1.5))
     with run.start(replace(LAYOUT, settings={"ingest.journal": "all"})) as cluster:
         measure_messages(run, "stored", cluster)
-    if run.options.baseline:
-        compare(run, run.options.baseline)
 
 
 TABLE = """

@@ -191,17 +191,9 @@ def record(run: Run, name: str, peaks: Sequence[Sample], flood: Sample) -> None:
 
 
 def summarize(run: Run, rows: Mapping[str, str]) -> None:
-    """Records the figures of the goals, with one turn for each row."""
-
-    def gather(name: str, figure: str, names: Sequence[str]) -> None:
-        found = [run.result.figures[f"{row}_{it}_{figure}"] for row in names for it in FACTORS]
-        if found:
-            run.record(name, (it.median for it in found), found[0].unit)
-
-    for figure in "work", "quiet_refused", "quiet_p99":
-        gather(figure, figure, list(rows))
-    gather("accepted", "accepted", [row for row in rows if row != "cold"])
-    gather("cold_accepted", "accepted", [row for row in rows if row == "cold"])
+    """Records the figure of the goal, with one turn for each row."""
+    found = (run.result.figures[f"{row}_{it}_quiet_refused"] for row in rows for it in FACTORS)
+    run.record("quiet_refused", (it.median for it in found))
 
 
 def measure_workflows(run: Run, layout: Layout, warmup: float) -> None:

@@ -3,6 +3,7 @@
 from contextlib import ExitStack
 
 from benchmarks import java, loads, web
+from benchmarks.applications import CLIENTS
 from benchmarks.nodes import Cluster, Layout
 from benchmarks.parts import libraries
 from benchmarks.processes import Process, wait_until
@@ -21,8 +22,8 @@ workflow hold {
 
 def prepare(options: Options) -> dict[str, list[str]]:
     """Returns the command of each worker."""
-    module = libraries.CLIENTS / "vertx"
-    folders = (module, libraries.CLIENTS / "java-worker")
+    module = CLIENTS / "vertx"
+    folders = (module, CLIENTS / "java-worker")
     sources = sorted(file for it in folders for file in (it / "src/main/java/io").rglob("*.java"))
     sources.append(module / "src/test/java/io/distric/vertx/ConformanceVerticle.java")
     used = java.libraries("runtime/clients/vertx")

@@ -1,16 +1,70 @@
-"""Workflows of three tasks on one warm node, beside Restate and an optional baseline."""
+"""Workflows of three tasks in DistriC and Restate. Each setup has new processes and equal times."""
 
 import time
-from collections.abc import Callable
-from contextlib import ExitStack
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass, replace
+from functools import partial
 
-from benchmarks import BenchmarkError, catalogs, loads, nodes, restate, web
+from benchmarks import BenchmarkError, applications, catalogs, loads, nodes, restate, web
+from benchmarks.processes import Process, wait_until
 from benchmarks.product import Product
 from benchmarks.results import percentile
-from benchmarks.run import Part, Run
+from benchmarks.run import Options, Part, Run
 
 LAYOUT = nodes.Layout(catalogs.THREE_TASKS, coordinators=1, workers=1)
+APPLICATION_LAYOUT = replace(LAYOUT, catalog=applications.CATALOG, workers=0)
+WARMUP_SECONDS = 130
 LOW_RATE = 10
+SETTLING_SECONDS = 2
+LOW_RATE_SECONDS = 6
+
+Processes = Mapping[str, Process]
+
+
+def record_flood(run: Run, name: str, count: Callable[[], float], processes: Processes) -> None:
+    """The warm-up begins with the first result, and includes the first minute."""
+
+    def turn(seconds: float) -> loads.Turn:
+        return loads.turn(run.seconds(seconds), count, processes)
+
+    pids = ", ".join(f"{role} {it.pid}" for role, it in processes.items())
+    print(f"  process ids of {name}: {pids}", flush=True)
+    wait_until("a workflow has completed", count)
+    warm = time.monotonic() + run.seconds(WARMUP_SECONDS)
+    run.record(f"{name}_first", [turn(60).rate], "/s")
+    run.record(f"{name}_after", [turn(15).rate], "/s")
+    time.sleep(max(0, warm - time.monotonic()))
+    turns = [turn(4) for _ in run.turns(5)]
+    run.record(f"{name}_rate", (it.rate for it in turns), "/s")
+    for role, process in processes.items():
+        run.record(f"{name}_{role}_cpu", (it.micros(role) for it in turns), "µs")
+        run.record(f"{name}_{role}_memory", [process.resident_mebibytes()], "MiB")
+
+
+def record_times(run: Run, name: str, millis: list[float]) -> None:
+    for percent in 50, 100:
+        run.record(f"{name}_p{percent}", [percentile(millis, percent)], "ms")
+
+
+def record_requests(run: Run, name: str, port: int, one: Callable[[web.Connection], None]) -> None:
+    with web.Connection(port) as connection:
+        waits = [
+            loads.paced(lambda: one(connection), LOW_RATE, loads.for_seconds(run.seconds(seconds)))
+            for seconds in (SETTLING_SECONDS, LOW_RATE_SECONDS)
+        ]
+    record_times(run, name, waits[-1])
+
+
+def record_application(run: Run, name: str, client: applications.Client, others: Processes) -> None:
+    processes = {**others, "client": client}
+    record_flood(run, name, client.completed, processes)
+    client.slow_down()
+    time.sleep(run.seconds(SETTLING_SECONDS))
+    skipped = len(client.millis())
+    slow = loads.turn(run.seconds(LOW_RATE_SECONDS), lambda: len(client.millis()), processes)
+    record_times(run, name, client.millis()[skipped:])
+    for role in processes:
+        run.record(f"{name}_{role}_slow_cpu", [slow.micros(role)], "µs")
 
 
 def run_workflow(connection: web.Connection) -> None:
@@ -19,83 +73,121 @@ def run_workflow(connection: web.Connection) -> None:
         raise BenchmarkError(f"a workflow has not completed: {answer}")
 
 
-def record_times(run: Run, name: str, port: int, one: Callable[[web.Connection], None]) -> None:
-    with web.Connection(port) as connection:
-        waits = [
-            loads.paced(lambda: one(connection), LOW_RATE, loads.for_seconds(run.seconds(seconds)))
-            for seconds in (2, 6)
-        ][-1]
-    for percent in 50, 100:
-        run.record(f"{name}_p{percent}", [percentile(waits, percent)], "ms")
-
-
-def in_turns(run: Run, floods: list[loads.Flood]) -> list[list[loads.Turn]]:
-    """Lets clusters take short turns, so that changes of the machine's speed affect them alike."""
-    turns: list[list[loads.Turn]] = [[] for _ in floods]
-    for _ in run.turns(5):
-        for flood, own in zip(floods, turns, strict=True):
-            flood.resume()
-            own.append(flood.turn(2.5))
-            flood.pause()
-    return turns
-
-
-def measure_distric(run: Run) -> None:
+def measure_load(run: Run, name: str, _: list[str]) -> None:
     messages = catalogs.three_task_messages(run)
-    with ExitStack() as clusters, ExitStack() as generators:
-
-        def warm(product: Product) -> tuple[nodes.Cluster, loads.Flood]:
-            cluster = clusters.enter_context(nodes.start(product, LAYOUT, run.folder))
-            load = loads.flood(run, cluster, messages, loads.UNTIL_RESULTS)
-            flood = generators.enter_context(load)
-            time.sleep(run.seconds(130))
-            flood.pause()
-            return cluster, flood
-
-        started = [warm(product) for product in (run.product, run.options.baseline) if product]
-        floods = [flood for _, flood in started]
-        [ours] = in_turns(run, floods[:1])
-        if run.options.baseline:
-            loads.compare(run, "workflows", *floods)
-        generators.close()
-        run.record("rate", (turn.rate for turn in ours), "/s")
-        run.record("server_cpu", (turn.micros("n1") for turn in ours), "µs")
-        run.record("worker_cpu", (turn.micros("w1") for turn in ours), "µs")
-        record_times(run, "result", started[0][0].first.port, run_workflow)
+    with run.start(LAYOUT) as cluster:
+        processes = {"server": cluster.first.process, "worker": cluster.workers[0].process}
+        with loads.flood(run, cluster, messages, loads.UNTIL_RESULTS):
+            record_flood(run, name, lambda: loads.completed(cluster), processes)
+        record_requests(run, name, cluster.first.port, run_workflow)
 
 
-def measure_restate(run: Run) -> None:
-    with restate.start(run.folder) as peer:
+def measure_application(run: Run, name: str, command: list[str]) -> None:
+    with run.start(APPLICATION_LAYOUT) as cluster:
+        node = cluster.first
+        variables = {"DISTRIC_URL": node.url, "DISTRIC_COORDINATORS": node.grpc_address}
+        with Process([*command, "worker"], run.new_log(f"{name}-worker"), variables) as worker:
+            worker.wait_until(
+                "the worker is connected", lambda: node.metric("distric_workers_slots")
+            )
+            with applications.Client(command, run.new_log(f"{name}-client"), variables) as client:
+                record_application(run, name, client, {"server": node.process, "worker": worker})
+
+
+def measure_restate_load(run: Run, name: str, command: list[str]) -> None:
+    with restate.start(run.folder, command, "steps") as peer:
         with peer.flood(loads.WORKFLOW_CONNECTIONS) as counts:
-            time.sleep(run.seconds(10))
-            # A turn has to be longer than a workflow, which takes seconds under this load.
-            seconds = max(6, run.seconds(6))
-            turns = [loads.turn(seconds, lambda: sum(counts), peer.processes) for _ in run.turns(3)]
-        rate = run.record("restate_rate", (turn.rate for turn in turns), "/s")
-        for name in peer.processes:
-            run.record(f"restate_{name}_cpu", (turn.micros(name) for turn in turns), "µs")
-        record_times(run, "restate_result", peer.port, peer.run_workflow)
-    run.record("restate_ratio", [run.result.figures["rate"].median / rate.median])
+            record_flood(run, name, lambda: sum(counts), peer.processes)
+        record_requests(run, name, peer.port, peer.run_workflow)
+
+
+def measure_restate(form: restate.Form, run: Run, name: str, command: list[str]) -> None:
+    with restate.start(run.folder, command, form) as peer:
+        variables = {"INGRESS_PORT": str(peer.port)}
+        with applications.Client(command, run.new_log(f"{name}-client"), variables) as client:
+            record_application(run, name, client, peer.processes)
+
+
+@dataclass(frozen=True)
+class Setup:
+    """`program` builds the application, and returns the command that `measure` gets."""
+
+    measure: Callable[[Run, str, list[str]], None]
+    program: Callable[[Product], list[str]] = lambda _: []
+
+
+# The speed of a machine drifts, so the two setups of a ratio are neighbours.
+COMPARED = {
+    "java": Setup(measure_application, applications.in_java),
+    "load": Setup(measure_load),
+    "restate-load": Setup(measure_restate_load, restate.application),
+    "typescript": Setup(measure_application, applications.in_typescript),
+    "restate-steps": Setup(partial(measure_restate, "steps"), restate.application),
+    "restate-calls": Setup(partial(measure_restate, "calls"), restate.application),
+}
+SETUPS = COMPARED | {"python": Setup(measure_application, applications.in_python)}
+RATIOS = {
+    "application_ratio": ("typescript_rate", "restate-steps_rate", "times"),
+    "load_ratio": ("load_rate", "restate-load_rate", "times"),
+    "java_share": ("java_rate", "load_rate", "%"),
+    "java_after_share": ("java_after", "load_rate", "%"),
+}
+
+
+def prepare(options: Options) -> dict[str, list[str]]:
+    return {name: SETUPS[name].program(options.product) for name in options.only or COMPARED}
 
 
 def measure(run: Run) -> None:
-    measure_distric(run)
-    measure_restate(run)
+    for name, command in prepare(run.options).items():
+        SETUPS[name].measure(run, name, command)
+    figures = run.result.figures
+    for name, (one, other, unit) in RATIOS.items():
+        if one in figures and other in figures:
+            ratio = figures[one].median / figures[other].median
+            run.record(name, [100 * ratio if unit == "%" else ratio], unit)
 
 
-TABLE = """
-| | DistriC | Restate |
+def table(subject: str, columns: Mapping[str, str], roles: tuple[str, ...]) -> str:
+    rows = {
+        "first": "workflows in the first minute",
+        "after": "in the next 15 s",
+        "rate": "warm",
+        **{f"{it}_cpu:median": f"CPU time of the {it} for each" for it in roles},
+        **{f"{it}_memory": f"resident memory of the {it}" for it in roles},
+        "p50": "time until the result at 10/s, p50",
+        "p100": "the longest of these times",
+    }
+    lines = [f"| {subject} | {' | '.join(columns.values())} |", "|---" * (len(columns) + 1) + "|"]
+    for figure, title in rows.items():
+        cells = " | ".join(f"{{{name}_{figure}}}" for name in columns)
+        lines.append(f"| {title} | {cells} |")
+    return "\n".join(lines) + "\n"
+
+
+APPLICATIONS = {
+    "java": "DistriC, Java",
+    "typescript": "DistriC, Node.js",
+    "restate-steps": "Restate with steps, Node.js",
+    "restate-calls": "Restate with calls, Node.js",
+}
+GENERATORS = {"load": "DistriC", "restate-load": "Restate with steps"}
+TABLES = (
+    table("application", APPLICATIONS, ("server", "worker", "client")),
+    table("load generator", GENERATORS, ("server", "worker")),
+    """\
+| rate | compared with the warm rate of | ratio |
 |---|---|---|
-| workflows on 256 connections | {rate} | {restate_rate} |
-| CPU time of the server for each | {server_cpu} | {restate_server_cpu} |
-| CPU time of the worker for each | {worker_cpu} | {restate_worker_cpu} |
-| time until the result at 10/s, p50 | {result_p50} | {restate_result_p50} |
-| the longest of these times | {result_p100} | {restate_result_p100} |
-"""
+| DistriC's application in Node.js, warm | Restate's application with steps | {application_ratio} |
+| DistriC's load generator, warm | the load generator for Restate | {load_ratio} |
+| the application in Java, warm | DistriC's load generator | {java_share} |
+| the same in the 15 s after its first minute | DistriC's load generator | {java_after_share} |
+""",
+)
 PART = Part(
     "workflows",
-    "workflows on one warm node, beside Restate and --baseline",
+    "workflows of applications and of a load generator, beside Restate",
     measure,
-    TABLE,
-    lambda _: restate.install(),
+    "\n".join(TABLES),
+    prepare,
 )

@@ -1,4 +1,4 @@
-"""Restate from npm, with its default settings and a worker in Node.js."""
+"""Restate from npm, with its default settings and an application in Node.js."""
 
 import itertools
 import shutil
@@ -8,17 +8,22 @@ from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack, contextmanager
 from dataclasses import dataclass
 from pathlib import Path
+from typing import Literal
 
-from benchmarks import BenchmarkError, web
+from benchmarks import BenchmarkError, applications, web
 from benchmarks.cache import cached
 from benchmarks.processes import Process, output
+from benchmarks.product import Product
+
+Form = Literal["steps", "calls"]
 
 HERE = Path(__file__).parent
 _workflow_ids = itertools.count()
 
 
 def install() -> Path:
-    files = [HERE / name for name in ("package.json", "package-lock.json", "worker.mjs")]
+    files = [HERE / name for name in ("package.json", "package-lock.json", "application.js")]
+    files.append(applications.typescript_package() / "target/js/benchmark/callers.js")
 
     def build(folder: Path) -> None:
         for file in files:
@@ -29,6 +34,10 @@ def install() -> Path:
     return cached("restate", files, build)
 
 
+def application(_: Product) -> list[str]:
+    return ["node", str(install() / "application.js")]
+
+
 @dataclass(frozen=True)
 class Restate:
     port: int
@@ -36,8 +45,8 @@ class Restate:
 
     @staticmethod
     def run_workflow(connection: web.Connection) -> None:
-        result = connection.post(f"/three/w{next(_workflow_ids)}/run", "order")
-        if result != "order":
+        result = connection.post(f"/three/h{next(_workflow_ids)}/run", {"value": "order"})
+        if result != {"value": "order"}:
             raise BenchmarkError(f"a workflow of Restate has the result {result!r}")
 
     @contextmanager
@@ -63,7 +72,7 @@ class Restate:
 
 
 @contextmanager
-def start(folder: Path) -> Iterator[Restate]:
+def start(folder: Path, command: list[str], form: Form) -> Iterator[Restate]:
     installed = install()
     program = next(installed.glob("node_modules/@restatedev/restate-server-*/bin/restate-server"))
     ingress, admin, fabric, worker_port = (web.free_port() for _ in range(4))
@@ -85,9 +94,9 @@ def start(folder: Path) -> Iterator[Restate]:
         )
         worker = stack.enter_context(
             Process(
-                ["node", installed / "worker.mjs", str(worker_port)],
+                [*command, "worker"],
                 folder / "restate-worker.log",
-                {"RESTATE_LOGGING": "ERROR"},
+                {"RESTATE_LOGGING": "ERROR", "WORKER_PORT": str(worker_port), "WORKFLOW": form},
             )
         )
 

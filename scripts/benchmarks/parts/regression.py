@@ -1,0 +1,170 @@
+"""CPU time and allocated bytes of a coordinator, beside those of another release."""
+
+import math
+import re
+import socket
+import statistics
+import time
+import zipfile
+from collections.abc import Sequence
+from dataclasses import dataclass, replace
+from pathlib import Path
+
+from benchmarks import ROOT, BenchmarkError, catalogs, java, loads, nodes, payments
+from benchmarks.cache import cached
+from benchmarks.parts.messages import SINGLE
+from benchmarks.processes import Process, output, wait_until
+from benchmarks.product import Product
+from benchmarks.run import Options, Part, Run
+from checks.table import PREVIOUS_RELEASE
+
+AGENT = ROOT / "runtime/core/src/test/java/io/distric/workflow/AllocationAgent.java"
+CATALOG = catalogs.many_rules() + catalogs.THREE_TASKS + payments.CATALOG
+LAYOUT = replace(payments.NODE, catalog=CATALOG, coordinators=1, workers=1)
+TURN_SECONDS = 5
+
+
+@dataclass(frozen=True)
+class Cost:
+    """Turns cannot show how two starts of one JVM differ. `noise_min` allows for that, in %."""
+
+    title: str
+    unit: str
+    noise_min: float
+
+
+@dataclass(frozen=True)
+class Job:
+    options: Sequence[str]
+    count: loads.Count
+    warmup: float
+    turns: int
+
+
+COSTS = {"cpu": Cost("CPU time", "µs", 8), "bytes": Cost("allocated memory", "KB", 5)}
+# Replies come last, because their windows stay in the heap.
+JOBS = {
+    "message": Job(SINGLE, loads.answered, warmup=60, turns=8),
+    "workflow": Job(loads.UNTIL_RESULTS, loads.completed, warmup=130, turns=12),
+    "reply": Job(loads.IN_BATCHES, loads.answered, warmup=60, turns=8),
+}
+
+Totals = dict[str, float]
+"""The `count` of finished jobs and each of the costs, since the start of a node."""
+
+
+def baseline(options: Options) -> Product:
+    return options.baseline or Product.of_release(PREVIOUS_RELEASE)
+
+
+def agent() -> Path:
+    def build(folder: Path) -> None:
+        output([java.home() / "bin/javac", "-d", folder, AGENT])
+        with zipfile.ZipFile(folder / "agent.jar", "w") as jar:
+            manifest = "Premain-Class: io.distric.workflow.AllocationAgent\n"
+            jar.writestr("META-INF/MANIFEST.MF", manifest)
+            for file in folder.rglob("*.class"):
+                jar.write(file, file.relative_to(folder))
+
+    return cached("allocation-agent", [AGENT], build) / "agent.jar"
+
+
+def prepare(options: Options) -> None:
+    baseline(options).prepare()
+    agent()
+
+
+def allocated_bytes(process: Process) -> int:
+    port = re.search(r"allocations on port (\d+)", process.log.read_text(errors="replace"))
+    if not port:
+        raise BenchmarkError(f"the Java agent has not printed its port in {process.log}")
+    with socket.create_connection(("127.0.0.1", int(port[1])), 60) as it, it.makefile("rb") as file:
+        return int.from_bytes(file.read(), "big")
+
+
+def totals(cluster: nodes.Cluster, job: Job) -> Totals:
+    process = cluster.first.process
+    return {
+        "count": job.count(cluster),
+        "cpu": 1e6 * (process.cpu_seconds() - process.compiler_seconds()),
+        "bytes": allocated_bytes(process) / 1000,
+    }
+
+
+def record(run: Run, job: str, ours: Sequence[Totals], theirs: Sequence[Totals]) -> None:
+    """Compares the means. A median would ignore the turns with a snapshot."""
+
+    def each(side: Sequence[Totals], cost: str, first: int = 0, last: int = -1) -> float:
+        return (side[last][cost] - side[first][cost]) / (side[last]["count"] - side[first]["count"])
+
+    for name, cost in COSTS.items():
+        run.record(f"{job}_{name}", [each(ours, name)], cost.unit)
+        run.record(f"{job}_{name}_baseline", [each(theirs, name)], cost.unit)
+        run.record(f"{job}_{name}_ratio", [100 * each(ours, name) / each(theirs, name)], "%")
+        ratios = [
+            100 * each(ours, name, it, it + 1) / each(theirs, name, it, it + 1)
+            for it in range(len(ours) - 1)
+        ]
+        error = statistics.stdev(ratios) / math.sqrt(len(ratios)) if len(ratios) > 1 else 0
+        run.record(f"{job}_{name}_noise", [max(cost.noise_min, 2 * error)], "%")
+
+
+def compare(
+    run: Run, name: str, messages: Path, ours: nodes.Cluster, theirs: nodes.Cluster
+) -> None:
+    """Runs both at once. In turns, the machine's speed would vary more than releases differ."""
+    job = JOBS[name]
+
+    def add_totals(cluster: nodes.Cluster, side: list[Totals]) -> None:
+        found = totals(cluster, job)
+        if side and found["count"] == side[-1]["count"]:
+            wait_until("some work is done", lambda: job.count(cluster) > side[-1]["count"])
+            found = totals(cluster, job)
+        side.append(found)
+
+    one: list[Totals] = []
+    other: list[Totals] = []
+    with (
+        loads.flood(run, ours, messages, job.options, job.count),
+        loads.flood(run, theirs, messages, job.options, job.count),
+    ):
+        for seconds in job.warmup, *(TURN_SECONDS for _ in run.turns(job.turns)):
+            time.sleep(run.seconds(seconds))
+            add_totals(ours, one)
+            add_totals(theirs, other)
+    record(run, name, one, other)
+
+
+def measure(run: Run) -> None:
+    messages = {
+        "message": catalogs.mixed_messages(run),
+        "workflow": catalogs.three_task_messages(run),
+        "reply": run.file("payments.ndjson", payments.sample(run)),
+    }
+    # The time of a compiler's thread that has ended could not be subtracted.
+    options = f"-javaagent:{agent()}", "-XX:-UseDynamicNumberOfCompilerThreads"
+    with (
+        nodes.start(run.product.with_java_options(*options), LAYOUT, run.folder) as ours,
+        nodes.start(
+            baseline(run.options).with_java_options(*options), LAYOUT, run.folder
+        ) as theirs,
+    ):
+        for name in JOBS:
+            compare(run, name, messages[name], ours, theirs)
+
+
+ROWS = {f"{job}_{name}": f"{it.title} for a {job}" for job in JOBS for name, it in COSTS.items()}
+TABLE = """
+| coordinator | this commit | baseline | ratio | noise |
+|---|---|---|---|---|
+""" + "".join(
+    f"| {title} | {{{it}}} | {{{it}_baseline}} | {{{it}_ratio}} | {{{it}_noise}} |\n"
+    for it, title in ROWS.items()
+)
+PART = Part(
+    "regression",
+    "CPU time and allocated bytes, beside the previous release or --baseline",
+    measure,
+    TABLE,
+    prepare,
+)
