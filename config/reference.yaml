@@ -134,8 +134,8 @@ facts:
   # the client with the most ids loses its oldest ones. Ids are kept for at most
   # `coordinate.dedupWindow`.
   idBytesMax: 3%
-  # Memory for the latest messages that used a window or got a reply; 0 keeps none. They are kept
-  # for at most `journal.retention`.
+  # Memory for the latest messages that used a window or got a reply, until they move to disk; 0
+  # keeps none, also on disk. They are kept for at most `journal.retention`.
   keptBytesMax: 2%
   # Memory for the rows of all live tables, including loads that are not finished. If it is full,
   # new rows are refused.
@@ -322,6 +322,9 @@ journal:
   # Maximum number of finished instances that are read for one page of a filtered list; a page can
   # therefore be shorter than requested.
   listScanMax: 50000
+  # Maximum size on disk of the messages that used a window or got a reply, for each namespace; the
+  # oldest are deleted first.
+  decisionBytes: 8Gi
 
 # A database that keeps finished workflow instances for longer than the event journal.
 history:

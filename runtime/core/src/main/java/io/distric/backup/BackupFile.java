@@ -1,6 +1,7 @@
 package io.distric.backup;
 
 import io.distric.access.Sha256;
+import io.distric.storage.DecisionJournal;
 import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.FilterInputStream;
@@ -31,6 +32,7 @@ public final class BackupFile {
 
   static final String LOGS = "logs/";
   static final String JOURNALS = "journal/tasks-";
+  static final String DECISIONS = "journal/" + DecisionJournal.FOLDER;
   static final String NAMESPACES = "namespaces/";
   static final String NESTED = ".zip";
   static final String SKIPPED = ".skipped";
@@ -39,7 +41,7 @@ public final class BackupFile {
 
   /** Returns whether a file of a backup belongs to an event journal. */
   public static boolean isJournal(String name) {
-    return name.startsWith(JOURNALS);
+    return name.startsWith(JOURNALS) || name.startsWith(DECISIONS + "/");
   }
 
   /** Receives the files of a backup, in their order. */

@@ -1,5 +1,6 @@
 package io.distric.backup;
 
+import io.distric.storage.DecisionJournal;
 import io.distric.storage.JournalCopy.Content;
 import java.io.IOException;
 import java.time.Instant;
@@ -16,9 +17,13 @@ public interface BackupOutput {
     add(BackupFile.LOGS + log, now, state);
   }
 
-  /** Adds a file of a partition's event journal. */
+  /** Adds a file of a partition's event journal, or of the {@link DecisionJournal}. */
   default void addJournal(int partition, String file, Instant changed, Content content)
       throws IOException {
-    add(BackupFile.JOURNALS + partition + "/" + file, changed, content);
+    String folder =
+        partition == DecisionJournal.NUMBER
+            ? BackupFile.DECISIONS
+            : BackupFile.JOURNALS + partition;
+    add(folder + "/" + file, changed, content);
   }
 }

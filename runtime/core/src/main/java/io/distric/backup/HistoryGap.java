@@ -1,6 +1,7 @@
 package io.distric.backup;
 
 import io.distric.access.NamespaceInfo;
+import io.distric.storage.DecisionJournal;
 import io.distric.storage.JournalCopy;
 import java.util.List;
 
@@ -15,10 +16,10 @@ public record HistoryGap(
 
   /** Describes the gap for the operator. */
   public String text() {
-    return "namespace '%s', partition %d, log entries %d to %d, between %s and %s"
+    return "namespace '%s', %s, log entries %d to %d, between %s and %s"
         .formatted(
             namespace.isEmpty() ? NamespaceInfo.DEFAULT : namespace,
-            partition,
+            partition == DecisionJournal.NUMBER ? "decisions" : "partition " + partition,
             loss.from(),
             loss.to(),
             loss.after().map(String::valueOf).orElse("the beginning of its history"),

@@ -1,9 +1,11 @@
 package io.distric.backup;
 
+import io.distric.facts.FactsMachine;
 import io.distric.replica.IdentityFile;
 import io.distric.replica.LocalMember;
 import io.distric.replica.LogMachine;
 import io.distric.replica.RestoredLogs;
+import io.distric.storage.DecisionJournal;
 import io.distric.storage.DurableFile;
 import io.distric.storage.JournalCopy;
 import io.distric.workflow.state.tables.InstanceFiles;
@@ -77,7 +79,7 @@ final class RestoredData {
       return;
     }
     Path file = folder.resolve(name).normalize();
-    if (!name.startsWith(BackupFile.JOURNALS) || !file.startsWith(folder)) {
+    if (!BackupFile.isJournal(name) || !file.startsWith(folder)) {
       throw new IOException(
           "the backup has an unknown file '" + name + "': it is damaged, or needs a newer release");
     }
@@ -110,7 +112,9 @@ final class RestoredData {
   }
 
   private static int partition(String log) {
-    return Integer.parseInt(log.substring(PARTITION.length()));
+    return log.equals(DecisionJournal.FOLDER)
+        ? DecisionJournal.NUMBER
+        : Integer.parseInt(log.substring(PARTITION.length()));
   }
 
   /** Returns how many of some logs are partitions. */
@@ -126,9 +130,10 @@ final class RestoredData {
     }
     RestoredLogs.finish(member, List.copyOf(info.logs().keySet()));
     for (Map.Entry<String, BackupInfo.Position> log : info.logs().entrySet()) {
-      if (log.getKey().startsWith(PARTITION)) {
-        Path journal = folder.resolve("journal").resolve(log.getKey());
-        int partition = partition(log.getKey());
+      String name = log.getKey().equals(FactsMachine.LOG) ? DecisionJournal.FOLDER : log.getKey();
+      Path journal = folder.resolve("journal").resolve(name);
+      if (name.startsWith(PARTITION) || Files.exists(journal)) {
+        int partition = partition(name);
         for (var loss : JournalCopy.complete(journal, partition, log.getValue().index(), holes)) {
           List<String> why =
               loss.holes().stream()

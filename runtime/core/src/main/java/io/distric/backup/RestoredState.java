@@ -13,6 +13,7 @@ import io.distric.partition.DefinitionReader;
 import io.distric.partition.PartitionMachine;
 import io.distric.replica.RestoredLog;
 import io.distric.replica.StoredLogs;
+import io.distric.storage.DecisionJournal;
 import io.distric.storage.FileJournal;
 import io.distric.storage.StoredRetention;
 import io.distric.workflow.PartitionEngine;
@@ -34,6 +35,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The states and journals of a restored namespace, which a restore changes before any node opens
@@ -51,7 +53,8 @@ public final class RestoredState implements Closeable {
   private final List<FileJournal> journals = new ArrayList<>();
   private final List<InstanceFiles> files = new ArrayList<>();
   private final CatalogMachine catalog = new CatalogMachine();
-  private final FactsMachine facts = new FactsMachine();
+  private @Nullable FactsMachine facts;
+  private @Nullable DecisionJournal decisions;
   private final SecureRandom seeds = new SecureRandom();
 
   /** Creates the access to the folder of a namespace, and reads nothing yet. */
@@ -74,6 +77,8 @@ public final class RestoredState implements Closeable {
     }
     logs.put(CATALOG, RestoredLog.open(raft, CATALOG, catalog));
     if (names.contains(FactsMachine.LOG)) {
+      decisions = new DecisionJournal(folder.resolve("journal"), NodeConfig.defaults());
+      facts = new FactsMachine(decisions);
       logs.put(FactsMachine.LOG, RestoredLog.open(raft, FactsMachine.LOG, facts));
     }
     for (int p = 0; p < machines.size(); p++) {
@@ -125,7 +130,7 @@ public final class RestoredState implements Closeable {
 
   /** Returns the state of the log {@code facts}, if the backup has this log. */
   public Optional<FactsMachine> facts() {
-    return logs.containsKey(FactsMachine.LOG) ? Optional.of(facts) : Optional.empty();
+    return Optional.ofNullable(facts);
   }
 
   /**
@@ -154,6 +159,9 @@ public final class RestoredState implements Closeable {
     for (FileJournal journal : journals) {
       journal.rewrite();
     }
+    if (decisions != null) {
+      decisions.rewrite();
+    }
   }
 
   /** Replaces the snapshots of the logs that have changed. */
@@ -168,6 +176,9 @@ public final class RestoredState implements Closeable {
     files.forEach(InstanceFiles::close);
     for (FileJournal journal : journals) {
       journal.close();
+    }
+    if (decisions != null) {
+      decisions.close();
     }
   }
 }

@@ -614,6 +614,9 @@ public enum EngineFeature {
   /** Coordinators obey the certificates of agents, and the catalog's log stores revocations. */
   HOST_AGENTS(10),
 
+  /** Kept messages have the keys of their windows, and move from the state to a journal. */
+  STORED_DECISIONS(10),
+
   /** An attempt that its worker hands back after its code began has a possible effect. */
   HANDED_BACK(10),
 

@@ -11,8 +11,8 @@ import java.time.Duration;
  * @param idBytesMax memory for the ids of counted messages, by which a repeated message counts
  *     once. If it is full, the client with the most ids loses its oldest ones. Ids are kept for at
  *     most {@code coordinate.dedupWindow}
- * @param keptBytesMax memory for the latest messages that used a window or got a reply; 0 keeps
- *     none. They are kept for at most {@code journal.retention}
+ * @param keptBytesMax memory for the latest messages that used a window or got a reply, until they
+ *     move to disk; 0 keeps none, also on disk. They are kept for at most {@code journal.retention}
  * @param tableBytesMax memory for the rows of all live tables, including loads that are not
  *     finished. If it is full, new rows are refused
  * @param latenessMax windows count a record of Kafka at its own time if it is at most this old. An

@@ -63,7 +63,7 @@ enum Inheritance {
       execute: capacity instances isolatedJars isolatedTasks isolatedBytesMax isolationRequired
       execute: timeout resultBytesMax httpPrivateAllowed labels
       secrets: hosts
-      journal: segmentBytes retentionBytes retention messages listScanMax
+      journal: segmentBytes retentionBytes retention messages listScanMax decisionBytes
       history: store packageDir url password authoritiesFile retention retentionBytes
       kafka: packageDir
       mqtt: packageDir

@@ -13,13 +13,26 @@ import java.time.Duration;
  *     /api/v1/messages/ID/explain} can show which rules matched them
  * @param listScanMax maximum number of finished instances that are read for one page of a filtered
  *     list; a page can therefore be shorter than requested
+ * @param decisionBytes maximum size on disk of the messages that used a window or got a reply, for
+ *     each namespace; the oldest are deleted first
  */
 public record JournalConfig(
     @Default("64Mi") long segmentBytes,
     @Default("8Gi") long retentionBytes,
     @Default("7d") Duration retention,
     @Default("true") boolean messages,
-    @Default("50000") int listScanMax) {
+    @Default("50000") int listScanMax,
+    @Default("8Gi") long decisionBytes) {
+
+  /** Creates the section with one size for events and for decisions. */
+  public JournalConfig(
+      long segmentBytes,
+      long retentionBytes,
+      Duration retention,
+      boolean messages,
+      int listScanMax) {
+    this(segmentBytes, retentionBytes, retention, messages, listScanMax, retentionBytes);
+  }
 
   public JournalConfig {
     new Constraints()
@@ -30,6 +43,10 @@ public record JournalConfig(
             "must not be less than journal.segmentBytes")
         .positive("retention", retention)
         .positive("listScanMax", listScanMax)
+        .require(
+            decisionBytes >= 64 << 10,
+            "decisionBytes",
+            "must be at least 64Ki; to keep no decisions, set facts.keptBytesMax to 0")
         .verify();
   }
 }

@@ -10,6 +10,7 @@ public enum RetentionSetting {
   ID_AGE("coordinate.dedupWindow", it -> it.coordinate().dedupWindow().toMillis()),
   JOURNAL_AGE("journal.retention", it -> it.journal().retention().toMillis()),
   JOURNAL_BYTES("journal.retentionBytes", it -> it.journal().retentionBytes()),
+  DECISION_BYTES("journal.decisionBytes", it -> it.journal().decisionBytes()),
   HISTORY_AGE("history.retention", it -> it.history().retention().toMillis()),
   HISTORY_BYTES("history.retentionBytes", it -> it.history().retentionBytes());
 

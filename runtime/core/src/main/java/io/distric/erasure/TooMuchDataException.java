@@ -7,7 +7,8 @@ public final class TooMuchDataException extends IOException {
 
   private static final long serialVersionUID = 1L;
 
-  TooMuchDataException(int max) {
+  /** Creates the exception for a maximum number of instances and messages. */
+  public TooMuchDataException(int max) {
     super(
         "the selector finds more than %d instances and messages, the maximum of one erasure;"
                 .formatted(max)

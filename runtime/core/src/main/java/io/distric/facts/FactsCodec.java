@@ -27,6 +27,7 @@ public final class FactsCodec {
 
   private static final int WINDOW = 11;
   private static final int FORGET = 255;
+  private static final int PURGED = 254;
   private static final int MAINTAIN_WITH_LEVEL = 106;
 
   /** Bytes of a message, and of an access, without their texts and inputs. */
@@ -53,6 +54,10 @@ public final class FactsCodec {
         case Uncount uncount -> {
           out.u8(UNCOUNT);
           uncount.write(out);
+        }
+        case FactsCommand.Purged purged -> {
+          out.u8(PURGED);
+          out.varint(purged.version());
         }
         case Forget forget -> {
           out.u8(FORGET);
@@ -97,6 +102,9 @@ public final class FactsCodec {
     }
     if (EngineFeature.ROOM_FOR_RELOADS.isIn(maintain.level())) {
       out.flag(maintain.limits().reloads());
+    }
+    if (EngineFeature.STORED_DECISIONS.isIn(maintain.level())) {
+      out.varint(maintain.limits().decisionBytes());
     }
   }
 
@@ -174,8 +182,15 @@ public final class FactsCodec {
     int level = in.varintIn(FactsState.LEVEL_MIN, EngineFeature.LEVEL_MAX);
     long wall = in.signed();
     boolean reloads = EngineFeature.ROOM_FOR_RELOADS.isIn(level) && in.flag();
+    long decisionBytes = EngineFeature.STORED_DECISIONS.isIn(level) ? in.varint() : 0;
     return new Maintain(
-        now, secret, limits.withReloads(reloads), catalogVersion, windows, level, wall);
+        now,
+        secret,
+        limits.withReloads(reloads).withDecisionBytes(decisionBytes),
+        catalogVersion,
+        windows,
+        level,
+        wall);
   }
 
   private static FactsCommand command(WireReader in) {
@@ -195,6 +210,7 @@ public final class FactsCodec {
       }
       case REVERSIBLE -> reversible(in);
       case UNCOUNT -> Uncount.read(in);
+      case PURGED -> new FactsCommand.Purged(in.varint());
       case FORGET -> Forget.read(in);
       case KEEP -> new Keep(in.i64(), in.signed(), in.bytes());
       case WINDOW -> WindowCommand.read(in);

@@ -8,6 +8,7 @@ public sealed interface FactsCommand
     permits FactsCommand.Maintain,
         FactsCommand.Count,
         FactsCommand.Keep,
+        FactsCommand.Purged,
         Uncount,
         Forget,
         WindowCommand,
@@ -64,4 +65,11 @@ public sealed interface FactsCommand
    * @param messages the messages, as {@link KeptMessage#write} has written them
    */
   record Keep(long id, long newest, byte[] messages) implements FactsCommand {}
+
+  /**
+   * Drops the hashes of erased decisions, because no coordinator's files have their data.
+   *
+   * @param version see {@link io.distric.storage.block.ErasedDecisions#version}
+   */
+  record Purged(long version) implements FactsCommand {}
 }

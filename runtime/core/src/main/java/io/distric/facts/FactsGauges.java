@@ -35,7 +35,13 @@ public record FactsGauges(
     return Stream.of(
             beyond("windowBytesMax", windowBytes, max.windowBytes(), "the oldest keys are dropped"),
             beyond("idBytesMax", idBytes, max.idBytes(), "the oldest ids are forgotten"),
-            beyond("keptBytesMax", keptBytes, max.keptBytes(), "the oldest messages are removed"),
+            beyond(
+                "keptBytesMax",
+                keptBytes,
+                max.keptBytes(),
+                max.decisionBytes() > 0 && max.keptBytes() > 0
+                    ? "the messages move to disk"
+                    : "the oldest messages are removed"),
             beyond(
                 "tableBytesMax",
                 tableBytes,

@@ -16,6 +16,7 @@ import java.util.stream.LongStream;
  * @param keptMillis how long a message is kept
  * @param tableBytes memory for the rows of live tables
  * @param reloads whether a load can exceed this memory by the rows that it will replace
+ * @param decisionBytes disk space for kept messages; 0 below engine level 10
  */
 public record FactsLimits(
     long windowBytes,
@@ -25,7 +26,8 @@ public record FactsLimits(
     long idMillis,
     long keptMillis,
     long tableBytes,
-    boolean reloads) {
+    boolean reloads,
+    long decisionBytes) {
 
   /** The limits before the first leader has set its own. */
   static final FactsLimits NONE = new FactsLimits(0, 0, 0, 0, 0, 0, 0);
@@ -42,15 +44,48 @@ public record FactsLimits(
       long idMillis,
       long keptMillis,
       long tableBytes) {
-    this(windowBytes, idBytes, keptBytes, latenessMillis, idMillis, keptMillis, tableBytes, false);
+    this(
+        windowBytes,
+        idBytes,
+        keptBytes,
+        latenessMillis,
+        idMillis,
+        keptMillis,
+        tableBytes,
+        false,
+        0);
   }
 
   FactsLimits withReloads(boolean room) {
     return new FactsLimits(
-        windowBytes, idBytes, keptBytes, latenessMillis, idMillis, keptMillis, tableBytes, room);
+        windowBytes,
+        idBytes,
+        keptBytes,
+        latenessMillis,
+        idMillis,
+        keptMillis,
+        tableBytes,
+        room,
+        decisionBytes);
   }
 
-  /** Leaves out {@link #reloads}, which the formats of lower engine levels lack. */
+  FactsLimits withDecisionBytes(long bytes) {
+    return new FactsLimits(
+        windowBytes,
+        idBytes,
+        keptBytes,
+        latenessMillis,
+        idMillis,
+        keptMillis,
+        tableBytes,
+        reloads,
+        bytes);
+  }
+
+  /**
+   * Leaves out {@link #reloads} and {@link #decisionBytes}, which the formats of lower engine
+   * levels lack.
+   */
   void write(WireWriter out) {
     LongStream.of(windowBytes, idBytes, keptBytes, latenessMillis, idMillis, keptMillis, tableBytes)
         .forEach(out::varint);

@@ -4,6 +4,9 @@ import io.distric.codec.WireReader;
 import io.distric.dsl.window.WindowAccess;
 import io.distric.message.ForgottenIds;
 import io.distric.replica.LogMachine;
+import io.distric.storage.DecisionJournal;
+import io.distric.storage.block.DecisionBlock;
+import io.distric.storage.block.ErasedDecisions;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -11,6 +14,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The state machine of the log {@code facts}. Thread-safe: a reader waits while an entry is
@@ -22,6 +27,7 @@ public final class FactsMachine implements LogMachine {
   /** The name of the log. */
   public static final String LOG = "facts";
 
+  private final @Nullable DecisionJournal journal;
   private FactsState state = new FactsState();
   private volatile FactsGauges gauges = state.gauges(0);
   private volatile Moment moment = state.moment();
@@ -44,8 +50,26 @@ public final class FactsMachine implements LogMachine {
    */
   record Applied(List<FactsOutcome> outcomes) {}
 
+  /** Creates a state that discards the kept messages which leave its memory. */
+  public FactsMachine() {
+    this.journal = null;
+  }
+
+  /** Creates a state that moves its kept messages to a journal. */
+  public FactsMachine(DecisionJournal journal) {
+    this.journal = journal;
+  }
+
   @Override
-  public void reset() {
+  public String fault() {
+    return journal == null ? "" : journal.failure();
+  }
+
+  @Override
+  public void reset() throws IOException {
+    if (journal != null) {
+      journal.reopen();
+    }
     use(new FactsState(), 0);
   }
 
@@ -60,21 +84,38 @@ public final class FactsMachine implements LogMachine {
       long before = state.windows.state().outdated();
       commands.forEach(command -> outcomes.add(state.apply(command)));
       outdated.addAndGet(state.windows.state().outdated() - before);
+      Supplier<DecisionBlock> block = state.takeBlock(index);
       use(state, index);
+      if (journal != null && block != null) {
+        journal.append(index, block);
+      }
+    }
+    if (journal != null) {
+      journal.awaitRoom();
     }
     return new Applied(outcomes);
   }
 
   @Override
   public synchronized Snapshot snapshot() {
-    return state.copy();
+    Snapshot copy = state.copy();
+    return out -> {
+      if (journal != null) {
+        journal.sync();
+      }
+      copy.writeTo(out);
+    };
   }
 
   @Override
   public void restore(long index, InputStream in) throws IOException {
     // The old state is freed first, because the memory may not hold both.
     reset();
-    use(FactsState.read(in), index);
+    FactsState read = FactsState.read(in);
+    use(read, index);
+    if (journal != null) {
+      journal.restored(read.kept.blockIndex());
+    }
   }
 
   private synchronized void use(FactsState next, long index) {
@@ -83,6 +124,9 @@ public final class FactsMachine implements LogMachine {
     secret = next.secret();
     gauges = next.gauges(index);
     forgottenIds = next.windows.ids().forgotten();
+    if (journal != null) {
+      journal.follow(index, next.kept.hidden(), gauges.limits().decisionBytes());
+    }
     // While the log is opened again, rules must not see earlier rows, or none.
     if (index >= tablesIndex) {
       tablesIndex = index;
@@ -153,7 +197,12 @@ public final class FactsMachine implements LogMachine {
 
   /** Returns the messages that this replica keeps. */
   public synchronized KeptMessages kept() {
-    return state.kept.view();
+    return state.kept.view(journal);
+  }
+
+  /** Returns the erased decisions that files may still have. */
+  public synchronized ErasedDecisions erased() {
+    return state.kept.hidden().erased();
   }
 
   /** Returns whether a kept message was received before a time, in milliseconds since the epoch. */

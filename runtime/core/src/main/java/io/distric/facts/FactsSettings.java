@@ -47,7 +47,11 @@ public final class FactsSettings {
   public void measure(StoredMeters meters, Supplier<FactsGauges> state) {
     meters.add("facts.windowBytesMax", () -> state.get().windowBytes(), windows::configured);
     meters.add("facts.idBytesMax", () -> state.get().idBytes(), ids::configured);
-    meters.add("facts.keptBytesMax", () -> state.get().keptBytes(), kept::configured);
+    // Messages that can move to disk are not deleted by a lower limit.
+    meters.add(
+        "facts.keptBytesMax",
+        () -> state.get().limits().decisionBytes() > 0 ? 0 : state.get().keptBytes(),
+        kept::configured);
   }
 
   /** Takes the data of the next {@link #limits} as found, so that no default is below its size. */
@@ -73,7 +77,10 @@ public final class FactsSettings {
         RetentionSetting.ID_AGE.choose(config, state.limits().idMillis()),
         RetentionSetting.JOURNAL_AGE.choose(config, state.limits().keptMillis()),
         tables.update(tableBytes(state, rows, reloads)),
-        reloads);
+        reloads,
+        EngineFeature.STORED_DECISIONS.isIn(level)
+            ? RetentionSetting.DECISION_BYTES.choose(config, state.limits().decisionBytes())
+            : 0);
   }
 
   /**

@@ -4,6 +4,7 @@ import io.distric.codec.WireReader;
 import io.distric.codec.WireWriter;
 import io.distric.command.EngineFeature;
 import io.distric.replica.LogMachine;
+import io.distric.storage.block.DecisionBlock;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
@@ -12,6 +13,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The parts of the state of the log {@code facts}. A snapshot has a numbered section for each part.
@@ -30,6 +33,7 @@ final class FactsState {
   private static final int HISTORY = 11;
   private static final int TABLE_COMMANDS = 12;
   private static final int LEVEL = 106;
+  private static final int DECISIONS = 107;
   private static final int BUFFER_BYTES = 1 << 16;
   private static final long SPREAD = 0xBF58476D1CE4E5B9L;
   private static final FactsOutcome DONE = new FactsOutcome.Done();
@@ -71,6 +75,10 @@ final class FactsState {
         forget.messages().forEach(message -> windows.erase(message, forget.until()));
         yield DONE;
       }
+      case FactsCommand.Purged purged -> {
+        kept.purged(purged.version());
+        yield DONE;
+      }
       case WindowCommand change -> windows.apply(change, limits, moment());
       case TableCommand change -> {
         tableCommands += EngineFeature.UNCOUNT.isIn(level) ? 1 : 0;
@@ -79,10 +87,24 @@ final class FactsState {
             : tables.apply(change, limits.tableBytes(), level);
       }
       case FactsCommand.Keep keep -> {
-        kept.apply(keep, windows.sequence(), limits);
+        kept.apply(keep, windows.sequence(), keptBytesMax());
         yield DONE;
       }
     };
+  }
+
+  private boolean storesDecisions() {
+    return EngineFeature.STORED_DECISIONS.isIn(level);
+  }
+
+  /** Messages that can move to disk are not dropped for lack of memory. */
+  private long keptBytesMax() {
+    return storesDecisions() && limits.keptBytes() > 0 ? Long.MAX_VALUE : limits.keptBytes();
+  }
+
+  /** Ends a log entry. Returns the kept messages that leave the state with it, or null. */
+  @Nullable Supplier<DecisionBlock> takeBlock(long index) {
+    return storesDecisions() ? kept.takeBlock(index, limits.keptBytes()) : null;
   }
 
   private FactsOutcome maintain(FactsCommand.Maintain maintain) {
@@ -91,7 +113,7 @@ final class FactsState {
     level = Math.max(level, maintain.level());
     tables.maintain(maintain.now(), level);
     long latest = moment().bounds(maintain.wall()).latest();
-    kept.drop(limits.keptBytes(), maintain.now() - limits.keptMillis(), latest);
+    kept.expire(keptBytesMax(), maintain.now() - limits.keptMillis(), latest);
     return new FactsOutcome.Maintained(windows.apply(maintain, latest));
   }
 
@@ -99,7 +121,7 @@ final class FactsState {
     long windowBytes = windows.state().bytes() + windows.history().openBytes();
     long idBytes = windows.ids().bytes();
     long hash =
-        ((windows.hash() * 31 + windows.state().checksum()) * 31 + idBytes) * 31 + kept.bytes();
+        ((windows.hash() * 31 + windows.state().checksum()) * 31 + idBytes) * 31 + kept.checksum();
     return new FactsGauges(
         index,
         hash * 31 + tables.checksum() + windows.history().checksum(),
@@ -126,6 +148,16 @@ final class FactsState {
     long commands = tableCommands;
     if (commands > 0) {
       sections.put(TABLE_COMMANDS, out -> new DataOutputStream(out).writeLong(commands));
+    }
+    if (storesDecisions()) {
+      long decisionBytes = limits.decisionBytes();
+      LogMachine.Snapshot blocks = kept.copyBlocks();
+      sections.put(
+          DECISIONS,
+          out -> {
+            new DataOutputStream(out).writeLong(decisionBytes);
+            blocks.writeTo(out);
+          });
     }
     int levelThen = level;
     if (levelThen > LEVEL_MIN) {
@@ -166,6 +198,10 @@ final class FactsState {
         case TABLES -> state.tables.restore(in);
         case HISTORY -> state.windows.history().restore(in, state.windows.state());
         case TABLE_COMMANDS -> state.tableCommands = in.readLong();
+        case DECISIONS -> {
+          state.limits = state.limits.withDecisionBytes(in.readLong());
+          state.kept.restoreBlocks(in);
+        }
         case LEVEL -> state.level = in.readUnsignedByte();
         default ->
             throw new IOException(

@@ -2,8 +2,10 @@ package io.distric.facts;
 
 import io.distric.codec.WireReader;
 import io.distric.codec.WireWriter;
+import io.distric.storage.block.DecisionCursor;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.LongStream;
 
 /**
  * Erases messages: their kept copies, and the values that windows gave them. A repetition of the
@@ -11,7 +13,7 @@ import java.util.Set;
  *
  * @param until only messages that were received up to this time, in milliseconds since the epoch
  * @param chunks ids of the {@link FactsCommand.Keep} commands with the copies, so that the state
- *     reads no others
+ *     reads no others. The command also applies to all blocks on disk
  * @param rows live rows that the other messages of these chunks lose, see {@link UsedRows#hash}
  */
 public record Forget(long until, List<Message> messages, List<Long> chunks, List<String> rows)
@@ -38,6 +40,13 @@ public record Forget(long until, List<Message> messages, List<Long> chunks, List
       }
     }
     return out.toByteArray();
+  }
+
+  /** Returns the hashes by which blocks on disk hide the messages and rows. */
+  LongStream hashes() {
+    return LongStream.concat(
+        messages.stream().mapToLong(it -> DecisionCursor.identity(it.client(), it.id())),
+        rows.stream().mapToLong(DecisionCursor::nameTerm));
   }
 
   void write(WireWriter out) {

@@ -2,10 +2,14 @@ package io.distric.facts;
 
 import io.distric.codec.WireReader;
 import io.distric.codec.WireWriter;
+import io.distric.command.EngineFeature;
 import io.distric.command.FieldChanges;
 import io.distric.dsl.value.Value;
 import io.distric.dsl.window.ValueBytes;
+import io.distric.dsl.window.WindowAccess;
+import io.distric.storage.block.DecisionCursor;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param reply the reply as a JSON object; null if the message got none
  * @param rows the rows of live tables that the rules found, see {@link UsedRows}
  * @param roles the roles of its sender
+ * @param keys the {@link #key} of each access to a window; none below engine level 10
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
 public record KeptMessage(
@@ -41,11 +46,58 @@ public record KeptMessage(
     Value.Fields windows,
     byte @Nullable [] reply,
     Value.Fields rows,
-    List<String> roles) {
+    List<String> roles,
+    long[] keys) {
 
   private static final byte[] NO_FIELDS = ValueBytes.write(UsedRows.NONE);
 
-  /** Appends the message with its length. A search reads only the first fields. */
+  /** Creates a message without keys. */
+  public KeptMessage(
+      long sequence,
+      String id,
+      String client,
+      @Nullable String type,
+      long receivedAt,
+      long time,
+      long catalogVersion,
+      List<String> matched,
+      byte[] payload,
+      FieldChanges changes,
+      Value.Fields windows,
+      byte @Nullable [] reply,
+      Value.Fields rows,
+      List<String> roles) {
+    this(
+        sequence,
+        id,
+        client,
+        type,
+        receivedAt,
+        time,
+        catalogVersion,
+        matched,
+        payload,
+        changes,
+        windows,
+        reply,
+        rows,
+        roles,
+        new long[0]);
+  }
+
+  /** Returns a part of the keyed hash of a window, its key and its calendar period. */
+  public static long key(WindowAccess access) {
+    return access.keyHigh() >>> (Long.SIZE - Byte.SIZE * DecisionCursor.KEY_BYTES);
+  }
+
+  /** Returns the keys that a message stores at an engine level. */
+  public static long[] keysOf(List<WindowAccess> accesses, int level) {
+    long[] keys = new long[EngineFeature.STORED_DECISIONS.isIn(level) ? accesses.size() : 0];
+    Arrays.setAll(keys, i -> key(accesses.get(i)));
+    return keys;
+  }
+
+  /** Appends the message with its length. {@link DecisionCursor} reads this format too. */
   public void write(WireWriter out) {
     int start = out.size();
     out.i32(0);
@@ -64,6 +116,7 @@ public record KeptMessage(
     out.bytesOrNull(reply);
     out.bytes(rows.fields().isEmpty() ? NO_FIELDS : ValueBytes.write(rows));
     write(out, roles);
+    DecisionCursor.writeKeys(keys, out);
     out.patchI32(start, out.size() - start - Integer.BYTES);
   }
 
@@ -90,7 +143,8 @@ public record KeptMessage(
         (Value.Fields) ValueBytes.read(in.bytes()),
         in.bytesOrNull(),
         (Value.Fields) ValueBytes.read(in.bytes()),
-        in.remaining() == 0 ? List.of() : in.list(1, in::text));
+        in.remaining() == 0 ? List.of() : in.list(1, in::text),
+        DecisionCursor.readKeys(in));
   }
 
   /** Reads the messages of a {@link FactsCommand.Keep}. */
@@ -122,6 +176,7 @@ public record KeptMessage(
         windows,
         reply,
         new Value.Fields(others),
-        roles);
+        roles,
+        keys);
   }
 }

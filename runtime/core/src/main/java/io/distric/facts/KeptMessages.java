@@ -1,24 +1,46 @@
 package io.distric.facts;
 
-import io.distric.codec.WireReader;
+import io.distric.storage.DecisionJournal;
+import io.distric.storage.block.DecisionBlock;
+import io.distric.storage.block.DecisionBlock.Head;
+import io.distric.storage.block.DecisionCursor;
+import io.distric.storage.block.HiddenDecisions;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.Arrays;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongPredicate;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The kept messages at one point in time. Immutable. Its methods take time in proportion to the
- * number of messages, so event loops must not call them.
+ * The kept messages up to one log entry, on disk and in memory. Thread-safe. Its methods block, so
+ * event loops must not call them. They throw an {@link UncheckedIOException} if a file cannot be
+ * read.
  */
 public final class KeptMessages {
 
+  /**
+   * Size from which messages form a block. Larger blocks compress no better, and take longer to
+   * read.
+   */
+  static final int BLOCK_BYTES = 256 << 10;
+
   private final List<Chunk> chunks;
   private final long droppedUntil;
+  private final @Nullable DecisionJournal journal;
+  private final HiddenDecisions hidden;
+  private final long blocksUntil;
 
   /**
    * The messages of one {@link FactsCommand.Keep}.
@@ -28,40 +50,191 @@ public final class KeptMessages {
   @SuppressWarnings("ArrayRecordComponent") // never compared
   record Chunk(long id, long newest, long sequence, byte[] messages) {}
 
-  /** The place of a message in its chunk. */
-  private record Place(Chunk chunk, int offset, int length, long sequence) {
-
-    WireReader reader() {
-      return new WireReader(chunk.messages(), offset, length);
-    }
-
-    KeptMessage read() {
-      return KeptMessage.read(reader());
-    }
-
-    /** A message that was not counted follows those that were counted before it was kept. */
-    long order() {
-      return sequence == 0 ? 2 * chunk.sequence() + 1 : 2 * sequence;
-    }
-
-    boolean isOf(String id, @Nullable String client) {
-      WireReader in = reader();
-      in.varint();
-      return in.text().equals(id) && (client == null || in.text().equals(client));
-    }
-  }
-
-  KeptMessages(List<Chunk> chunks, long droppedUntil) {
-    this.chunks = chunks;
-    this.droppedUntil = droppedUntil;
+  /** The reason why messages are gone. */
+  public enum Loss {
+    NONE,
+    /** They were older than {@code journal.retention}. */
+    AGE,
+    /**
+     * They exceeded {@code facts.keptBytesMax} below engine level 10, or earlier settings kept
+     * fewer.
+     */
+    MEMORY,
+    /** They exceeded {@code journal.decisionBytes}. */
+    SIZE,
+    /** The disk was full, a backup lacked them, or this node has not copied them yet. */
+    MISSING
   }
 
   /**
-   * The time of receipt of the newest message that was dropped because of a limit, in milliseconds
-   * since the epoch; 0 if none was.
+   * Messages that are read together. Its times and its count can include erased and expired ones.
+   */
+  public static final class Block {
+    private final Head head;
+    private final Supplier<byte[]> content;
+
+    private Block(Head head, Supplier<byte[]> content) {
+      this.head = head;
+      this.content = content;
+    }
+
+    /** The number of the block, which is the same on all coordinators. */
+    public long position() {
+      return head.number();
+    }
+
+    /** The earliest time of receipt, in milliseconds since the epoch. */
+    public long oldest() {
+      return head.oldest();
+    }
+
+    /** The latest time of receipt. */
+    public long newest() {
+      return head.newest();
+    }
+
+    public int count() {
+      return head.count();
+    }
+
+    /** Returns the messages with all repetitions; none if the block was deleted meanwhile. */
+    public List<KeptMessage> read() {
+      return KeptMessage.readAll(content.get());
+    }
+
+    /** Returns the messages that have one of some {@link KeptMessage#keys}. */
+    public List<KeptMessage> readWithKeys(Collection<Long> keys) {
+      Set<Long> wanted = Set.copyOf(keys);
+      return select(content.get(), it -> Arrays.stream(it.keys()).anyMatch(wanted::contains));
+    }
+  }
+
+  KeptMessages(
+      List<Chunk> chunks,
+      long droppedUntil,
+      @Nullable DecisionJournal journal,
+      HiddenDecisions hidden,
+      long blocksUntil) {
+    this.chunks = chunks;
+    this.droppedUntil = droppedUntil;
+    this.journal = journal;
+    this.hidden = hidden;
+    this.blocksUntil = blocksUntil;
+  }
+
+  /**
+   * The time of receipt after which this node has all messages, in milliseconds since the epoch; 0
+   * if it lacks none.
    */
   public long droppedUntil() {
-    return droppedUntil;
+    return Math.max(droppedUntil, missingUntil());
+  }
+
+  /** Returns the reason for {@link #droppedUntil}. */
+  public Loss loss() {
+    long missing = missingUntil();
+    if (missing > droppedUntil && missing >= hidden.before()) {
+      return journal != null && journal.cutUntil() >= missing ? Loss.SIZE : Loss.MISSING;
+    }
+    if (Math.max(missing, droppedUntil) == 0) {
+      return Loss.NONE;
+    }
+    return droppedUntil < hidden.before() ? Loss.AGE : Loss.MEMORY;
+  }
+
+  private long missingUntil() {
+    long until = blocksUntil;
+    long wanted = hidden.blocks() - 1;
+    for (Head head : heads().reversed()) {
+      if (head.number() == wanted) {
+        wanted--;
+        until = Math.min(until, head.earlierUntil());
+      }
+    }
+    return until;
+  }
+
+  private List<Head> heads() {
+    return journal == null ? List.of() : journal.blocks();
+  }
+
+  /** Returns all blocks in the order of the log. Reads no file. */
+  public List<Block> blocks() {
+    return withMemory(blocksOnDisk());
+  }
+
+  /** Returns the blocks without the messages of {@link #forEachChunk}. */
+  public List<Block> blocksOnDisk() {
+    return shown(heads());
+  }
+
+  /** Returns the blocks in which a rule may have matched. */
+  public List<Block> blocksWithRule(String rule) {
+    return withMemory(withTerms(DecisionCursor.nameTerm(rule)));
+  }
+
+  /** Returns the blocks that may have one of some {@link KeptMessage#keys}. */
+  public List<Block> blocksWithKeys(Collection<Long> keys) {
+    return withMemory(withTerms(keys.stream().mapToLong(DecisionCursor::keyTerm).toArray()));
+  }
+
+  /** Returns the blocks on disk that may have a message with one of some ids. */
+  public List<Block> blocksOnDiskWithIds(Collection<String> ids) {
+    return withTerms(ids.stream().mapToLong(id -> DecisionCursor.idTerm(id)).toArray());
+  }
+
+  private List<Block> withTerms(long... terms) {
+    try {
+      return journal == null ? List.of() : shown(journal.find(terms));
+    } catch (IOException failed) {
+      throw new UncheckedIOException(failed.getMessage(), failed);
+    }
+  }
+
+  private List<Block> shown(List<Head> heads) {
+    return heads.stream()
+        .filter(
+            it ->
+                it.count() > 0
+                    && it.number() < hidden.blocks()
+                    && !hidden.expires(it.number(), it.newest()))
+        .map(it -> new Block(it, () -> read(it.number())))
+        .toList();
+  }
+
+  private byte[] read(long block) {
+    try {
+      return Objects.requireNonNull(journal).read(block);
+    } catch (IOException failed) {
+      throw new UncheckedIOException(failed.getMessage(), failed);
+    }
+  }
+
+  private List<Block> withMemory(List<Block> onDisk) {
+    List<Block> all = new ArrayList<>(onDisk);
+    long number = hidden.blocks();
+    for (int next = 0; next < chunks.size(); ) {
+      List<byte[]> parts = new ArrayList<>();
+      for (int bytes = 0; bytes < BLOCK_BYTES && next < chunks.size(); next++) {
+        parts.add(chunks.get(next).messages());
+        bytes += parts.getLast().length;
+      }
+      Head head = DecisionBlock.of(number++, 0, DecisionBlock.join(parts)).head();
+      if (head.count() > 0) {
+        all.add(new Block(head, () -> DecisionBlock.join(parts)));
+      }
+    }
+    return all;
+  }
+
+  private static List<KeptMessage> select(byte[] messages, Predicate<DecisionCursor> wanted) {
+    List<KeptMessage> found = new ArrayList<>();
+    for (DecisionCursor each = new DecisionCursor(messages); each.next(); ) {
+      if (wanted.test(each)) {
+        found.add(KeptMessage.read(each.reader()));
+      }
+    }
+    return found;
   }
 
   /**
@@ -71,24 +244,32 @@ public final class KeptMessages {
    * @param client null: any client
    */
   public Optional<KeptMessage> find(String id, @Nullable String client, LongPredicate received) {
-    List<Place> copies = new ArrayList<>();
-    forEach(
-        Long.MIN_VALUE,
-        place -> {
-          if (place.isOf(id, client)) {
-            copies.add(place);
-          }
-        });
-    return copies.reversed().stream()
-        .filter(copy -> received.test(copy.read().receivedAt()))
-        .findFirst()
-        .map(last -> copies.stream().filter(it -> isRepetition(it, last)).findFirst().orElse(last))
-        .map(Place::read);
+    long term = DecisionCursor.idTerm(id);
+    List<Supplier<byte[]>> places = new ArrayList<>();
+    withTerms(term).forEach(block -> places.add(block.content));
+    chunks.forEach(chunk -> places.add(chunk::messages));
+    Predicate<KeptMessage> hasId =
+        it -> it.id().equals(id) && (client == null || it.client().equals(client));
+    Optional<KeptMessage> latest =
+        places.reversed().stream()
+            .flatMap(place -> select(place.get(), it -> it.idTerm() == term).reversed().stream())
+            .filter(hasId.and(it -> received.test(it.receivedAt())))
+            .findFirst();
+    return latest
+        .filter(last -> last.sequence() != 0)
+        .flatMap(
+            last ->
+                places.stream()
+                    .flatMap(place -> select(place.get(), it -> it.idTerm() == term).stream())
+                    .filter(hasId.and(it -> it.sequence() == last.sequence()))
+                    .findFirst())
+        .or(() -> latest);
   }
 
   /**
    * Returns the messages that were received at or after a time, in the order in which windows
-   * counted them. A message that windows recognized as repeated appears once.
+   * counted them. A message that windows recognized as repeated appears once. All of them must fit
+   * into the heap.
    */
   public Stream<KeptMessage> since(long millis) {
     return since(millis, null);
@@ -100,38 +281,34 @@ public final class KeptMessages {
    * @param repetitions gets the further copies of repeated messages before this method returns
    */
   public Stream<KeptMessage> since(long millis, @Nullable Consumer<KeptMessage> repetitions) {
-    List<Place> all = new ArrayList<>();
-    forEach(millis, all::add);
-    all.sort(Comparator.comparingLong(Place::order));
-    List<Place> firsts = new ArrayList<>(all.size());
-    for (Place place : all) {
-      if (firsts.isEmpty() || !isRepetition(firsts.getLast(), place)) {
-        firsts.add(place);
-      } else if (repetitions != null) {
-        repetitions.accept(place.read());
+    List<Map.Entry<Long, KeptMessage>> all = new ArrayList<>();
+    long counted = 0;
+    for (Block block : blocks()) {
+      for (KeptMessage message : block.newest() < millis ? List.<KeptMessage>of() : block.read()) {
+        counted = Math.max(counted, message.sequence());
+        all.add(
+            Map.entry(message.sequence() == 0 ? 2 * counted + 1 : 2 * message.sequence(), message));
       }
     }
-    return firsts.stream().map(Place::read).filter(message -> message.receivedAt() >= millis);
+    List<KeptMessage> firsts = new ArrayList<>();
+    all.sort(Map.Entry.comparingByKey());
+    for (KeptMessage message : all.stream().map(Map.Entry::getValue).toList()) {
+      if (firsts.isEmpty()
+          || message.sequence() == 0
+          || message.sequence() != firsts.getLast().sequence()) {
+        firsts.add(message);
+      } else if (repetitions != null) {
+        repetitions.accept(message);
+      }
+    }
+    return firsts.stream().filter(message -> message.receivedAt() >= millis);
   }
 
-  /** Passes on the id and the messages of each {@link FactsCommand.Keep}, with all repetitions. */
+  /**
+   * Passes on the id and the messages of each {@link FactsCommand.Keep} that is in memory, with all
+   * repetitions.
+   */
   public void forEachChunk(BiConsumer<Long, List<KeptMessage>> action) {
     chunks.forEach(chunk -> action.accept(chunk.id(), KeptMessage.readAll(chunk.messages())));
-  }
-
-  private static boolean isRepetition(Place first, Place later) {
-    return later.sequence() != 0 && later.sequence() == first.sequence();
-  }
-
-  private void forEach(long since, Consumer<Place> action) {
-    for (Chunk chunk : chunks) {
-      byte[] bytes = chunk.messages();
-      for (int at = 0; chunk.newest() >= since && at < bytes.length; ) {
-        WireReader in = new WireReader(bytes, at, bytes.length - at);
-        int length = in.i32();
-        action.accept(new Place(chunk, at + Integer.BYTES, length, in.varint()));
-        at += Integer.BYTES + length;
-      }
-    }
   }
 }

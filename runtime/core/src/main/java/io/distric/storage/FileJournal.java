@@ -7,12 +7,13 @@ import io.distric.config.JournalConfig;
 import io.distric.protocol.EventBatch;
 import io.distric.protocol.JournalPart;
 import io.distric.storage.Retention.Part;
+import io.distric.storage.block.DecisionBlock;
+import io.distric.storage.block.HiddenDecisions;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -43,12 +45,12 @@ public final class FileJournal implements EventJournal {
   /** After this many new bytes, a background thread calls fsync, so that {@link #sync} is fast. */
   private static final long FORCE_BYTES = 8 << 20;
 
-  private final int partition;
+  final int partition;
   private final JournalConfig config;
   private final InstantSource clock;
   private final SegmentFolder folder;
   private final SegmentMaintenance maintenance;
-  private final SegmentList segments;
+  final SegmentList segments;
   private final RecordEncoder encoder;
   private final RetentionLimit found;
   private final HiddenIds hidden;
@@ -76,6 +78,8 @@ public final class FileJournal implements EventJournal {
   /** Null if only whole segments are deleted by age. */
   private volatile @Nullable AgeLimit upperLimit;
 
+  volatile Supplier<HiddenDecisions> hiddenDecisions = () -> HiddenDecisions.NONE;
+
   private FileJournal(
       int partition, JournalConfig config, InstantSource clock, SegmentFolder folder, long heldFrom)
       throws IOException {
@@ -92,18 +96,10 @@ public final class FileJournal implements EventJournal {
     hidden = new HiddenIds(folder.erased());
     found = Retention.shownBy(parts(segments()));
     lastIndex = active().extent().lastIndex();
-    completeTo = completeOnDisk();
-    channel = openForWriting(active());
+    completeTo = folder.completeTo(lastIndex);
+    channel = active().openForWriting();
     forcedAt = active().extent().length();
-    if (lastIndex < folder.marked()) {
-      LOG.error(
-          "The event journal of partition {} is damaged: it was on disk up to index {}, but ends at"
-              + " {}. The events and finished instances in between are lost on this node. Other"
-              + " coordinators, if any, still have them. Check the disk",
-          partition,
-          folder.marked(),
-          lastIndex);
-    }
+    folder.reportLostEnd(lastIndex);
     retain(Long.MAX_VALUE);
   }
 
@@ -148,19 +144,14 @@ public final class FileJournal implements EventJournal {
     channel.close();
     segments.reopen();
     lastIndex = active().extent().lastIndex();
-    completeTo = completeOnDisk();
-    channel = openForWriting(active());
+    completeTo = folder.completeTo(lastIndex);
+    channel = active().openForWriting();
     forcedAt = active().extent().length();
     LOG.warn(
-        "The event journal of partition {} works again and continues after index {}",
-        partition,
+        "The event journal of {} works again and continues after index {}",
+        folder.owner(),
         lastIndex);
     failure = "";
-  }
-
-  private long completeOnDisk() throws IOException {
-    boolean damaged = lastIndex < folder.marked();
-    return damaged ? lastIndex : Math.max(lastIndex, folder.markedComplete());
   }
 
   @Override
@@ -176,19 +167,36 @@ public final class FileJournal implements EventJournal {
       completeTo = Math.max(lastIndex, batch.index());
       return;
     }
+    Expiries expiries = Expiries.of(batch.events(), finished, retentions);
+    Iterable<UUID> ids = () -> finished.stream().map(InstanceRecord::id).iterator();
+    append(
+        encoder.encodeInParts(batch, finished, expiries),
+        (segment, from, to) -> {
+          segment.expires(expiries.min());
+          segment.note(batch.index(), from, to, ids, messages(batch));
+        });
+  }
+
+  /** Appends the decisions of a log entry after {@link #lastIndex}. */
+  void append(long index, DecisionBlock block) {
+    List<ByteBuffer> frame = List.of(ByteBuffer.wrap(block.frame(index)));
+    append(frame, (segment, from, to) -> segment.note(index, from, to, block));
+  }
+
+  private void append(List<ByteBuffer> frame, Segment.Registration registration) {
     if (!failure.isEmpty()) {
       throw new UncheckedIOException(stopped());
     }
     try {
-      write(batch, finished, Expiries.of(batch.events(), finished, retentions));
+      write(frame, registration);
     } catch (IOException failed) {
       failed("writing to '" + active().file() + "' failed: " + failed);
       throw new UncheckedIOException(failed);
     }
   }
 
-  private synchronized void write(
-      EventBatch batch, List<InstanceRecord> finished, Expiries expiries) throws IOException {
+  private synchronized void write(List<ByteBuffer> frame, Segment.Registration registration)
+      throws IOException {
     Segment segment = active();
     long from = segment.extent().length();
     if (from >= config.segmentBytes()) {
@@ -196,15 +204,13 @@ public final class FileJournal implements EventJournal {
       from = segment.extent().length();
     }
     long to = from;
-    for (ByteBuffer part : encoder.encodeInParts(batch, finished, expiries)) {
+    for (ByteBuffer part : frame) {
       while (part.hasRemaining()) {
         to += channel.write(part, to);
       }
     }
-    Iterable<UUID> ids = () -> finished.stream().map(InstanceRecord::id).iterator();
-    segment.expires(expiries.min());
-    segment.note(batch.index(), from, to, ids, messages(batch));
-    lastIndex = batch.index();
+    registration.note(segment, from, to);
+    lastIndex = segment.extent().lastIndex();
     completeTo = lastIndex;
     if (to - forcedAt > FORCE_BYTES) {
       forcedAt = to;
@@ -230,13 +236,7 @@ public final class FileJournal implements EventJournal {
     if (index <= completeTo) {
       return;
     }
-    LOG.warn(
-        "Partition {} was restored from a snapshot of another coordinator. Its workflows are"
-            + " complete, but this node does not have the events and finished instances of log"
-            + " entries {} to {}. It copies them from the other coordinators that still have them",
-        partition,
-        lastIndex + 1,
-        index);
+    folder.reportGap(lastIndex + 1, index);
     roll(index + 1);
     lastIndex = index;
     completeTo = index;
@@ -288,7 +288,8 @@ public final class FileJournal implements EventJournal {
     AgeLimit age = upperLimit;
     long first =
         age == null ? 0 : SegmentReads.repeated(this::segments, all -> age.advance(all, now));
-    return new JournalFilter(hidden.ids(), now, first, Math.min(first, heldFrom));
+    return new JournalFilter(
+        hidden.ids(), now, first, Math.min(first, heldFrom), hiddenDecisions.get());
   }
 
   private long unexpired() {
@@ -326,7 +327,7 @@ public final class FileJournal implements EventJournal {
     Segment next;
     try {
       next = folder.create(base);
-      channel = openForWriting(next);
+      channel = next.openForWriting();
     } catch (IOException failed) {
       failed("creating the file after '" + full.file() + "' failed: " + failed);
       throw failed;
@@ -475,7 +476,7 @@ public final class FileJournal implements EventJournal {
 
   private IOException stopped() {
     return new IOException(
-        "the event journal of partition %d has stopped: %s".formatted(partition, failure));
+        "the event journal of %s has stopped: %s".formatted(folder.owner(), failure));
   }
 
   private Segment active() {
@@ -485,15 +486,11 @@ public final class FileJournal implements EventJournal {
   private void failed(String why) {
     if (failure.isEmpty()) {
       LOG.error(
-          "The event journal of partition {} stopped: {}. Check the disk. The node opens the"
+          "The event journal of {} stopped: {}. Check the disk. The node opens the"
               + " journal again when the disk works",
-          partition,
+          folder.owner(),
           why);
       failure = why;
     }
-  }
-
-  private static FileChannel openForWriting(Segment segment) throws IOException {
-    return FileChannel.open(segment.file(), StandardOpenOption.WRITE);
   }
 }

@@ -1,5 +1,7 @@
 package io.distric.storage;
 
+import io.distric.codec.Slice;
+import io.distric.storage.block.DecisionBlock;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -109,6 +111,14 @@ final class FrameReader implements AutoCloseable {
   RecordReader payload() {
     int header = RecordEncoder.HEADER_BYTES;
     return new RecordReader(buffer, frameStart + header, frameBytes - header);
+  }
+
+  /** The payload if it is a {@link DecisionBlock}, or null. Valid until {@link #next} is called. */
+  @Nullable Slice block() {
+    int header = RecordEncoder.HEADER_BYTES;
+    return buffer[frameStart + header] == DecisionBlock.FORMAT
+        ? new Slice(buffer, frameStart + header, frameBytes - header)
+        : null;
   }
 
   /** A copy of the payload that stays valid. */

@@ -1,5 +1,7 @@
 package io.distric.storage;
 
+import io.distric.codec.Slice;
+import io.distric.storage.block.DecisionBlock;
 import java.io.BufferedOutputStream;
 import java.io.Closeable;
 import java.io.IOException;
@@ -41,6 +43,11 @@ public final class JournalCopy implements Closeable {
   public JournalCopy(FileJournal journal) throws IOException {
     this.journal = journal;
     this.filter = journal.filter();
+  }
+
+  /** Returns the number of the journal. */
+  public int partition() {
+    return journal.partition;
   }
 
   /** Receives the files of a journal. */
@@ -262,7 +269,11 @@ public final class JournalCopy implements Closeable {
     LongSummaryStatistics times = new LongSummaryStatistics();
     try (FrameReader frames = segment.framesFrom(0)) {
       while (frames.next()) {
-        long time = RecordDecoder.time(frames.payload());
+        Slice block = frames.block();
+        long time =
+            block != null
+                ? DecisionBlock.Head.of(block).newest()
+                : RecordDecoder.time(frames.payload());
         // A frame without records has no time.
         if (time > 0) {
           times.accept(time);

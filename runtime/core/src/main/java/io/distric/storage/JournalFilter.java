@@ -4,9 +4,12 @@ import io.distric.api.ErasedIds;
 import io.distric.api.Event;
 import io.distric.api.InstanceRecord;
 import io.distric.api.Status;
+import io.distric.codec.Slice;
 import io.distric.codec.WireWriter;
 import io.distric.command.TaggedFields;
 import io.distric.protocol.EventBatch;
+import io.distric.storage.block.DecisionBlock;
+import io.distric.storage.block.HiddenDecisions;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.ArrayList;
@@ -23,14 +26,15 @@ import java.util.UUID;
  * @param eventsFrom the events of earlier log entries are older than the journal's retention
  * @param instancesFrom the same for finished instances; lower while the history database lacks them
  */
-record JournalFilter(ErasedIds erased, long now, long eventsFrom, long instancesFrom) {
+record JournalFilter(
+    ErasedIds erased, long now, long eventsFrom, long instancesFrom, HiddenDecisions decisions) {
 
   /** The id of the placeholder for an instance. */
   static final UUID REMOVED = new UUID(0, 0);
 
   /** Returns a filter that hides only the log entries of which nothing exists. */
   JournalFilter ofWholeEntries() {
-    return new JournalFilter(ErasedIds.NONE, 0, instancesFrom, instancesFrom);
+    return new JournalFilter(ErasedIds.NONE, 0, instancesFrom, instancesFrom, HiddenDecisions.NONE);
   }
 
   /** Returns the events of a frame, with placeholders. */
@@ -69,7 +73,14 @@ record JournalFilter(ErasedIds erased, long now, long eventsFrom, long instances
   }
 
   /** Returns whether a frame has a record that does not exist. */
-  boolean changes(long index, RecordReader payload) {
+  boolean changes(FrameReader frame) throws IOException {
+    Slice block = frame.block();
+    return block != null
+        ? decisions.change(block) != null
+        : changes(frame.index(), frame.payload());
+  }
+
+  private boolean changes(long index, RecordReader payload) {
     if (index < instancesFrom
         || (index < eventsFrom && payload.events() > 0)
         || payload.expiryMin() <= now) {
@@ -93,6 +104,16 @@ record JournalFilter(ErasedIds erased, long now, long eventsFrom, long instances
    */
   void copy(FrameReader frames, RecordEncoder encoder, OutputStream out) throws IOException {
     long index = frames.index();
+    Slice block = frames.block();
+    if (block != null) {
+      DecisionBlock rest = decisions.change(block);
+      if (rest != null) {
+        out.write(rest.frame(index));
+      } else {
+        frames.copyTo(out);
+      }
+      return;
+    }
     RecordReader payload = frames.payload();
     if (!changes(index, payload)) {
       frames.copyTo(out);

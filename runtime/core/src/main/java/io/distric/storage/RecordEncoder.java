@@ -3,6 +3,7 @@ package io.distric.storage;
 import io.distric.api.Event;
 import io.distric.api.InstanceRecord;
 import io.distric.api.Status;
+import io.distric.codec.StringTable;
 import io.distric.codec.WireWriter;
 import io.distric.command.TaggedFields;
 import io.distric.protocol.EventBatch;

@@ -1,10 +1,16 @@
 package io.distric.storage;
 
 import io.distric.api.ErasedIds;
+import io.distric.storage.block.BlockIndex;
+import io.distric.storage.block.DecisionBlock;
+import io.distric.storage.block.ErasedDecisions;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Instant;
+import java.util.List;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.UUID;
@@ -26,6 +32,7 @@ final class Segment {
   private final Path file;
   private final SegmentName name;
   private SparseIndex sparse = new SparseIndex(BLOCK_BYTES);
+  private BlockIndex blocks = new BlockIndex();
   private @Nullable IdTable ids = new IdTable();
   private @Nullable SegmentIndexFile indexFile;
   private long createdMin = Long.MAX_VALUE;
@@ -53,6 +60,7 @@ final class Segment {
     this(dir, name);
     expiryMin = loaded.summary().expiryMin();
     sparse = loaded.sparse();
+    blocks = loaded.decisions();
     ids = null;
     indexFile = loaded.file();
     createdMin = loaded.summary().createdMin();
@@ -65,6 +73,10 @@ final class Segment {
     return file;
   }
 
+  FileChannel openForWriting() throws IOException {
+    return FileChannel.open(file, StandardOpenOption.WRITE);
+  }
+
   long base() {
     return name.base();
   }
@@ -75,6 +87,12 @@ final class Segment {
 
   private Path index() {
     return file.resolveSibling(name.indexFile());
+  }
+
+  /** Registers a frame that was written between two offsets. */
+  @FunctionalInterface
+  interface Registration {
+    void note(Segment segment, long from, long to);
   }
 
   /** The content of the segment at one moment. */
@@ -99,7 +117,12 @@ final class Segment {
   }
 
   /** The parts of a filter, except its time, that decide what it hides in this segment. */
-  private record Search(ErasedIds erased, long eventsFrom, long instancesFrom, long length) {}
+  private record Search(
+      ErasedIds erased,
+      ErasedDecisions decisions,
+      long eventsFrom,
+      long instancesFrom,
+      long length) {}
 
   /**
    * Returns whether the file has a record that a filter hides. Reads it only if this is possible,
@@ -111,11 +134,17 @@ final class Segment {
     Search search =
         new Search(
             filter.erased(),
+            filter.decisions().erased(),
             Math.clamp(filter.eventsFrom(), base(), end),
             Math.clamp(filter.instancesFrom(), base(), end),
             extent.length());
-    boolean expires = expiryMin() <= filter.now();
-    boolean hidesNothing = filter.erased().isEmpty() && search.eventsFrom() == base();
+    boolean expires =
+        expiryMin() <= filter.now()
+            || blocks().places().stream().anyMatch(it -> filter.decisions().expiresSome(it.head()));
+    boolean hidesNothing =
+        filter.erased().isEmpty()
+            && search.decisions().size() == 0
+            && search.eventsFrom() == base();
     if (!expires && (hidesNothing || search.equals(clean))) {
       return false;
     }
@@ -125,7 +154,7 @@ final class Segment {
     }
     try (FrameReader frames = new FrameReader(file, HEADER_BYTES, extent.length())) {
       while (frames.next()) {
-        if (filter.changes(frames.index(), frames.payload())) {
+        if (filter.changes(frames)) {
           return true;
         }
       }
@@ -178,6 +207,17 @@ final class Segment {
     lastIndex = index;
   }
 
+  /** Registers a frame with decisions. */
+  void note(long index, long from, long to, DecisionBlock block) {
+    note(index, from, to, List.of(), List.of());
+    blocks.add(block, from);
+  }
+
+  /** The decisions; none in the journal of a partition. */
+  BlockIndex blocks() {
+    return blocks;
+  }
+
   /** Seals the segment: writes the ids to an index file and removes them from memory. */
   void seal() throws IOException {
     SegmentIndexFile.Summary summary;
@@ -190,7 +230,7 @@ final class Segment {
       pairs = ids.sorted();
     }
     // No frames are added to a full segment, so the sparse index does not change.
-    SegmentIndexFile written = SegmentIndexFile.write(index(), summary, sparse, pairs);
+    SegmentIndexFile written = SegmentIndexFile.write(index(), summary, sparse, pairs, blocks);
     synchronized (this) {
       indexFile = written;
       ids = null;

@@ -1,6 +1,8 @@
 package io.distric.storage;
 
 import io.distric.api.Event;
+import io.distric.codec.Slice;
+import io.distric.storage.block.DecisionBlock;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -33,6 +35,9 @@ final class SegmentFolder {
 
   /** Older releases did not store up to which index the journal is complete. */
   static final long UNKNOWN = Long.MAX_VALUE;
+
+  /** The number of the journal of decisions, which no partition has. */
+  static final int DECISIONS = 65_535;
 
   private final Path dir;
   private final int partition;
@@ -80,6 +85,49 @@ final class SegmentFolder {
       segments.add(create(segments.isEmpty() ? 0 : segments.getLast().extent().lastIndex() + 1));
     }
     return segments;
+  }
+
+  /** Names the journal in messages. */
+  String owner() {
+    return partition == DECISIONS ? "decisions" : "partition " + partition;
+  }
+
+  /** Logs an error if the journal ends before the index up to which it was on disk. */
+  void reportLostEnd(long lastIndex) throws IOException {
+    if (lastIndex < marked()) {
+      LOG.error(
+          "The event journal of {} is damaged: it was on disk up to index {}, but ends at"
+              + " {}. The events and finished instances in between are lost on this node. Other"
+              + " coordinators, if any, still have them. Check the disk",
+          owner(),
+          marked(),
+          lastIndex);
+    }
+  }
+
+  /** Logs the entries that a snapshot of another coordinator has skipped. */
+  void reportGap(long from, long to) {
+    if (partition == DECISIONS) {
+      LOG.info(
+          "This node lacks the decisions of log entries {} to {}. It copies them from the other"
+              + " coordinators that still have them",
+          from,
+          to);
+      return;
+    }
+    LOG.warn(
+        "Partition {} was restored from a snapshot of another coordinator. Its workflows are"
+            + " complete, but this node does not have the events and finished instances of log"
+            + " entries {} to {}. It copies them from the other coordinators that still have them",
+        partition,
+        from,
+        to);
+  }
+
+  /** Returns the index up to which a journal that has just been opened has all log entries. */
+  long completeTo(long lastIndex) throws IOException {
+    boolean damaged = lastIndex < marked();
+    return damaged ? lastIndex : Math.max(lastIndex, markedComplete());
   }
 
   /** Whether a segment is the rewrite of another one, which a crash has left. */
@@ -275,6 +323,12 @@ final class SegmentFolder {
     Segment segment = new Segment(dir, name);
     try (FrameReader frames = new FrameReader(file, Segment.HEADER_BYTES, Files.size(file))) {
       while (frames.next() && frames.index() <= trusted) {
+        Slice block = frames.block();
+        if (block != null) {
+          segment.note(
+              frames.index(), frames.offset(), frames.endOffset(), DecisionBlock.read(block));
+          continue;
+        }
         RecordReader payload = frames.payload();
         List<String> messages =
             SegmentReads.messages(RecordDecoder.events(payload)).stream()
@@ -299,9 +353,9 @@ final class SegmentFolder {
               && header.getInt() == partition;
       if (!ours) {
         throw new IOException(
-            ("'%s' is not a journal segment of partition %d in format %d; restore it from a backup,"
+            ("'%s' is not a journal segment of %s in format %d; restore it from a backup,"
                     + " or move its folder away to start with an empty event journal")
-                .formatted(file, partition, RecordEncoder.VERSION));
+                .formatted(file, owner(), RecordEncoder.VERSION));
       }
     }
   }

@@ -1,5 +1,6 @@
 package io.distric.storage;
 
+import io.distric.storage.block.BlockIndex;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -18,6 +19,10 @@ import java.util.zip.CRC32C;
 final class SegmentIndexFile {
 
   private static final long MAGIC = 0x4443_4a49_4458_3031L;
+
+  /** Begins a file that ends with a {@link BlockIndex}. */
+  private static final long MAGIC_WITH_DECISIONS = MAGIC + 1;
+
   private static final int HEADER_BYTES = 56;
   private static final int PAIR_BYTES = 16;
 
@@ -31,6 +36,7 @@ final class SegmentIndexFile {
   private final int entries;
 
   private final int entriesCrc;
+  private final long bytes;
   private volatile boolean verified;
 
   /**
@@ -45,23 +51,28 @@ final class SegmentIndexFile {
   record Summary(long length, long lastIndex, long createdMin, long createdMax, long expiryMin) {}
 
   /** The content of an index file. */
-  record Loaded(SegmentIndexFile file, Summary summary, SparseIndex sparse) {}
+  record Loaded(SegmentIndexFile file, Summary summary, SparseIndex sparse, BlockIndex decisions) {}
 
-  private SegmentIndexFile(Path file, int blocks, int entries, int entriesCrc) {
+  private SegmentIndexFile(Path file, int blocks, int entries, int entriesCrc, long bytes) {
+    this.bytes = bytes;
     this.file = file;
     this.blocks = blocks;
     this.entries = entries;
     this.entriesCrc = entriesCrc;
   }
 
-  static SegmentIndexFile write(Path file, Summary summary, SparseIndex sparse, long[] pairs)
+  static SegmentIndexFile write(
+      Path file, Summary summary, SparseIndex sparse, long[] pairs, BlockIndex decisions)
       throws IOException {
+    byte[] ending = decisions.toBytes();
     int headBytes = HEADER_BYTES + sparse.size() * PAIR_BYTES + 4;
-    ByteBuffer whole = ByteBuffer.allocate(headBytes + pairs.length * Long.BYTES);
+    int endingAt = headBytes + pairs.length * Long.BYTES;
+    ByteBuffer whole = ByteBuffer.allocate(endingAt + ending.length).put(endingAt, ending);
     ByteBuffer tail = whole.slice(headBytes, pairs.length * Long.BYTES);
     tail.asLongBuffer().put(pairs);
     int tailCrc = crc(tail);
-    whole.putLong(MAGIC).putLong(summary.length()).putLong(summary.lastIndex());
+    whole.putLong(ending.length == 0 ? MAGIC : MAGIC_WITH_DECISIONS);
+    whole.putLong(summary.length()).putLong(summary.lastIndex());
     whole.putLong(summary.createdMin()).putLong(summary.createdMax());
     whole.putInt(sparse.size()).putInt(pairs.length / 2).putInt(tailCrc);
     whole.putInt(seconds(summary.expiryMin()));
@@ -70,7 +81,8 @@ final class SegmentIndexFile {
     }
     whole.putInt(crc(whole.duplicate().flip()));
     DurableFile.replace(file, whole.array());
-    return new SegmentIndexFile(file, sparse.size(), pairs.length / 2, tailCrc);
+    decisions.storedAt(file, endingAt);
+    return new SegmentIndexFile(file, sparse.size(), pairs.length / 2, tailCrc, whole.capacity());
   }
 
   /** Converts an expiry to an unsigned number. Files without expiries have 0. */
@@ -89,7 +101,8 @@ final class SegmentIndexFile {
     }
     try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
       ByteBuffer head = ByteBuffer.allocate(HEADER_BYTES);
-      if (!read(channel, head, 0) || head.getLong() != MAGIC) {
+      long magic = read(channel, head, 0) ? head.getLong() : 0;
+      if (magic != MAGIC && magic != MAGIC_WITH_DECISIONS) {
         return Optional.empty();
       }
       long expiryMin = millis(head.getInt(HEADER_BYTES - Integer.BYTES));
@@ -99,7 +112,10 @@ final class SegmentIndexFile {
       int entries = head.getInt();
       int entriesCrc = head.getInt();
       long size = HEADER_BYTES + (long) blocks * PAIR_BYTES + 4 + (long) entries * PAIR_BYTES;
-      if (blocks < 0 || entries < 0 || size != channel.size()) {
+      if (blocks < 0
+          || entries < 0
+          || size > channel.size()
+          || (magic == MAGIC && size < channel.size())) {
         return Optional.empty();
       }
       ByteBuffer whole = ByteBuffer.allocate(HEADER_BYTES + blocks * PAIR_BYTES + 4);
@@ -116,13 +132,16 @@ final class SegmentIndexFile {
         offsets[i] = whole.getLong();
       }
       SparseIndex sparse = new SparseIndex(blockBytes, indexes, offsets, blocks);
-      SegmentIndexFile index = new SegmentIndexFile(file, blocks, entries, entriesCrc);
-      return Optional.of(new Loaded(index, summary, sparse));
+      SegmentIndexFile index =
+          new SegmentIndexFile(file, blocks, entries, entriesCrc, channel.size());
+      Optional<BlockIndex> decisions =
+          magic == MAGIC ? Optional.of(new BlockIndex()) : BlockIndex.load(file, channel, size);
+      return decisions.map(it -> new Loaded(index, summary, sparse, it));
     }
   }
 
   long bytes() {
-    return entriesAt() + (long) entries * PAIR_BYTES;
+    return bytes;
   }
 
   /** Finds the locations for a hash by interpolation search. */

@@ -111,6 +111,12 @@ public final class Metrics {
   /** Gauge: memory of the kept messages that used a window or got a reply. */
   public static final String KEPT_BYTES = "distric.kept.bytes";
 
+  /** Gauge: size on disk of the kept messages, with their index. */
+  public static final String DECISION_BYTES = "distric.decisions.bytes";
+
+  /** Gauge: how far back a journal reaches if its size ends its history; otherwise 0. */
+  public static final String JOURNAL_CUT = "distric.journal.cut.seconds";
+
   /** Counter: messages that were not kept, because they were too large or the log was too slow. */
   public static final String KEPT_LOST = "distric.kept.lost";
 

@@ -109,7 +109,7 @@ final class ForgetTest {
   }
 
   @Test
-  void shouldForgetTheMessagesOfErasedInstancesAlsoAfterTheRequest() {
+  void shouldForgetTheMessagesOfErasedInstancesAlsoAfterTheRequest() throws IOException {
     // given
     maintain(EngineFeature.LEVEL_MAX);
     count("undo", 1, "MARK");
@@ -130,7 +130,7 @@ final class ForgetTest {
   }
 
   @Test
-  void shouldLeaveRowsInALaterSearch() {
+  void shouldLeaveRowsInALaterSearch() throws IOException {
     // given
     maintain(EngineFeature.LEVEL_MAX);
     byte[] row = "{}".getBytes(StandardCharsets.UTF_8);

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.qa.random.Seed;
+import io.distric.storage.block.BlockIndex;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,7 +54,8 @@ class SegmentIndexFileTest {
       }
 
       // when
-      SegmentIndexFile index = SegmentIndexFile.write(file(), SUMMARY, sparse(), table.sorted());
+      SegmentIndexFile index =
+          SegmentIndexFile.write(file(), SUMMARY, sparse(), table.sorted(), new BlockIndex());
 
       // then
       for (int i = 0; i < hashes.length; i += 17) {
@@ -71,7 +73,7 @@ class SegmentIndexFileTest {
   void shouldLoadTheSummaryAndTheBlocks() throws IOException {
     // given
     SparseIndex sparse = sparse();
-    SegmentIndexFile.write(file(), SUMMARY, sparse, new long[0]);
+    SegmentIndexFile.write(file(), SUMMARY, sparse, new long[0], new BlockIndex());
 
     // when
     SegmentIndexFile.Loaded loaded = SegmentIndexFile.load(file(), 100).orElseThrow();
@@ -86,7 +88,7 @@ class SegmentIndexFileTest {
   @Test
   void shouldTreatADamagedFileAsMissing() throws IOException {
     // given
-    SegmentIndexFile.write(file(), SUMMARY, sparse(), new long[] {1, 2});
+    SegmentIndexFile.write(file(), SUMMARY, sparse(), new long[] {1, 2}, new BlockIndex());
     byte[] whole = Files.readAllBytes(file());
 
     for (int length : new int[] {0, 10, whole.length - 1}) {
@@ -102,7 +104,7 @@ class SegmentIndexFileTest {
   @Test
   void shouldReportDamagedIds() throws IOException {
     // given
-    SegmentIndexFile.write(file(), SUMMARY, sparse(), new long[] {1, 2});
+    SegmentIndexFile.write(file(), SUMMARY, sparse(), new long[] {1, 2}, new BlockIndex());
     byte[] bytes = Files.readAllBytes(file());
     bytes[bytes.length - 1] ^= 1;
     Files.write(file(), bytes);

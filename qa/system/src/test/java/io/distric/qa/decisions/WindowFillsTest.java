@@ -177,7 +177,7 @@ final class WindowFillsTest {
 
   @Test
   void shouldRefuseAPeriodWhoseMessagesAreNotKept() throws Exception {
-    try (LocalNode node = LocalNode.start(dir, "", "facts.keptBytesMax", "1Ki")) {
+    try (LocalNode node = LocalNode.start(9, dir, "", "facts.keptBytesMax", "1Ki")) {
       // given
       apply(node, RULES);
       for (int i = 0; i < 20; i++) {

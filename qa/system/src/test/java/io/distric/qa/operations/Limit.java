@@ -18,6 +18,7 @@ enum Limit {
   ID_AGE("coordinate.dedupWindow", Kind.RETENTION, "24h"),
   JOURNAL_AGE("journal.retention", Kind.RETENTION, "7d"),
   JOURNAL_BYTES("journal.retentionBytes", Kind.RETENTION, "8Gi"),
+  DECISION_BYTES("journal.decisionBytes", Kind.RETENTION, "8Gi"),
   HISTORY_AGE("history.retention", Kind.RETENTION, "90d"),
   HISTORY_BYTES("history.retentionBytes", Kind.RETENTION, "100Gi"),
   FREE_SPACE("replica.freeSpaceMin", Kind.NEVER_HIGHER, "256Mi"),

@@ -10,20 +10,26 @@ import io.distric.dsl.value.MalformedJson;
 import io.distric.dsl.value.Value;
 import io.distric.dsl.window.WindowAccess;
 import io.distric.dsl.window.WindowShape;
+import io.distric.erasure.FoundIds;
+import io.distric.erasure.TooMuchDataException;
 import io.distric.facts.FactsCommand;
 import io.distric.facts.FactsMachine;
 import io.distric.facts.Forget;
 import io.distric.facts.KeptMessage;
+import io.distric.facts.KeptMessages;
 import io.distric.facts.LiveRow;
 import io.distric.facts.TableCommand;
 import io.distric.facts.WindowCommand;
+import io.distric.storage.block.ErasedDecisions;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -63,11 +69,8 @@ public final class FactsErasure {
    * @param facts a state that has all earlier entries
    */
   public static List<FactsCommand> commands(
-      Erasure erasure,
-      Erased erased,
-      ActiveCatalog catalog,
-      FactsMachine facts,
-      CopyReport report) {
+      Erasure erasure, Erased erased, ActiveCatalog catalog, FactsMachine facts, CopyReport report)
+      throws IOException {
     FactsErasure search = new FactsErasure(erasure, catalog, facts, report);
     search.findMessages(erased);
     if (erasure.kind() == Erasure.Kind.SUBJECT) {
@@ -85,39 +88,62 @@ public final class FactsErasure {
    * of the request would erase newer ones.
    */
   public static List<FactsCommand> messageCommands(
-      Erasure erasure, Erased erased, ActiveCatalog catalog, FactsMachine facts) {
+      Erasure erasure, Erased erased, ActiveCatalog catalog, FactsMachine facts)
+      throws IOException {
     FactsErasure search = new FactsErasure(erasure, catalog, facts, new CopyReport());
     search.findMessages(erased);
     return search.commands;
   }
 
-  private void findMessages(Erased erased) {
+  /** The data of the erasure in some kept messages. */
+  private final class Found {
+    final Set<Forget.Message> earlier = new LinkedHashSet<>();
+    final Set<Forget.Message> later = new LinkedHashSet<>();
+    boolean hasRows;
+
+    void search(List<KeptMessage> messages, Erased erased, SubjectSearch subject) {
+      for (KeptMessage kept : messages) {
+        Forget.Message id = new Forget.Message(kept.client(), kept.id());
+        if (kept.receivedAt() > erasure.time()) {
+          if (erased.hasMessage(id)) {
+            later.add(id);
+          }
+        } else if (erased.hasMessage(id)
+            || erasure.selectsMessage(kept.client(), kept.id())
+            || subject.selects(kept)) {
+          earlier.add(id);
+        } else if (!kept.rows().fields().isEmpty()) {
+          hasRows |= hints.usedRows().stream().anyMatch(kept.rows().fields()::containsKey);
+        }
+      }
+    }
+  }
+
+  private void findMessages(Erased erased) throws IOException {
     SubjectSearch subject = new SubjectSearch(erasure, catalog);
     Map<Long, List<Forget.Message>> byChunk = new LinkedHashMap<>();
     Map<Long, List<Forget.Message>> later = new LinkedHashMap<>();
-    facts
-        .kept()
-        .forEachChunk(
-            (chunk, messages) -> {
-              for (KeptMessage kept : messages) {
-                Forget.Message id = new Forget.Message(kept.client(), kept.id());
-                if (kept.receivedAt() > erasure.time()) {
-                  if (erased.hasMessage(id)) {
-                    later.computeIfAbsent(chunk, _ -> new ArrayList<>()).add(id);
-                  }
-                } else if (erased.hasMessage(id)
-                    || erasure.selectsMessage(kept.client(), kept.id())
-                    || subject.selects(kept)) {
-                  byChunk.computeIfAbsent(chunk, _ -> new ArrayList<>()).add(id);
-                } else if (hints.usedRows().stream().anyMatch(kept.rows().fields()::containsKey)) {
-                  byChunk.putIfAbsent(chunk, new ArrayList<>());
-                }
-              }
-            });
-    Set<Forget.Message> kept =
-        Stream.concat(byChunk.values().stream(), later.values().stream())
-            .flatMap(List::stream)
-            .collect(Collectors.toSet());
+    KeptMessages all = facts.kept();
+    all.forEachChunk(
+        (chunk, messages) -> {
+          Found found = new Found();
+          found.search(messages, erased, subject);
+          if (found.hasRows || !found.earlier.isEmpty()) {
+            byChunk.put(chunk, List.copyOf(found.earlier));
+          }
+          if (!found.later.isEmpty()) {
+            later.put(chunk, List.copyOf(found.later));
+          }
+        });
+    Found onDisk = searchDisk(all, erased, subject);
+    forgetOnDisk(onDisk.earlier, erasure.time());
+    forgetOnDisk(onDisk.later, ANY_TIME);
+    if (onDisk.hasRows) {
+      commands.add(new Forget(erasure.time(), List.of(), List.of(), hints.usedRows()));
+    }
+    Set<Forget.Message> kept = new LinkedHashSet<>(onDisk.earlier);
+    kept.addAll(onDisk.later);
+    Stream.concat(byChunk.values().stream(), later.values().stream()).forEach(kept::addAll);
     report.count("kept_messages", kept.size());
     forget(byChunk, erasure.time(), hints.usedRows());
     forget(later, ANY_TIME, List.of());
@@ -126,6 +152,36 @@ public final class FactsErasure {
         .filter(id -> !kept.contains(id) && facts.secret().length > 0)
         .gather(Gatherers.windowFixed(MESSAGES_MAX))
         .forEach(ids -> commands.add(new Forget(ANY_TIME, ids, List.of(), List.of())));
+  }
+
+  private Found searchDisk(KeptMessages all, Erased erased, SubjectSearch subject)
+      throws IOException {
+    // The index cannot find a hash.
+    boolean byIndex =
+        erasure.kind() != Erasure.Kind.SUBJECT
+            && erasure.kind() != Erasure.Kind.MESSAGE
+            && erased.earlier().equals(FoundIds.NONE)
+            && hints.usedRows().isEmpty()
+            && erased.messages().size() <= MESSAGES_MAX;
+    Found found = new Found();
+    try {
+      List<String> ids = erased.messages().stream().map(Forget.Message::id).toList();
+      for (KeptMessages.Block block : byIndex ? all.blocksOnDiskWithIds(ids) : all.blocksOnDisk()) {
+        found.search(block.read(), erased, subject);
+        if (found.earlier.size() > ErasedDecisions.HASHES_MAX) {
+          throw new TooMuchDataException(ErasedDecisions.HASHES_MAX);
+        }
+      }
+    } catch (UncheckedIOException unreadable) {
+      throw new IOException(unreadable.getMessage(), unreadable);
+    }
+    return found;
+  }
+
+  private void forgetOnDisk(Set<Forget.Message> messages, long until) {
+    messages.stream()
+        .gather(Gatherers.windowFixed(MESSAGES_MAX))
+        .forEach(ids -> commands.add(new Forget(until, ids, List.of(), List.of())));
   }
 
   private void forget(Map<Long, List<Forget.Message>> byChunk, long until, List<String> rows) {

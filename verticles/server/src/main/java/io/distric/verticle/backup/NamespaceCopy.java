@@ -35,7 +35,7 @@ final class NamespaceCopy implements Closeable {
   /** By the names of the logs. */
   final SequencedMap<String, StateCopy> states = new LinkedHashMap<>();
 
-  /** By partition; empty for a backup without history. */
+  /** By partition, followed by that of the decisions; empty for a backup without history. */
   final List<JournalCopy> journals = new ArrayList<>();
 
   private final List<Stored> stored = new CopyOnWriteArrayList<>();
@@ -129,12 +129,10 @@ final class NamespaceCopy implements Closeable {
         backup.addLog(next.getKey(), now, copy.state()::writeTo);
       }
     }
-    for (int p = 0; p < journals.size(); p++) {
-      int partition = p;
-      journals
-          .get(p)
-          .writeTo(
-              (name, changed, content) -> backup.addJournal(partition, name, changed, content));
+    for (JournalCopy journal : journals) {
+      journal.writeTo(
+          (name, changed, content) ->
+              backup.addJournal(journal.partition(), name, changed, content));
     }
   }
 

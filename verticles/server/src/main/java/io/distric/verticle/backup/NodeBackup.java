@@ -13,6 +13,7 @@ import io.distric.replica.ReplicaGroup;
 import io.distric.replica.Replicas;
 import io.distric.replica.StateCopy;
 import io.distric.replica.SupervisedGroup;
+import io.distric.storage.FileJournal;
 import io.distric.storage.JournalCopy;
 import io.distric.verticle.data.DataFolder;
 import io.distric.verticle.data.DiskWatch;
@@ -136,6 +137,10 @@ final class NodeBackup implements BackupRoutes.Source {
       var at = Objects.requireNonNull(positions.get(Partitions.group(p)), "each has a log");
       copies.journals.get(p).open(at.index());
     }
+    BackupInfo.Position facts = positions.get(FactsMachine.LOG);
+    if (order.history() && facts != null) {
+      copyDecisions(copies, facts.index());
+    }
     // The copy of the catalog has the list, which must name the same namespaces as the backup.
     if (!ids(listed.values()).equals(ids(listed().values()))) {
       throw new IOException("a namespace was created or deleted meanwhile; repeat it");
@@ -153,6 +158,15 @@ final class NodeBackup implements BackupRoutes.Source {
             ids(contained),
             NamespaceBudget.of(scope));
     return new Plan(info.withOrigin(partitions.machine(0).engine().origin()), contained);
+  }
+
+  private void copyDecisions(NamespaceCopy copies, long index) throws IOException {
+    partitions.decisions().sync();
+    FileJournal files = partitions.decisions().files().orElse(null);
+    if (files != null) {
+      copies.journals.add(new JournalCopy(files));
+      copies.journals.getLast().open(index);
+    }
   }
 
   private Map<String, NamespaceInfo> listed() {

@@ -8,6 +8,7 @@ import io.distric.replica.RelayedEntry;
 import io.distric.replica.ReplicaGroup;
 import io.distric.replica.Replicas;
 import io.distric.replica.SupervisedGroup;
+import io.distric.storage.DecisionJournal;
 import io.distric.verticle.data.DataFolder;
 import io.distric.verticle.data.Partitions;
 import io.distric.verticle.lineage.Lineage;
@@ -474,7 +475,8 @@ final class ClusterMember implements LocalCoordinator {
   public CompletableFuture<JournalPart> journal(int partition, long from, long to) {
     CompletableFuture<JournalPart> part = new CompletableFuture<>();
     Partitions open = partitions;
-    if (open == null || partition >= open.size()) {
+    boolean decisions = partition == DecisionJournal.NUMBER;
+    if (open == null || (partition >= open.size() && !decisions)) {
       part.completeExceptionally(notOpen());
       return part;
     }
@@ -483,7 +485,10 @@ final class ClusterMember implements LocalCoordinator {
         .start(
             () -> {
               try {
-                part.complete(open.journal(partition).part(from, to));
+                part.complete(
+                    decisions
+                        ? open.decisions().part(from, to)
+                        : open.journal(partition).part(from, to));
               } catch (IOException | RuntimeException unreadable) {
                 part.completeExceptionally(unreadable);
               }

@@ -3,13 +3,16 @@ package io.distric.verticle.cluster;
 import io.distric.job.Jobs;
 import io.distric.job.RunsOn;
 import io.distric.protocol.JournalPart;
+import io.distric.storage.DecisionJournal;
 import io.distric.storage.EventJournal;
 import io.distric.storage.FileJournal;
 import io.distric.storage.GapFiller;
 import io.distric.verticle.data.Partitions;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -22,14 +25,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Copies events and finished instances from other coordinators if this node does not have them,
- * because it was restored from a snapshot or its journal was damaged. Confined to its job.
+ * Copies events, decisions and finished instances from other coordinators if this node does not
+ * have them, because it was restored from a snapshot or its journal was damaged. Confined to its
+ * job.
  */
 final class MissingEvents {
 
   private static final Logger LOG = LoggerFactory.getLogger(MissingEvents.class);
   private static final Duration PAUSE = Duration.ofSeconds(3);
   private static final long ANSWER_SECONDS_MAX = 10;
+
+  /** The segments of decisions are smaller, so a check copies several. */
+  private static final int DECISION_SEGMENTS = 8;
 
   private final Source source;
   private final BooleanSupplier paused;
@@ -109,24 +116,42 @@ final class MissingEvents {
   }
 
   private static List<List<EventJournal.Gap>> gaps(Partitions partitions) {
-    return IntStream.range(0, partitions.size())
-        .mapToObj(p -> List.copyOf(partitions.journal(p).gaps()))
-        .toList();
+    return journals(partitions).values().stream().map(FileJournal::gaps).toList();
+  }
+
+  private static Map<Integer, FileJournal> journals(Partitions partitions) {
+    Map<Integer, FileJournal> all = new LinkedHashMap<>();
+    IntStream.range(0, partitions.size()).forEach(p -> all.put(p, partitions.journal(p)));
+    partitions.decisions().files().ifPresent(it -> all.put(DecisionJournal.NUMBER, it));
+    return all;
+  }
+
+  private static String name(int journal) {
+    return journal == DecisionJournal.NUMBER ? "the journal of decisions" : "partition " + journal;
   }
 
   private void fillOnce(Partitions partitions) {
-    for (int p = 0; p < partitions.size() && !paused.getAsBoolean(); p++) {
+    for (Map.Entry<Integer, FileJournal> each : journals(partitions).entrySet()) {
+      int p = each.getKey();
+      FileJournal journal = each.getValue();
       try {
-        fill(partitions.journal(p), p);
+        int segments = p == DecisionJournal.NUMBER ? DECISION_SEGMENTS : 1;
+        List<EventJournal.Gap> before = List.of();
+        for (int i = 0;
+            i < segments && !paused.getAsBoolean() && !before.equals(journal.gaps());
+            i++) {
+          before = journal.gaps();
+          fill(journal, p);
+        }
       } catch (InterruptedException closed) {
         Thread.currentThread().interrupt();
         return;
       } catch (IOException | RuntimeException failed) {
         unanswered = true;
         LOG.warn(
-            "Copying missing events of partition {} from other coordinators failed, and is tried"
+            "Copying missing events of {} from other coordinators failed, and is tried"
                 + " again: {}",
-            p,
+            name(p),
             failed.toString());
       }
     }
@@ -151,9 +176,9 @@ final class MissingEvents {
         }
         filler.finish();
         LOG.info(
-            "Copied the events of log entries up to {} of partition {} from other coordinators",
+            "Copied the events of log entries up to {} of {} from other coordinators",
             filler.next() - 1,
-            partition);
+            name(partition));
       }
     }
   }

@@ -1,5 +1,6 @@
 package io.distric.verticle.data;
 
+import io.distric.facts.FactsMachine;
 import io.distric.replica.ReplicaGroup;
 import io.distric.replica.SupervisedGroup;
 import java.io.IOException;
@@ -35,6 +36,7 @@ final class LogSweep {
     RENEW_LOG,
     AWAIT_LOG,
     AWAIT_INSTANCES,
+    REWRITE_DECISIONS,
     DONE
   }
 
@@ -78,6 +80,10 @@ final class LogSweep {
       case RENEW_LOG -> status.leader().isEmpty() ? stage : renewLog();
       case AWAIT_LOG -> awaitLog();
       case AWAIT_INSTANCES -> awaitInstances();
+      case REWRITE_DECISIONS -> {
+        partitions.decisions().rewrite();
+        yield Stage.DONE;
+      }
       case DONE -> stage;
     };
   }
@@ -94,7 +100,7 @@ final class LogSweep {
       return System.nanoTime() - renewedAt > patience.toNanos() ? Stage.RENEW_LOG : stage;
     }
     if (!Partitions.isGroup(log.name())) {
-      return Stage.DONE;
+      return log.name().equals(FactsMachine.LOG) ? Stage.REWRITE_DECISIONS : Stage.DONE;
     }
     partitions.machine(Partitions.number(log.name())).outdateFiles();
     return Stage.AWAIT_INSTANCES;
@@ -111,7 +117,8 @@ final class LogSweep {
   private void retryLater(Exception failed) {
     retryNanos = Math.clamp(2 * retryNanos, RETRY_NANOS_MIN, RETRY_NANOS_MAX);
     retryAt = System.nanoTime() + Math.min(retryNanos, periodNanos);
-    if (stage == Stage.AWAIT_INSTANCES && retryAt - renewedAt > periodNanos) {
+    if ((stage == Stage.AWAIT_INSTANCES || stage == Stage.REWRITE_DECISIONS)
+        && retryAt - renewedAt > periodNanos) {
       stage = Stage.RENEW_LOG;
     }
     String line = "Deleting old data of replicated log '{}' failed, and is repeated: {}";

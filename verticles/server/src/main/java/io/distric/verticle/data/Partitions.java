@@ -24,6 +24,7 @@ import io.distric.replica.StoredLogs;
 import io.distric.replica.SupervisedGroup;
 import io.distric.security.NodeTls;
 import io.distric.storage.DatabaseHistory;
+import io.distric.storage.DecisionJournal;
 import io.distric.storage.EventJournal;
 import io.distric.storage.FileHistory;
 import io.distric.storage.FileJournal;
@@ -44,7 +45,6 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import java.io.IOException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -74,7 +74,9 @@ public final class Partitions implements AutoCloseable {
   private final List<PartitionMachine> machines = new ArrayList<>();
 
   private final WaitingFiles waiting = new WaitingFiles();
-  private final FactsMachine facts = new FactsMachine();
+  private final FactsMachine facts;
+  private final DecisionJournal decisions;
+  private final JournalSpace space;
   private final AtomicBoolean noting = new AtomicBoolean();
   private final DataFolder data;
   private final NodeConfig config;
@@ -84,7 +86,11 @@ public final class Partitions implements AutoCloseable {
   private final int engineLevelMax;
   private volatile @Nullable DatabaseHistory database;
 
-  private Partitions(DataFolder data, NodeConfig config, Jobs jobs, int engineLevelMax) {
+  private Partitions(DataFolder data, NodeConfig config, Jobs jobs, int engineLevelMax)
+      throws IOException {
+    this.decisions = new DecisionJournal(data.journal(), config);
+    this.facts = new FactsMachine(decisions);
+    this.space = new JournalSpace(decisions, config);
     this.jobs = jobs;
     this.data = data;
     this.config = config;
@@ -128,6 +134,7 @@ public final class Partitions implements AutoCloseable {
       Tags tags = Tags.of(Metrics.PARTITION, Integer.toString(p));
       registry.gauge(Metrics.JOURNAL_BYTES, tags, journal, FileJournal::bytes);
     }
+    partitions.space.register(registry);
     return partitions;
   }
 
@@ -139,11 +146,12 @@ public final class Partitions implements AutoCloseable {
   public static void makeRoom(DataFolder folder, NodeConfig config, long missing)
       throws IOException {
     int partitions = config.coordinate().partitions();
+    long rest = JournalSpace.shrinkDecisions(folder.journal(), missing);
     for (int p = 0; p < partitions; p++) {
       WaitingFiles.deleteOld(folder.dir(), p);
       Path dir = folder.journal(p);
       if (Files.exists(dir)) {
-        long bytesMax = bytesMax(floor(dir, true), partitions, bytes(dir), missing);
+        long bytesMax = bytesMax(floor(dir, true), partitions, JournalSpace.bytes(dir), rest);
         FileJournal.retain(dir, StoredRetention.whileUnknown(config), bytesMax);
       }
     }
@@ -155,11 +163,13 @@ public final class Partitions implements AutoCloseable {
    */
   public static void makeRoomInNamespace(Path folder, int partitions, long missing)
       throws IOException {
+    long rest = JournalSpace.shrinkDecisions(folder.resolve("journal"), missing);
     for (int p = 0; p < partitions; p++) {
       WaitingFiles.deleteOld(folder, p);
       Path dir = folder.resolve("journal").resolve(group(p));
       if (Files.exists(dir)) {
-        FileJournal.shrink(dir, bytesMax(floor(dir, false), partitions, bytes(dir), missing));
+        FileJournal.shrink(
+            dir, bytesMax(floor(dir, false), partitions, JournalSpace.bytes(dir), rest));
       }
     }
   }
@@ -172,15 +182,17 @@ public final class Partitions implements AutoCloseable {
    */
   public void retain(DataFolder folder, long missing) throws IOException {
     machines.forEach(machine -> WaitingFiles.move(machine, InstantSource.system()));
-    long floor = missing == 0 ? 0 : floor(folder.dir(), isDefault);
+    long rest = space.retainDecisions(missing);
+    long floor = rest == 0 ? 0 : floor(folder.dir(), isDefault);
     for (int p = 0; p < size(); p++) {
       FileJournal journal = journal(p);
       machine(p)
           .knownRetention(config)
           .ifPresent(known -> journal.limit(known.journal(), known.upperLimit()));
-      journal.retain(bytesMax(floor, size(), journal.bytes(), missing));
+      journal.retain(bytesMax(floor, size(), journal.bytes(), rest));
     }
     noteLevel();
+    space.measure(machines, journals);
   }
 
   /** Continues to replace the outdated files of waiting instances. Returns whether all are gone. */
@@ -239,16 +251,6 @@ public final class Partitions implements AutoCloseable {
     return missing == 0
         ? Long.MAX_VALUE
         : Math.max(floor / partitions, bytes - missing / partitions);
-  }
-
-  private static long bytes(Path dir) throws IOException {
-    long bytes = 0;
-    try (DirectoryStream<Path> files = Files.newDirectoryStream(dir)) {
-      for (Path file : files) {
-        bytes += Files.size(file);
-      }
-    }
-    return bytes;
   }
 
   /** Name of a partition's log. */
@@ -395,6 +397,10 @@ public final class Partitions implements AutoCloseable {
     return journals.get(partition);
   }
 
+  public DecisionJournal decisions() {
+    return decisions;
+  }
+
   public List<EventJournal> journals() {
     return List.copyOf(journals);
   }
@@ -449,6 +455,7 @@ public final class Partitions implements AutoCloseable {
     for (FileJournal journal : journals) {
       journal.close();
     }
+    decisions.close();
     noteLevel();
   }
 

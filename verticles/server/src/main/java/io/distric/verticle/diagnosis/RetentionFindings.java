@@ -1,9 +1,13 @@
 package io.distric.verticle.diagnosis;
 
+import io.distric.config.RetentionSetting;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Finds data that stays for longer than its retention or its erasure allows. */
+/**
+ * Finds data that stays for longer than its retention or its erasure allows, or for a shorter time.
+ */
 final class RetentionFindings {
 
   private RetentionFindings() {}
@@ -40,6 +44,24 @@ final class RetentionFindings {
               where + "the backup target lacks an erasure, so a restore would bring its data back",
               "the log of %s has the reason; it tries again by itself".formatted(report.name())));
     }
+    report
+        .metrics()
+        .positive("distric_journal_cut_seconds")
+        .forEach(cut -> found.add(endedBySize(where + report.name(), cut)));
     return found;
+  }
+
+  private static Finding endedBySize(String node, Metrics.Sample cut) {
+    String setting = cut.labels().getOrDefault("limit", "");
+    String data = setting.equals(RetentionSetting.DECISION_BYTES.key()) ? "decisions" : "events";
+    Duration reach = Duration.ofSeconds((long) cut.value());
+    String time =
+        reach.toHours() < 2 ? Math.max(1, reach.toMinutes()) + " min" : reach.toHours() + " h";
+    return new Finding(
+        false,
+        "%s has %s of only the last %s: %s ends their history before journal.retention"
+            .formatted(node, data, time, setting),
+        "raise %s on all coordinators, or lower journal.retention; see docs/operate/disk.md"
+            .formatted(setting));
   }
 }

@@ -100,12 +100,14 @@ final class ErasureConfirmer {
     if (!rest.targets().isEmpty()) {
       stores.eraseRest(order.erasure(), rest);
     }
+    stores.eraseRemainingDecisions(order.erasure());
   }
 
   private Goal goal(ErasureOrder order) throws IOException {
     byte[] confirmation = stores.confirmation(order);
     Eraser eraser = stores.eraser(order.erasure());
     eraser.completeLastPage();
+    stores.copies().catchUp();
     Map<String, Long> positions = new HashMap<>(namespace.sweep.positions());
     order
         .progress(table.values())

@@ -12,6 +12,7 @@ import io.distric.erasure.SearchedData;
 import io.distric.erasure.copies.CopyReport;
 import io.distric.erasure.copies.Erased;
 import io.distric.erasure.copies.SubjectSearch;
+import io.distric.facts.FactsCommand;
 import io.distric.facts.Forget;
 import io.distric.verticle.backup.OldCopies;
 import io.distric.verticle.data.Partitions;
@@ -27,6 +28,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -129,6 +131,26 @@ record ErasureStores(RunningNamespace namespace, OtherCopies copies, OldCopies o
     storeIds(erasure, rest.hashes().with(copies.bulkActions(erasure, erased(rest))));
     copies.eraseRest(erasure, erased(rest));
     eraser(erasure).erase(rest);
+  }
+
+  /**
+   * Erases the decisions that the leader lacked, such as those that a full disk has taken from it.
+   */
+  void eraseRemainingDecisions(Erasure erasure) throws IOException, InterruptedException {
+    List<FactsCommand> commands = copies.remainingDecisions(erasure);
+    if (commands.isEmpty()) {
+      return;
+    }
+    storeIds(erasure, copies.messagesOfSubject(erasure));
+    for (FactsCommand command : commands) {
+      copies.submit(command);
+    }
+    // A further hidden id voids the confirmations of coordinators that have copied these decisions.
+    UUID id = ErasureTarget.idOf(namespace.partitions.facts().gauges().index(), erasure.id());
+    var _ =
+        namespace.gateway.submit(
+            ClusterTable.PARTITION,
+            new Command.Erase(erasure, List.of(new ErasureTarget(ErasureTarget.Kind.MESSAGE, id))));
   }
 
   private void storeIds(Erasure erasure, FoundIds found) throws IOException {

@@ -32,6 +32,7 @@ public final class ErasureSubject implements Subject {
     erasures = new ErasureActions(namespace, stores, instances.filterNames());
     new ErasureRunner(namespace, stores, instances.instances(), upload).start();
     new ErasureConfirmer(namespace, stores).start();
+    new DecisionHashes(namespace, facts).start();
     new ErasureUpkeep(namespace, stores, upload, InstantSource.system()).start();
   }
 

@@ -16,6 +16,7 @@ import io.distric.facts.FactsCommand;
 import io.distric.facts.FactsLog;
 import io.distric.facts.FactsMachine;
 import io.distric.facts.Forget;
+import io.distric.storage.block.ErasedDecisions;
 import io.distric.verticle.facts.FactsSubject;
 import io.distric.verticle.gateway.ClusterTable;
 import io.distric.verticle.refusal.RefusedException;
@@ -66,6 +67,11 @@ final class OtherCopies {
       throws IOException, InterruptedException {
     CopyReport report = new CopyReport();
     FactsMachine current = currentFacts(dryRun ? erasure.time() : now());
+    // Each erasure begins with a dry run.
+    if (dryRun && current.erased().size() > ErasedDecisions.HASHES_MAX) {
+      throw new IOException(
+          "waits for the end of earlier erasures, which have found many decisions");
+    }
     List<FactsCommand> commands =
         FactsErasure.commands(erasure, erased, namespace.activeCatalog(), current, report);
     for (FactsCommand command : dryRun ? List.<FactsCommand>of() : commands) {
@@ -85,6 +91,27 @@ final class OtherCopies {
     eraseMentions(new Mentions(erasure, erased), false, new CopyReport());
   }
 
+  /**
+   * Returns the commands for decisions on this node's disk that the leader's search has not found.
+   */
+  List<FactsCommand> remainingDecisions(Erasure erasure) throws IOException, InterruptedException {
+    FactsMachine current = currentFacts(erasure.time());
+    return namespace.partitions.decisions().files().isEmpty()
+        ? List.of()
+        : FactsErasure.messageCommands(erasure, Erased.NOTHING, namespace.activeCatalog(), current);
+  }
+
+  void submit(FactsCommand command) throws InterruptedException {
+    facts.submit(command);
+  }
+
+  /**
+   * Waits until this node has applied the commands that other coordinators have sent for decisions.
+   */
+  void catchUp() {
+    facts.reads().catchUp();
+  }
+
   /** Returns the bulk actions of an erasure. In a backup, they can have selected nothing yet. */
   FoundIds bulkActions(Erasure erasure, Erased erased) throws IOException {
     FoundIds.Builder ids = new FoundIds.Builder(erasure);
@@ -95,7 +122,7 @@ final class OtherCopies {
   }
 
   /** Returns the kept messages of a subject. The catalog of a backup can lack their schema. */
-  FoundIds messagesOfSubject(Erasure erasure) throws InterruptedException {
+  FoundIds messagesOfSubject(Erasure erasure) throws IOException, InterruptedException {
     FoundIds.Builder ids = new FoundIds.Builder(erasure);
     if (erasure.kind() == Erasure.Kind.SUBJECT) {
       FactsMachine current = currentFacts(erasure.time());

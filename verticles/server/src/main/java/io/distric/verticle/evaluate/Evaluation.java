@@ -382,7 +382,9 @@ final class Evaluation {
             windows,
             reply,
             found,
-            reader.sender(message).roles()));
+            reader.sender(message).roles(),
+            KeptMessage.keysOf(
+                known == null ? List.of() : known.request.accesses(), sender.machine().level())));
   }
 
   /** A repetition must not bring an erased message back. */

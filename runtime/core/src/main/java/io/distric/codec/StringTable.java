@@ -1,6 +1,5 @@
-package io.distric.storage;
+package io.distric.codec;
 
-import io.distric.codec.WireWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -11,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * A reusable hash table that numbers the texts of a record, so that each is written only once.
  * Confined to one thread.
  */
-final class StringTable {
+public final class StringTable {
 
   private static final int CAPACITY_KEPT = 1 << 15;
 
@@ -19,7 +18,7 @@ final class StringTable {
   private int[] slots = new int[1 << 10];
 
   /** Returns the number of a text, starting from 1, or 0 for null. Adds new texts. */
-  int number(@Nullable String text) {
+  public int number(@Nullable String text) {
     if (text == null) {
       return 0;
     }
@@ -46,17 +45,19 @@ final class StringTable {
     return slot;
   }
 
-  int size() {
+  public int size() {
     return texts.size();
   }
 
-  void writeTo(WireWriter out) {
+  /** Writes the texts in the order of their numbers. */
+  public void writeTo(WireWriter out) {
     for (String text : texts) {
       out.bytesOrNull(text.getBytes(StandardCharsets.UTF_8));
     }
   }
 
-  void clear() {
+  /** Removes all texts. */
+  public void clear() {
     texts.clear();
     if (slots.length > CAPACITY_KEPT) {
       slots = new int[1 << 10];

@@ -1,0 +1,201 @@
+package io.distric.qa.erasure;
+
+import static io.distric.qa.erasure.BackupSite.run;
+import static io.distric.qa.fixtures.LocalCluster.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.distric.codec.Slice;
+import io.distric.qa.fixtures.LocalCluster;
+import io.distric.qa.fixtures.LocalNode;
+import io.distric.storage.block.DecisionBlock;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Follows the decisions on disk through backups, erasures, limits and the loss of a coordinator.
+ */
+final class StoredDecisionsTest {
+
+  private static final String RULES =
+      """
+      schema Payment match type == "payment" subject user { user: string }
+      window per_user { on Payment  key user  over 1h }
+      rule decide { on Payment  reply { count: per_user.count } }
+      """;
+
+  @TempDir private Path dir;
+
+  @Test
+  void shouldRestoreDecisionsWithoutThoseOfALaterErasure() throws Exception {
+    // given
+    BackupSite site = BackupSite.create(dir);
+    String time;
+    try (LocalNode node = site.start("first")) {
+      apply(node);
+      pay(node, 0, 40);
+      time = site.awaitBackup();
+      assertTrue(inFiles(site.data("first")).contains("user-3."));
+      erase(node, "user-3.");
+      assertFalse(inFiles(site.data("first")).contains("user-3."));
+    }
+
+    // when
+    String printed = run(0, site.restore("second") + " --before " + time);
+
+    // then
+    assertTrue(printed.contains("Applying 1 later erasure"), printed);
+    assertFalse(inFiles(site.data("second")).contains("user-3."));
+    try (LocalNode node =
+        LocalNode.start(dir.resolve("second"), "rules: []", "coordinate.partitions", "2")) {
+      assertEquals(List.of(200, 404), List.of(explain(node, 2), explain(node, 3)));
+      pay(node, 40, 80);
+      assertEquals(200, explain(node, 41));
+    }
+  }
+
+  @Test
+  void shouldReportTheSizesThatEndTheHistory() throws Exception {
+    try (LocalNode node =
+        LocalNode.start(
+            dir,
+            "rules: []",
+            "journal.decisionBytes",
+            "128Ki",
+            "facts.keptBytesMax",
+            "1Ki",
+            "ingest.journal",
+            "all",
+            "journal.segmentBytes",
+            "64Ki",
+            "journal.retentionBytes",
+            "256Ki")) {
+      // given
+      apply(node);
+      assertFalse(findings(node).contains("ends their history"));
+
+      // when
+      pay(node, 0, 60);
+
+      // then
+      await(
+          "a finding for decisions",
+          () -> findings(node).contains("journal.decisionBytes ends their history"));
+      await(
+          "a finding for events",
+          () -> findings(node).contains("journal.retentionBytes ends their history"));
+      assertEquals(404, explain(node, 0));
+    }
+  }
+
+  @Test
+  @Tag("all")
+  void shouldCopyDecisionsToANewDiskAndEraseThoseThatOnlyOneCoordinatorHas() throws Exception {
+    try (LocalCluster cluster =
+        LocalCluster.start(
+            dir, "rules: []", "facts.keptBytesMax", "1Ki", "journal.segmentBytes", "64Ki")) {
+      // given: the erasure removes the old entries of the log, so that a snapshot is needed
+      cluster.awaitNewestLevel();
+      apply(cluster.node(0));
+      pay(cluster.node(0), 0, 40);
+      erase(cluster.node(0), "user-3.");
+
+      // when
+      cluster.stop(2);
+      cluster.deleteData(2);
+      cluster.start(2);
+      cluster.awaitMembers(2, 3);
+
+      // then
+      await("the decisions are copied", () -> inFiles(cluster.data(2)).contains("user-39."));
+      assertEquals(
+          List.of(200, 404), List.of(explain(cluster.node(2), 2), explain(cluster.node(2), 3)));
+      for (int n = 0; n < 2; n++) {
+        Path data = cluster.data(n);
+        cluster.stop(n);
+        var _ = cluster.startLater(n, "journal.decisionBytes", "64Ki").get();
+        await("the oldest are deleted", () -> !inFiles(data).contains("user-2."));
+      }
+      erase(cluster.node(0), "user-2.");
+      assertEquals(
+          List.of("user-1."),
+          Stream.of("user-1.", "user-2.", "user-3.").filter(inFiles(dir)::contains).toList());
+    }
+  }
+
+  private void apply(LocalNode node) throws IOException {
+    run(
+        0,
+        "apply -f %s --url %s"
+            .formatted(Files.writeString(dir.resolve("pay.distric"), RULES), node.node().url()));
+  }
+
+  /** Sends payments of about 11 KB, and waits until they are kept. */
+  private static void pay(LocalNode node, int from, int to) throws Exception {
+    for (int n = from; n < to; n++) {
+      byte[] noise = new byte[8000];
+      new Random(n).nextBytes(noise);
+      var answer =
+          node.send(
+              JsonObject.of(
+                      "message_id",
+                      "m" + n,
+                      "type",
+                      "payment",
+                      "user",
+                      "user-" + n + ".",
+                      "noise",
+                      noise)
+                  .encode());
+      assertEquals(2, answer.statusCode() / 100, answer::body);
+    }
+    await("the last one is kept", () -> explain(node, to - 1) == 200);
+  }
+
+  private static void erase(LocalNode node, String user) {
+    String id =
+        BackupSite.erase(node, "--subject " + user)
+            .replaceFirst("(?s).*?erasure (\\p{XDigit}{16}).*", "$1");
+    run(0, "bulk watch %s --url %s".formatted(id, node.node().url()));
+  }
+
+  private static int explain(LocalNode node, int n) throws Exception {
+    return node.get("/api/v1/messages/m" + n + "/explain").statusCode();
+  }
+
+  private static String findings(LocalNode node) throws Exception {
+    return node.get("/api/v1/cluster/findings").body();
+  }
+
+  /** Returns the content of all blocks below a folder, without any filter. */
+  private static String inFiles(Path folder) throws IOException {
+    StringBuilder text = new StringBuilder();
+    try (Stream<Path> all = Files.walk(folder)) {
+      for (Path file :
+          all.filter(
+                  it ->
+                      it.resolveSibling("").endsWith("decisions")
+                          && it.toString().endsWith(".journal"))
+              .toList()) {
+        ByteBuffer bytes = ByteBuffer.wrap(Files.readAllBytes(file));
+        for (int at = 16; at < bytes.limit(); at += 16 + bytes.getInt(at)) {
+          Slice payload = new Slice(bytes.array(), at + 16, bytes.getInt(at));
+          text.append(
+              new String(DecisionBlock.read(payload).decisions(), StandardCharsets.ISO_8859_1));
+        }
+      }
+    }
+    return text.toString();
+  }
+}
