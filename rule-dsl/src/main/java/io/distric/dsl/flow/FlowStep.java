@@ -102,6 +102,12 @@ final class FlowStep {
     return source instanceof Step.Task || startsWorkflow();
   }
 
+  /** Returns whether the step ends by a worker, a signal or a timer. */
+  boolean takesTime() {
+    return source instanceof Step.Task
+        || (source instanceof Step.Wait wait && wait.block().isEmpty());
+  }
+
   private boolean startsWorkflow() {
     return source instanceof Step.Child || source instanceof Step.Detached;
   }

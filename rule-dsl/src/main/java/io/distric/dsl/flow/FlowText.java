@@ -2,22 +2,31 @@ package io.distric.dsl.flow;
 
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Step;
+import io.distric.dsl.flow.Backtracking.Result;
 import io.distric.dsl.flow.Outcome.Kind;
 import io.distric.dsl.print.ExpressionPrinter;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Describes when the steps of a workflow run, for people. */
+/**
+ * Describes when the steps of a workflow run, for people. A line with "only" needs a proof that the
+ * other outcomes are impossible, and a line with "also" needs a run that shows it. Thread-safe.
+ */
 public final class FlowText {
 
   private static final String OMITTED = "further conditions are omitted";
 
+  /** Maximum number of endings beside a step that are examined. */
+  private static final int BESIDE_MAX = 32;
+
   private final Flow flow;
   private final int linesMax;
   private final List<FlowStep> endings;
+  private final RunValues values;
 
   /**
    * Describes the results of an analysis.
@@ -27,6 +36,7 @@ public final class FlowText {
   public FlowText(Flow flow, int linesMax) {
     this.flow = flow;
     this.linesMax = linesMax;
+    this.values = new RunValues(flow, new Samples(flow));
     this.endings = flow.steps.stream().filter(it -> it.endsWorkflow() && !it.onFailure).toList();
   }
 
@@ -34,7 +44,7 @@ public final class FlowText {
    * Returns the conditions of a step, the nearest first. Each continues the words "it runs", as in
    * {@code only if ok gets "approved"}. Empty if the step always runs, or does not exist.
    */
-  public List<String> conditions(String id) {
+  public synchronized List<String> conditions(String id) {
     FlowStep step = flow.order.named(id);
     if (step == null) {
       return List.of();
@@ -53,22 +63,75 @@ public final class FlowText {
     if (step.onFailure) {
       lines.add("only after a failure of the workflow");
     }
-    for (int i = step.before.length() - 1;
-        i >= 0 && lines.size() <= linesMax;
-        i = step.before.previousSetBit(i - 1)) {
-      FlowStep earlier = flow.order.steps.get(i);
-      if (Subjects.isKnown(earlier, step)) {
-        flow.subjects.of(earlier).forEach(it -> describe(it, step).ifPresent(lines::add));
+    List<FlowStep> beside =
+        endings.stream().filter(it -> flow.runBeside(it, step)).limit(BESIDE_MAX + 1L).toList();
+    List<FlowStep> first = beside.stream().filter(it -> decidesFirst(it, step)).toList();
+    RunSearch runs = new RunSearch(flow, values, step, first);
+    for (Subject subject : subjectsBefore(step)) {
+      if (lines.size() > linesMax) {
+        break;
+      }
+      List<Outcome> allowed = allowed(subject, step, runs);
+      if (allowed.isEmpty()) {
+        return List.of("never");
+      }
+      describe(subject, allowed, runs).ifPresent(lines::add);
+    }
+    for (FlowStep ending : beside) {
+      if (first.contains(ending)) {
+        lines.add(unless(ending.id()));
+      } else if (step.isTaskOrStart() && lines.size() <= linesMax && runs.runsWith(ending)) {
+        lines.add("also before " + ending.id() + " has decided");
       }
     }
-    flow.subjects.inputs.forEach(it -> describe(it, step).ifPresent(lines::add));
-    endings.stream()
-        .filter(ending -> step.isTaskOrStart() && flow.runBeside(ending, step))
-        .limit(Math.max(0, linesMax + 1L - lines.size()))
-        .forEach(ending -> lines.add("also before " + ending.id() + " has decided"));
-    return lines.size() <= linesMax
+    return lines.size() <= linesMax && beside.size() <= BESIDE_MAX && !runs.hasReachedLimit()
         ? List.copyOf(lines)
         : Stream.concat(lines.stream().limit(linesMax), Stream.of(OMITTED)).toList();
+  }
+
+  /** Returns whether an ending prevents a step that does not wait for it, by being faster. */
+  private boolean decidesFirst(FlowStep ending, FlowStep step) {
+    // The engine gives no task to a worker if the same command ends the instance.
+    return (ending.owner == null || ending.owner.equals(step.owner))
+        && onlyBefore(ending, step).allMatch(it -> it.isSwitch() || it.endsWorkflow())
+        && (step.source instanceof Step.Task
+            || onlyBefore(step, ending).anyMatch(it -> isAlwaysAfter(it, ending)));
+  }
+
+  private boolean isAlwaysAfter(FlowStep task, FlowStep ending) {
+    return task.source instanceof Step.Task
+        && task.parent == null
+        && task.tests().isEmpty()
+        && decidesFirst(ending, task);
+  }
+
+  private Stream<FlowStep> onlyBefore(FlowStep step, FlowStep other) {
+    BitSet own = (BitSet) step.before.clone();
+    own.andNot(other.before);
+    return own.stream().mapToObj(flow.order.steps::get);
+  }
+
+  private List<Subject> subjectsBefore(FlowStep step) {
+    List<Subject> subjects = new ArrayList<>();
+    for (int i = step.before.length() - 1; i >= 0; i = step.before.previousSetBit(i - 1)) {
+      FlowStep earlier = flow.order.steps.get(i);
+      if (Subjects.isKnown(earlier, step)) {
+        subjects.addAll(flow.subjects.of(earlier));
+      }
+    }
+    subjects.addAll(flow.subjects.inputs);
+    return subjects;
+  }
+
+  private List<Outcome> allowed(Subject subject, FlowStep step, RunSearch runs) {
+    List<Outcome> allowed = subject.outcomes.stream().filter(flow.running(step)::allows).toList();
+    return allowed.size() == 1
+        ? allowed
+        : allowed.stream().filter(it -> runs.after(it) != Result.IMPOSSIBLE).toList();
+  }
+
+  private static String unless(String ending) {
+    return "only if " + ending + " does not end the workflow";
   }
 
   private static String ownCondition(FlowStep step, Expr condition) {
@@ -84,18 +147,20 @@ public final class FlowText {
         + owner.id();
   }
 
-  private Optional<String> describe(Subject subject, FlowStep reader) {
-    Excluded known = flow.running(reader);
-    List<Outcome> allowed = subject.outcomes.stream().filter(known::allows).toList();
-    if (subject.outcomes.stream().anyMatch(it -> !known.allows(it) && !isImplied(it))) {
+  private static Optional<String> describe(Subject subject, List<Outcome> allowed, RunSearch runs) {
+    if (subject.outcomes.stream().anyMatch(it -> !allowed.contains(it) && !isImplied(it))) {
       if (subject.outcomes.getFirst().kind() == Kind.ENDS_WORKFLOW) {
-        return Optional.of("only if " + subject.name() + " does not end the workflow");
+        return Optional.of(unless(subject.name()));
       }
       return allowed.getFirst().kind() == Kind.NO_RESULT
           ? Optional.empty()
           : Optional.of(line("only if ", subject, allowed));
     }
-    List<Outcome> unusual = allowed.stream().skip(1).filter(FlowText::isUnusual).toList();
+    List<Outcome> unusual =
+        allowed.stream()
+            .skip(1)
+            .filter(it -> isUnusual(it) && runs.after(it) == Result.FOUND)
+            .toList();
     return unusual.isEmpty() ? Optional.empty() : Optional.of(line("also if ", subject, unusual));
   }
 

@@ -98,6 +98,11 @@ final class Subjects {
         });
   }
 
+  /** Returns the step that a name means in the expressions of a reader, or null. */
+  @Nullable FlowStep stepNamed(FlowStep reader, String name) {
+    return reader.hasElement(name) || FIXED.contains(name) ? null : order.named(name);
+  }
+
   private List<Subject> named(FlowStep reader, String name) {
     if (reader.hasElement(name)) {
       return List.of();

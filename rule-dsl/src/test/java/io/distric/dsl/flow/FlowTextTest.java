@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class FlowTextTest {
 
@@ -43,6 +45,63 @@ final class FlowTextTest {
         text.conditions("mail"));
     assertEquals(List.of("also before refused has decided"), text.conditions("early"));
     assertEquals(List.of("never"), text.conditions("dead"));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          finish no: {} if a.result is present and not a.result.ok  task t: x.y after no | only if no does not end the workflow; also if a is skipped; only if a.result.ok is true or is missing
+          task t: x.y after a                        | also if a is skipped; also if a.result.ok is false
+          task t: x.y after a if input.n > 200       | if input.n > 200; also if a.result.ok is false
+          task t: x.y after a if input.n < 50        | if input.n < 50; also if a is skipped
+          task t: x.y if a.result.ok or a.result is missing | if a.result.ok or a.result is missing; also if a is skipped; only if a.result.ok is true or is missing
+          task t: x.y if a.result.ok or a.error is missing | if a.result.ok or a.error is missing; only if a gets "yes"; also if a.result.ok is false
+          task t: x.y { by: a.sender }               | also if a.result.ok is false
+          task t: x.y  fail no: "no" if input.n > 5  | only if no does not end the workflow
+          task t: x.y if input.n < 5  fail no: "no" after a if input.n > 5 | if input.n < 5
+          task e: core.echo { go: a.result.ok ?? true }  task t: x.y if e.result.go | if e.result.go; also if a is skipped
+          foreach e: x in [1] { fail no: "no" if not (a.result.ok ?? true) }  task t: x.y after e | also if a is skipped
+          """)
+  void shouldStateOnlyWhatCanHappen(String steps, String expected) {
+    // given
+    String source =
+        """
+        input { n: int }
+        defaults { strict_values: "all" }
+        wait a: signal("yes") if input.n > 100 with { payload: { ok: "boolean" } }
+        """;
+
+    // when
+    List<String> conditions = textOf(source + steps).conditions("t");
+
+    // then
+    assertEquals(expected, String.join("; ", conditions));
+  }
+
+  @Test
+  void shouldSayThatTheSearchHasReachedItsLimit() {
+    // given
+    FlowText text =
+        textOf(
+            """
+            task a: x.y with { optional: true }
+            task t: x.y after a if (input.a + input.b + input.c + input.d + input.e) * 0 > 7
+            """);
+
+    // when
+    List<String> conditions = text.conditions("t");
+
+    // then
+    assertEquals(
+        List.of("further conditions are omitted"), conditions.subList(1, conditions.size()));
+  }
+
+  private static FlowText textOf(String body) {
+    String source = "workflow w { " + body + " }";
+    return new FlowText(
+        new Flow(FlowWarningsTest.read("a.distric", source).workflows().getFirst()), 10);
   }
 
   @Test

@@ -36,11 +36,14 @@ public record WorkflowOutline(
    * @throws io.distric.workflow.plan.BadDefinitionException if the workflow cannot run
    */
   public static WorkflowOutline of(Entry.Definition definition, WorkflowLanguage language) {
-    WorkflowPlan plan =
-        DeepStack.get(() -> PlanBuilder.build(definition, language, EngineFeature.LEVEL_MAX));
+    return DeepStack.get(() -> outline(definition, language));
+  }
+
+  private static WorkflowOutline outline(Entry.Definition definition, WorkflowLanguage language) {
+    WorkflowPlan plan = PlanBuilder.build(definition, language, EngineFeature.LEVEL_MAX);
     DryRuns unused = new DryRuns(0, language, new EngineState(language));
     SortedMap<String, List<GraphStep>> bodies = new TreeMap<>();
-    FlowText flow = DeepStack.get(() -> StepConditions.analyse(plan.source));
+    FlowText flow = StepConditions.analyse(plan.source);
     addBodies(plan, unused, flow, bodies);
     return new WorkflowOutline(
         InstanceGraph.of(plan, unused).steps(flow),
