@@ -5,8 +5,10 @@ import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Schema;
 import io.distric.dsl.ast.StartOptions;
 import io.distric.dsl.ast.Workflow;
+import io.distric.dsl.match.message.AnswerFields;
 import io.distric.dsl.source.Diagnostic;
 import io.distric.dsl.source.DiagnosticCode;
+import io.distric.dsl.value.Value;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -53,7 +55,8 @@ record PassedValues(ShapeInference shapes, CatalogShapes catalog, ShapeWarnings 
         catalog.declared().workflow(signal.workflow()).stream()
             .flatMap(workflow -> SignalChecker.waits(workflow, catalog.declared()))
             .filter(wait -> wait.signals().contains(signal.name()))
-            .map(wait -> wait.answer().payload())
+            .map(AnswerFields::of)
+            .map(fields -> fields.forAnswer(signal.name(), name -> isFalse(signal, name)))
             .distinct()
             .toList();
     if (payloads.size() == 1) {
@@ -64,6 +67,15 @@ record PassedValues(ShapeInference shapes, CatalogShapes catalog, ShapeWarnings 
               new Schema.Type.ObjectType(payloads.getFirst()),
               "");
     }
+  }
+
+  private static boolean isFalse(Effect.Signal signal, String field) {
+    return signal.payload().stream()
+        .filter(entry -> entry.key().equals(field))
+        .anyMatch(
+            entry ->
+                entry.value() instanceof Expr.Literal literal
+                    && literal.value().equals(Value.Bool.of(false)));
   }
 
   /** Checks the workflow once more, with the texts that it gets in place of times and durations. */

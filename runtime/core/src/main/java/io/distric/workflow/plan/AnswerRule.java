@@ -3,7 +3,9 @@ package io.distric.workflow.plan;
 import io.distric.dsl.ast.Schema;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.match.Violation;
+import io.distric.dsl.match.message.AnswerFields;
 import io.distric.dsl.match.message.Violations;
+import io.distric.dsl.value.Value;
 import java.util.List;
 
 /**
@@ -11,7 +13,7 @@ import java.util.List;
  *
  * @param roles the sender needs one of these roles; empty: any sender
  * @param separate whether the starter and the senders of other such answers are refused
- * @param payload declared fields of the payload; empty: any payload
+ * @param fields the fields that its answers need
  * @param exact whether the wait has the form {@code approval(…)}, and so takes no early or
  *     ambiguous answer
  * @param separateInRound whether the starter and the other senders of its round are refused
@@ -19,16 +21,17 @@ import java.util.List;
 public record AnswerRule(
     List<String> roles,
     boolean separate,
-    List<Schema.Field> payload,
+    AnswerFields fields,
     boolean exact,
     boolean separateInRound) {
 
-  static AnswerRule of(Step.Answer answer) {
+  static AnswerRule of(Step.Wait wait) {
+    Step.Answer answer = wait.answer();
     boolean inRound = answer.separateInRound();
     return new AnswerRule(
         answer.roles(),
         answer.separate() && !inRound,
-        answer.payload(),
+        AnswerFields.of(wait),
         answer.approval().isPresent(),
         inRound);
   }
@@ -38,8 +41,22 @@ public record AnswerRule(
     return exact || separate || !roles.isEmpty();
   }
 
+  /** Returns the declared fields of the payload; empty: any payload. */
+  public List<Schema.Field> payload() {
+    return fields.declared();
+  }
+
   /** Returns how the payload of a signal differs from the declared one. */
-  public List<Violation> violations(byte[] json, WorkflowLanguage language) {
-    return payload.isEmpty() ? List.of() : Violations.of(payload, language.parse(json));
+  public List<Violation> violations(String signal, byte[] json, WorkflowLanguage language) {
+    if (payload().isEmpty()) {
+      return List.of();
+    }
+    Value value = language.parse(json);
+    return Violations.of(fields.forAnswer(signal, name -> isFalse(value, name)), value);
+  }
+
+  private static boolean isFalse(Value payload, String name) {
+    return payload instanceof Value.Fields object
+        && Value.Bool.of(false).equals(object.fields().get(name));
   }
 }

@@ -82,7 +82,8 @@ record OpenWait(InstanceState instance, int ordinal, PlanNode.Wait work, TaskSta
       return new Outcome.Rejection(
           Outcome.Reason.ROLE_MISSING, SignalAdmission.subject(instance, signal) + lack);
     }
-    var violations = work.rule().violations(signal.payload(), decision.context().language());
+    var violations =
+        work.rule().violations(signal.name(), signal.payload(), decision.context().language());
     return violations.isEmpty() ? null : SignalAdmission.badPayload(instance, signal, violations);
   }
 

@@ -120,12 +120,15 @@ public final class SignalAdmission {
     List<Reachable> open = named.stream().filter(wait -> refusal(wait, sender) == null).toList();
     if (named.isEmpty()
         || open.stream()
-            .anyMatch(it -> it.rule().violations(signal.payload(), language).isEmpty())) {
+            .anyMatch(
+                it -> it.rule().violations(signal.name(), signal.payload(), language).isEmpty())) {
       return null;
     }
     if (!open.isEmpty()) {
       return badPayload(
-          receiver, signal, open.getFirst().rule().violations(signal.payload(), language));
+          receiver,
+          signal,
+          open.getFirst().rule().violations(signal.name(), signal.payload(), language));
     }
     return new Outcome.Rejection(Outcome.Reason.ROLE_MISSING, subject + reason(named, sender));
   }
@@ -135,7 +138,7 @@ public final class SignalAdmission {
     return named(signal).stream()
         .filter(it -> !it.rule().exact() && refusal(it, signal.requester()) == null)
         .map(Reachable::rule)
-        .filter(it -> it.violations(signal.payload(), language).isEmpty())
+        .filter(it -> it.violations(signal.name(), signal.payload(), language).isEmpty())
         .toList();
   }
 

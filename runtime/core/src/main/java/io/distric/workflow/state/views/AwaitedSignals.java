@@ -60,6 +60,7 @@ public final class AwaitedSignals {
       out.name("roles").texts(awaited.rule.roles());
       writeGuards(out, lineage, awaited);
       out.name("payload").raw(Json.write(ModelPrinter.fields(awaited.rule.payload())));
+      awaited.rule.fields().neededToReject().ifPresent(it -> out.name("rejection_needs").texts(it));
       out.name("since").time(awaited.task.startedAt());
       out.name("until")
           .timeOrNothing(awaited.task.mark() == Long.MAX_VALUE ? 0 : awaited.task.mark());
