@@ -3447,6 +3447,8 @@ export interface components {
             payload: {
                 [key: string]: unknown;
             };
+            /** @description the fields of the payload that a rejection needs. Absent if each answer needs all required fields */
+            rejection_needs?: string[];
             /** Format: date-time */
             since: string;
             /**
@@ -3790,6 +3792,12 @@ export interface components {
             /** Format: int32 */
             unchanged?: number;
         };
+        /** @description an item that a proposal creates, changes or deletes */
+        ProposedItem: {
+            kind: string;
+            id: string;
+            deleted: boolean;
+        };
         /** @description a change that needs the approval of a second person */
         Proposal: {
             /** Format: int64 */
@@ -3816,8 +3824,9 @@ export interface components {
             /** Format: date-time */
             decided_at?: string;
             comment?: string;
-            /** @description items that have changed since, so that the proposal cannot be approved; only in the answer for one open proposal, like the next fields */
+            /** @description items that have changed since, so that the proposal cannot be approved; only in the answer for one proposal that is open or has kept its text, like the next fields */
             outdated?: string[];
+            items?: components["schemas"]["ProposedItem"][];
             /** @description before in the rule language; missing above 1 MiB */
             before_source?: string;
             /** @description after in the rule language; missing above 1 MiB */
@@ -4832,7 +4841,7 @@ export interface components {
         DryRun: boolean;
         /** @description number of the proposal */
         ProposalId: number;
-        /** @description reason, for the author and the audit log */
+        /** @description reason, for the other person of a review and for the audit log */
         Comment: string;
         /** @description rule id */
         RuleId: string;
@@ -6475,6 +6484,8 @@ export interface operations {
             query?: {
                 /** @description without effect: the answer comes when this coordinator uses the new rules */
                 wait?: components["parameters"]["CatalogWait"];
+                /** @description reason, for the other person of a review and for the audit log */
+                comment?: components["parameters"]["Comment"];
                 /** @description check the change and return its outcome, but do not apply it */
                 dry_run?: components["parameters"]["DryRun"];
             };
@@ -6547,6 +6558,8 @@ export interface operations {
             query?: {
                 /** @description without effect: the answer comes when this coordinator uses the new rules */
                 wait?: components["parameters"]["CatalogWait"];
+                /** @description reason, for the other person of a review and for the audit log */
+                comment?: components["parameters"]["Comment"];
                 /** @description check the change and return its outcome, but do not apply it */
                 dry_run?: components["parameters"]["DryRun"];
             };
@@ -6605,6 +6618,8 @@ export interface operations {
             query?: {
                 /** @description without effect: the answer comes when this coordinator uses the new rules */
                 wait?: components["parameters"]["CatalogWait"];
+                /** @description reason, for the other person of a review and for the audit log */
+                comment?: components["parameters"]["Comment"];
                 /** @description check the change and return its outcome, but do not apply it */
                 dry_run?: components["parameters"]["DryRun"];
             };
@@ -6664,6 +6679,8 @@ export interface operations {
             query?: {
                 /** @description without effect: the answer comes when this coordinator uses the new rules */
                 wait?: components["parameters"]["CatalogWait"];
+                /** @description reason, for the other person of a review and for the audit log */
+                comment?: components["parameters"]["Comment"];
                 /** @description check the change and return its outcome, but do not apply it */
                 dry_run?: components["parameters"]["DryRun"];
             };
@@ -6736,6 +6753,8 @@ export interface operations {
             query?: {
                 /** @description without effect: the answer comes when this coordinator uses the new rules */
                 wait?: components["parameters"]["CatalogWait"];
+                /** @description reason, for the other person of a review and for the audit log */
+                comment?: components["parameters"]["Comment"];
                 /** @description check the change and return its outcome, but do not apply it */
                 dry_run?: components["parameters"]["DryRun"];
             };
@@ -6794,6 +6813,8 @@ export interface operations {
             query?: {
                 /** @description without effect: the answer comes when this coordinator uses the new rules */
                 wait?: components["parameters"]["CatalogWait"];
+                /** @description reason, for the other person of a review and for the audit log */
+                comment?: components["parameters"]["Comment"];
                 /** @description check the change and return its outcome, but do not apply it */
                 dry_run?: components["parameters"]["DryRun"];
             };
@@ -6853,6 +6874,8 @@ export interface operations {
             query?: {
                 /** @description without effect: the answer comes when this coordinator uses the new rules */
                 wait?: components["parameters"]["CatalogWait"];
+                /** @description reason, for the other person of a review and for the audit log */
+                comment?: components["parameters"]["Comment"];
                 /** @description check the change and return its outcome, but do not apply it */
                 dry_run?: components["parameters"]["DryRun"];
             };
@@ -6925,6 +6948,8 @@ export interface operations {
             query?: {
                 /** @description without effect: the answer comes when this coordinator uses the new rules */
                 wait?: components["parameters"]["CatalogWait"];
+                /** @description reason, for the other person of a review and for the audit log */
+                comment?: components["parameters"]["Comment"];
                 /** @description check the change and return its outcome, but do not apply it */
                 dry_run?: components["parameters"]["DryRun"];
             };
@@ -6983,6 +7008,8 @@ export interface operations {
             query?: {
                 /** @description without effect: the answer comes when this coordinator uses the new rules */
                 wait?: components["parameters"]["CatalogWait"];
+                /** @description reason, for the other person of a review and for the audit log */
+                comment?: components["parameters"]["Comment"];
                 /** @description check the change and return its outcome, but do not apply it */
                 dry_run?: components["parameters"]["DryRun"];
             };
@@ -7068,6 +7095,8 @@ export interface operations {
             query?: {
                 /** @description without effect: the answer comes when this coordinator uses the new rules */
                 wait?: components["parameters"]["CatalogWait"];
+                /** @description reason, for the other person of a review and for the audit log */
+                comment?: components["parameters"]["Comment"];
                 /** @description check the change and return its outcome, but do not apply it */
                 dry_run?: components["parameters"]["DryRun"];
             };
@@ -7124,6 +7153,8 @@ export interface operations {
             query?: {
                 /** @description without effect: the answer comes when this coordinator uses the new rules */
                 wait?: components["parameters"]["CatalogWait"];
+                /** @description reason, for the other person of a review and for the audit log */
+                comment?: components["parameters"]["Comment"];
                 /** @description check the change and return its outcome, but do not apply it */
                 dry_run?: components["parameters"]["DryRun"];
             };
@@ -7319,6 +7350,8 @@ export interface operations {
                 if_version?: components["parameters"]["IfVersion"];
                 /** @description without effect: the answer comes when this coordinator uses the new rules */
                 wait?: components["parameters"]["CatalogWait"];
+                /** @description reason, for the other person of a review and for the audit log */
+                comment?: components["parameters"]["Comment"];
                 /** @description check the change and return its outcome, but do not apply it */
                 dry_run?: components["parameters"]["DryRun"];
             };
@@ -7405,7 +7438,7 @@ export interface operations {
     approveProposal: {
         parameters: {
             query?: {
-                /** @description reason, for the author and the audit log */
+                /** @description reason, for the other person of a review and for the audit log */
                 comment?: components["parameters"]["Comment"];
                 /** @description check the change and return its outcome, but do not apply it */
                 dry_run?: components["parameters"]["DryRun"];
@@ -7434,7 +7467,7 @@ export interface operations {
     rejectProposal: {
         parameters: {
             query?: {
-                /** @description reason, for the author and the audit log */
+                /** @description reason, for the other person of a review and for the audit log */
                 comment?: components["parameters"]["Comment"];
             };
             header?: never;
@@ -7488,7 +7521,7 @@ export interface operations {
     withdrawProposal: {
         parameters: {
             query?: {
-                /** @description reason, for the author and the audit log */
+                /** @description reason, for the other person of a review and for the audit log */
                 comment?: components["parameters"]["Comment"];
             };
             header?: never;
@@ -7637,6 +7670,8 @@ export interface operations {
                 if_version?: components["parameters"]["IfVersion"];
                 /** @description without effect: the answer comes when this coordinator uses the new rules */
                 wait?: components["parameters"]["CatalogWait"];
+                /** @description reason, for the other person of a review and for the audit log */
+                comment?: components["parameters"]["Comment"];
                 /** @description check the change and return its outcome, but do not apply it */
                 dry_run?: components["parameters"]["DryRun"];
             };
@@ -7673,6 +7708,8 @@ export interface operations {
                 if_version?: components["parameters"]["IfVersion"];
                 /** @description without effect: the answer comes when this coordinator uses the new rules */
                 wait?: components["parameters"]["CatalogWait"];
+                /** @description reason, for the other person of a review and for the audit log */
+                comment?: components["parameters"]["Comment"];
                 /** @description check the change and return its outcome, but do not apply it */
                 dry_run?: components["parameters"]["DryRun"];
             };
@@ -7709,6 +7746,8 @@ export interface operations {
                 if_version?: components["parameters"]["IfVersion"];
                 /** @description without effect: the answer comes when this coordinator uses the new rules */
                 wait?: components["parameters"]["CatalogWait"];
+                /** @description reason, for the other person of a review and for the audit log */
+                comment?: components["parameters"]["Comment"];
                 /** @description check the change and return its outcome, but do not apply it */
                 dry_run?: components["parameters"]["DryRun"];
             };

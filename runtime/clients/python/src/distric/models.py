@@ -20,6 +20,7 @@ class AwaitedSignal(TypedDict):
     allow_signal: NotRequired[list[list[str]]]
     separate_from: NotRequired[list[str]]
     payload: dict[str, Any]
+    rejection_needs: NotRequired[list[str]]
     since: str
     until: str | None
 
@@ -356,12 +357,19 @@ Proposal = TypedDict("Proposal", {
     "decided_at": "NotRequired[str]",
     "comment": "NotRequired[str]",
     "outdated": "NotRequired[list[str]]",
+    "items": "NotRequired[list[ProposedItem]]",
     "before_source": "NotRequired[str]",
     "after_source": "NotRequired[str]",
     "before": "NotRequired[dict[str, Any]]",
     "after": "NotRequired[dict[str, Any]]",
     "descriptors": "NotRequired[dict[str, Literal['added', 'changed', 'removed']]]",
 })
+
+
+class ProposedItem(TypedDict):
+    kind: str
+    id: str
+    deleted: bool
 
 
 class Reason(TypedDict):

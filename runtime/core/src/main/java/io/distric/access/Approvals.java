@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -35,6 +36,7 @@ public record Approvals(boolean required, long last, List<Proposal> proposals) {
   private static final int OPEN_MAX = 100;
   private static final int OPEN_BYTES_MAX = 64 << 20;
   private static final int DECIDED_KEPT = 100;
+  private static final int DECIDED_BYTES_MAX = 16 << 20;
   private static final long LIFETIME = Duration.ofDays(14).toMillis();
 
   public Approvals {
@@ -167,7 +169,8 @@ public record Approvals(boolean required, long last, List<Proposal> proposals) {
             step.catalogVersion(),
             step.what(),
             content,
-            Decision.NONE));
+            Decision.NONE,
+            step.kept()));
     return new Approvals(required, last + 1, all);
   }
 
@@ -183,7 +186,24 @@ public record Approvals(boolean required, long last, List<Proposal> proposals) {
       }
       all.remove(i);
     }
+    limitContents(all);
     return new Approvals(required, last, all);
+  }
+
+  /** Keeps the contents of the proposals that were closed last. */
+  private static void limitContents(List<Proposal> all) {
+    List<Proposal> closed =
+        all.stream()
+            .filter(proposal -> !proposal.isOpen())
+            .sorted(Comparator.comparingLong(proposal -> proposal.decision().when()))
+            .toList();
+    long bytes = 0;
+    for (Proposal proposal : closed.reversed()) {
+      bytes += proposal.content().length;
+      if (bytes > DECIDED_BYTES_MAX) {
+        all.set(all.indexOf(proposal), proposal.withoutContent());
+      }
+    }
   }
 
   Approvals withRequired(boolean value) {

@@ -13,7 +13,8 @@ import java.util.Locale;
  * @param expiresAt time from which it cannot be approved, in milliseconds since the epoch
  * @param catalogVersion version of the catalog that was active when the change was proposed
  * @param what description of the change in one line
- * @param content the change, in a format of the catalog; empty after the decision
+ * @param content the change, in a format of the catalog; empty if a closed proposal has lost it
+ * @param kept whether the content stays if the proposal is closed without approval
  */
 public record Proposal(
     long id,
@@ -25,7 +26,8 @@ public record Proposal(
     long catalogVersion,
     String what,
     byte[] content,
-    Decision decision) {
+    Decision decision,
+    boolean kept) {
 
   /** Type of a proposed change. Ordinals are part of stored data: only append constants. */
   public enum Kind {
@@ -85,7 +87,15 @@ public record Proposal(
   }
 
   Proposal decided(Decision by) {
+    return with(kept && by.status() != Status.APPROVED ? content : new byte[0], by);
+  }
+
+  Proposal withoutContent() {
+    return with(new byte[0], decision);
+  }
+
+  private Proposal with(byte[] bytes, Decision by) {
     return new Proposal(
-        id, kind, who, from, createdAt, expiresAt, catalogVersion, what, new byte[0], by);
+        id, kind, who, from, createdAt, expiresAt, catalogVersion, what, bytes, by, kept);
   }
 }

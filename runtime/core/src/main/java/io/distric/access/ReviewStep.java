@@ -15,12 +15,24 @@ public sealed interface ReviewStep {
    * @param what description of the change in one line
    * @param parts hashes of the stored blobs that contain the change
    * @param replace whether it replaces the open proposals of the same author
+   * @param kept whether the change stays readable if it is not approved
    */
   record Propose(
-      Proposal.Kind kind, long catalogVersion, String what, List<String> parts, boolean replace)
+      Proposal.Kind kind,
+      long catalogVersion,
+      String what,
+      List<String> parts,
+      boolean replace,
+      boolean kept)
       implements ReviewStep {
     public Propose {
       parts = List.copyOf(parts);
+    }
+
+    /** A proposal that loses its change when it is closed. */
+    public Propose(
+        Proposal.Kind kind, long catalogVersion, String what, List<String> parts, boolean replace) {
+      this(kind, catalogVersion, what, parts, replace, false);
     }
   }
 

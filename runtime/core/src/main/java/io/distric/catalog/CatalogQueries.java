@@ -107,7 +107,7 @@ public final class CatalogQueries {
     return number == 0 ? Manifest.EMPTY : view.manifest(view.version(number).orElseThrow());
   }
 
-  /** Compares an open proposal with the active version. */
+  /** Compares the content of a proposal with the active version. */
   public ProposalDifference difference(Proposal proposal) {
     CatalogItems current = CatalogItems.current(view);
     // A proposal to end the approval of changes does not change any items.

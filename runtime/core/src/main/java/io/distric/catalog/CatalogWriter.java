@@ -104,7 +104,7 @@ final class CatalogWriter {
     this.upgrade = upgrade;
     this.clock = clock;
     this.itemClock = () -> clock.instant().plusMillis(config.scope().clock().skippedMillis());
-    this.proposals = new ProposalWriter(machine, proposer, config.catalog(), clock);
+    this.proposals = new ProposalWriter(machine, proposer, config.catalog(), upgrade, clock);
   }
 
   /**
@@ -194,7 +194,7 @@ final class CatalogWriter {
 
   /**
    * Checks and plans with the same {@code approvals}, because another node can close a proposal at
-   * any moment, which removes its content. The log then declines the change.
+   * any moment, which can remove its content. The log then declines the change.
    */
   private @Nullable CatalogOutcome attempt(
       CatalogView view, Approvals approvals, CatalogChange change, Author author, boolean dryRun)
@@ -236,7 +236,11 @@ final class CatalogWriter {
     loader.prepare(prepared);
     Activate activate =
         activate(
-            version, edited.root(), plan, ProposalWriter.what(approvals, change, plan), author);
+            version,
+            edited.root(),
+            plan,
+            ProposalWriter.what(approvals, change, plan, author),
+            author);
     CatalogEntry entry = proposals.entry(change, activate);
     try {
       return outcome(proposer.propose(notStored(edited.blobs(), view), entry), change, plan);

@@ -25,6 +25,7 @@ import io.distric.catalog.log.CatalogEntry.Review;
 import io.distric.catalog.log.CatalogItems;
 import io.distric.catalog.log.CatalogMachine;
 import io.distric.catalog.log.CatalogProposer;
+import io.distric.catalog.upgrade.UpgradeGate;
 import io.distric.config.CatalogConfig;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -42,13 +43,19 @@ final class ProposalWriter {
   private final CatalogMachine machine;
   private final CatalogProposer proposer;
   private final CatalogConfig config;
+  private final UpgradeGate upgrade;
   private final InstantSource clock;
 
   ProposalWriter(
-      CatalogMachine machine, CatalogProposer proposer, CatalogConfig config, InstantSource clock) {
+      CatalogMachine machine,
+      CatalogProposer proposer,
+      CatalogConfig config,
+      UpgradeGate upgrade,
+      InstantSource clock) {
     this.machine = machine;
     this.proposer = proposer;
     this.config = config;
+    this.upgrade = upgrade;
     this.clock = clock;
   }
 
@@ -103,18 +110,19 @@ final class ProposalWriter {
   }
 
   /** Describes a change for its audit record. */
-  static String what(Approvals approvals, CatalogChange change, ChangePlan plan) {
+  static String what(Approvals approvals, CatalogChange change, ChangePlan plan, Author author) {
+    String commented = plan.what() + note(author.comment());
     return switch (change) {
       case CatalogChange.Approve approve -> {
         Proposal proposal = approvals.find(approve.proposal()).orElseThrow();
         yield "approve proposal %d by '%s': %s%s"
             .formatted(proposal.id(), proposal.who(), proposal.what(), note(approve.comment()));
       }
-      case CatalogChange.Adopt _ -> "adopt today's meaning: " + plan.what();
+      case CatalogChange.Adopt _ -> "adopt today's meaning: " + commented;
       case CatalogChange.Emergency emergency ->
           "emergency: " + plan.what() + note(emergency.reason());
-      case CatalogChange.Put _, CatalogChange.Delete _, CatalogChange.Bundle _ -> plan.what();
-      case CatalogChange.Folder _, CatalogChange.Reversal _ -> plan.what();
+      case CatalogChange.Put _, CatalogChange.Delete _, CatalogChange.Bundle _ -> commented;
+      case CatalogChange.Folder _, CatalogChange.Reversal _ -> commented;
     };
   }
 
@@ -138,13 +146,16 @@ final class ProposalWriter {
         change instanceof CatalogChange.Rollback || change instanceof CatalogChange.RollbackItems;
     Kind kind = rollback ? Kind.ROLLBACK : Kind.EDIT;
     boolean replace = change instanceof CatalogChange.Folder;
+    // The text of a watched folder is in its files.
+    boolean kept = !replace && upgrade.allowsKeptProposals();
     ReviewStep step =
         new ReviewStep.Propose(
             kind,
             outcome.catalogVersion(),
-            what(approvals(), change, plan),
+            what(approvals(), change, plan, author),
             parts.stream().map(Blob::hash).toList(),
-            replace);
+            replace,
+            kept);
     CatalogApplied applied = proposer.propose(parts, review(author, step));
     if (applied instanceof CatalogApplied.Declined declined) {
       throw new RefusedException(declined.problem());

@@ -632,6 +632,9 @@ public enum EngineFeature {
   /** Commands can outlive their agent, accept exit codes, and keep their undos on their host. */
   AGENT_COMMANDS(10),
 
+  /** A proposal that is not approved keeps its content. */
+  KEPT_PROPOSALS(10),
+
   /** An endpoint can name the header and the prefix of its token. */
   TOKEN_HEADERS(10),
 

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests {@code distric proposal replay}. */
+/** Tests {@code distric proposal replay}, and the revision of a proposal. */
 final class ProposalReplayTest {
 
   private static final Pattern WAITING = Pattern.compile("proposal approve (\\d+)");
@@ -124,6 +124,24 @@ final class ProposalReplayTest {
     assertTrue(notes.contains("cannot be approved, because rule 'rare' has changed"), notes);
     String refusal = as(5, approver, "proposal replay " + first).err();
     assertTrue(refusal.contains("only an open one can be replayed"), refusal);
+  }
+
+  @Test
+  void shouldPrintARejectedProposalAsAFileThatCanBeRevised() throws IOException {
+    // given
+    String id = propose("apply --comment fraud -f " + write("const LIMIT = 99999999999999999.12"));
+    as(0, approver, "proposal reject " + id + " --comment lower");
+
+    // when
+    String source = as(0, author, "proposal show --source " + id).out();
+
+    // then
+    assertEquals("const LIMIT = 99999999999999999.12", source.strip());
+    String shown = as(0, author, "proposal show " + id).out();
+    assertTrue(shown.contains("(fraud)") && shown.contains("Comment: lower"), shown);
+    String revised = propose("apply -f " + write(source.replace("9.12", "8")));
+    as(0, approver, "proposal approve " + revised);
+    assertTrue(as(2, author, "proposal show --source " + revised).err().contains("not kept"));
   }
 
   @Test

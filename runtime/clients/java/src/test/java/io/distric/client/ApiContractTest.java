@@ -25,7 +25,8 @@ final class ApiContractTest {
 
   private static final Instant TIME = Instant.parse("2026-01-31T08:00:00Z");
   private static final Duration WAIT = Duration.ofSeconds(1);
-  private static final ChangeOptions CHECKED = ChangeOptions.NONE.dryRun(true).ifVersion(3);
+  private static final ChangeOptions CHECKED =
+      ChangeOptions.NONE.dryRun(true).ifVersion(3).comment("c");
 
   /** For each method of the views: whether an answer has given it a value. */
   private final Map<String, Boolean> accessors = new TreeMap<>();

@@ -17,6 +17,9 @@ final class ReviewCodec {
   private static final int PROPOSE = 2;
   private static final int DECIDE = 3;
 
+  /** Flag in the number of a kind, for {@link Proposal#kept}. */
+  private static final int KEPT = 0x40;
+
   private ReviewCodec() {}
 
   static void write(DataOutputStream out, ReviewStep step) throws IOException {
@@ -24,7 +27,7 @@ final class ReviewCodec {
       case ReviewStep.Require _ -> out.writeByte(REQUIRE);
       case ReviewStep.Propose propose -> {
         out.writeByte(PROPOSE);
-        out.writeByte(number(propose.kind()));
+        out.writeByte(number(propose.kind()) | (propose.kept() ? KEPT : 0));
         out.writeLong(propose.catalogVersion());
         FieldCodec.write(out, propose.what());
         FieldCodec.writeAll(out, propose.parts(), FieldCodec::write);
@@ -43,13 +46,16 @@ final class ReviewCodec {
     int type = in.readByte();
     return switch (type) {
       case REQUIRE -> new ReviewStep.Require();
-      case PROPOSE ->
-          new ReviewStep.Propose(
-              kind(in.readByte()),
-              in.readLong(),
-              FieldCodec.read(in),
-              FieldCodec.readAll(in, FieldCodec::read),
-              in.readBoolean());
+      case PROPOSE -> {
+        int kind = in.readByte();
+        yield new ReviewStep.Propose(
+            kind(kind & ~KEPT),
+            in.readLong(),
+            FieldCodec.read(in),
+            FieldCodec.readAll(in, FieldCodec::read),
+            in.readBoolean(),
+            (kind & KEPT) != 0);
+      }
       case DECIDE ->
           new ReviewStep.Decide(in.readLong(), status(in.readByte()), FieldCodec.read(in));
       default -> throw new UnknownEntryException("a step of a review has the type " + type);
@@ -64,7 +70,7 @@ final class ReviewCodec {
 
   private static void write(DataOutputStream out, Proposal proposal) throws IOException {
     out.writeLong(proposal.id());
-    out.writeByte(number(proposal.kind()));
+    out.writeByte(number(proposal.kind()) | (proposal.kept() ? KEPT : 0));
     FieldCodec.write(out, proposal.who());
     FieldCodec.write(out, proposal.from());
     out.writeLong(proposal.createdAt());
@@ -84,9 +90,11 @@ final class ReviewCodec {
   }
 
   private static Proposal readProposal(DataInputStream in) throws IOException {
+    long id = in.readLong();
+    int kind = in.readByte();
     return new Proposal(
-        in.readLong(),
-        kind(in.readByte()),
+        id,
+        kind(kind & ~KEPT),
         FieldCodec.read(in),
         FieldCodec.read(in),
         in.readLong(),
@@ -95,7 +103,8 @@ final class ReviewCodec {
         FieldCodec.read(in),
         FieldCodec.readBytes(in),
         new Decision(
-            status(in.readByte()), FieldCodec.read(in), in.readLong(), FieldCodec.read(in)));
+            status(in.readByte()), FieldCodec.read(in), in.readLong(), FieldCodec.read(in)),
+        (kind & KEPT) != 0);
   }
 
   @SuppressWarnings("EnumOrdinal") // The stored format numbers kinds from 1, see Kind.

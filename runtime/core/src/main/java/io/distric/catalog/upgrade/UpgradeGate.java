@@ -103,6 +103,11 @@ public final class UpgradeGate {
     return available.test(EngineFeature.MODEL_SETTINGS);
   }
 
+  /** Returns whether all coordinators keep the content of closed proposals. */
+  public boolean allowsKeptProposals() {
+    return available.test(EngineFeature.KEPT_PROPOSALS);
+  }
+
   /** Checks the items that a change creates or updates. */
   public void check(ChangePlan plan) throws RefusedException {
     if (!available.test(EngineFeature.LARGE_CATALOG_ITEMS)) {

@@ -1,5 +1,6 @@
 package io.distric.verticle.catalog;
 
+import io.distric.access.VisibleText;
 import io.distric.catalog.change.CatalogChange;
 import io.distric.verticle.route.Parameters;
 import io.vertx.core.http.HttpHeaders;
@@ -8,6 +9,8 @@ import java.util.OptionalLong;
 
 /** Reads the headers and parameters of changes of the catalog, and refuses invalid ones. */
 final class CatalogRequest {
+
+  private static final int COMMENT_CHARS_MAX = 500;
 
   private CatalogRequest() {}
 
@@ -47,5 +50,20 @@ final class CatalogRequest {
     if (wait != null && !wait.equals("all") && !wait.equals("this")) {
       throw Parameters.bad("wait must be 'all' or 'this', not '%s'".formatted(wait));
     }
+  }
+
+  /** Returns the reason for a change or a decision; empty if there is none. */
+  static String comment(HttpServerRequest request) {
+    String comment = request.getParam("comment");
+    return comment == null ? "" : line(comment, "comment");
+  }
+
+  /** Returns a text for the audit log, whose records are lines. */
+  static String line(String text, String name) {
+    if (text.length() > COMMENT_CHARS_MAX) {
+      throw Parameters.bad(
+          "'%s' can have at most %d characters".formatted(name, COMMENT_CHARS_MAX));
+    }
+    return VisibleText.of(text.strip().replaceAll("[\\s\\p{Cntrl}]+", " "));
   }
 }

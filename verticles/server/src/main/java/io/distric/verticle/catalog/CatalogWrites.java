@@ -45,7 +45,8 @@ record CatalogWrites(CatalogService service) {
     CatalogRequest.checkWait(request);
     boolean dryRun = Parameters.flag(request, "dry_run");
     Context loop = Objects.requireNonNull(Vertx.currentContext(), "not on an event loop");
-    Author author = call.author();
+    Author sender = call.author();
+    Author author = new Author(sender.who(), sender.from(), CatalogRequest.comment(request));
     CompletableFuture<?> _ =
         service
             .apply(change, author, dryRun)

@@ -23,7 +23,7 @@ record EmergencyRoute(CatalogWrites writes, UploadBudget budget) {
     try {
       JsonObject body = new JsonObject(source.text());
       if (body.size() == 2 && body.getValue("reason") instanceof String given && !given.isBlank()) {
-        String reason = ProposalRoutes.line(given, "reason");
+        String reason = CatalogRequest.line(given, "reason");
         if (body.containsKey("rollback")) {
           return new Emergency(rollback(body), reason);
         }

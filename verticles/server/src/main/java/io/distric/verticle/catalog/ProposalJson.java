@@ -5,6 +5,7 @@ import io.distric.access.Proposal.Status;
 import io.distric.catalog.CatalogQueries;
 import io.distric.catalog.ProposalDifference;
 import io.distric.catalog.change.CatalogOutcome.Waiting;
+import io.distric.catalog.change.ProposedEdits;
 import io.distric.catalog.item.ItemKey;
 import io.distric.codec.JsonText;
 import java.nio.charset.StandardCharsets;
@@ -44,6 +45,15 @@ final class ProposalJson {
     out.name("descriptors").object();
     difference.descriptors().forEach((id, change) -> out.name(id).text(change));
     out.endObject();
+    out.name("items").list();
+    if (proposal.content().length > 0) {
+      for (ProposedEdits.Edit edit : ProposedEdits.decode(proposal.content()).edits()) {
+        out.object().name("kind").text(edit.key().kind().word());
+        out.name("id").text(edit.key().id());
+        out.name("deleted").bool(edit.item().isEmpty()).endObject();
+      }
+    }
+    out.endList();
   }
 
   /** Returns the answer for a change that waits for approval. */

@@ -5,7 +5,6 @@ import io.distric.access.Proposal;
 import io.distric.access.Proposal.Kind;
 import io.distric.access.Proposal.Status;
 import io.distric.access.ReviewStep;
-import io.distric.access.VisibleText;
 import io.distric.api.ProblemCode;
 import io.distric.catalog.CatalogQueries;
 import io.distric.catalog.CatalogService;
@@ -27,8 +26,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Routes for catalog changes that need the approval of a second person. */
 public final class ProposalRoutes implements Routes {
-
-  private static final int COMMENT_CHARS_MAX = 500;
 
   /** Content of a proposal to end the approval: it changes no rules. */
   private static final byte[] NOTHING = {};
@@ -90,7 +87,7 @@ public final class ProposalRoutes implements Routes {
         () -> {
           Proposal proposal = find(access, id);
           JsonText out = ProposalJson.write(new JsonText(1024), proposal, clock.millis());
-          if (proposal.status(clock.millis()) == Status.OPEN) {
+          if (proposal.status(clock.millis()) == Status.OPEN || proposal.content().length > 0) {
             ProposalJson.difference(out, service.queries(), proposal);
           }
           return out.endObject();
@@ -98,13 +95,13 @@ public final class ProposalRoutes implements Routes {
   }
 
   private void approve(Call call) {
-    writes.apply(call, new CatalogChange.Approve(id(call), comment(call)));
+    writes.apply(call, new CatalogChange.Approve(id(call), CatalogRequest.comment(call.request())));
   }
 
   private void decide(Call call, Status status) {
     long id = id(call);
     Author author = call.author();
-    ReviewStep step = new ReviewStep.Decide(id, status, comment(call));
+    ReviewStep step = new ReviewStep.Decide(id, status, CatalogRequest.comment(call.request()));
     threads.json(
         call,
         () -> {
@@ -170,19 +167,5 @@ public final class ProposalRoutes implements Routes {
 
   public static long id(Call call) {
     return Parameters.number(call.pathParam("id"), "the id of a proposal is a number");
-  }
-
-  private static String comment(Call call) {
-    String comment = call.request().getParam("comment");
-    return comment == null ? "" : line(comment, "comment");
-  }
-
-  /** Returns a text for the audit log, whose records are lines. */
-  static String line(String text, String name) {
-    if (text.length() > COMMENT_CHARS_MAX) {
-      throw Parameters.bad(
-          "'%s' can have at most %d characters".formatted(name, COMMENT_CHARS_MAX));
-    }
-    return VisibleText.of(text.strip().replaceAll("[\\s\\p{Cntrl}]+", " "));
   }
 }

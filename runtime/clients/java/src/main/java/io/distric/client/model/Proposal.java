@@ -60,6 +60,11 @@ public record Proposal(JsonMap json) implements View {
     return json.findObject("after");
   }
 
+  /** The proposed items in the rule language. Empty above 1 MiB, or if they are not kept. */
+  public Optional<String> afterSource() {
+    return json.findText("after_source");
+  }
+
   /** For each descriptor set: {@code added}, {@code changed} or {@code removed}. */
   public JsonMap descriptors() {
     return json.object("descriptors");

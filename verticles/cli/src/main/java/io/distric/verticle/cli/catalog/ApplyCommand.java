@@ -49,6 +49,12 @@ public final class ApplyCommand implements CliCommand {
           "Delete rules and workflows that were applied earlier, but are not in these files.")
   private boolean prune;
 
+  @Option(
+      names = "--comment",
+      paramLabel = "TEXT",
+      description = "Reason for the change, for the approver and the audit log.")
+  private String comment = "";
+
   @Override
   public int run(Session session) throws Exception {
     Terminal terminal = session.terminal();
@@ -58,7 +64,8 @@ public final class ApplyCommand implements CliCommand {
     Bundle bundle = Bundle.of(RuleFiles.under(paths));
     Catalog catalog = node.client().catalog();
     Definition definition = Definition.yaml(bundle.text());
-    ChangeOptions options = ChangeOptions.NONE.dryRun(dryRun);
+    ChangeOptions options =
+        ChangeOptions.NONE.dryRun(dryRun).comment(comment.isEmpty() ? null : comment);
     CatalogChange answer;
     try {
       answer =

@@ -76,11 +76,19 @@ public final class ProposalCommand implements CliCommand {
       description = "Where to begin: 24h, or 2026-01-15T12:00:00Z (only replay). Default: 1h.")
   private @Nullable String since;
 
+  @Option(
+      names = "--source",
+      description = "Print only the proposed items, as a rule file (only show).")
+  private boolean source;
+
   @Override
   public int run(Session session) throws Exception {
     Terminal terminal = session.terminal();
     if (since != null && verb != Verb.replay) {
       throw CliException.usage("--since is only for replay");
+    }
+    if (source && (verb != Verb.show || output.json())) {
+      throw CliException.usage("--source is only for show, without -o json");
     }
     Proposals proposals = node.client().proposals();
     String reason = comment.isEmpty() ? null : comment;
@@ -111,7 +119,11 @@ public final class ProposalCommand implements CliCommand {
     terminal.print(output.json() ? answer.encode() : answer.encodePrettily());
   }
 
-  private void show(Terminal terminal, Proposal proposal) {
+  private void show(Terminal terminal, Proposal proposal) throws CliException {
+    if (source) {
+      terminal.print(source(proposal));
+      return;
+    }
     if (output.json()) {
       terminal.print(AnswerJson.of(proposal).encode());
       return;
@@ -119,6 +131,10 @@ public final class ProposalCommand implements CliCommand {
     terminal.print(
         "Proposal %s by '%s' is %s: %s"
             .formatted(id, proposal.who(), proposal.status(), proposal.what()));
+    proposal
+        .comment()
+        .filter(it -> !it.isEmpty())
+        .ifPresent(it -> terminal.print("Comment: " + it));
     if (proposal.after().isPresent()) {
       List<Change> changes =
           new ArrayList<>(
@@ -129,6 +145,11 @@ public final class ProposalCommand implements CliCommand {
         changes.add(new Change(how, "descriptor", set, List.of()));
       }
       DiffCommand.print(terminal, output, changes);
+      if (!proposal.status().equals("open")) {
+        terminal.print(
+            "To revise it, get its text with 'distric proposal show %d --source'.".formatted(id));
+        return;
+      }
       List<String> outdated = proposal.outdated();
       terminal.print(
           outdated.isEmpty()
@@ -136,6 +157,17 @@ public final class ProposalCommand implements CliCommand {
               : "It cannot be approved, because %s has changed since the proposal. Send the change again."
                   .formatted(outdated.getFirst()));
     }
+  }
+
+  private static String source(Proposal proposal) throws CliException {
+    String lack =
+        proposal.after().isPresent()
+            ? "has more than 1 MiB; read the field 'after' with -o json"
+            : "is %s, and its text is not kept; approved changes are in 'distric catalog diff'"
+                .formatted(proposal.status());
+    return CliException.required(
+            proposal.afterSource().orElse(null), "proposal " + proposal.id() + " " + lack)
+        .stripTrailing();
   }
 
   /** Tells the author of a change if it waits for approval. */
