@@ -257,7 +257,10 @@ test('adds, finds and deletes a row of a live table', async (t) => {
 
   await button(page, 'Add row').click();
   await page.getByLabel('Key: card').fill('41/11');
-  await page.getByLabel('Other cells').fill('{"case": 9007199254740993}');
+  await button(page, 'Add a column').click();
+  await dialog(page).getByLabel('Name').fill('case');
+  await dialog(page).getByLabel('Value').fill('9007199254740993');
+  await page.getByLabel('Type of the new column').selectOption('Number');
   await button(dialog(page), 'Save').click();
   await dialog(page).waitFor({ state: 'detached' });
   await page.getByRole('searchbox').fill('41/11');
@@ -294,7 +297,7 @@ test('shows the change of somebody else before it replaces or deletes a live row
   await node.call('PUT', path, { reason: 'first' });
   const page = await open(t, 'tables/blocked?key=shared');
   await button(page, 'Edit row shared').click();
-  await page.getByLabel('Other cells').fill('{"reason": "mine"}');
+  await page.getByLabel('reason', { exact: true }).fill('mine');
   await node.call('PUT', path, { reason: 'stolen', police: 'case 77' });
 
   await button(dialog(page), 'Save').click();

@@ -104,7 +104,10 @@ test('draws a workflow before any run, starts it with a form, and draws the bloc
   await button(page, 'Start').click();
   await page.getByLabel('invoice').fill('R-17');
   await page.getByLabel('amount').fill('12345678901234567.89');
-  await page.getByLabel('days').fill('[1, 3]');
+  for (const [index, day] of ['1', '3'].entries()) {
+    await button(page, 'Add to days').click();
+    await page.getByRole('textbox', { name: `days ${index + 1}` }).fill(day);
+  }
   await see(dialog(page), 'Default: false');
   assert.deepEqual(await page.getByLabel('urgent').locator('option').allInnerTexts(), ['Choose…', 'Yes', 'No']);
   await assertAccessible(page);

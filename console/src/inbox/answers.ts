@@ -7,6 +7,8 @@ export interface Answer {
   readonly signal: string;
   /** The fields of the payload that the button sets. */
   readonly sets?: Record<string, boolean>;
+  /** The fields that must be filled in, if these are not all required ones. */
+  readonly needs?: readonly string[];
 }
 
 export const APPROVE = 'Approve';
@@ -22,10 +24,16 @@ function textOf(signal: string): string {
 }
 
 /** Returns the buttons, and the fields that remain for the form. `fields` is undefined if none remain. */
-export function answersOf({ signals, wait: { name, payload } }: Approval): { answers: Answer[]; fields?: Declared } {
+export function answersOf({ signals, wait }: Approval): { answers: Answer[]; fields?: Declared } {
+  const { name, payload, rejection_needs: needs } = wait;
   if (signals.length > 1) {
     const distinct = new Set(signals.map(textOf)).size === signals.length;
-    return { answers: signals.map((signal) => ({ text: distinct ? textOf(signal) : signal, signal })), fields: payload };
+    const answers = signals.map((signal) => ({
+      text: distinct ? textOf(signal) : signal,
+      signal,
+      needs: REJECTING.includes(signal) ? needs : undefined,
+    }));
+    return { answers, fields: payload };
   }
   const [verdict, ...more] = APPROVING.filter((field) => payload[field] === 'boolean');
   if (verdict === undefined || more.length > 0) {
@@ -36,7 +44,7 @@ export function answersOf({ signals, wait: { name, payload } }: Approval): { ans
   return {
     answers: [
       { text: APPROVE, signal: name, sets: { [verdict]: true } },
-      { text: REJECT, signal: name, sets: { [verdict]: false } },
+      { text: REJECT, signal: name, sets: { [verdict]: false }, needs },
     ],
     fields: others.length > 0 ? Object.fromEntries(others) : undefined,
   };

@@ -1,10 +1,11 @@
 // Finds the approvals that the user may answer.
 import { signal } from '@preact/signals';
-import { api, type Schema } from '../shell/api.ts';
+import { api, ApiError, type Schema } from '../shell/api.ts';
 import { stringify } from '../shell/json.ts';
 import { dataHidden, identity } from '../shell/session.ts';
 
 export interface Approval {
+  /** Names this opening of the wait: `INSTANCE/WAIT`, as in its URL. */
   readonly key: string;
   readonly instance: Schema<'Instance'>;
   /** The input and the state of the whole instance, also if the wait is in one of its loops or blocks. */
@@ -25,8 +26,8 @@ export interface Approvals {
 
 const PAGE_MAX = 1000;
 
-/** The number of approvals that the last search has found, such as `3` or `100+`. Empty if there are none. */
-export const approvalCount = signal('');
+/** The number of approvals that the last search has found, and whether there may be more. */
+export const approvalCount = signal<{ found: number; more: boolean } | undefined>(undefined);
 
 function mayAnswer({ roles, allow_signal = [], separate_from }: Schema<'AwaitedSignal'>): boolean {
   const own = identity.value?.roles ?? [];
@@ -41,7 +42,7 @@ function mayAnswer({ roles, allow_signal = [], separate_from }: Schema<'AwaitedS
 function approvalsOf(instance: Schema<'Instance'>): Approval[] {
   const waits = instance.awaited_signals?.filter(mayAnswer) ?? [];
   const steps = Map.groupBy(waits, (it) =>
-    [instance.workflow_instance_id, it.task_definition_id, it.since, it.wait_id].join(),
+    [instance.workflow_instance_id, it.wait_id ?? `${it.task_definition_id}-${Date.parse(it.since)}`].join('/'),
   );
   const inPart = 'parent_input' in instance;
   const data = {
@@ -54,8 +55,17 @@ function approvalsOf(instance: Schema<'Instance'>): Approval[] {
   );
 }
 
-/** Searches the newest instances that wait for an approval, and returns the oldest approval first. */
-export async function loadApprovals(instancesMax: number): Promise<Approvals> {
+async function approvalsIn(id: string): Promise<Approval[]> {
+  try {
+    return approvalsOf(await api('get', '/api/v1/instances/{id}', { path: { id }, verbatim: true }));
+  } catch (error) {
+    if (error instanceof ApiError && error.status < 500) return [];
+    throw error;
+  }
+}
+
+/** Searches the newest instances that wait for an approval, and the `linked` one. Returns the oldest approval first. */
+export async function loadApprovals(instancesMax: number, linked?: string): Promise<Approvals> {
   const approvals: Approval[] = [];
   const limit = Math.min(instancesMax, PAGE_MAX);
   let cursor: string | undefined;
@@ -65,6 +75,9 @@ export async function loadApprovals(instancesMax: number): Promise<Approvals> {
     approvals.push(...page.instances.flatMap(approvalsOf));
     cursor = page.next ?? undefined;
   }
-  approvalCount.value = approvals.length === 0 ? '' : `${approvals.length}${cursor ? '+' : ''}`;
+  approvalCount.value = { found: approvals.length, more: Boolean(cursor) };
+  if (cursor && linked && !approvals.some((it) => it.instance.workflow_instance_id === linked)) {
+    approvals.push(...(await approvalsIn(linked)));
+  }
   return { approvals: approvals.sort((a, b) => a.wait.since.localeCompare(b.wait.since)), complete: !cursor };
 }

@@ -1,6 +1,6 @@
 // The form that answers one approval.
 import { useRef, useState } from 'preact/hooks';
-import { idempotencyKey, PayloadFields, readPayload } from '../instances/fields.tsx';
+import { checkedFields, idempotencyKey, PayloadFields, readPayload } from '../instances/fields.tsx';
 import { sendSignal } from '../instances/signal.tsx';
 import { ApiError } from '../shell/api.ts';
 import { useAction } from '../shell/load.ts';
@@ -10,7 +10,7 @@ import { Button } from '../ui/controls.tsx';
 import { formValues } from '../ui/dialog.tsx';
 import { Problem } from '../ui/feedback.tsx';
 import { Time } from '../ui/format.tsx';
-import { Json } from '../ui/json.tsx';
+import { CopyButton, Json } from '../ui/json.tsx';
 import { Facts } from '../ui/page.tsx';
 import { answersOf, APPROVE, REJECT, type Answer } from './answers.ts';
 import type { Approval } from './approvals.ts';
@@ -39,8 +39,10 @@ export function AnswerForm({ approval, gone, onDone, onSent }: AnswerProps) {
   const pressed = useRef<Answer | undefined>(undefined);
   const { typed, ref, onInput } = useTypedForm();
   useUnsavedChanges(typed && !gone);
-  const send = useAction(async (form: HTMLFormElement, { text, signal, sets }: Answer) => {
-    const entered = fields ? readPayload(fields, formValues(form)) : {};
+  const send = useAction(async (form: HTMLFormElement, { text, signal, sets, needs }: Answer) => {
+    const checked = checkedFields(form, fields ?? {}, needs);
+    if (!checked) return;
+    const entered = readPayload(checked, formValues(form));
     const payload = sets ? { ...sets, ...(entered as object) } : entered;
     const what = several ? `Your answer "${text}"` : 'Your answer';
     await sendSignal(instance, { name: signal, payload, step: wait.wait_id }, key, what).finally(onSent);
@@ -59,12 +61,10 @@ export function AnswerForm({ approval, gone, onDone, onSent }: AnswerProps) {
   ));
   return (
     <aside class="card" aria-label="Answer">
-      <div class="card-head">
-        <h2>{[instance.workflow_id, instance.business_key].filter(Boolean).join(' · ')}</h2>
-        <a href={href(['instances', instance.workflow_instance_id])}>Open the instance</a>
-      </div>
+      <Heading approval={approval} />
       <form
         class="card-body stack approval"
+        noValidate
         ref={ref}
         onInput={onInput}
         onSubmit={(event) => {
@@ -81,6 +81,16 @@ export function AnswerForm({ approval, gone, onDone, onSent }: AnswerProps) {
         <div class="row dialog-buttons">{gone ? <Button onClick={onDone}>Next</Button> : buttons}</div>
       </form>
     </aside>
+  );
+}
+
+function Heading({ approval: { key, instance } }: { approval: Approval }) {
+  return (
+    <div class="card-head">
+      <h2 class="grow">{[instance.workflow_id, instance.business_key].filter(Boolean).join(' · ')}</h2>
+      <a href={href(['instances', instance.workflow_instance_id])}>Open the instance</a>
+      <CopyButton what="the link" text={new URL(href(['inbox', ...key.split('/')]), location.href).href} />
+    </div>
   );
 }
 

@@ -1,29 +1,34 @@
 // The approvals that the user may answer. A phone shows either their list or the form of one.
-import { useLayoutEffect, useState } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { stringify } from '../shell/json.ts';
 import { useLoad } from '../shell/load.ts';
-import { mayDiscard, parameter, setParameters } from '../shell/router.ts';
+import { href, mayDiscard, navigate, parameter, route, setParameters, setPath } from '../shell/router.ts';
 import { may } from '../shell/session.ts';
 import { Button } from '../ui/controls.tsx';
 import { Empty, Loaded } from '../ui/feedback.tsx';
 import { formatCount, formatTime } from '../ui/format.tsx';
 import { Card, Page } from '../ui/page.tsx';
+import { proposalsToReview } from '../versions/reviews.tsx';
 import { loadApprovals, type Approval } from './approvals.ts';
 import { AnswerForm } from './form.tsx';
 import './inbox.css';
 import { InputSummary } from './input.tsx';
+import { WaitingProposals } from './proposals.tsx';
 
 const SEARCHED_MAX = 5000;
 const POLL_MILLIS = 5000;
 const CARDS_AT_ONCE = 50;
 const CARD_FIELDS_MAX = 4;
 
+/** Returns the key of the approval that the URL names, or an empty text. */
+const linkedKey = () => route.value.path.slice(1).join('/');
+
 export function InboxPage() {
   return (
     <Page fill title="Inbox" description="The approvals that your roles may answer, the oldest first.">
-      {may('sendSignal') ? (
-        <Inbox />
-      ) : (
+      {may('approveProposal') && !linkedKey() && <WaitingProposals alone={!may('sendSignal')} />}
+      {may('sendSignal') && <Inbox />}
+      {!may('sendSignal') && (!may('approveProposal') || linkedKey()) && (
         <Card flush>
           <Empty title="You may not answer approvals">
             This needs the role client or operator, and the role that the wait names.
@@ -35,7 +40,10 @@ export function InboxPage() {
 }
 
 function Inbox() {
-  const load = useLoad(() => loadApprovals(SEARCHED_MAX), [], POLL_MILLIS);
+  const load = useLoad(() => loadApprovals(SEARCHED_MAX, route.peek().path[1]), [], POLL_MILLIS);
+  const linked = linkedKey();
+  // A link can be newer than the list.
+  useEffect(() => void (linked && load.data?.approvals.every((it) => it.key !== linked) && load.reload()), [linked]);
   return (
     <Loaded from={load}>
       {({ approvals, complete }) => (
@@ -61,49 +69,53 @@ function matching(approvals: readonly Approval[], search: string): readonly Appr
   });
 }
 
+/** Returns the approval of the form. It stays while the list changes, so that an answer never goes to another one. */
+function useShown(open: readonly Approval[], found: readonly Approval[], answered: readonly string[]) {
+  const last = useRef<{ linked: string; shown?: Approval }>({ linked: '' });
+  const linked = linkedKey();
+  const stays = last.current.linked === linked && !answered.includes(last.current.shown?.key ?? '');
+  const before = stays ? last.current.shown : undefined;
+  const kept = open.find((it) => it.key === (linked || before?.key)) ?? before;
+  // It does not stay if the search leaves it out.
+  const leftOut = kept !== undefined && matching([kept], parameter('search')).length === 0;
+  useLayoutEffect(() => void (linked && leftOut && setPath(['inbox'], 'same')), [linked, leftOut]);
+  const shown = linked || (kept && !leftOut) ? kept : found[0];
+  last.current = { linked, shown };
+  return shown;
+}
+
 function Approvals({ approvals, onAnswer }: { approvals: readonly Approval[]; onAnswer: () => void }) {
   const [answered, setAnswered] = useState<readonly string[]>([]);
   const open = approvals.filter((it) => !answered.includes(it.key));
   const found = matching(open, parameter('search'));
-  // The form stays with its approval while the list changes, so that an answer never goes to another one.
-  const [chosen, choose] = useState<Approval>();
-  const [opened, setOpened] = useState(false);
-  useLayoutEffect(() => scrollTo(0, 0), [opened]);
-  // It does not stay if the search leaves its approval out.
-  const kept = chosen && matching([chosen], parameter('search'))[0];
-  const shown = kept ? (open.find((it) => it.key === kept.key) ?? kept) : found[0];
-  if (shown?.key !== chosen?.key) choose(shown);
-  if (!shown && open.length === 0) {
-    return (
-      <Card flush>
-        <Empty title="Nothing waits for you">
-          Approvals appear here when a workflow waits for a signal from one of your roles. A wait that needs a
-          separate person is left out if you have started its instance, or have answered another such wait of it.
-        </Empty>
-      </Card>
-    );
-  }
+  const shown = useShown(open, found, answered);
+  const opened = linkedKey() !== '';
+  // Going back to the list empties the form.
+  const [returns, setReturns] = useState(0);
+  useLayoutEffect(() => {
+    scrollTo(0, 0);
+    if (!opened) setReturns(returns + 1);
+  }, [opened]);
+  if (!shown && !opened && open.length === 0) return <NothingWaits />;
   const finish = ({ key }: Approval) => {
     setAnswered([...answered.filter((other) => approvals.some((it) => it.key === other)), key]);
-    choose(undefined);
-    setOpened(false);
+    if (linkedKey() === key) setPath(['inbox'], 'same');
   };
-  async function select(other: Approval): Promise<void> {
-    if (other.key !== shown?.key && !(await mayDiscard('Open another approval?'))) return;
-    choose(other);
-    setOpened(true);
+  async function select({ key }: Approval): Promise<void> {
+    if (key === shown?.key || (await mayDiscard('Open another approval?'))) setPath(['inbox', ...key.split('/')], 'new');
   }
   return (
     <div class={opened ? 'split inbox opened' : 'split inbox'}>
       <Cards approvals={found} shown={shown} onSelect={(it) => void select(it)} />
       <div class="inbox-back">
-        <Button icon="undo" onClick={() => setOpened(false)}>
+        <Button icon="undo" onClick={() => navigate(['inbox'], { search: parameter('search') })}>
           Back to the list
         </Button>
       </div>
+      {opened && !shown && <NotOpen />}
       {shown && (
         <AnswerForm
-          key={shown.key}
+          key={`${shown.key} ${returns}`}
           approval={shown}
           gone={!open.some((it) => it.key === shown.key)}
           onDone={() => finish(shown)}
@@ -111,6 +123,31 @@ function Approvals({ approvals, onAnswer }: { approvals: readonly Approval[]; on
         />
       )}
     </div>
+  );
+}
+
+function NothingWaits() {
+  if (proposalsToReview.value.length > 0) return null;
+  return (
+    <Card flush>
+      <Empty title="Nothing waits for you">
+        Approvals appear here when a workflow waits for a signal from one of your roles. A wait that needs a separate
+        person is left out if you have started its instance, or have answered another such wait of it.
+      </Empty>
+    </Card>
+  );
+}
+
+function NotOpen() {
+  return (
+    <aside class="card" aria-label="Answer">
+      <Empty title="This approval does not wait for you">
+        <p>
+          It has ended, or it needs another role or person.{' '}
+          <a href={href(['instances', route.value.path[1] ?? ''])}>Open the instance</a>
+        </p>
+      </Empty>
+    </aside>
   );
 }
 

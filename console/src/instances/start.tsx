@@ -6,7 +6,7 @@ import { navigate } from '../shell/router.ts';
 import { Choice, Field } from '../ui/controls.tsx';
 import { FormDialog } from '../ui/dialog.tsx';
 import { notify } from '../ui/feedback.tsx';
-import { describeType, idempotencyKey, inputTypes, PayloadFields, readPayload } from './fields.tsx';
+import { describeType, idempotencyKey, PayloadFields, readPayload } from './fields.tsx';
 
 /** Suggests the first 1000 workflows to inputs with `list="workflows"`. */
 export function WorkflowSuggestions() {
@@ -28,7 +28,7 @@ export function StartDialog({ workflow, onClose }: { workflow: string; onClose: 
     async () => (id ? api('get', '/api/v1/workflows/{id}/graph', { path: { id }, verbatim: true }) : undefined),
     [id],
   );
-  const declared = graph.data ? inputTypes(graph.data) : {};
+  const declared = graph.data?.inputs ?? {};
   const hasFields = Object.keys(declared).length > 0;
   const asForm = hasFields && mode === 'form';
   const loading = id !== '' && !graph.data && !graph.error;
@@ -64,7 +64,7 @@ export function StartDialog({ workflow, onClose }: { workflow: string; onClose: 
         {hasFields && <PayloadFields declared={declared} defaults={graph.data?.input_defaults} />}
       </fieldset>
       <fieldset hidden={asForm || (loading && mode === 'form')} disabled={asForm}>
-        <Field label="Input" hint={hasFields ? `JSON of the type ${describeType(declared)}.` : 'A JSON object.'}>
+        <Field label="Input" hint={hasFields ? `JSON of the type ${describeType({ fields: declared })}.` : 'A JSON object.'}>
           <textarea name="input" rows={8} placeholder="{}" spellcheck={false} onInput={() => setMode('json')} />
         </Field>
       </fieldset>

@@ -3,6 +3,7 @@ import { api, type Schema } from '../shell/api.ts';
 import { Button } from '../ui/controls.tsx';
 import { FormDialog } from '../ui/dialog.tsx';
 import { notify } from '../ui/feedback.tsx';
+import { ReasonField } from '../versions/reviews.tsx';
 
 /** The kinds of items that the API deletes one by one. */
 const PATHS: Partial<Record<string, '/api/v1/rules/{id}' | '/api/v1/workflows/{id}' | '/api/v1/schedules/{id}'>> = {
@@ -16,9 +17,10 @@ export function DeleteButton({ item, onDeleted }: { item: Schema<'Item'>; onDele
   const [asking, setAsking] = useState(false);
   const path = PATHS[item.kind];
   if (!path) return null;
-  const remove = async () => {
+  const remove = async (value: (name: string) => string) => {
     const { proposal } = await api('delete', path, {
       path: { id: item.id },
+      query: { comment: value('comment') },
       headers: { 'If-Match': `"${item.version}"` },
     });
     notify(proposal ? 'The deletion waits for approval.' : `Deleted ${item.kind} ${item.id}.`);
@@ -38,6 +40,7 @@ export function DeleteButton({ item, onDeleted }: { item: Schema<'Item'>; onDele
           onSubmit={remove}
         >
           <p>A rollback on the page Versions can restore it.</p>
+          <ReasonField />
         </FormDialog>
       )}
     </>

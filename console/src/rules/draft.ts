@@ -21,7 +21,7 @@ export interface Check {
 const PAUSE_MILLIS = 300;
 const CONTENT_TYPES = { distric: 'text/x-distric', json: 'application/json' };
 
-export function apply(draft: Draft, query: { dry_run?: boolean; lint?: boolean; if_version?: number }) {
+export function apply(draft: Draft, query: { dry_run?: boolean; lint?: boolean; if_version?: number; comment?: string }) {
   return api('post', '/api/v1/catalog', {
     query,
     text: draft.rules,

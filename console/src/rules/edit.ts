@@ -8,13 +8,15 @@ import { confirm } from '../ui/dialog.tsx';
 import { notify } from '../ui/feedback.tsx';
 import { useCheck, type Check, type Draft } from './draft.ts';
 import { itemPath, type Kind } from './kinds.ts';
-import { isSame, save, type Conflict, type Seen } from './save.ts';
+import { isSame, save, type Conflict, type Known, type Seen } from './save.ts';
 
 export interface Subject {
   kind: Kind;
   /** Missing for a new item. */
   stored?: Schema<'Item'>;
   template?: string;
+  /** The items that the template is meant to replace. */
+  known?: readonly Known[];
   reload?: () => void;
 }
 
@@ -41,8 +43,9 @@ async function confirmTests(check: Check): Promise<boolean> {
   return confirm({ title: 'Save without the tests?', text, action: 'Save without tests', danger: true });
 }
 
-export function useEdit({ kind, stored, template, reload }: Subject) {
-  const begin = (draft: Draft): Edit => ({ draft, base: stored, overruled: [] });
+export function useEdit({ kind, stored, template, known = [], reload }: Subject) {
+  const begin = (draft: Draft): Edit => ({ draft, base: stored, overruled: known });
+  const [reason, setReason] = useState('');
   const [edit, setEdit] = useState(() => (template ? begin({ rules: template, format: 'distric' }) : undefined));
   // The next page, and the draft that may be left behind.
   const [next, setNext] = useState<{ path: string[]; draft: Draft | undefined }>();
@@ -55,9 +58,10 @@ export function useEdit({ kind, stored, template, reload }: Subject) {
     if (!edit || !check.result) return;
     const seen = { base: edit.base, overruled: replaced ? [...edit.overruled, replaced] : edit.overruled };
     if (!(await confirmOthers(check.result, seen)) || !(await confirmTests(check.result))) return;
-    const outcome = await save(check.result, seen).finally(check.reload);
+    const outcome = await save(check.result, seen, reason).finally(check.reload);
     if (!('changes' in outcome)) return setEdit((now) => now && { ...now, ...seen, conflict: outcome });
     const { proposal, catalog_version, changes } = outcome;
+    setReason('');
     notify(proposal ? 'The change waits for approval.' : `Saved as catalog version ${catalog_version}.`);
     const first = changes.find((it) => it.kind === kind) ?? changes[0];
     if (proposal) return leaveTo(['proposals', String(proposal.proposal_id)]);
@@ -70,9 +74,10 @@ export function useEdit({ kind, stored, template, reload }: Subject) {
   });
   function discard(): void {
     setEdit(undefined);
+    setReason('');
     reload?.();
   }
   const change = (changed: Draft) =>
     changed.rules === stored?.source ? discard() : setEdit({ ...(edit ?? begin(changed)), draft: changed });
-  return { draft, conflict: edit?.conflict, check, store, change, discard, leaveTo };
+  return { draft, conflict: edit?.conflict, check, store, change, discard, leaveTo, reason, setReason };
 }

@@ -1,3 +1,4 @@
+import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 import type { Schema } from '../shell/api.ts';
 import { href, parameter, setParameters } from '../shell/router.ts';
@@ -8,6 +9,7 @@ import { Time } from '../ui/format.tsx';
 import { Page } from '../ui/page.tsx';
 import { Badge } from '../ui/status.tsx';
 import { Difference } from '../versions/difference.tsx';
+import { REASON_LENGTH_MAX, useApprovalRequired } from '../versions/reviews.tsx';
 import { DeleteButton } from './delete.tsx';
 import type { Check, Draft } from './draft.ts';
 import { useEdit, type Subject } from './edit.ts';
@@ -24,36 +26,58 @@ import { WindowLookup } from './window.tsx';
 
 type Item = Schema<'Item'>;
 
-/** `loadError` says why `stored` could not be read again, for example because the item is deleted. */
-export function ItemPage({ loadError, ...subject }: Subject & { loadError?: unknown }) {
+interface ItemProps extends Subject {
+  /** Why `stored` could not be read again, for example because the item is deleted. */
+  loadError?: unknown;
+  title?: string;
+  /** The text with which the draft is compared. Default: that of `stored`. */
+  before?: string;
+  /** Notices above the editor. */
+  children?: ComponentChildren;
+}
+
+export function ItemPage({ loadError, title, before, children, ...subject }: ItemProps) {
   const { kind, stored } = subject;
-  const { draft, conflict, check, store, change, discard, leaveTo } = useEdit(subject);
+  const { draft, conflict, check, store, change, discard, leaveTo, reason, setReason } = useEdit(subject);
   const editable = may('applyCatalog') && folderOf(stored?.origin ?? '') === undefined;
+  const proposes = useApprovalRequired(editable);
   const ready = Boolean(check.result?.changes?.length) && !store.busy;
   const actions = editable && (
     <>
       {stored && <DeleteButton item={stored} onDeleted={leaveTo} />}
       {stored && draft && <Button onClick={discard}>Discard changes</Button>}
+      {draft && (
+        <input
+          aria-label="Reason for the change"
+          placeholder="Reason for the change (optional)"
+          size={32}
+          maxLength={REASON_LENGTH_MAX}
+          value={reason}
+          onInput={(event) => setReason(event.currentTarget.value)}
+        />
+      )}
       <Button kind="primary" disabled={!ready} onClick={() => store.run()}>
-        Save
+        {proposes ? 'Propose' : 'Save'}
       </Button>
     </>
   );
   const parent = { title: KINDS[kind].title, href: href(['rules'], { kind: kind === 'rule' ? '' : kind }) };
   return (
     <Page
-      title={stored?.id ?? `New ${kind}`}
+      title={title ?? stored?.id ?? `New ${kind}`}
       parent={parent}
       badges={stored && <Origin item={stored} />}
+      description={proposes && 'A change takes effect only after a second person has approved it.'}
       actions={actions}
       fill
     >
+      {children}
       <Problem error={store.error ?? check.error ?? (draft ? undefined : loadError)} />
       {stored && may('listProposals') && <OpenProposals kind={kind} id={stored.id} />}
       {conflict && <ConflictNotice conflict={conflict} ready={ready} onReplace={() => store.run(conflict)} />}
       <div class="workbench">
-        <Source stored={stored} draft={draft} check={check.result} onChange={editable ? change : undefined} />
-        <Tools stored={stored} draft={draft} check={check.result} />
+        <Source stored={stored} draft={draft} check={check.result} proposes={proposes} onChange={editable ? change : undefined} />
+        <Tools stored={stored} draft={draft} check={check.result} before={before ?? stored?.source} />
       </div>
     </Page>
   );
@@ -96,7 +120,8 @@ interface PartProps {
   check: Check | undefined;
 }
 
-function Source({ stored, draft, check, onChange }: PartProps & { onChange: ((draft: Draft) => void) | undefined }) {
+function Source(props: PartProps & { proposes: boolean; onChange: ((draft: Draft) => void) | undefined }) {
+  const { stored, draft, check, proposes, onChange } = props;
   const [chosen, choose] = useState<Draft['format']>('json');
   if (stored && stored.source === undefined) {
     return (
@@ -121,12 +146,12 @@ function Source({ stored, draft, check, onChange }: PartProps & { onChange: ((dr
       ) : (
         <Editor text={text} diagnostics={draft ? check?.diagnostics : []} onChange={write} />
       )}
-      {draft && <CheckResult check={check} />}
+      {draft && <CheckResult check={check} action={proposes ? 'The proposal' : 'Save'} />}
     </div>
   );
 }
 
-function CheckResult({ check }: { check: Check | undefined }) {
+function CheckResult({ check, action }: { check: Check | undefined; action: string }) {
   const changes = check?.changes?.map((it) => `${it.change === 'created' ? 'create' : 'change'} ${it.kind} ${it.id}`);
   return (
     <div class="check" role="status" tabIndex={0}>
@@ -140,20 +165,20 @@ function CheckResult({ check }: { check: Check | undefined }) {
       ))}
       {changes && (
         <p class="muted">
-          {changes.length > 0 ? `Save will ${changes.join(', ')}.` : 'The catalog already has this content.'}
+          {changes.length > 0 ? `${action} will ${changes.join(', ')}.` : 'The catalog already has this content.'}
         </p>
       )}
     </div>
   );
 }
 
-function Tools({ stored, draft, check }: PartProps) {
+function Tools({ stored, draft, check, before }: PartProps & { before: string | undefined }) {
   const options = {
     ...(stored?.kind === 'window' && { values: 'Values' }),
     try: 'Try a message',
     ...(may('replayMessages') && { replay: 'Replay' }),
     ...(stored?.kind === 'rule' && { matches: 'Matches' }),
-    ...(stored && draft?.format === 'distric' && { changes: 'Your changes' }),
+    ...(before !== undefined && draft?.format === 'distric' && { changes: 'Your changes' }),
   };
   const first = options.values ? 'values' : 'try';
   const tab = (Object.hasOwn(options, parameter('tab')) ? parameter('tab') : first) as keyof typeof options;
@@ -168,7 +193,7 @@ function Tools({ stored, draft, check }: PartProps) {
         {tab === 'replay' && <DraftReplay draft={draft} />}
         {tab === 'matches' && stored && <Matches rule={stored.id} />}
         {tab === 'changes' && (
-          <Difference label="Your changes" before={stored?.source ?? ''} after={draft?.rules ?? ''} />
+          <Difference label="Your changes" before={before ?? ''} after={draft?.rules ?? ''} />
         )}
       </Tabs>
     </div>

@@ -7,8 +7,9 @@ import { ItemList } from './list.tsx';
 import './rules.css';
 import { ItemPage } from './item.tsx';
 import { DMN_TEMPLATE, KINDS, isKind } from './kinds.ts';
+import { RevisionPage } from './revise.tsx';
 
-/** The paths are `rules`, `rules/ID`, `rules/KIND/ID` and `rules/new/KIND`. */
+/** The paths are `rules`, `rules/ID`, `rules/KIND/ID`, `rules/new/KIND` and `rules/revise/PROPOSAL`. */
 export function RulesPage() {
   const [, first, second] = route.value.path;
   if (first === undefined || (first === 'new' && isKind(second) && !may('applyCatalog'))) return <ItemList />;
@@ -16,6 +17,7 @@ export function RulesPage() {
     const template = second === 'decision' && parameter('from') === 'dmn' ? DMN_TEMPLATE : KINDS[second].template;
     return <ItemPage key={template} kind={second} template={template} />;
   }
+  if (first === 'revise' && second) return <RevisionPage key={second} id={Number(second)} />;
   const [kind, id] = second === undefined ? ['rule', first] : [first, second];
   return <StoredItem key={`${kind} ${id}`} kind={kind} id={id} />;
 }

@@ -7,12 +7,16 @@ type Key = Pick<Item, 'kind' | 'id'>;
 
 const ATTEMPTS_MAX = 3;
 
+/** An item as the user has seen it. */
+export interface Known extends Key {
+  /** Missing if the item does not exist. */
+  readonly current: Item | undefined;
+}
+
 /** Somebody else has created, changed or deleted an item since the user saw it. */
-export interface Conflict extends Key {
+export interface Conflict extends Known {
   /** Missing if the item did not exist. */
   readonly before: Item | undefined;
-  /** Missing if the item is deleted. */
-  readonly current: Item | undefined;
   /** The client that made the change, if its catalog version is still stored. */
   readonly who: string | undefined;
 }
@@ -21,8 +25,8 @@ export interface Conflict extends Key {
 export interface Seen {
   /** The open item when the user began to edit it. */
   readonly base: Item | undefined;
-  /** The changes of others that the user has chosen to replace. */
-  readonly overruled: readonly Conflict[];
+  /** Further versions of items that the user has chosen to replace. */
+  readonly overruled: readonly Known[];
 }
 
 export function isSame(one: Key, other: Key | undefined): boolean {
@@ -64,7 +68,7 @@ async function findConflict(plan: Schema<'CatalogOutcome'>, check: Check, seen: 
 }
 
 /** Saves a checked draft, unless one of its items has changed. Changes of other items are no conflict. */
-export async function save(check: Check, seen: Seen): Promise<Schema<'CatalogOutcome'> | Conflict> {
+export async function save(check: Check, seen: Seen, comment: string): Promise<Schema<'CatalogOutcome'> | Conflict> {
   for (let attempt = 1; ; attempt++) {
     const plan = await apply(check.draft, { dry_run: true });
     const conflict = await findConflict(plan, check, seen);
@@ -73,7 +77,7 @@ export async function save(check: Check, seen: Seen): Promise<Schema<'CatalogOut
     const { created = 0, updated = 0 } = plan.counts;
     const if_version = created + updated > plan.changes.length ? check.catalogVersion : plan.catalog_version;
     try {
-      return await apply(check.draft, { if_version });
+      return await apply(check.draft, { if_version, comment });
     } catch (error) {
       if (!(error instanceof ApiError && error.status === 412) || attempt === ATTEMPTS_MAX) throw error;
     }

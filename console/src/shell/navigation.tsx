@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'preact/hooks';
-import { useApprovalCount } from '../inbox/count.tsx';
+import { useWaitingCounts } from '../inbox/count.tsx';
 import { Button, Choice } from '../ui/controls.tsx';
 import { Problem } from '../ui/feedback.tsx';
 import { Icon } from '../ui/icon.tsx';
@@ -28,8 +28,8 @@ export function Navigation({ current }: { current: PageEntry | undefined }) {
     ...it,
     pages: it.pages.filter((page) => may(page.needs)),
   }));
-  const approvals = useApprovalCount();
-  const count = approvals && <Badge tone="info">{approvals}</Badge>;
+  const counts = useWaitingCounts();
+  const count = (page: string) => counts[page] && <Badge tone="info">{counts[page]}</Badge>;
   // Only a narrow window folds the menu.
   const [unfolded, setUnfolded] = useState(false);
   useEffect(() => setUnfolded(false), [current]);
@@ -42,7 +42,7 @@ export function Navigation({ current }: { current: PageEntry | undefined }) {
         <Brand />
         <button class="button menu-button" aria-expanded={unfolded} onClick={() => setUnfolded(!unfolded)}>
           <Icon name="menu" />
-          Menu {count}
+          Menu {count('inbox')}
         </button>
       </div>
       <NamespaceSelector />
@@ -53,7 +53,7 @@ export function Navigation({ current }: { current: PageEntry | undefined }) {
             {pages.map((page) => (
               <a key={page.id} href={href([page.id])} aria-current={page === current ? 'page' : undefined}>
                 <Icon name={page.icon} />
-                {page.title} {page.id === 'inbox' && count}
+                {page.title} {count(page.id)}
               </a>
             ))}
           </div>

@@ -35,6 +35,13 @@ export function navigate(path: readonly string[], query: Query = {}): void {
   location.hash = href(path, query);
 }
 
+/** Goes to another path of the page at once, with the same parameters. Does not ask about unsaved changes. */
+export function setPath(path: readonly string[], entry: 'new' | 'same'): void {
+  const hash = href(path, Object.fromEntries(route.peek().query));
+  if (entry === 'new' && hash !== location.hash) history.pushState(null, '', hash);
+  show(hash);
+}
+
 /** Returns a parameter of the current page, or an empty text. */
 export function parameter(name: string): string {
   return route.value.query.get(name) ?? '';

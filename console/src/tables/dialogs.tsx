@@ -1,12 +1,12 @@
 // Changes a row of a live table, but only the version of it that the user has seen.
 import { useState } from 'preact/hooks';
 import { api, unlessMissing, type Schema } from '../shell/api.ts';
-import { formatJson, readJson } from '../shell/json.ts';
+import { formatJson } from '../shell/json.ts';
 import { Field } from '../ui/controls.tsx';
 import { FormDialog } from '../ui/dialog.tsx';
 import { notify } from '../ui/feedback.tsx';
 import { Difference } from '../versions/difference.tsx';
-import { SEARCHES } from './searches.ts';
+import { CellFields, cellsOf, KeyFields, readCells, readKey } from './fields.tsx';
 
 type Row = Schema<'Row'>;
 
@@ -63,16 +63,18 @@ function ConflictNotice({ conflict: { before, current } }: { conflict: Conflict 
   );
 }
 
-export function RowDialog({ table, row, onClose, onChanged }: RowDialogProps<Row | undefined>) {
+/** `others` are rows whose columns the form offers too. */
+export function RowDialog(props: RowDialogProps<Row | undefined> & { others: readonly Row[] }) {
+  const { table, row, others, onClose, onChanged } = props;
   const { conflict, isNews } = useConflict(row, onChanged);
-  const cells = Object.entries(row?.row ?? {}).filter(([name]) => !table.key.includes(name));
+  const [cells, setCells] = useState(() => cellsOf(table, row, others));
   // A row that is saved without a time to live never expires.
   const [minutesLeft] = useState(
     () => row?.expires_at && Math.max(1, Math.ceil((Date.parse(row.expires_at) - Date.now()) / 60_000)),
   );
   async function put(value: (name: string) => string): Promise<false | void> {
-    const path = { id: table.name, key: value('key') };
-    const body = readJson(value('cells'), 'The row');
+    const path = { id: table.name, key: row?.key ?? readKey(table, value) };
+    const body = readCells(table, row, cells, value);
     const { current, headers } = await read(path);
     if (!row && current) throw new Error('The table already has a row with this key. Find that row, and edit it.');
     if (isNews(current)) return false;
@@ -83,15 +85,8 @@ export function RowDialog({ table, row, onClose, onChanged }: RowDialogProps<Row
   const again = conflict?.current ? 'Replace their version' : 'Create it again';
   return (
     <FormDialog title={row ? 'Edit row' : 'Add row'} action={conflict ? again : 'Save'} onClose={onClose} onSubmit={put}>
-      <Field
-        label={`Key: ${table.key.join(', ')}`}
-        hint={table.by ? SEARCHES[table.by].hint : table.key.length > 1 && 'A JSON list, such as ["DE","5411"].'}
-      >
-        <input name="key" required readOnly={row !== undefined} defaultValue={row?.key} />
-      </Field>
-      <Field label="Other cells, as JSON">
-        <textarea name="cells" rows={6} spellcheck={false} defaultValue={formatJson(Object.fromEntries(cells))} />
-      </Field>
+      <KeyFields table={table} row={row} />
+      <CellFields cells={cells} onChange={setCells} />
       <Field label="Expires after" hint="For example 30d. Empty: never.">
         <input name="ttl" defaultValue={minutesLeft ? `${minutesLeft}m` : ''} />
       </Field>

@@ -9,8 +9,10 @@ import { Button } from '../ui/controls.tsx';
 import { Empty, Loaded } from '../ui/feedback.tsx';
 import { formatCount, Time } from '../ui/format.tsx';
 import { Page } from '../ui/page.tsx';
+import { Badge } from '../ui/status.tsx';
 import { Table, type Column } from '../ui/table.tsx';
 import { DeleteDialog, RowDialog } from './dialogs.tsx';
+import { trimmed } from './fields.tsx';
 import { SEARCHES } from './searches.ts';
 
 type LiveTable = Schema<'LiveTable'>;
@@ -18,6 +20,7 @@ type Row = Schema<'Row'>;
 
 const READ_MILLIS = 5000;
 const COLUMNS_MAX = 12;
+const PARENT = { title: 'Live tables', href: href(['tables']) };
 
 const TABLE_COLUMNS: Column<LiveTable>[] = [
   { title: 'Table', cell: (it) => <a href={href(['tables', it.name])}>{it.name}</a> },
@@ -75,16 +78,33 @@ function cellColumns(rows: readonly Row[], keys: readonly string[]): Column<Row>
   const names = new Set([...keys, ...rows.flatMap((it) => Object.keys(it.row))]);
   const text = (value: unknown) =>
     value === undefined || typeof value === 'string' ? (value ?? '') : stringify(value);
-  return [...names].slice(0, COLUMNS_MAX).map((name) => ({ title: name, cell: (it) => text(it.row[name]) }));
+  const cell = (name: string, shown: string) => (keys.includes(name) ? <Key text={shown} /> : shown);
+  return [...names].slice(0, COLUMNS_MAX).map((name) => ({ title: name, cell: (it) => cell(name, text(it.row[name])) }));
+}
+
+function Key({ text }: { text: string }) {
+  if (text === trimmed(text)) return <>{text}</>;
+  return (
+    <>
+      "{text}" <Badge tone="warn">has spaces</Badge>
+    </>
+  );
 }
 
 function searchText(by: keyof typeof SEARCHES): string {
   return `Searched by ${by}: rules find ${SEARCHES[by].finds}. The box below finds only whole keys.`;
 }
 
+/** Returns the rows that suggest columns. A search for a new key finds none, so the first ones are loaded too. */
+function useSampleRows(name: string, key: string, listed: readonly Row[] = []): readonly Row[] {
+  const first = useLoad(async () => (key ? (await readRows(name, '')).items : []), [key === '']);
+  return [...listed, ...(first.data ?? [])];
+}
+
 function Rows({ name, table }: { name: string; table: LiveTable | undefined }) {
   const key = parameter('key');
   const rows = usePages((cursor) => readRows(name, key, cursor), [key]);
+  const others = useSampleRows(name, key, rows.data);
   const [dialog, setDialog] = useState<{ row?: Row; deletes?: boolean }>();
   const buttons = (row: Row) => (
     <>
@@ -108,18 +128,16 @@ function Rows({ name, table }: { name: string; table: LiveTable | undefined }) {
         </a>
       )}
       {may('putRow') && (
-        <Button kind="primary" icon="plus" onClick={() => setDialog({})}>
+        <Button kind="primary" icon="plus" disabled={!rows.data && !rows.error} onClick={() => setDialog({})}>
           Add row
         </Button>
       )}
     </>
   );
   const count = table && <span class="muted">{formatCount(table.rows, 'row')}</span>;
-  const parent = { title: 'Live tables', href: href(['tables']) };
-  const description = table?.by && searchText(table.by);
   const close = () => setDialog(undefined);
   return (
-    <Page title={name} parent={parent} badges={count} description={description} actions={actions} fill>
+    <Page title={name} parent={PARENT} badges={count} description={table?.by && searchText(table.by)} actions={actions} fill>
       <KeySearch value={key} />
       <Loaded from={rows}>
         {(all) => (
@@ -134,7 +152,7 @@ function Rows({ name, table }: { name: string; table: LiveTable | undefined }) {
         )}
       </Loaded>
       {table && dialog && !dialog.deletes && (
-        <RowDialog table={table} row={dialog.row} onClose={close} onChanged={rows.reload} />
+        <RowDialog table={table} row={dialog.row} others={others} onClose={close} onChanged={rows.reload} />
       )}
       {table && dialog?.row && dialog.deletes && (
         <DeleteDialog table={table} row={dialog.row} onClose={close} onChanged={rows.reload} />

@@ -2,5 +2,5 @@
 export const SEARCHES = {
   prefix: { finds: 'the row with the longest key with which a value begins', hint: 'A prefix, such as 4111.' },
   network: { finds: 'the row with the smallest network that contains an address', hint: 'For example 10.0.0.0/8.' },
-  range: { finds: 'the row whose range contains a value', hint: 'Both ends as a JSON list, such as [100,499].' },
+  range: { finds: 'the row whose range contains a value', hint: 'The range includes this end.' },
 };

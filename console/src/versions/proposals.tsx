@@ -13,6 +13,7 @@ import { Status } from '../ui/status.tsx';
 import { Table, type Column } from '../ui/table.tsx';
 import { Who } from '../ui/who.tsx';
 import { Difference } from './difference.tsx';
+import { loadProposals, REASON_LENGTH_MAX } from './reviews.tsx';
 
 type Proposal = Schema<'Proposal'>;
 
@@ -40,7 +41,7 @@ export function ProposalsPage() {
 }
 
 function ProposalList() {
-  const list = useLoad(() => api('get', '/api/v1/proposals'), [], READ_MILLIS);
+  const list = useLoad(loadProposals, [], READ_MILLIS);
   return (
     <Page title="Proposals" description="Changes of the catalog that need the approval of a second person." fill>
       <Loaded from={list}>
@@ -75,13 +76,21 @@ function ProposalPage({ id }: { id: number }) {
       {it.title}
     </Button>
   ));
+  const { status, after_source: text } = proposal.data ?? {};
+  // A decision changes the badges of the menu.
+  useLoad(loadProposals, [status]);
+  const revise = status !== 'open' && text?.trim() && may('applyCatalog') && (
+    <Button kind="primary" onClick={() => navigate(['rules', 'revise', String(id)])}>
+      Revise
+    </Button>
+  );
   const parent = { title: 'Proposals', href: href(['proposals']) };
   return (
     <Page
       title={`Proposal ${id}`}
       parent={parent}
       badges={proposal.data && <Status of={proposal.data.status} />}
-      actions={actions}
+      actions={revise || actions}
     >
       <Loaded from={proposal}>{(it) => <ProposedChange proposal={it} />}</Loaded>
       {decision && (
@@ -99,7 +108,7 @@ function ProposalPage({ id }: { id: number }) {
           }}
         >
           <Field label="Comment" hint="Optional. It is kept in the audit log.">
-            <input name="comment" />
+            <input name="comment" maxLength={REASON_LENGTH_MAX} />
           </Field>
         </FormDialog>
       )}
@@ -126,12 +135,12 @@ function ProposedChange({ proposal }: { proposal: Proposal }) {
   return (
     <>
       <Facts across of={facts} />
-      {outdated.length > 0 && (
+      {isOpen && outdated.length > 0 && (
         <p class="callout warn">
           This proposal cannot be approved, because these items have changed since: {outdated.join(', ')}.
         </p>
       )}
-      {isOpen && proposal.kind !== 'end_of_approval' && (
+      {proposal.after && proposal.kind !== 'end_of_approval' && (
         <Card title="Difference to the active catalog">
           {before === undefined || after === undefined ? (
             <p class="muted">

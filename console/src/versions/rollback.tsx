@@ -4,6 +4,7 @@ import { navigate } from '../shell/router.ts';
 import { FormDialog } from '../ui/dialog.tsx';
 import { Loaded, notify } from '../ui/feedback.tsx';
 import { formatCount } from '../ui/format.tsx';
+import { ReasonField } from './reviews.tsx';
 
 export interface Rollback {
   readonly to: number;
@@ -13,7 +14,10 @@ export interface Rollback {
 
 const LISTED_MAX = 12;
 
-function request(body: Rollback, query: { dry_run?: boolean; if_version?: number }): Promise<Schema<'CatalogOutcome'>> {
+function request(
+  body: Rollback,
+  query: { dry_run?: boolean; if_version?: number; comment?: string },
+): Promise<Schema<'CatalogOutcome'>> {
   return body.items
     ? api('post', '/api/v1/catalog/rollback-items', { body, query })
     : api('post', '/api/v1/catalog/rollback', { body, query });
@@ -22,9 +26,10 @@ function request(body: Rollback, query: { dry_run?: boolean; if_version?: number
 /** Shows what a rollback would change. The node refuses the rollback if the catalog has changed since. */
 export function RollbackDialog({ rollback, onClose }: { rollback: Rollback; onClose: () => void }) {
   const preview = useLoad(() => request(rollback, { dry_run: true }), [rollback]);
-  async function submit(): Promise<void> {
+  async function submit(value: (name: string) => string): Promise<void> {
     const seen = preview.data ?? (await request(rollback, { dry_run: true }));
-    const { proposal, catalog_version } = await request(rollback, { if_version: seen.catalog_version });
+    const query = { if_version: seen.catalog_version, comment: value('comment') };
+    const { proposal, catalog_version } = await request(rollback, query);
     notify(proposal ? 'The rollback waits for approval.' : `Catalog version ${catalog_version} is active.`);
     navigate(proposal ? ['proposals', String(proposal.proposal_id)] : ['versions']);
   }
@@ -51,6 +56,7 @@ export function RollbackDialog({ rollback, onClose }: { rollback: Rollback; onCl
           </>
         )}
       </Loaded>
+      <ReasonField />
     </FormDialog>
   );
 }

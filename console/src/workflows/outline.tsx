@@ -1,6 +1,6 @@
 // The graph and the inputs of a workflow, before any run.
 import { useMemo } from 'preact/hooks';
-import { describeType, inputTypes } from '../instances/fields.tsx';
+import { describeType } from '../instances/fields.tsx';
 import { Conditions, Graph } from '../instances/graph.tsx';
 import { plannedSteps, withInnerSteps } from '../instances/steps.ts';
 import { api, type Schema } from '../shell/api.ts';
@@ -44,7 +44,7 @@ function GraphWithPanel({ graph }: { graph: WorkflowGraph }) {
 
 function Inputs({ graph }: { graph: WorkflowGraph }) {
   const defaults = graph.input_defaults;
-  const described = Object.entries(inputTypes(graph)).map(([key, type]) => {
+  const described = Object.entries(graph.inputs).map(([key, type]) => {
     const name = key.replace(/\?$/, '');
     const preset = Object.hasOwn(defaults, name) ? ` = ${stringify(defaults[name])}` : '';
     return [key, <code>{describeType(type) + preset}</code>] as const;
