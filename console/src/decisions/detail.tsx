@@ -4,7 +4,7 @@ import { useLoad } from '../shell/load.ts';
 import { href, parameter, route, setParameters } from '../shell/router.ts';
 import { Choice } from '../ui/controls.tsx';
 import { Loaded } from '../ui/feedback.tsx';
-import { formatCount, Time } from '../ui/format.tsx';
+import { formatCount, formatTimesIn, Time } from '../ui/format.tsx';
 import { Json } from '../ui/json.tsx';
 import { Card, Facts, Page } from '../ui/page.tsx';
 import { Who } from '../ui/who.tsx';
@@ -86,8 +86,11 @@ function Outcome({ of: { reply, message, lost = [] } }: { of: Explained }) {
 }
 
 function Why({ of, all }: { of: Explained; all: boolean }) {
-  const rules = (of.explain.rules ?? []).toSorted((a, b) => Number(b.matched) - Number(a.matched));
-  const isExact = of.agrees && of.explained_by.as_then;
+  // Another catalog version can come to another result, which must not pass for the original one.
+  const rules = (of.explain.rules ?? [])
+    .filter((it) => of.explained_by.as_then || it.matched === of.matched.includes(it.rule_id))
+    .toSorted((a, b) => Number(b.matched) - Number(a.matched));
+  const isExact = of.agrees && of.explained_by.as_then && !of.values_missing;
   const choice = (
     <Choice
       label="Rules"
@@ -100,10 +103,10 @@ function Why({ of, all }: { of: Explained; all: boolean }) {
     <Card title="Why" actions={choice}>
       {[...of.notes, of.explain.error].filter(Boolean).map((note) => (
         <p key={note} class={isExact ? 'muted small' : 'callout warn'}>
-          Note: {note}.
+          Note: {formatTimesIn(note ?? '')}.
         </p>
       ))}
-      {rules.length === 0 && <p class="muted">No rule matched, or nearly matched.</p>}
+      {rules.length + of.matched.length === 0 && <p class="muted">No rule matched, or nearly matched.</p>}
       {rules.slice(0, RULES_SHOWN_MAX).map((rule) => (
         <Explanation key={rule.rule_id} of={rule} />
       ))}

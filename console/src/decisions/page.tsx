@@ -11,6 +11,7 @@ import { formatTimesIn, Time } from '../ui/format.tsx';
 import { Page } from '../ui/page.tsx';
 import { Table, type Column } from '../ui/table.tsx';
 import './decisions.css';
+import { useKeyFilter } from './key-filter.tsx';
 import { MessageLink } from './link.tsx';
 
 type Decision = Schema<'PastDecision'>;
@@ -27,7 +28,8 @@ const COLUMNS: Column<Decision>[] = [
   { title: 'Message', cell: (it) => it.preview },
 ];
 
-function NoDecisions({ filter }: { filter: Record<string, string> }) {
+function NoDecisions() {
+  const filter = parametersOf([...FILTERS, 'window']);
   return (
     <Empty title={Object.keys(filter).length > 0 ? 'No message matches' : 'No messages are stored'}>
       {filter.rule && <p>Matched rule needs the whole name of a rule.</p>}
@@ -38,10 +40,14 @@ function NoDecisions({ filter }: { filter: Record<string, string> }) {
 
 export function DecisionsPage() {
   const filter = parametersOf(FILTERS);
-  const inputs = [JSON.stringify(filter)];
+  const key = useKeyFilter();
+  const inputs = [JSON.stringify([filter, key.query])];
+  const reach = useMemo<{ since?: string | null }>(() => ({}), inputs);
   const notes = useMemo(() => new Set<string>(), inputs);
   const list = usePages<Decision>(async (cursor) => {
-    const page = await api('get', '/api/v1/decisions', { query: { ...filter, cursor }, verbatim: true });
+    if (!key.query) return { items: [], next: null };
+    const page = await api('get', '/api/v1/decisions', { query: { ...filter, ...key.query, cursor }, verbatim: true });
+    reach.since = page.complete_since;
     if (!cursor) notes.clear();
     page.notes.forEach((note) => notes.add(note));
     return page;
@@ -55,7 +61,8 @@ export function DecisionsPage() {
     <Page title="Messages" description="Stored messages and their replies, the newest first." actions={refresh} fill>
       <div class="row letter-filters decision-filters">
         <FilterFields texts={TEXTS} times={TIMES} />
-        <ClearFilters names={FILTERS} />
+        {key.inputs}
+        <ClearFilters names={[...FILTERS, 'window']} />
       </div>
       <Loaded from={list}>
         {(rows) => (
@@ -66,10 +73,16 @@ export function DecisionsPage() {
             rowKey={(it) => `${it.time} ${it.client} ${it.message_id}`}
             onRowClick={(it) => navigate(['messages', it.message_id], { client: it.client, at: it.time })}
             onEnd={list.more}
-            empty={<NoDecisions filter={filter} />}
+            empty={key.query ? <NoDecisions /> : <Empty title="Enter the key" />}
           />
         )}
       </Loaded>
+      {reach.since === null && <p class="muted small">No message has been deleted for its age or for space.</p>}
+      {reach.since && (
+        <p class="muted small">
+          This search sees all messages since <Time at={reach.since} />.
+        </p>
+      )}
       {[...notes].map((note) => (
         <p key={note} class="muted small">
           Note: {formatTimesIn(note)}.

@@ -1,8 +1,9 @@
-import { useState } from 'preact/hooks';
+import { useEffect, useRef, useState } from 'preact/hooks';
 import { MessageLink } from '../decisions/link.tsx';
 import { api, type Schema } from '../shell/api.ts';
 import { stringify } from '../shell/json.ts';
 import { useAction } from '../shell/load.ts';
+import type { RequestOptions } from '../shell/request.ts';
 import { Button, Choice } from '../ui/controls.tsx';
 import { Empty, Problem } from '../ui/feedback.tsx';
 import { formatCount, formatTimesIn, Time } from '../ui/format.tsx';
@@ -18,23 +19,37 @@ export function DraftReplay({ draft }: { draft: Draft | undefined }) {
   if (!draft) {
     return <Empty title="Nothing is changed">Change the text to see which past results it would change.</Empty>;
   }
-  const request = (since: string) => api('post', '/api/v1/catalog/replay', { body: { ...draft, since } });
+  const request = (since: string, options: RequestOptions) =>
+    api('post', '/api/v1/catalog/replay', { ...options, query: { progress: true }, body: { ...draft, since } });
   return <Replay change={draft} request={request} />;
 }
+
+export type ReplayRequest = (since: string, options: RequestOptions) => Promise<Schema<'ReplayReport'>>;
 
 interface ReplayProps {
   /** A report is out of date when this value changes. */
   change: unknown;
-  request: (since: string) => Promise<Schema<'ReplayReport'>>;
+  request: ReplayRequest;
 }
 
 /** Lets the user choose a period, and shows which of its decisions a change would have changed. */
 export function Replay({ change, request }: ReplayProps) {
   const [period, setPeriod] = useState<Period>('1 hour');
-  const [last, setLast] = useState<{ report: Schema<'ReplayReport'>; change: unknown; period: Period }>();
+  const [last, setLast] = useState<{ report: Schema<'ReplayReport'>; change: unknown; period: Period; since: string }>();
+  const [progress, setProgress] = useState<Partial<Schema<'ReplayProgress'>>>({});
+  const running = useRef<AbortController>(undefined);
+  const stop = () => running.current?.abort();
+  useEffect(() => stop, []);
   const replay = useAction(async () => {
     const since = new Date(Date.now() - MINUTES[period] * 60_000).toISOString();
-    setLast({ report: await request(since), change, period });
+    const { signal } = (running.current = new AbortController());
+    const onLine = (line: unknown) => setProgress(line as typeof progress);
+    setProgress({});
+    try {
+      setLast({ report: await request(since, { signal, onLine }), change, period, since });
+    } catch (error) {
+      if (!signal.aborted) throw error;
+    }
   });
   const periods = Object.fromEntries(Object.keys(MINUTES).map((it) => [it, it]));
   return (
@@ -44,20 +59,29 @@ export function Replay({ change, request }: ReplayProps) {
         <Button kind="primary" icon="play" disabled={replay.busy} onClick={() => replay.run()}>
           {replay.busy ? 'Replaying…' : 'Replay'}
         </Button>
+        {replay.busy && <Button onClick={stop}>Stop</Button>}
         {last && (last.change !== change || last.period !== period) && <Badge tone="warn">Out of date</Badge>}
       </div>
+      {replay.busy && (
+        <>
+          <progress aria-label="Progress" value={progress.percent ?? 0} max={100} />
+          <p class="muted">
+            {formatCount(progress.changed ?? 0)} of {formatCount(progress.messages ?? 0, 'result')} change so far.
+          </p>
+        </>
+      )}
       <Problem error={replay.error} />
       {!last && (
         <p class="muted">
           Evaluates the stored messages of the period with and without the change. This has no effect.
         </p>
       )}
-      {last && !replay.error && <Report report={last.report} />}
+      {last && !replay.error && !replay.busy && <Report report={last.report} since={last.since} />}
     </>
   );
 }
 
-function Report({ report }: { report: Schema<'ReplayReport'> }) {
+function Report({ report, since }: { report: Schema<'ReplayReport'>; since: string }) {
   const rules = Object.entries(report.rules)
     .filter(([, { before, after }]) => before !== after)
     .map(([id, { before, after }]) => [`Matches of ${id}`, `${formatCount(before)} → ${formatCount(after)}`] as const);
@@ -70,12 +94,27 @@ function Report({ report }: { report: Schema<'ReplayReport'> }) {
       <p class={`callout strong ${report.changed > 0 ? 'info' : 'neutral'}`} role="status">
         This would have changed {formatCount(report.changed)} of {formatCount(report.messages, 'result')}.
       </p>
-      <Facts of={Object.fromEntries([...rules, ...parts])} />
-      {report.notes.map((note) => (
-        <p key={note} class="muted small">
-          Note: {formatTimesIn(note)}.
+      {report.first_at && report.last_at && (
+        <p class="muted">
+          The messages are from <Time at={report.first_at} /> to <Time at={report.last_at} />.
         </p>
-      ))}
+      )}
+      {report.complete_since && Date.parse(report.complete_since) > Date.parse(since) && (
+        <p class="callout warn">
+          This is not the whole period. The node has all messages only since <Time at={report.complete_since} />.
+        </p>
+      )}
+      <Facts of={Object.fromEntries([...rules, ...parts])} />
+      {report.notes.length > 0 && (
+        <details>
+          <summary>{formatCount(report.notes.length, 'note')} on the limits of this replay</summary>
+          {report.notes.map((note) => (
+            <p key={note} class="muted small">
+              Note: {formatTimesIn(note)}.
+            </p>
+          ))}
+        </details>
+      )}
       {report.examples.map((example, index) => (
         <div key={index} class="explanation">
           <div class="row spread">

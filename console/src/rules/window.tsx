@@ -23,9 +23,13 @@ function keyParts(key: string | undefined): string[] {
   return parts.map((part) => part.trim());
 }
 
+export function keyFields(window: Schema<'Item'>): string[] {
+  return keyParts((window.content as { key?: string } | undefined)?.key);
+}
+
 /** Shows the current values of one key of a stored window. Keys can be confidential, so the page's URL has none. */
 export function WindowLookup({ window }: { window: Schema<'Item'> }) {
-  const fields = keyParts((window.content as { key?: string } | undefined)?.key);
+  const fields = keyFields(window);
   const [found, setFound] = useState<Schema<'WindowValues'>>();
   const lookup = useAction(async (form: HTMLFormElement) => {
     const key = new FormData(form).getAll('key') as string[];

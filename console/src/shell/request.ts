@@ -16,6 +16,9 @@ export interface RequestOptions {
   verbatim?: boolean;
   /** Gets the headers of a successful answer. */
   onHeaders?: (headers: Headers) => void;
+  /** Gets each line of an answer in NDJSON as it arrives. The last one is the result. */
+  onLine?: (line: unknown) => void;
+  signal?: AbortSignal;
 }
 
 /** The node has refused a request. */
@@ -36,6 +39,22 @@ export function url(path: string): string {
   return new URL(`..${path}`, import.meta.url).href;
 }
 
+async function readLines(body: NonNullable<Response['body']>, onLine: (line: unknown) => void): Promise<unknown> {
+  const reader = body.pipeThrough(new TextDecoderStream()).getReader();
+  const read = () =>
+    reader.read().catch((cause: unknown) => {
+      throw new Error('The answer broke off. Check the log of the node, and try again.', { cause });
+    });
+  let last: unknown;
+  let rest = '';
+  for (let chunk = await read(); !chunk.done; chunk = await read()) {
+    const lines = (rest + chunk.value).split('\n');
+    rest = lines.pop() ?? '';
+    for (const line of lines) onLine((last = parseJson(line)));
+  }
+  return last;
+}
+
 /** Sends a request with the token of a login. Throws an `ApiError` if it is refused. */
 export async function sendWith(
   token: string | undefined,
@@ -47,9 +66,13 @@ export async function sendWith(
   if (token) headers.set('X-API-Key', token);
   if (options.body !== undefined) headers.set('Content-Type', 'application/json');
   const body = options.body === undefined ? options.text : stringify(options.body);
-  const response = await fetch(url(path), { method: method.toUpperCase(), headers, body }).catch((cause: unknown) => {
+  const request = { method: method.toUpperCase(), headers, body, signal: options.signal };
+  const response = await fetch(url(path), request).catch((cause: unknown) => {
     throw new Error('The node does not answer. Check that it runs, and check your network.', { cause });
   });
+  if (options.onLine && response.body && response.headers.get('Content-Type')?.includes('ndjson')) {
+    return readLines(response.body, options.onLine);
+  }
   const text = await response.text();
   const isJson = response.headers.get('Content-Type')?.includes('json') && text !== '';
   const answer: unknown = isJson ? (options.verbatim ? parseVerbatim : parseJson)(text) : undefined;

@@ -1,5 +1,5 @@
 import { useState } from 'preact/hooks';
-import { Replay } from '../rules/replay.tsx';
+import { Replay, type ReplayRequest } from '../rules/replay.tsx';
 import { api, type Schema } from '../shell/api.ts';
 import { useLoad } from '../shell/load.ts';
 import { href, navigate, route } from '../shell/router.ts';
@@ -119,8 +119,12 @@ function ProposalPage({ id }: { id: number }) {
 function ProposedChange({ proposal }: { proposal: Proposal }) {
   const { before_source: before, after_source: after, outdated = [], descriptors = {} } = proposal;
   const isOpen = proposal.status === 'open';
-  const replay = (since: string) =>
-    api('post', '/api/v1/proposals/{id}/replay', { path: { id: proposal.proposal_id }, query: { since } });
+  const replay: ReplayRequest = (since, options) =>
+    api('post', '/api/v1/proposals/{id}/replay', {
+      ...options,
+      path: { id: proposal.proposal_id },
+      query: { since, progress: true },
+    });
   const facts = {
     Change: proposal.what,
     Who: <Who of={proposal.who} />,

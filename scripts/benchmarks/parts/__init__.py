@@ -20,6 +20,7 @@ from benchmarks.parts import (
     messages,
     namespaces,
     overload,
+    past_decisions,
     regression,
     replication,
     rolling_restart,
@@ -35,6 +36,7 @@ OVERLOAD = (overload.NODE_PART, overload.CLUSTER_PART, rolling_restart.PART, ove
 USUAL = (
     decisions.PART,
     cluster_decisions.PART,
+    past_decisions.PART,
     workflows.PART,
     regression.PART,
     lost_worker.PART,

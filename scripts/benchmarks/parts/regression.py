@@ -97,6 +97,8 @@ def record(run: Run, job: str, ours: Sequence[Totals], theirs: Sequence[Totals])
     def each(side: Sequence[Totals], cost: str, first: int = 0, last: int = -1) -> float:
         return (side[last][cost] - side[first][cost]) / (side[last]["count"] - side[first]["count"])
 
+    done, done_by_baseline = (side[-1]["count"] - side[0]["count"] for side in (ours, theirs))
+    run.record(f"{job}_rate_ratio", [100 * done / done_by_baseline], "%")
     for name, cost in COSTS.items():
         run.record(f"{job}_{name}", [each(ours, name)], cost.unit)
         run.record(f"{job}_{name}_baseline", [each(theirs, name)], cost.unit)

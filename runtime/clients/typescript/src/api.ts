@@ -2553,7 +2553,31 @@ export interface components {
             /** Format: date-time */
             since: string;
         };
+        /** @description Each line except the last one, which is the report */
+        ReplayProgress: {
+            /** @description estimated share of the period that is done */
+            percent: number;
+            /** Format: int64 */
+            messages: number;
+            /** Format: int64 */
+            changed: number;
+        };
         ReplayReport: {
+            /**
+             * Format: date-time
+             * @description the node has all messages from this time on; null if it has deleted none
+             */
+            complete_since?: string | null;
+            /**
+             * Format: date-time
+             * @description receipt of the first replayed message
+             */
+            first_at?: string | null;
+            /**
+             * Format: date-time
+             * @description receipt of the last one
+             */
+            last_at?: string | null;
             /** Format: int64 */
             messages: number;
             /** Format: int64 */
@@ -2762,6 +2786,11 @@ export interface components {
             rows: number;
         };
         DecisionPage: {
+            /**
+             * Format: date-time
+             * @description the node has all messages from this time on; null if it has deleted none
+             */
+            complete_since?: string | null;
             items: components["schemas"]["PastDecision"][];
             /** @description which messages are not stored */
             notes: string[];
@@ -2785,11 +2814,21 @@ export interface components {
             preview: string;
         };
         StoredPage: {
+            /**
+             * Format: date-time
+             * @description the node has all messages from this time on; null if it has deleted none
+             */
+            complete_since?: string | null;
             items: components["schemas"]["StoredMessage"][];
             /** @description which messages are not stored */
             notes: string[];
             /** @description whether messages of the period were deleted, or are missing on this node */
             gap?: boolean;
+            /**
+             * Format: int64
+             * @description with merged, an estimate of the work from this page on, for a display of the progress
+             */
+            left?: number;
             /** @description cursor of the next page */
             next: string | null;
         };
@@ -2818,7 +2857,7 @@ export interface components {
             matched: string[];
             /** @description JSON pointers of the fields that rules removed or overwrote */
             lost: string[];
-            /** @description if fields are lost, the values of windows that the rules saw, in an internal form for replays */
+            /** @description if fields are lost or on request, the values of windows that the rules saw, in an internal form for replays */
             window_values?: string;
             message: {
                 [key: string]: unknown;
@@ -2923,6 +2962,11 @@ export interface components {
             complete_since: string;
         };
         ExplainedMessage: {
+            /**
+             * Format: date-time
+             * @description the node has all messages from this time on; null if it has deleted none
+             */
+            complete_since?: string | null;
             message_id: string;
             client: string;
             /** @description the roles that the client had */
@@ -2950,6 +2994,8 @@ export interface components {
             };
             /** @description whether the explanation has the same matches as the receipt */
             agrees: boolean;
+            /** @description whether some rules show only their original result, because their values are not stored */
+            values_missing?: boolean;
             /** @description the values of windows that the rules saw, if they are kept */
             windows?: {
                 [key: string]: unknown;
@@ -4983,6 +5029,10 @@ export interface operations {
                 reply?: string;
                 /** @description part of the JSON of the message, in upper or lower case */
                 text?: string;
+                /** @description a window whose key the messages have used */
+                window?: string;
+                /** @description value of this key; repeat the parameter for each field of the key, in their order */
+                key?: string[];
                 /** @description maximum number of rows in a page */
                 limit?: components["parameters"]["Limit"];
                 /** @description value of next in the previous page */
@@ -5011,6 +5061,10 @@ export interface operations {
             query?: {
                 /** @description earliest time of receipt; the same for all pages */
                 since?: string;
+                /** @description list all stores together, the oldest messages first; the same for all pages */
+                merged?: boolean;
+                /** @description add the values of windows to all messages that have some */
+                window_values?: boolean;
                 /** @description value of next in the previous page */
                 cursor?: components["parameters"]["Cursor"];
             };
@@ -6306,7 +6360,10 @@ export interface operations {
     };
     replayMessages: {
         parameters: {
-            query?: never;
+            query?: {
+                /** @description send lines with the progress before the report */
+                progress?: boolean;
+            };
             header?: never;
             path?: never;
             cookie?: never;
@@ -6324,6 +6381,7 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["ReplayReport"];
+                    "application/x-ndjson": components["schemas"]["ReplayProgress"];
                 };
             };
             default: components["responses"]["Problem"];
@@ -7494,6 +7552,8 @@ export interface operations {
     replayProposal: {
         parameters: {
             query: {
+                /** @description send lines with the progress before the report */
+                progress?: boolean;
                 /** @description earliest time of receipt */
                 since: string;
             };
@@ -7513,6 +7573,7 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["ReplayReport"];
+                    "application/x-ndjson": components["schemas"]["ReplayProgress"];
                 };
             };
             default: components["responses"]["Problem"];

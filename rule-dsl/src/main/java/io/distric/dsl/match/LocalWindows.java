@@ -6,6 +6,7 @@ import io.distric.dsl.window.WindowHasher;
 import io.distric.dsl.window.WindowShape;
 import io.distric.dsl.window.WindowState;
 import java.security.SecureRandom;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -49,24 +50,29 @@ public final class LocalWindows {
    * @param timeMillis the time of receipt, or that of a record of Kafka
    */
   public Value.Fields count(Matcher matcher, MessageView message, long timeMillis) {
-    WindowRequest request = matcher.windows().request(message, hasher, timeMillis);
-    withoutKey = matcher.windows().withoutKey(message, request);
+    return countIn(matcher.windows(), message, timeMillis);
+  }
+
+  /** Does the same for {@linkplain WindowPlan#only some windows} of a matcher. */
+  public Value.Fields countIn(WindowPlan plan, MessageView message, long timeMillis) {
+    WindowRequest request = plan.request(message, hasher, timeMillis);
+    withoutKey = plan.withoutKey(message, request);
     last = request;
     lastTime = timeMillis;
-    withoutTime =
-        request.accesses().stream()
-            .filter(WindowAccess::lacksTime)
-            .map(access -> access.window().name())
-            .toList();
+    withoutTime = new ArrayList<>();
     late = false;
     for (WindowAccess access : request.accesses()) {
       if (access.counts()) {
         counted.add(access.window().id());
         late |= state.isTooLate(access, timeMillis);
       }
+      if (access.lacksTime()) {
+        withoutTime.add(access.window().name());
+      }
     }
-    Value.Fields values =
-        request.values(request.accesses().stream().map(it -> state.apply(it, timeMillis)).toList());
+    List<byte[]> results = new ArrayList<>(request.accesses().size());
+    request.accesses().forEach(access -> results.add(state.apply(access, timeMillis)));
+    Value.Fields values = request.values(results);
     // Expired keys stay while there is room, because later messages can have earlier times.
     while (state.bytes() > bytesMax) {
       if (state.expire(timeMillis, 1) == 0) {

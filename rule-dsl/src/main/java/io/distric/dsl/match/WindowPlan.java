@@ -25,6 +25,11 @@ public interface WindowPlan {
   /** Returns all windows of the catalog. */
   List<WindowShape> shapes();
 
+  /** Returns a plan for the same views that may leave out all windows except the named ones. */
+  default WindowPlan only(Set<String> windows) {
+    return this;
+  }
+
   /** Returns the names of the live tables of the catalog. */
   Set<String> liveTables();
 

@@ -11,6 +11,7 @@ import io.distric.catalog.log.CatalogVersion;
 import io.distric.catalog.log.CatalogView;
 import io.distric.catalog.log.DescriptorItem;
 import io.distric.catalog.log.Manifest;
+import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.RulesById;
 import io.distric.dsl.meaning.Meaning;
 import io.distric.dsl.print.LanguagePrinter;
@@ -157,6 +158,11 @@ public final class CatalogQueries {
           .each(item -> item.meaning().ifPresent(own -> meanings.put(item.key(), own)));
     }
     return meanings;
+  }
+
+  /** Reads the declarations of a version; empty if it is not stored. */
+  public Optional<Model> model(long number) {
+    return view.version(number).map(it -> loader.read(new CatalogItems(view, view.manifest(it))));
   }
 
   /** Returns all items of a version as one JSON text, which can be applied as a bundle. */

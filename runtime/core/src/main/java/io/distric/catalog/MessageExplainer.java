@@ -11,9 +11,12 @@ import io.distric.dsl.explain.Explainer;
 import io.distric.dsl.explain.Explanation;
 import io.distric.dsl.match.MalformedMessage;
 import io.distric.dsl.match.Matcher;
+import io.distric.dsl.match.MessageView;
+import io.distric.dsl.match.WindowPlan;
 import io.distric.dsl.value.Json;
 import io.distric.dsl.value.Value;
 import io.distric.dsl.window.Facts;
+import io.distric.dsl.window.WindowHasher;
 import java.lang.ref.SoftReference;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -31,6 +34,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MessageExplainer {
 
+  private static final String WITHOUT_VALUES =
+      "the values of windows and live tables are not stored for this message, so only the original"
+          + " result is shown";
+
   private final Supplier<CatalogView> views;
   private final CatalogLoader loader;
   private final CatalogReference reference;
@@ -42,7 +49,7 @@ public final class MessageExplainer {
 
   /** Explains with one version. {@code shadows} are the rules whose matches have no effects. */
   private record VersionExplainer(
-      long version, Explainer explainer, Set<String> shadows, boolean hasWindows) {}
+      long version, Explainer explainer, Set<String> shadows, Matcher matcher) {}
 
   MessageExplainer(
       Supplier<CatalogView> views,
@@ -62,6 +69,7 @@ public final class MessageExplainer {
    * @param asThen whether the message was originally evaluated with this version
    * @param rules explained rules in evaluation order; empty if the requested rule does not exist
    * @param agrees whether the same rules match as originally, considering only the requested rules
+   * @param valuesMissing whether some rules have only their original result, without a reason
    * @param notes remarks, one sentence each
    */
   public record Explained(
@@ -69,6 +77,7 @@ public final class MessageExplainer {
       boolean asThen,
       List<Explanation> rules,
       boolean agrees,
+      boolean valuesMissing,
       List<String> notes) {
 
     public Explained {
@@ -83,6 +92,7 @@ public final class MessageExplainer {
    * @param accepted event of its acceptance
    * @param kept stored message
    * @param facts the values that the rules saw; empty if none are stored
+   * @param mayBeDeleted whether the node lacks the values of messages of that time
    * @param rule rule to explain; empty for all rules
    * @throws MalformedMessage if the message exceeds the current limits
    */
@@ -90,6 +100,7 @@ public final class MessageExplainer {
       Event.MessageAccepted accepted,
       Event.KeptMessage kept,
       Optional<Facts> facts,
+      boolean mayBeDeleted,
       Optional<String> rule)
       throws MalformedMessage {
     lock.lock();
@@ -103,17 +114,78 @@ public final class MessageExplainer {
                   message, kept.receivedAt(), kept.type(), facts.orElse(Facts.NONE))
               : one(used.explainer, rule.get(), message, kept, facts.orElse(Facts.NONE));
       boolean agrees = agrees(accepted.matched(), rules, used.shadows, rule);
-      List<String> notes = notes(accepted, kept, used.version, agrees);
-      if (used.hasWindows && facts.isEmpty()) {
-        notes.add(
-            "no values of windows are stored for this message: it used none, or they were deleted"
-                + " (see facts.keptBytesMax)");
+      boolean asThen = used.version == accepted.catalogVersion();
+      if (facts.isEmpty()
+          && lacksValues(
+              used.matcher,
+              accepted,
+              kept,
+              mayBeDeleted || (asThen && !agrees && kept.changes().lost().isEmpty()))) {
+        List<Explanation> original =
+            rules.stream()
+                .map(it -> original(it, accepted))
+                .filter(it -> it.matched() || rule.isPresent())
+                .toList();
+        return new Explained(used.version, asThen, original, agrees, true, List.of(WITHOUT_VALUES));
+      }
+      boolean misleads = !agrees && asThen;
+      if (misleads) {
+        rules =
+            rules.stream()
+                .map(
+                    it ->
+                        used.shadows.contains(it.ruleId())
+                                || it.matched() == accepted.matched().contains(it.ruleId())
+                            ? it
+                            : original(it, accepted))
+                .toList();
       }
       return new Explained(
-          used.version, used.version == accepted.catalogVersion(), rules, agrees, notes);
+          used.version,
+          asThen,
+          rules,
+          agrees,
+          misleads,
+          notes(accepted, kept, used.version, agrees));
     } finally {
       lock.unlock();
     }
+  }
+
+  /**
+   * Whether a message without stored values may have used some. A message that found no live row
+   * stores none, so live tables count only if there is another reason for doubt.
+   */
+  private static boolean lacksValues(
+      Matcher matcher, Event.MessageAccepted accepted, Event.KeptMessage kept, boolean doubtful)
+      throws MalformedMessage {
+    WindowPlan plan = matcher.windows();
+    boolean keyLost = !plan.isEmpty() && !kept.changes().lost().isEmpty();
+    if (doubtful && (keyLost || !plan.liveTables().isEmpty())) {
+      return true;
+    }
+    if (plan.isEmpty()) {
+      return false;
+    }
+    byte[] message = asSent(kept);
+    MessageView view = matcher.newView();
+    view.readData(message, 0, message.length, kept.receivedAt(), kept.type());
+    view.setSender(new Sender(accepted.client(), kept.roles()));
+    return !plan.request(view, new WindowHasher(new byte[0])).accesses().isEmpty();
+  }
+
+  /** Replaces an explanation with the result that the rule really had. */
+  private static Explanation original(Explanation rule, Event.MessageAccepted accepted) {
+    boolean matched = accepted.matched().contains(rule.ruleId());
+    return new Explanation(
+        rule.ruleId(),
+        matched ? Explanation.Outcome.MATCHED : Explanation.Outcome.CONDITION,
+        "",
+        (matched ? "matched" : "did not match") + "; the values that decided this are not stored",
+        List.of(),
+        0,
+        0,
+        rule.span());
   }
 
   private static List<Explanation> one(
@@ -161,7 +233,7 @@ public final class MessageExplainer {
               + " was overwritten or removed by a rule, and its original value is not stored;"
               + " conditions are explained with the stored values");
     }
-    if (!agrees) {
+    if (!agrees && used != accepted.catalogVersion()) {
       notes.add(
           "this explanation finds other matching rules than the original evaluation; \"matched\""
               + " lists the original ones");
@@ -202,7 +274,6 @@ public final class MessageExplainer {
   private VersionExplainer create(long version, Model model, Matcher matcher) {
     Set<String> shadows = new HashSet<>();
     model.rules().stream().filter(Rule::shadow).map(Rule::id).forEach(shadows::add);
-    return new VersionExplainer(
-        version, new Explainer(model, matcher, dialects), shadows, !matcher.windows().isEmpty());
+    return new VersionExplainer(version, new Explainer(model, matcher, dialects), shadows, matcher);
   }
 }

@@ -142,6 +142,13 @@ public record CompiledWindows(List<Source> sources, RuleCode code, Set<String> l
   }
 
   @Override
+  public WindowPlan only(Set<String> windows) {
+    List<Source> named =
+        sources.stream().filter(it -> windows.contains(it.window().shape().name())).toList();
+    return new CompiledWindows(named, code, liveTables);
+  }
+
+  @Override
   public int keySize(String window) {
     return own(window).map(source -> source.key().size()).orElse(-1);
   }

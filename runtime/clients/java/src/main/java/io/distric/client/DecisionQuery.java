@@ -1,6 +1,7 @@
 package io.distric.client;
 
 import java.time.Instant;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Selects past decisions. Immutable. An argument that is null adds no condition. */
@@ -43,6 +44,15 @@ public final class DecisionQuery {
   /** Only those whose message, as JSON, contains a text in upper or lower case. */
   public DecisionQuery text(@Nullable String part) {
     return with("text", part);
+  }
+
+  /** Only those that have used a key of a window. The key has a value for each of its fields. */
+  public DecisionQuery key(String window, List<String> key) {
+    Parameters all = new Parameters(parameters.values(), List.of()).with("window", window);
+    for (String value : key) {
+      all = all.plus("key", value);
+    }
+    return new DecisionQuery(all);
   }
 
   Parameters parameters() {

@@ -132,6 +132,17 @@ public final class Messages {
   }
 
   /**
+   * Like {@link #stored}, but merges all stores, with the oldest messages first.
+   *
+   * @param withValues whether the messages have the values of their windows, for replays
+   */
+  public StoredPage merged(Instant since, boolean withValues, @Nullable String cursor) {
+    Request request = Request.get("/stored-messages").query("since", since).query("merged", true);
+    return transport.call(
+        request.query("window_values", withValues).query("cursor", cursor), StoredPage::new);
+  }
+
+  /**
    * Returns a page of past decisions, the newest first.
    *
    * @param limit from 1 to 1000

@@ -1,11 +1,19 @@
 package io.distric.client;
 
+import io.distric.client.json.Json;
+import io.distric.client.json.JsonMap;
 import io.distric.client.model.Approval;
 import io.distric.client.model.CatalogChange;
 import io.distric.client.model.Proposal;
 import io.distric.client.model.ProposalReplay;
+import java.io.BufferedReader;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Decides about changes of the catalog that need the approval of a second person. */
@@ -42,6 +50,29 @@ public final class Proposals {
   public ProposalReplay replay(long id, Instant since) {
     Request request = Request.post("/proposals/{}/replay", id).query("since", since);
     return transport.call(request.repeatable(), ProposalReplay::new);
+  }
+
+  /** Does the same without a time-out, and reports the progress about twice a second. */
+  public ProposalReplay replay(long id, Instant since, Consumer<ProposalReplay.Progress> progress) {
+    Request request =
+        Request.post("/proposals/{}/replay", id).query("since", since).query("progress", true);
+    try (BufferedReader lines =
+        new BufferedReader(
+            new InputStreamReader(
+                transport.download(request.repeatable()), StandardCharsets.UTF_8))) {
+      for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+        JsonMap json = Json.parseObject(line);
+        if (!json.containsKey("percent")) {
+          return new ProposalReplay(json);
+        }
+        progress.accept(new ProposalReplay.Progress(json));
+      }
+      throw new EOFException("the replay ended without a report");
+    } catch (IOException e) {
+      throw UnreachableException.noResponse(transport.attempts().url(), e);
+    } catch (IllegalArgumentException notFromNode) {
+      throw UnreachableException.notANode(transport.attempts().url(), 200);
+    }
   }
 
   /** Applies the change of another author. The comment can be null. */

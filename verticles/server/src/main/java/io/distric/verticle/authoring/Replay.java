@@ -1,50 +1,50 @@
 package io.distric.verticle.authoring;
 
-import io.distric.catalog.runs.MatchedSignals;
-import io.distric.codec.JsonText;
-import io.distric.command.KeyText;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Sender;
-import io.distric.dsl.expand.EndpointSettings;
-import io.distric.dsl.match.LocalWindows;
+import io.distric.dsl.ast.Uncounts;
 import io.distric.dsl.match.MalformedMessage;
 import io.distric.dsl.match.Matcher;
-import io.distric.dsl.match.Matches;
-import io.distric.dsl.match.MessageView;
-import io.distric.dsl.value.Json;
 import io.distric.dsl.value.Value;
 import io.distric.dsl.value.ValueTooLargeException;
 import io.distric.dsl.window.Facts;
+import io.distric.dsl.window.FewFields;
 import io.distric.dsl.window.LiveRows;
 import io.distric.dsl.window.WindowShape;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.LongFunction;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Evaluates a sequence of messages with two catalogs, each with its own windows, and compares the
- * decisions. It has no effect on a node. Confined to one thread.
+ * decisions. Windows are counted only where no stored values apply. It has no effect on a node.
+ * Confined to one thread.
  */
 public final class Replay {
 
   /** The parts of a decision. */
   private static final List<String> PARTS = List.of("reply", "workflows", "signals", "events");
 
-  private final Side before;
-  private final Side after;
+  private final ReplaySide before;
+  private final ReplaySide after;
   private final LiveRows rows;
   private final int examplesMax;
+  private final StoredWindows stored;
+
+  /** These windows always count, because they need their messages once they have diverged. */
+  private final Set<String> uncountable = new HashSet<>();
 
   /** The names of the windows that are the same in both catalogs. */
   private final Set<String> unchanged;
@@ -57,6 +57,8 @@ public final class Replay {
   private final List<ReplayReport.Example> examples = new ArrayList<>();
   private final MessageCount unreadable = new MessageCount();
   private final MessageCount disagreeing = new MessageCount();
+  private final MessageCount withoutValues = new MessageCount();
+  private final LongSummaryStatistics receipts = new LongSummaryStatistics();
   private long messages;
   private long changed;
   private long first = Long.MAX_VALUE;
@@ -68,8 +70,8 @@ public final class Replay {
    * @param now result of {@code now()}, in milliseconds since the epoch
    * @param time time at which windows count the message
    * @param lost JSON pointers of the fields whose original values are unknown
-   * @param seen the values that windows really had, if lost fields may keep them from being
-   *     computed
+   * @param seen the values that windows really had
+   * @param version the catalog version that computed these values if they are complete; else -1
    * @param matched the rules of the old catalog that really matched; null if this is unknown
    */
   @SuppressWarnings("ArrayRecordComponent") // never compared
@@ -82,11 +84,17 @@ public final class Replay {
       long time,
       List<String> lost,
       Value.Fields seen,
+      long version,
       @Nullable List<String> matched) {
 
     /** Returns the message with another time, for which the results on the node do not hold. */
     public Input at(long millis) {
-      return new Input(name, json, type, sender, millis, millis, lost, Facts.NONE.windows(), null);
+      return new Input(
+          name, json, type, sender, millis, millis, lost, Facts.NONE.windows(), -1, null);
+    }
+
+    boolean hasAllValues() {
+      return version >= 0;
     }
   }
 
@@ -97,11 +105,21 @@ public final class Replay {
    * Creates a replay whose windows are empty.
    *
    * @param windowBytesMax memory for the windows of each catalog
+   * @param versions returns a catalog version of the node, or an empty model if it was deleted
    */
-  public Replay(Rules before, Rules after, LiveRows rows, int examplesMax, long windowBytesMax) {
-    this.before = new Side(before, windowBytesMax);
-    this.after = new Side(after, windowBytesMax);
+  public Replay(
+      Rules before,
+      Rules after,
+      LiveRows rows,
+      int examplesMax,
+      long windowBytesMax,
+      LongFunction<Model> versions) {
+    this.before = new ReplaySide(before, windowBytesMax);
+    this.after = new ReplaySide(after, windowBytesMax);
     this.rows = rows;
+    this.stored = new StoredWindows(List.of(before.model(), after.model()), versions);
+    uncountable.addAll(Uncounts.windows(before.model()));
+    uncountable.addAll(Uncounts.windows(after.model()));
     Set<Long> ids =
         before.matcher().windows().shapes().stream()
             .map(WindowShape::id)
@@ -132,18 +150,31 @@ public final class Replay {
   }
 
   private void compare(Input input) {
-    Map<String, Value> seen = new HashMap<>(input.seen().fields());
-    // A read by a key has a name such as failures[user].
-    seen.keySet().removeIf(read -> !unchanged.contains(read.replaceFirst("(?s)\\[.*", "")));
-    Value.Fields old = before.decide(input, seen, rows);
-    Value.Fields fresh = after.decide(input, seen, rows);
+    if (input.hasAllValues() && stored.meet(input.version(), input.time())) {
+      Set<String> counted = new HashSet<>(uncountable);
+      counted.addAll(stored.recounted().keySet());
+      before.recountOnly(counted);
+      after.recountOnly(counted);
+    }
+    Value.Fields seen = usable(input);
+    if (before.decide(input, seen, rows) && !input.hasAllValues()) {
+      withoutValues.add(input.name());
+    }
+    after.decide(input, seen, rows);
     messages++;
     first = Math.min(first, input.time());
+    receipts.accept(input.now());
     input.lost().forEach(field -> lost.merge(field, 1L, Long::sum));
     compareUncounts();
     if (input.matched() != null && !input.matched().equals(before.matched())) {
       disagreeing.add(input.name());
     }
+    if (!before.hasTextOf(after)) {
+      compare(input, before.outcome(), after.outcome());
+    }
+  }
+
+  private void compare(Input input, Value.Fields old, Value.Fields fresh) {
     List<String> parts =
         PARTS.stream().filter(it -> !part(old, it).equals(part(fresh, it))).toList();
     if (!parts.isEmpty()) {
@@ -159,10 +190,43 @@ public final class Replay {
     }
   }
 
+  /** Returns the stored values of a message that hold for both catalogs. */
+  private Value.Fields usable(Input input) {
+    if (input.hasAllValues() && stored.recounted().isEmpty() && diverged.isEmpty()) {
+      return input.seen();
+    }
+    SequencedMap<String, Value> seen = FewFields.withRoomFor(input.seen().fields().size());
+    input
+        .seen()
+        .fields()
+        .forEach(
+            (read, values) -> {
+              // A read by a key has a name such as failures[user].
+              int bracket = read.indexOf('[');
+              if (hasStoredValues(input, bracket < 0 ? read : read.substring(0, bracket))) {
+                seen.put(read, values);
+              }
+            });
+    return new Value.Fields(seen);
+  }
+
+  /** A message whose key a rule has removed cannot be counted again. */
+  private boolean hasStoredValues(Input input, String window) {
+    return (input.hasAllValues() && !isRecounted(window))
+        || (!input.lost().isEmpty() && unchanged.contains(window));
+  }
+
+  private boolean isRecounted(String window) {
+    return !stored.isUsed() || stored.recounted().containsKey(window) || diverged.contains(window);
+  }
+
   /** Stored values do not show what a window holds after the catalogs uncount differently. */
   private void compareUncounts() {
     List<String> old = before.matches.uncounts();
     List<String> fresh = after.matches.uncounts();
+    if (old.equals(fresh)) {
+      return;
+    }
     Stream.concat(old.stream(), fresh.stream())
         .filter(window -> old.contains(window) != fresh.contains(window))
         .forEach(
@@ -183,9 +247,15 @@ public final class Replay {
     return messages;
   }
 
+  /** Returns the number of messages whose decision differs. */
+  public long changed() {
+    return changed;
+  }
+
   /** Whether the windows have lost keys, because they exceeded their memory. */
   public boolean hasEvicted() {
-    return before.windows.evicted() + after.windows.evicted() > 0;
+    boolean counts = !stored.isUsed() || !stored.recounted().isEmpty() || !diverged.isEmpty();
+    return counts && before.windows.evicted() + after.windows.evicted() > 0;
   }
 
   /** Whether a message was older than its whole window. */
@@ -197,29 +267,14 @@ public final class Replay {
    * Returns the results so far.
    *
    * @param sourceNotes what the caller knows about missing messages and about the live rows
+   * @param completeSince see {@link ReplayReport.Period}
    */
-  public ReplayReport report(List<String> sourceNotes) {
+  public ReplayReport report(List<String> sourceNotes, long completeSince) {
     List<String> notes = new ArrayList<>(sourceNotes);
-    if (messages > 0) {
-      Stream.of(before, after)
-          .flatMap(side -> side.matcher.windows().shapes().stream())
-          .map(this::incomplete)
-          .distinct()
-          .forEach(notes::add);
-    }
-    Stream.of(before, after)
-        .flatMap(side -> Stream.concat(side.gaps.notes().stream(), side.gaps.unused().stream()))
-        .distinct()
-        .forEach(notes::add);
-    for (String window : diverged) {
-      notes.add(
-          "the catalogs uncount different messages in window '"
-              + window
-              + "', so from the first of them on it holds only the replayed messages");
-    }
+    noteWindows(notes);
     if (messages == 0) {
       notes.add("no message was compared");
-    } else if (before.counts.isEmpty() && after.counts.isEmpty()) {
+    } else if (before.rules().isEmpty() && after.rules().isEmpty()) {
       notes.add("no rule matched any message, so check that the messages have the expected fields");
     }
     lost.forEach(
@@ -234,7 +289,7 @@ public final class Replay {
     }
     Map<String, ReplayReport.Counts> rules = new TreeMap<>();
     Stream.of(before, after)
-        .flatMap(side -> side.counts.keySet().stream())
+        .flatMap(side -> side.rules().stream())
         .forEach(id -> rules.put(id, new ReplayReport.Counts(before.count(id), after.count(id))));
     return new ReplayReport(
         messages,
@@ -243,105 +298,53 @@ public final class Replay {
         new LinkedHashMap<>(changes),
         rules,
         List.copyOf(examples),
-        notes);
+        notes,
+        new ReplayReport.Period(
+            messages == 0 ? 0 : receipts.getMin(), Math.max(0, receipts.getMax()), completeSince));
+  }
+
+  private void noteWindows(List<String> notes) {
+    if (messages > 0) {
+      Stream.of(before, after)
+          .flatMap(side -> side.matcher.windows().shapes().stream())
+          .filter(window -> isRecounted(window.name()))
+          .map(this::incomplete)
+          .distinct()
+          .forEach(notes::add);
+    }
+    Stream.of(before, after)
+        .flatMap(
+            side ->
+                Stream.concat(
+                    side.gaps.notes().stream(), side.gaps.unused(this::isRecounted).stream()))
+        .distinct()
+        .forEach(notes::add);
+    for (String window : diverged) {
+      notes.add(
+          "the catalogs uncount different messages in window '"
+              + window
+              + "', so from the first of them on it holds only the replayed messages");
+    }
+    if (stored.isUsed()) {
+      withoutValues.report("have no stored values of windows, so theirs can be too low", notes);
+    }
   }
 
   private String incomplete(WindowShape window) {
+    long start =
+        uncountable.contains(window.name())
+            ? first
+            : stored.recounted().getOrDefault(window.name(), first);
     return "window '%s' starts empty at %s, so it can be incomplete until %s"
         .formatted(
             window.name(),
-            Instant.ofEpochMilli(first),
+            Instant.ofEpochMilli(start),
             window.lengthMillis() == 0
                 ? "its next period begins"
-                : Instant.ofEpochMilli(first + window.lengthMillis()));
+                : Instant.ofEpochMilli(start + window.lengthMillis()));
   }
 
   private static Value part(Value.Fields decision, String name) {
     return decision.fields().getOrDefault(name, Value.Missing.MISSING);
-  }
-
-  /** One of the two catalogs. */
-  private static final class Side {
-
-    private final Model model;
-    private final Matcher matcher;
-    private final MessageView view;
-    private final Matches matches;
-    private final LocalWindows windows;
-    private final WindowGaps gaps;
-    private final Map<String, Long> counts = new TreeMap<>();
-    private final JsonText out = new JsonText(1 << 10);
-
-    Side(Rules rules, long windowBytesMax) {
-      this.model = rules.model();
-      this.matcher = rules.matcher();
-      this.windows = new LocalWindows(windowBytesMax);
-      this.gaps = new WindowGaps(matcher, windows);
-      this.view = matcher.newView();
-      this.matches = matcher.newMatches();
-    }
-
-    long count(String rule) {
-      return counts.getOrDefault(rule, 0L);
-    }
-
-    void read(Input input) throws MalformedMessage {
-      view.readData(input.json(), 0, input.json().length, input.now(), input.type());
-      view.setSender(EndpointSettings.withDeclaredRoles(input.sender(), model));
-    }
-
-    List<String> matched() {
-      return IntStream.range(0, matches.size()).mapToObj(matches::ruleId).toList();
-    }
-
-    /** Effects do not name their rules, so that renaming a rule changes no decision. */
-    Value.Fields decide(Input input, Map<String, Value> seen, LiveRows rows) {
-      Value.Fields values =
-          matcher.windows().isEmpty()
-              ? Facts.NONE.windows()
-              : windows.count(matcher, view, input.time());
-      // A message whose key a rule has removed has the values that the node saw.
-      gaps.add(input.name(), seen.keySet());
-      LinkedHashMap<String, Value> all = new LinkedHashMap<>(values.fields());
-      all.putAll(seen);
-      view.setFacts(new Facts(new Value.Fields(all), rows));
-      matcher.match(view, matches);
-      windows.uncount(matches.uncounts());
-      List<String> matched = matched();
-      Stream.concat(
-              matched.stream(), IntStream.range(0, matches.shadows()).mapToObj(matches::shadowId))
-          .forEach(id -> counts.merge(id, 1L, Long::sum));
-      out.clear();
-      out.object().name("matched").texts(matched);
-      if (matches.reply() != null) {
-        out.name("reply").raw(matches.reply());
-      }
-      out.name("workflows").list();
-      for (int i = 0; i < matches.runs(); i++) {
-        out.object().name("workflow").text(matches.run(i).workflow());
-        out.name("input").raw(matches.run(i).input()).endObject();
-      }
-      out.endList().name("signals").list();
-      int position = 0;
-      for (Matches.Signal signal : matches.signals()) {
-        out.object().name("workflow").text(signal.workflow()).name("signal").text(signal.name());
-        out.name("key").text(KeyText.of(signal.key()));
-        MatchedSignals.labels(out, signal.labels());
-        MatchedSignals.start(out, matches, position++);
-        out.name("payload").raw(signal.payload()).endObject();
-      }
-      for (Matches.Cancel cancel : matches.cancels()) {
-        out.object().name("workflow").text(cancel.workflow()).name("cancel").bool(true);
-        out.name("key").text(KeyText.of(cancel.key()));
-        MatchedSignals.labels(out, cancel.labels());
-        out.endObject();
-      }
-      out.endList().name("events").list();
-      for (int i = 0; i < matches.emits(); i++) {
-        out.object().name("topic").text(matches.emit(i).topic());
-        out.name("data").raw(matches.emit(i).data()).endObject();
-      }
-      return (Value.Fields) Json.trusted(out.endList().endObject().toBytes());
-    }
   }
 }

@@ -25,7 +25,18 @@ public record ReplayReport(
     Map<String, Long> changes,
     Map<String, Counts> rules,
     List<Example> examples,
-    List<String> notes) {
+    List<String> notes,
+    Period period) {
+
+  /**
+   * How far back the replay has seen, in milliseconds since the epoch.
+   *
+   * @param first receipt of the first message; 0 without messages
+   * @param last receipt of the last message
+   * @param completeSince the node has all messages from this time on; 0 if it has deleted none, and
+   *     -1 for the messages of a file
+   */
+  public record Period(long first, long last, long completeSince) {}
 
   /** The matches of a rule in the old and in the new catalog. */
   public record Counts(long before, long after) {}
@@ -47,6 +58,11 @@ public record ReplayReport(
   public JsonText json() {
     JsonText out = new JsonText(1 << 12).object();
     out.name("messages").number(messages).name("unreadable").number(unreadable);
+    if (period.completeSince() >= 0) {
+      out.name("first_at").timeOrNothing(period.first());
+      out.name("last_at").timeOrNothing(period.last());
+      out.name("complete_since").timeOrNothing(period.completeSince());
+    }
     out.name("changed").number(changed).name("changes").object();
     changes.forEach((part, count) -> out.name(part).number(count));
     out.endObject().name("rules").object();
@@ -91,6 +107,12 @@ public record ReplayReport(
             "  %s: %s -> %s"
                 .formatted(part, text(example.before(), part), text(example.after(), part)));
       }
+    }
+    if (period.completeSince() >= 0 && messages > 0) {
+      lines.add(
+          "note: the replayed messages are from %s to %s"
+              .formatted(
+                  Instant.ofEpochMilli(period.first()), Instant.ofEpochMilli(period.last())));
     }
     notes.forEach(note -> lines.add("note: " + note));
     return String.join("\n", lines);

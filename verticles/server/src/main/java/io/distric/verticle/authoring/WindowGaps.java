@@ -5,8 +5,8 @@ import io.distric.dsl.match.Matcher;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /** Finds the messages that windows in memory did not count. Confined to one thread. */
 public final class WindowGaps {
@@ -28,19 +28,19 @@ public final class WindowGaps {
    *
    * @param known the windows whose values the message has from elsewhere
    */
-  public void add(String name, Set<String> known) {
+  public void add(String name, Predicate<String> known) {
     messages++;
     if (windows.wasLate()) {
       late.add(name);
     }
     for (String window : windows.withoutTime()) {
-      if (!known.contains(window)) {
+      if (!known.test(window)) {
         withoutTime.computeIfAbsent(window, _ -> new MessageCount()).add(name);
       }
     }
     for (String window : windows.withoutKey()) {
       MessageCount count = withoutKey.computeIfAbsent(window, _ -> new MessageCount());
-      if (!known.contains(window)) {
+      if (!known.test(window)) {
         count.add(name);
       }
     }
@@ -67,8 +67,9 @@ public final class WindowGaps {
   }
 
   /** Returns a sentence for each window whose schema or condition no message had. */
-  List<String> unused() {
+  List<String> unused(Predicate<String> counted) {
     return matcher.windows().shapes().stream()
+        .filter(it -> counted.test(it.name()))
         .filter(it -> messages > 0 && !windows.hasCounted(it) && !withoutKey.containsKey(it.name()))
         .map(
             it -> "window '%s' counted no message; check its 'on' and 'where'".formatted(it.name()))

@@ -10,6 +10,7 @@ import io.distric.dsl.source.Suggestion;
 import io.distric.dsl.value.Value;
 import io.distric.dsl.window.Facts;
 import io.distric.dsl.window.LiveRows;
+import io.distric.dsl.window.WindowAccess;
 import io.distric.dsl.window.WindowCodec;
 import io.distric.dsl.window.WindowHasher;
 import io.distric.dsl.window.WindowShape;
@@ -23,9 +24,11 @@ import io.distric.verticle.node.FailureText;
 import io.distric.verticle.refusal.RefusedException;
 import java.time.InstantSource;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -41,6 +44,7 @@ public final class FactsReads {
   /** The pauses before a message counts as not kept. It is stored shortly after its receipt. */
   private static final List<Long> PAUSES_MILLIS = List.of(0L, 120L, 200L, 500L);
 
+  private static final int KEY_PERIODS_MAX = 10_000;
   private static final long LEADER_WAIT_NANOS = TimeUnit.SECONDS.toNanos(10);
   private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
@@ -148,6 +152,33 @@ public final class FactsReads {
                     "key"));
   }
 
+  /**
+   * Returns the hashes under which the messages of a period have used a key of a window. A calendar
+   * window has another one for each of its periods.
+   */
+  public Set<Long> keys(
+      ActiveCatalog catalog, String name, List<String> key, long since, long until) {
+    Set<Long> keys = new HashSet<>();
+    long time = since - shape(catalog, name).lateMillis();
+    do {
+      WindowAccess access = lookup(catalog, name, key, time).accesses().getFirst();
+      keys.add(KeptMessage.key(access));
+      time = access.periodEnd();
+      if (keys.size() > KEY_PERIODS_MAX) {
+        throw RefusedException.badParameter(
+            "a search can cover %d periods of window '%s'; give since and before"
+                .formatted(KEY_PERIODS_MAX, name),
+            "since");
+      }
+    } while (time > 0 && time <= until);
+    return keys;
+  }
+
+  /** Returns when a window began to count with its present definition; 0 if this is unknown. */
+  public long countsSince(ActiveCatalog catalog, String name) {
+    return log.machine().coverage(shape(catalog, name).id()).map(Coverage::began).orElse(0L);
+  }
+
   private WindowHasher hasher() {
     return new WindowHasher(log.machine().secret());
   }
@@ -168,6 +199,11 @@ public final class FactsReads {
   /** Returns the kept messages, including all that were stored before the call. */
   public KeptMessages kept() {
     catchUp();
+    return keptHere();
+  }
+
+  /** Returns the kept messages of this node, without asking the leader. */
+  public KeptMessages keptHere() {
     return log.machine().kept();
   }
 

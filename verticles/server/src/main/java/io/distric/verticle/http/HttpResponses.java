@@ -34,6 +34,10 @@ public final class HttpResponses {
     if (response.ended() || response.closed()) {
       return Future.succeededFuture();
     }
+    if (response.headWritten()) {
+      // The client must not take the part that it has for a whole answer.
+      return response.reset();
+    }
     if (problem.retryAfterSeconds() > 0) {
       response.putHeader(HttpHeaders.RETRY_AFTER, Integer.toString(problem.retryAfterSeconds()));
     }

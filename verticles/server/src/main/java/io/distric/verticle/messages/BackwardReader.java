@@ -87,7 +87,8 @@ final class BackwardReader {
     return gaps;
   }
 
-  private static int size(Event event) {
+  /** Returns the size of the message or result in an event. */
+  static int size(Event event) {
     byte[] data =
         switch (event) {
           case Event.MessageAccepted it -> it.message() == null ? null : it.message().payload();

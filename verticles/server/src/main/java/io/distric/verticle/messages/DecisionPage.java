@@ -3,18 +3,17 @@ package io.distric.verticle.messages;
 import io.distric.api.Event;
 import io.distric.codec.JsonText;
 import io.distric.facts.KeptMessage;
-import io.distric.facts.KeptMessages;
+import io.distric.facts.KeptMessages.Block;
 import io.distric.storage.EventJournal;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,13 +32,9 @@ final class DecisionPage {
   /** Has one row more than the page, if there is a next page. */
   private final NavigableMap<DecisionPlace, Row> rows = new TreeMap<>();
 
-  /**
-   * The receipts of selected messages of the log facts. A journal can have them too, without the
-   * reply. A message with the same id and another time of receipt is another message.
-   */
-  private final Set<DecisionPlace> kept = new HashSet<>();
+  private KeptReceipts kept = new KeptReceipts(List.of());
 
-  /** A journal has unread events up to this time; -1 if all were read as far as needed. */
+  /** A store has unread messages up to this time; -1 if all were read as far as needed. */
   private long unreadUntil = -1;
 
   @SuppressWarnings("ArrayRecordComponent") // never compared
@@ -55,19 +50,33 @@ final class DecisionPage {
     this.notes = new ArrayList<>(notes);
   }
 
-  /** Adds the messages of the log facts. Call this before the journals are added. */
-  void add(KeptMessages messages) {
-    if (messages.droppedUntil() > 0 && messages.droppedUntil() >= filter.since()) {
-      notes.add(
-          "messages with a reply, a window or a live row were deleted up to "
-              + Instant.ofEpochMilli(messages.droppedUntil())
-              + "; see journal.retention and facts.keptBytesMax");
+  /**
+   * Adds kept messages. Call this before the journals are added.
+   *
+   * @param blocksMax after this number of blocks, the rest is left to the next page
+   */
+  void add(List<Block> blocks, Function<Block, List<KeptMessage>> reader, int blocksMax) {
+    List<Block> newestFirst =
+        blocks.stream()
+            .filter(it -> it.oldest() <= start.time())
+            .sorted(Comparator.comparingLong(Block::newest).reversed())
+            .toList();
+    int read = 0;
+    for (Block block : newestFirst) {
+      if (block.newest() < oldestWanted()) {
+        return;
+      }
+      if (block.newest() < start.time() && read++ == blocksMax) {
+        unreadUntil = block.newest();
+        return;
+      }
+      reader.apply(block).forEach(this::add);
     }
-    messages
-        .since(
-            filter.since() - StoredMessages.SKEW_MILLIS,
-            copy -> kept.add(DecisionPlace.of(copy.receivedAt(), copy.client(), copy.id())))
-        .forEach(this::add);
+  }
+
+  /** Leaves out the messages of journals that are kept, because only that copy has the reply. */
+  void skipInJournals(KeptReceipts receipts) {
+    kept = receipts;
   }
 
   /**
@@ -98,7 +107,8 @@ final class DecisionPage {
     }
   }
 
-  JsonText json() {
+  /** Returns the page. {@code completeSince} is 0 if no message was deleted. */
+  JsonText json(long completeSince) {
     JsonText out = new JsonText(1 << 12).object().name("items").list();
     DecisionPlace next = unreadUntil < 0 ? null : new DecisionPlace(unreadUntil, "");
     DecisionPlace last = start;
@@ -114,14 +124,14 @@ final class DecisionPage {
       last = row.getKey();
       write(out, last.time(), row.getValue());
     }
-    out.endList().name("notes").texts(notes);
+    out.endList().name("notes").texts(notes).name("complete_since").timeOrNothing(completeSince);
     return out.name("next").text(next == null ? null : next.cursor()).endObject();
   }
 
-  void add(KeptMessage it) {
-    if (filter.selects(it.id(), it.matched(), it.reply(), it.payload())) {
+  private void add(KeptMessage it) {
+    if (isWanted(it.receivedAt())
+        && filter.selects(it.id(), it.matched(), it.reply(), it.payload())) {
       DecisionPlace place = DecisionPlace.of(it.receivedAt(), it.client(), it.id());
-      kept.add(place);
       offer(place, new Row(it.id(), it.client(), it.matched(), it.reply(), preview(it.payload())));
     }
   }
@@ -133,8 +143,9 @@ final class DecisionPage {
     Event.KeptMessage body = it.message();
     DecisionPlace place = DecisionPlace.of(it.time(), it.client(), it.messageId());
     if (body != null
-        && !kept.contains(new DecisionPlace(body.receivedAt(), place.identity()))
-        && filter.selects(it.messageId(), it.matched(), null, body.payload())) {
+        && isWanted(it.time())
+        && filter.selects(it.messageId(), it.matched(), null, body.payload())
+        && !kept.contains(it.client(), it.messageId(), body.receivedAt())) {
       offer(
           place, new Row(it.messageId(), it.client(), it.matched(), null, preview(body.payload())));
     }
@@ -142,11 +153,15 @@ final class DecisionPage {
 
   private void offer(DecisionPlace place, Row row) {
     if (place.time() >= filter.since() && place.isAfter(start)) {
-      rows.put(place, row);
+      rows.putIfAbsent(place, row);
     }
     if (rows.size() > limit + 1) {
       rows.pollLastEntry();
     }
+  }
+
+  private boolean isWanted(long time) {
+    return time <= start.time() && time >= oldestWanted();
   }
 
   private long oldestWanted() {

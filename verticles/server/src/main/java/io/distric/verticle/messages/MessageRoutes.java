@@ -25,6 +25,8 @@ import io.distric.verticle.route.Parameters;
 import io.distric.verticle.route.Routes;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -47,6 +49,7 @@ final class MessageRoutes implements Routes {
   private final HistoryStore history;
   private final Function<String, Optional<Event.MessageAccepted>> unmatched;
   private final FactsReads facts;
+  private final StoredMessages stored;
   private final MessageExplainer explainer;
   private final NodeConfig config;
   private final BlockingReads reads;
@@ -66,12 +69,14 @@ final class MessageRoutes implements Routes {
       HistoryStore history,
       Function<String, Optional<Event.MessageAccepted>> unmatched,
       FactsReads facts,
+      StoredMessages stored,
       MessageExplainer explainer,
       NodeConfig config) {
     this.gateway = gateway;
     this.history = history;
     this.unmatched = unmatched;
     this.facts = facts;
+    this.stored = stored;
     this.explainer = explainer;
     this.config = config;
     this.reads = new BlockingReads(config.http().readsInflightMax());
@@ -118,8 +123,11 @@ final class MessageRoutes implements Routes {
     if (found.isEmpty() && !wanted.equals(preferred)) {
       found = newest(wanted);
     }
-    return found.orElseThrow(
-        () -> new RefusedException(unconfirmed.orElseGet(() -> notKept(wanted.id()))));
+    if (found.isEmpty()) {
+      throw new RefusedException(
+          unconfirmed.isPresent() ? unconfirmed.get() : notKept(wanted.id()));
+    }
+    return found.get();
   }
 
   private Optional<Event.MessageAccepted> newest(MessageQuery query) throws IOException {
@@ -173,7 +181,9 @@ final class MessageRoutes implements Routes {
     try {
       Optional<KeptMessage> decision = decision(accepted);
       Optional<Facts> used = decision.map(facts::used);
-      Explained explained = explainer.explain(accepted, kept, used, rule);
+      Reach reach = stored.reach();
+      Optional<String> loss = reach.lossSince(kept.receivedAt()).filter(_ -> decision.isEmpty());
+      Explained explained = explainer.explain(accepted, kept, used, loss.isPresent(), rule);
       if (explained.rules().isEmpty() && rule.isPresent()) {
         throw new RefusedException(
             ProblemCode.ITEM_NOT_FOUND.problem(
@@ -181,6 +191,8 @@ final class MessageRoutes implements Routes {
                     .formatted(explained.catalogVersion(), rule.get())));
       }
       JsonText out = json(accepted, kept, explained, all || rule.isPresent());
+      out.name("notes").texts(Stream.concat(explained.notes().stream(), loss.stream()).toList());
+      out.name("complete_since").timeOrNothing(reach.completeSince());
       decision.ifPresent(it -> add(out, it));
       return out.endObject();
     } catch (MalformedMessage e) {
@@ -205,7 +217,7 @@ final class MessageRoutes implements Routes {
     out.name("catalog_version").number(explained.catalogVersion());
     out.name("as_then").bool(explained.asThen()).endObject();
     out.name("agrees").bool(explained.agrees());
-    out.name("notes").texts(explained.notes());
+    out.name("values_missing").bool(explained.valuesMissing());
     String explanation =
         all
             ? ExplanationJson.text(explained.rules())
@@ -222,19 +234,29 @@ final class MessageRoutes implements Routes {
     }
   }
 
-  private Problem notKept(String id) {
+  private Problem notKept(String id) throws IOException {
     if (!config.journal().messages()) {
       return ProblemCode.MESSAGE_NOT_KEPT.problem(
           "message '%s' is not stored, because journal.messages is false".formatted(id));
     }
-    String unmatched =
+    Reach reach = stored.reach();
+    List<String> causes = new ArrayList<>();
+    reach.lossSince(0).ifPresent(causes::add);
+    if (reach.journalsSince() > 0) {
+      causes.add(
+          "messages with an effect were deleted before %s; see journal.retention and journal.retentionBytes"
+              .formatted(Instant.ofEpochMilli(reach.journalsSince())));
+    }
+    String other =
         config.ingest().journal().equals("all")
             ? ""
-            : ", or it had no effect (see ingest.journal, ingest.unmatchedBytesMax and"
-                + " facts.keptBytesMax)";
+            : ", or it had no effect and no reply (see ingest.journal)";
+    String old =
+        causes.isEmpty()
+            ? "No message has reached a limit of the journal"
+            : "Or it is too old: " + String.join("; ", causes);
     return ProblemCode.MESSAGE_NOT_KEPT.problem(
-        ("message '%s' is not stored: it was not accepted, or it was deleted (see journal.retention"
-                + " and journal.retentionBytes)%s")
-            .formatted(id, unmatched));
+        "message '%s' is not stored: it was not accepted, or was erased, or has expired with its workflow%s. %s"
+            .formatted(id, other, old));
   }
 }

@@ -46,14 +46,14 @@ public record MessageSubject(
         new StoredMessages(namespace.gateway, namespace.partitions.journals(), facts, config);
     CatalogDrafts drafts = new CatalogDrafts(config.ingest(), dialects);
     return List.of(
-        new StoredMessageRoute(stored, namespace.reads),
-        new ReplayRoute(
-            new Replays(catalog.reference(), drafts, stored, facts), catalog, namespace.reads),
+        new StoredMessageRoute(stored, catalog.reference(), namespace.reads),
+        new ReplayRoute(new Replays(catalog, drafts, stored, facts), catalog, namespace.reads),
         new MessageRoutes(
             namespace.gateway,
             namespace.partitions.history(),
             id -> unmatched.find(id).filter(it -> !isErased(it)),
             facts,
+            stored,
             catalog.explainer(dialects),
             config));
   }

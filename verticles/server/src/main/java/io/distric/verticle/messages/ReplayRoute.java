@@ -13,6 +13,7 @@ import io.distric.verticle.route.Call;
 import io.distric.verticle.route.Handlers;
 import io.distric.verticle.route.JsonBody;
 import io.distric.verticle.route.Routes;
+import java.io.IOException;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Objects;
@@ -26,16 +27,24 @@ record ReplayRoute(Replays replays, CatalogService catalog, BlockingReads reads)
 
   @Override
   public void bind(Handlers handlers) {
-    handlers.on(
-        "replayMessages", call -> JsonBody.read(call, BODY_BYTES_MAX, KEYS, reads, this::replay));
+    handlers.on("replayMessages", this::replayRules);
     handlers.on("replayProposal", this::replayProposal);
+  }
+
+  private void replayRules(Call call) {
+    ProgressLines lines = new ProgressLines(call);
+    JsonBody.read(call, BODY_BYTES_MAX, KEYS, reads, body -> replay(body, lines), lines::end);
   }
 
   private void replayProposal(Call call) {
     long id = ProposalRoutes.id(call);
     String since = Objects.requireNonNullElse(call.request().getParam("since"), "");
     Instant start = Instant.ofEpochMilli(StoredMessageRoute.millis(since));
-    reads.json(call, () -> replays.run(catalog.queries().difference(open(id)), start).json());
+    ProgressLines lines = new ProgressLines(call);
+    reads.run(
+        call,
+        () -> replays.run(catalog.queries().difference(open(id)), start, lines).json(),
+        lines::end);
   }
 
   private Proposal open(long id) {
@@ -49,9 +58,9 @@ record ReplayRoute(Replays replays, CatalogService catalog, BlockingReads reads)
     return proposal;
   }
 
-  private JsonText replay(JsonBody body) {
+  private JsonText replay(JsonBody body, ProgressLines lines) throws IOException {
     SourceText rules = new SourceText("rules." + TrialRoute.format(body), body.text("rules"));
     Instant since = Instant.ofEpochMilli(StoredMessageRoute.millis(body.text("since")));
-    return replays.run(rules, since).json();
+    return replays.run(rules, since, lines).json();
   }
 }

@@ -4,25 +4,29 @@ import io.distric.api.ProblemCode;
 import io.distric.catalog.ActiveCatalog;
 import io.distric.catalog.CatalogDraft;
 import io.distric.catalog.CatalogDrafts;
-import io.distric.catalog.CatalogReference;
+import io.distric.catalog.CatalogService;
 import io.distric.catalog.ProposalDifference;
-import io.distric.client.json.Json;
-import io.distric.client.model.StoredPage;
+import io.distric.codec.JsonText;
+import io.distric.command.SenderRoles;
 import io.distric.config.HeapBudget;
+import io.distric.dsl.ast.Model;
+import io.distric.dsl.ast.Sender;
 import io.distric.dsl.source.SourceText;
+import io.distric.facts.KeptMessage;
+import io.distric.verticle.authoring.CountingOrder;
 import io.distric.verticle.authoring.Replay;
 import io.distric.verticle.authoring.ReplayReport;
-import io.distric.verticle.authoring.StoredPeriod;
 import io.distric.verticle.facts.FactsReads;
 import io.distric.verticle.refusal.RefusedException;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Evaluates stored messages with the active catalog and with changed rules, without any effect.
@@ -30,19 +34,18 @@ import org.jspecify.annotations.Nullable;
  */
 final class Replays {
 
-  private static final long BYTES_MAX = 64L << 20;
+  private static final long WAITING_BYTES_MAX = 64L << 20;
 
   private static final int EXAMPLES = 20;
 
-  private final CatalogReference catalogs;
+  private final CatalogService catalog;
   private final CatalogDrafts drafts;
   private final StoredMessages messages;
   private final FactsReads facts;
   private final Semaphore room = new Semaphore(1);
 
-  Replays(
-      CatalogReference catalogs, CatalogDrafts drafts, StoredMessages messages, FactsReads facts) {
-    this.catalogs = catalogs;
+  Replays(CatalogService catalog, CatalogDrafts drafts, StoredMessages messages, FactsReads facts) {
+    this.catalog = catalog;
     this.drafts = drafts;
     this.messages = messages;
     this.facts = facts;
@@ -53,12 +56,13 @@ final class Replays {
    *
    * @param rules are added to the active catalog, and replace items with the same id
    */
-  ReplayReport run(SourceText rules, Instant since) {
-    return run(active -> drafts.over(active, rules), since, List.of());
+  ReplayReport run(SourceText rules, Instant since, ProgressLines lines) throws IOException {
+    return run(active -> drafts.over(active, rules), since, List.of(), lines);
   }
 
   /** Does the same with the catalog that a proposal would make. */
-  ReplayReport run(ProposalDifference proposal, Instant since) {
+  ReplayReport run(ProposalDifference proposal, Instant since, ProgressLines lines)
+      throws IOException {
     List<String> notes = new ArrayList<>();
     if (!proposal.descriptors().isEmpty()) {
       notes.add(
@@ -70,12 +74,16 @@ final class Replays {
           "the proposal cannot be approved, because %s has changed since it was made"
               .formatted(proposal.outdated().getFirst()));
     }
-    return run(active -> drafts.over(active, proposal), since, notes);
+    return run(active -> drafts.over(active, proposal), since, notes, lines);
   }
 
   private ReplayReport run(
-      Function<ActiveCatalog, CatalogDraft> change, Instant since, List<String> notes) {
-    if (!catalogs.isLoaded()) {
+      Function<ActiveCatalog, CatalogDraft> change,
+      Instant since,
+      List<String> notes,
+      ProgressLines lines)
+      throws IOException {
+    if (!catalog.reference().isLoaded()) {
       throw new RefusedException(
           ProblemCode.CATALOG_UNAVAILABLE.retry(
               "this node is still loading the catalog; try again", 1));
@@ -85,9 +93,10 @@ final class Replays {
           ProblemCode.OVERLOADED.retry("this node already runs a replay; try again", 1));
     }
     try {
-      ActiveCatalog active = catalogs.get();
+      ActiveCatalog active = catalog.reference().get();
       return switch (change.apply(active)) {
-        case CatalogDraft.Compiled draft -> compare(active, draft.catalog(), period(since), notes);
+        case CatalogDraft.Compiled draft ->
+            compare(active, draft.catalog(), since.toEpochMilli(), notes, lines);
         case CatalogDraft.Invalid invalid -> throw new RefusedException(invalid.problem());
       };
     } finally {
@@ -96,49 +105,78 @@ final class Replays {
   }
 
   private ReplayReport compare(
-      ActiveCatalog active, ActiveCatalog draft, StoredPeriod period, List<String> firstNotes) {
+      ActiveCatalog active,
+      ActiveCatalog draft,
+      long since,
+      List<String> firstNotes,
+      ProgressLines lines)
+      throws IOException {
     Replay replay =
         new Replay(
             new Replay.Rules(active.model(), active.matcher()),
             new Replay.Rules(draft.model(), draft.matcher()),
             facts.rows(),
             EXAMPLES,
-            bytesMax());
-    period.lines().forEach(line -> replay.add(StoredPeriod.input(line, active.version())));
-    List<String> notes = new ArrayList<>(firstNotes);
-    notes.addAll(period.notes());
+            bytesMax(),
+            version ->
+                version == active.version()
+                    ? active.model()
+                    : catalog.queries().model(version).orElse(Model.EMPTY));
+    Set<String> notes = new LinkedHashSet<>(firstNotes);
+    notes.addAll(messages.unstored());
+    PeriodReader reader = messages.open(since, notes::add);
+    Reach reach = messages.reach();
+    reach.lossSince(since).ifPresent(notes::add);
+    CountingOrder<Replay.Input> order =
+        new CountingOrder<>(Math.min(WAITING_BYTES_MAX, bytesMax()), replay::add);
+    long work = Math.max(1, reader.left());
+    while (reader.hasMore() && !lines.isAbandoned()) {
+      lines.report(() -> progress(replay, Math.clamp(100 * (work - reader.left()) / work, 0, 99)));
+      reader.next().forEach(it -> add(it, active.version(), order));
+    }
+    order.finish().ifPresent(notes::add);
     if (!draft.matcher().windows().liveTables().isEmpty()) {
       notes.add("live tables have their current rows, not those of then");
     }
-    return replay.report(notes);
+    return replay.report(List.copyOf(notes), reach.completeSince());
   }
 
-  /** Returns the limit for the messages of a replay, and for the windows of each catalog. */
-  private long bytesMax() {
-    return Math.min(BYTES_MAX, messages.scope().memory(HeapBudget.replayBytes()));
+  private static JsonText progress(Replay replay, int percent) {
+    JsonText out = new JsonText(100).object().name("percent").number(percent);
+    out.name("messages").number(replay.messages());
+    return out.name("changed").number(replay.changed()).endObject();
   }
 
-  private static String size(long bytes) {
-    return bytes >= 1 << 20 ? (bytes >> 20) + " MiB" : (bytes >> 10) + " KiB";
-  }
-
-  private StoredPeriod period(Instant since) {
-    return StoredPeriod.read(cursor -> page(since, cursor), bytesMax(), _ -> {})
-        .orElseThrow(
-            () ->
-                RefusedException.badParameter(
-                    ("the messages since %s have more than %s, the limit of a replay on this"
-                            + " node%s; choose a shorter period, or use 'distric replay'")
-                        .formatted(since, size(bytesMax()), messages.scope().memoryHint()),
-                    "since"));
-  }
-
-  private StoredPage page(Instant since, @Nullable String cursor) {
-    try {
-      return new StoredPage(
-          Json.parseObject(messages.page(since.toEpochMilli(), cursor).toString()));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
+  private static void add(
+      PeriodReader.Stored stored, long version, CountingOrder<Replay.Input> order) {
+    KeptMessage it = stored.message();
+    byte[] json = it.changes().undo(it.payload());
+    Replay.Input input =
+        new Replay.Input(
+            it.id(),
+            json,
+            it.type(),
+            new Sender(it.client(), SenderRoles.shown(it.roles())),
+            it.receivedAt(),
+            it.time(),
+            it.changes().lost(),
+            it.windows(),
+            stored.isKept() ? it.catalogVersion() : -1,
+            it.catalogVersion() == version ? it.matched() : null);
+    if (!stored.isKept()) {
+      order.addUnique(input, json.length);
+    } else if (it.sequence() > 0) {
+      order.addCounted(input, it.sequence(), json.length);
+    } else {
+      order.addUncounted(
+          input, it.client() + "\n" + it.id() + "\n" + Arrays.hashCode(json), json.length);
     }
+  }
+
+  /**
+   * Returns the limit for the waiting messages of a replay, and for the windows of each catalog.
+   */
+  private long bytesMax() {
+    return messages.scope().memory(HeapBudget.replayBytes());
   }
 }

@@ -7,8 +7,7 @@ import java.io.IOException;
 import java.util.concurrent.Semaphore;
 
 /**
- * Limits the searches for decisions that run at once. Each one can need a processor, and as much
- * memory as the kept messages. Thread-safe.
+ * Limits the searches for decisions that run at once. Each one can need a processor. Thread-safe.
  */
 final class SearchLimit {
 

@@ -1,5 +1,6 @@
 package io.distric.verticle.messages;
 
+import io.distric.catalog.CatalogReference;
 import io.distric.verticle.refusal.RefusedException;
 import io.distric.verticle.route.BlockingReads;
 import io.distric.verticle.route.Call;
@@ -9,11 +10,13 @@ import io.distric.verticle.route.Routes;
 import io.vertx.core.http.HttpServerRequest;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** HTTP routes that list stored messages and decisions. Each event loop adds them to its router. */
-record StoredMessageRoute(StoredMessages messages, BlockingReads reads) implements Routes {
+record StoredMessageRoute(StoredMessages messages, CatalogReference catalogs, BlockingReads reads)
+    implements Routes {
 
   private static final int FILTER_CHARS_MAX = 1000;
 
@@ -26,7 +29,9 @@ record StoredMessageRoute(StoredMessages messages, BlockingReads reads) implemen
   private void list(Call call) {
     String since = call.request().getParam("since");
     String cursor = call.request().getParam("cursor");
-    reads.json(call, () -> messages.page(millis(since), cursor));
+    boolean merged = Parameters.flag(call.request(), "merged");
+    boolean withValues = Parameters.flag(call.request(), "window_values");
+    reads.json(call, () -> messages.page(millis(since), cursor, merged, withValues));
   }
 
   private void decisions(Call call) {
@@ -42,7 +47,17 @@ record StoredMessageRoute(StoredMessages messages, BlockingReads reads) implemen
             text(request, "text"));
     String cursor = request.getParam("cursor");
     int limit = Parameters.limit(request);
-    reads.json(call, () -> messages.decisions(filter, cursor, limit));
+    StoredMessages.WindowKey key = key(request);
+    reads.json(call, () -> messages.decisions(filter, key, cursor, limit));
+  }
+
+  private StoredMessages.@Nullable WindowKey key(HttpServerRequest request) {
+    String window = text(request, "window");
+    List<String> values = request.params().getAll("key");
+    if (window.isEmpty() && !values.isEmpty()) {
+      throw RefusedException.badParameter("key needs window, the name of its window", "window");
+    }
+    return window.isEmpty() ? null : new StoredMessages.WindowKey(catalogs.get(), window, values);
   }
 
   private static String text(HttpServerRequest request, String name) {

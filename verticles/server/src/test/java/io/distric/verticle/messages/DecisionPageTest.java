@@ -6,9 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.distric.api.Event;
 import io.distric.api.InstanceRecord;
 import io.distric.command.FieldChanges;
-import io.distric.dsl.value.Value;
-import io.distric.dsl.window.Facts;
-import io.distric.facts.KeptMessage;
 import io.distric.protocol.EventBatch;
 import io.distric.storage.EventJournal;
 import io.vertx.core.json.JsonObject;
@@ -29,7 +26,6 @@ final class DecisionPageTest {
 
   private final List<Journal> journals = List.of(new Journal(), new Journal());
   private final List<String> notes = new ArrayList<>();
-  private final List<KeptMessage> kept = new ArrayList<>();
   private long bytesMax = Long.MAX_VALUE;
   private int pages;
 
@@ -80,16 +76,6 @@ final class DecisionPageTest {
   }
 
   @Test
-  void shouldListAMessageOfBothStoresOnceAndAnOlderOneWithTheSameIdToo() throws IOException {
-    kept.add(keptMessage(id(700), 1140));
-    kept.add(keptMessage(id(0), 9000));
-
-    List<String> found = ids(new DecisionFilter(0, Long.MAX_VALUE, "rare", "", "", ""), 2, 200);
-
-    assertEquals(List.of(id(0), id(2800), id(2100), id(1400), id(700), id(0)), found);
-  }
-
-  @Test
   void shouldReadBothSidesOfAGapAndNameIt() throws IOException {
     journals.forEach(journal -> journal.lose(1000, 2000));
 
@@ -97,26 +83,6 @@ final class DecisionPageTest {
 
     assertEquals(List.of(id(2800), id(2100), id(700), id(0)), found);
     assertTrue(notes.stream().anyMatch(it -> it.contains("lacks entries of partition 1")));
-  }
-
-  private static KeptMessage keptMessage(String id, long time) {
-    byte[] json = "{}".getBytes(StandardCharsets.UTF_8);
-    Value.Fields none = Facts.NONE.windows();
-    return new KeptMessage(
-        0,
-        id,
-        "shop",
-        null,
-        time,
-        time,
-        1,
-        List.of("rare"),
-        json,
-        FieldChanges.NONE,
-        none,
-        json,
-        none,
-        List.of());
   }
 
   /** Later messages have smaller ids, so that the list has the reverse order of arrival. */
@@ -129,11 +95,10 @@ final class DecisionPageTest {
     @Nullable String cursor = null;
     do {
       DecisionPage page = new DecisionPage(filter, cursor, limit, List.of());
-      kept.forEach(page::add);
       for (int i = 0; i < journals.size(); i++) {
         page.add(journals.get(i), i, eventsMax, bytesMax);
       }
-      JsonObject json = new JsonObject(page.json().toString());
+      JsonObject json = new JsonObject(page.json(0).toString());
       json.getJsonArray("items").forEach(it -> ids.add(((JsonObject) it).getString("message_id")));
       json.getJsonArray("notes").forEach(it -> notes.add((String) it));
       cursor = json.getString("next");

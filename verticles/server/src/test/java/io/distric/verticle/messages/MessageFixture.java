@@ -20,14 +20,15 @@ public final class MessageFixture {
   public static List<Routes> routes(PartitionGateway gateway, CatalogService catalog) {
     NodeConfig config = NodeConfig.defaults();
     FactsReads facts = new FactsReads(FactsLog.absent());
+    StoredMessages stored = new StoredMessages(gateway, List.of(), facts, config);
     return List.of(
-        new StoredMessageRoute(
-            new StoredMessages(gateway, List.of(), facts, config), new BlockingReads(1)),
+        new StoredMessageRoute(stored, catalog.reference(), new BlockingReads(1)),
         new MessageRoutes(
             gateway,
             new FileHistory(List.of(), 1),
             _ -> Optional.empty(),
             facts,
+            stored,
             catalog.explainer(new Dialects(false)),
             config));
   }

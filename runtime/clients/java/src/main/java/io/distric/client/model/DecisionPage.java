@@ -1,6 +1,7 @@
 package io.distric.client.model;
 
 import io.distric.client.json.JsonMap;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -19,6 +20,11 @@ public record DecisionPage(JsonMap json) implements View {
   /** Sentences that say which messages are not stored. */
   public List<String> notes() {
     return json.texts("notes");
+  }
+
+  /** The node has all messages from this time on; empty if it has deleted none. */
+  public Optional<Instant> completeSince() {
+    return json.findText("complete_since").map(Instant::parse);
   }
 
   /** The cursor of the next page; empty on the last one. */

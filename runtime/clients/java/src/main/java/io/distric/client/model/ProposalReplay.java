@@ -10,6 +10,24 @@ import java.util.List;
  */
 public record ProposalReplay(JsonMap json) implements View {
 
+  /**
+   * The state of a replay that is still running.
+   *
+   * @param json the object as the node sent it
+   */
+  public record Progress(JsonMap json) implements View {
+
+    /** The number of messages so far. */
+    public long messages() {
+      return json.number("messages");
+    }
+
+    /** The estimated share of the period that is done, from 0 to 99. */
+    public long percent() {
+      return json.number("percent");
+    }
+  }
+
   /** The number of evaluated messages. */
   public long messages() {
     return json.number("messages");

@@ -1,6 +1,7 @@
 package io.distric.client.model;
 
 import io.distric.client.json.JsonMap;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -24,6 +25,11 @@ public record StoredPage(JsonMap json) implements View {
   /** Whether messages of the period were deleted or are missing on this node. */
   public boolean hasGap() {
     return Boolean.TRUE.equals(json.get("gap"));
+  }
+
+  /** The node has all messages from this time on; empty if it has deleted none. */
+  public Optional<Instant> completeSince() {
+    return json.findText("complete_since").map(Instant::parse);
   }
 
   /** The cursor of the next page; empty on the last one. */

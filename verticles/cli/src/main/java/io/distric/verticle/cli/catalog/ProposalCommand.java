@@ -15,6 +15,7 @@ import io.distric.verticle.cli.session.CliException;
 import io.distric.verticle.cli.session.ExitCode;
 import io.distric.verticle.cli.session.ItemList;
 import io.distric.verticle.cli.session.OutputOption;
+import io.distric.verticle.cli.session.Progress;
 import io.distric.verticle.cli.session.Session;
 import io.distric.verticle.cli.session.Terminal;
 import io.vertx.core.json.JsonObject;
@@ -100,7 +101,10 @@ public final class ProposalCommand implements CliCommand {
       case show -> show(terminal, proposals.get(id()));
       case replay -> {
         Instant start = PastMessages.time("--since", since == null ? "1h" : since);
-        print(terminal, proposals.replay(id(), start));
+        Progress progress = new Progress(terminal, "replayed %d messages");
+        print(
+            terminal,
+            proposals.replay(id(), start, it -> progress.show(it.messages(), it.percent())));
       }
       case approve -> print(terminal, proposals.approve(id(), reason));
       case reject -> print(terminal, proposals.reject(id(), reason));

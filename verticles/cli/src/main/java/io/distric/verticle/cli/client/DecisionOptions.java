@@ -6,7 +6,9 @@ import io.distric.client.model.DecisionPage;
 import io.distric.client.model.PastDecision;
 import io.distric.verticle.cli.session.CliException;
 import io.distric.verticle.cli.session.Terminal;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -38,13 +40,33 @@ final class DecisionOptions {
       description = "Only messages that contain this text (only list).")
   private @Nullable String text;
 
+  @Option(
+      names = "--window",
+      paramLabel = "NAME",
+      description = "Only messages that have used the --window-key of this window (only list).")
+  private @Nullable String window;
+
+  @Option(
+      names = "--window-key",
+      paramLabel = "VALUE",
+      description = "Key of --window, such as a card; repeat it for each field (only list).")
+  private List<String> key = new ArrayList<>();
+
   boolean isGiven() {
-    return before != null || rule != null || reply != null || text != null;
+    return before != null
+        || rule != null
+        || reply != null
+        || text != null
+        || window != null
+        || !key.isEmpty();
   }
 
   /** Adds the conditions of these options to a query. */
   DecisionQuery narrow(DecisionQuery query) throws CliException {
-    return query
+    if (window == null && !key.isEmpty()) {
+      throw CliException.usage("--window-key needs --window, the name of its window");
+    }
+    return (window == null ? query : query.key(window, key))
         .before(before == null ? null : PastMessages.time("--before", before))
         .rule(rule)
         .reply(reply)
@@ -61,6 +83,10 @@ final class DecisionOptions {
       for (PastDecision decision : page.items()) {
         terminal.print(decision.json().toString());
         left--;
+      }
+      if (cursor == null) {
+        page.completeSince()
+            .ifPresent(time -> notes.add("this search sees all messages since " + time));
       }
       notes.addAll(page.notes());
       cursor = page.next().orElse(null);

@@ -151,7 +151,8 @@ public final class MessageCommand implements CliCommand {
       throw CliException.usage("--since is only for export and list; tail has --from");
     }
     if (decisions.isGiven() && verb != Verb.list) {
-      throw CliException.usage("--before, --rule, --reply and --text are only for list");
+      throw CliException.usage(
+          "--before, --rule, --reply, --text, --window and --window-key are only for list");
     }
 
     if (waitState && (wait || verb != Verb.send)) {
@@ -185,8 +186,12 @@ public final class MessageCommand implements CliCommand {
       }
       case export -> {
         StoredPeriod period =
-            PastMessages.read(client, since == null ? Instant.EPOCH.toString() : since, terminal);
-        period.lines().forEach(terminal::print);
+            PastMessages.read(
+                client,
+                since == null ? Instant.EPOCH.toString() : since,
+                PastMessages.Purpose.EXPORT,
+                terminal,
+                it -> terminal.print(it.json().toString()));
         period.notes().forEach(note -> terminal.err().println("note: " + note));
         yield ExitCode.OK;
       }

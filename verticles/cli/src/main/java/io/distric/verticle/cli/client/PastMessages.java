@@ -1,6 +1,8 @@
 package io.distric.verticle.cli.client;
 
 import io.distric.client.Client;
+import io.distric.client.model.StoredMessage;
+import io.distric.client.model.StoredPage;
 import io.distric.task.run.TaskDuration;
 import io.distric.verticle.authoring.StoredPeriod;
 import io.distric.verticle.cli.session.CliException;
@@ -11,29 +13,62 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.time.format.DateTimeParseException;
 import java.util.Optional;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Reads the messages that a node has stored. */
 public final class PastMessages {
 
   private PastMessages() {}
 
+  /** What the messages are read for. */
+  public enum Purpose {
+    EXPORT,
+    /** The messages have the values of their windows. */
+    REPLAY,
+    /** Reading stops at the first gap. */
+    FILL
+  }
+
   /**
-   * Reads the messages of a period.
+   * Passes on the messages of a period, and shows the progress.
    *
    * @param since the value of {@code --since}
    */
-  public static StoredPeriod read(Client client, String since, Terminal terminal)
+  public static StoredPeriod read(
+      Client client,
+      String since,
+      Purpose purpose,
+      Terminal terminal,
+      Consumer<StoredMessage> taker)
       throws CliException {
     Instant start = time("--since", since);
     Progress progress = new Progress(terminal, "read %d stored messages");
-    long room = Runtime.getRuntime().maxMemory() / 3;
-    return StoredPeriod.read(
-            cursor -> client.messages().stored(start, cursor), room, progress::show)
-        .orElseThrow(
-            () ->
-                CliException.usage(
-                    "the messages since %s do not fit into memory; give a shorter --since, or Java a larger -Xmx"
-                        .formatted(start)));
+    StoredPeriod period = new StoredPeriod(taker);
+    long work = 1;
+    long count = 0;
+    @Nullable String cursor = null;
+    do {
+      StoredPage page = client.messages().merged(start, purpose == Purpose.REPLAY, cursor);
+      if (!page.json().containsKey("left")) {
+        throw CliException.usage(
+            "the node is too old to merge its stored messages; use the release of the node");
+      }
+      period.note(page);
+      if (purpose == Purpose.FILL && period.hasGap()) {
+        return period;
+      }
+      long left = page.json().number("left");
+      work = Math.max(work, left);
+      progress.show(count, 100 * (work - left) / work);
+      for (StoredMessage message : page.items()) {
+        period.add(message);
+        count++;
+      }
+      cursor = page.next().orElse(null);
+    } while (cursor != null);
+    period.finish();
+    return period;
   }
 
   /** Reads the value of an option: a time, or a duration before now. */

@@ -88,6 +88,7 @@ final class MessageFormat {
             time,
             List.of(),
             Facts.NONE.windows(),
+            -1,
             null),
         false,
         0);

@@ -66,7 +66,7 @@ final class MessageSequence {
     facts = new Facts(Facts.NONE.windows(), rows);
     if (!matcher.windows().isEmpty()) {
       facts = new Facts(windows.count(matcher, view, input.time()), rows);
-      gaps.add(input.name(), Set.of());
+      gaps.add(input.name(), _ -> false);
     }
     view.setFacts(facts);
     return message;

@@ -1,6 +1,7 @@
 package io.distric.verticle.cli.evaluate;
 
 import io.distric.client.Client;
+import io.distric.client.ProblemException;
 import io.distric.client.model.Row;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Table;
@@ -38,6 +39,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.TreeSet;
+import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -105,9 +107,11 @@ public final class ReplayCommand implements CliCommand {
             new Replay.Rules(fresh.get().model(), fresh.get().compile()),
             rows(old.get(), fresh.get().model(), terminal),
             examples,
-            Runtime.getRuntime().maxMemory() / 6);
+            Runtime.getRuntime().maxMemory() / 6,
+            since == null ? _ -> Model.EMPTY : versions(node.client()));
+    long completeSince = -1;
     if (since != null) {
-      addStored(replay, PastMessages.read(node.client(), since, terminal), terminal);
+      completeSince = addStored(replay, since, terminal);
     } else if (messages != null) {
       try (InputStream in =
               messages.toString().equals("-") ? terminal.in() : Files.newInputStream(messages);
@@ -115,7 +119,7 @@ public final class ReplayCommand implements CliCommand {
         addLines(replay, lines, fresh.get(), terminal);
       }
     }
-    ReplayReport report = replay.report(notes);
+    ReplayReport report = replay.report(notes, completeSince);
     terminal.print(output.json() ? report.json().toString() : report.text());
     boolean complete =
         report.messages() > 0
@@ -148,13 +152,31 @@ public final class ReplayCommand implements CliCommand {
     if (version == 0) {
       return Model.EMPTY;
     }
-    String content = client.catalog().version(version).content().toString();
-    ReadResult read = new SourceReader().read(new SourceText("catalog.json", content));
+    ReadResult read = read(client, version);
     if (read.hasErrors()) {
       throw CliException.usage(
           "this release cannot read the catalog of the node; use the release of the node");
     }
     return read.model().withSchemasByName();
+  }
+
+  private static ReadResult read(Client client, long number) {
+    String content = client.catalog().version(number).content().toString();
+    return new SourceReader().read(new SourceText("catalog.json", content));
+  }
+
+  private static LongFunction<Model> versions(Client client) {
+    return number -> {
+      try {
+        ReadResult read = read(client, number);
+        return read.hasErrors() ? Model.EMPTY : read.model();
+      } catch (ProblemException refused) {
+        if (refused.kind() == ProblemException.Kind.NOT_FOUND) {
+          return Model.EMPTY;
+        }
+        throw refused;
+      }
+    };
   }
 
   /** Both catalogs see the same rows: those of a file, or else the current ones of the node. */
@@ -193,14 +215,17 @@ public final class ReplayCommand implements CliCommand {
     return rows;
   }
 
-  private void addStored(Replay replay, StoredPeriod period, Terminal terminal) {
+  /** Returns the time from which the node has all messages. */
+  private long addStored(Replay replay, String start, Terminal terminal) throws CliException {
+    StoredPeriod period =
+        PastMessages.read(
+            node.client(),
+            start,
+            PastMessages.Purpose.REPLAY,
+            terminal,
+            it -> replay.add(StoredPeriod.input(it, version, true)));
     notes.addAll(period.notes());
-    Progress progress =
-        new Progress(terminal, "replayed %d of " + period.lines().size() + " messages");
-    for (String line : period.lines()) {
-      replay.add(StoredPeriod.input(line, version));
-      progress.show(replay.messages());
-    }
+    return period.completeSince();
   }
 
   private void addLines(Replay replay, OrderedLines lines, OfflineModel fresh, Terminal terminal)

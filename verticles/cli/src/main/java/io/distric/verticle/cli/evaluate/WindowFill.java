@@ -50,17 +50,22 @@ final class WindowFill {
 
   FillResult fromStored(String since) throws CliException {
     Instant start = PastMessages.time("--since", since);
-    StoredPeriod period = PastMessages.read(client, start.toString(), terminal);
+    StoredPeriod period =
+        PastMessages.read(
+            client,
+            start.toString(),
+            PastMessages.Purpose.FILL,
+            terminal,
+            message -> {
+              fill.addStored(message);
+              sent++;
+            });
     if (period.hasGap()) {
       throw CliException.usage(
           "the stored messages do not reach back to %s: %s. Give a shorter --since, or use -m FILE"
               .formatted(start, String.join(". ", period.notes())));
     }
     period.notes().forEach(this::warn);
-    for (String line : period.lines()) {
-      fill.addStored(stored(line));
-      progress.show(++sent);
-    }
     sendRest();
     return finish(start);
   }

@@ -19,9 +19,18 @@ public final class Progress {
 
   /** Prints the count if it is time to. */
   public void show(long count) {
+    print(count, "");
+  }
+
+  /** Does the same with the share of the work that is done. */
+  public void show(long count, long percent) {
+    print(count, " (" + percent + " %)");
+  }
+
+  private void print(long count, String end) {
     if (System.nanoTime() - shownAt >= EVERY_NANOS) {
       shownAt = System.nanoTime();
-      terminal.err().println(pattern.replace("%d", Long.toString(count)));
+      terminal.err().println(pattern.replace("%d", Long.toString(count)) + end);
     }
   }
 }

@@ -1,0 +1,140 @@
+"""Ten million payments of the fraud example on disk: explanations, searches and replays."""
+
+import json
+import random
+import time
+from collections.abc import Callable, Iterable
+from concurrent.futures import ThreadPoolExecutor
+from datetime import datetime, timezone
+from typing import Any
+
+from benchmarks import ROOT, BenchmarkError, payments, web
+from benchmarks.nodes import Layout, Node
+from benchmarks.run import Part, Run
+
+DECISIONS = 10_000_000
+PAYMENTS_OF_A_CARD = 100
+REPLAYED_SHARE = 0.2
+SENDERS = 4
+FRAUD = ROOT / "examples/fraud/catalog"
+LAYOUT = Layout("", settings={"facts.windowBytesMax": "30%"})
+CHANGED_RULE = "rule velocity { on Payment  priority 10  when card_hour.count > 90  add risk 60 }"
+PAYMENT = (
+    '{"message_id":"p-%d","type":"payment","user":"u-%d","card":"%s","amount":%.2f,"at":"%s",'
+    '"device":"d-%d"}\n'
+)
+
+
+def now() -> str:
+    return datetime.now(timezone.utc).strftime("%Y-%m-%dT%H:%M:%S.%f")[:-3] + "Z"
+
+
+def card(user: int) -> str:
+    return f"4{user * 7_919_348_134_961 % 10**15:015d}"
+
+
+def send(node: Node, numbers: range, users: int) -> None:
+    def send_share(sender: int) -> None:
+        draw = random.Random(numbers.start + sender).random
+        with web.Connection(node.port) as connection:
+            for first in numbers[:: payments.BATCH][sender::SENDERS]:
+                at = now()
+                chosen = ((n, int(draw() * users)) for n in range(first, first + payments.BATCH))
+                lines = (PAYMENT % (n, it, card(it), draw() * 200, at, it) for n, it in chosen)
+                payments.decide(connection, "".join(lines).encode())
+
+    with ThreadPoolExecutor(SENDERS) as pool:
+        list(pool.map(send_share, range(SENDERS)))
+
+
+def timed(node: Node, paths: Iterable[str], is_right: Callable[[Any], object]) -> list[float]:
+    """Returns the milliseconds of each request."""
+    millis = []
+    with web.Connection(node.port) as connection:
+        for path in paths:
+            began = time.monotonic()
+            answer = connection.send("GET", "/api/v1/" + path)
+            millis.append(1000 * (time.monotonic() - began))
+            if not is_right(json.loads(answer)):
+                raise BenchmarkError(f"{path} has a wrong answer: {answer[:1000]!r}")
+    return millis
+
+
+def measure_explanations(run: Run, node: Node, name: str) -> None:
+    numbers = [0, *random.Random(name).sample(range(run.size(DECISIONS)), 50)]
+    paths = (f"messages/p-{n}/explain" for n in numbers)
+    first, *others = timed(node, paths, lambda it: it["agrees"] and "reply" in it)
+    run.record(f"{name}_first", [first], "ms")
+    run.record(name, others, "ms")
+
+
+def measure_lists(run: Run, node: Node) -> None:
+    paths = (f"decisions?window=card_hour&key={card(user)}&limit=50" for user in range(10))
+    run.record("key", timed(node, paths, lambda it: len(it["items"]) == 50), "ms")
+    charts = ["counts?of=matches&minutes=10080&bar_minutes=180"] * 10
+    run.record("chart", timed(node, charts, lambda it: it["series"]), "ms")
+
+
+def measure_replay(run: Run, node: Node, since: str, count: int) -> None:
+    body = json.dumps({"rules": CHANGED_RULE, "since": since}).encode()
+    began = time.monotonic()
+    with web.Connection(node.port) as connection:
+        answer = connection.send("POST", "/api/v1/catalog/replay?progress=true", body)
+    seconds = time.monotonic() - began
+    *progress, report = map(json.loads, answer.splitlines())
+    if not progress or report["messages"] != count or not report["changed"]:
+        raise BenchmarkError(f"the replay of {count} messages is wrong: {report}")
+    run.record("replayed", [count])
+    run.record("replay_rate", [count / seconds], "/s")
+
+
+def measure_restarts(run: Run, node: Node) -> None:
+    """The heap for the decisions is the difference between starts with and without their files."""
+    folder = node.data / "journal/decisions"
+    node.process.stop()
+    size = sum(file.stat().st_size for file in folder.rglob("*"))
+    run.record("disk", [size / run.size(DECISIONS)], "bytes")
+    node.process.start()
+    node.await_ready()
+    measure_explanations(run, node, "restarted")
+    with_files = node.live_heap_megabytes()
+    node.process.stop()
+    folder.rename(node.data / "decisions-aside")
+    node.process.start()
+    node.await_ready()
+    web.get(node.port, "/api/v1/decisions")
+    run.record("heap", [max(0, with_files - node.live_heap_megabytes())], "MB")
+
+
+def measure(run: Run) -> None:
+    count = run.size(DECISIONS)
+    users = count // PAYMENTS_OF_A_CARD
+    replayed = int(count * REPLAYED_SHARE)
+    with run.start(LAYOUT) as cluster:
+        node = cluster.first
+        run.product.output("apply", "-f", FRAUD, f"--url={node.url}")
+        began = time.monotonic()
+        send(node, range(count - replayed), users)
+        since = now()
+        send(node, range(count - replayed, count), users)
+        run.record("stored", [count])
+        run.record("rate", [count / (time.monotonic() - began)], "/s")
+        measure_replay(run, node, since, replayed)
+        measure_explanations(run, node, "explain")
+        measure_lists(run, node)
+        measure_restarts(run, node)
+
+
+TABLE = """
+| one node with a heap of 1 GB | result |
+|---|---|
+| sending {stored} payments in batches | {rate} |
+| explaining one by its id | {explain}; the first request {explain_first} |
+| the same after a restart | {restarted}; the first request {restarted_first} |
+| the latest 50 of one card | {key} |
+| a chart of the matches of seven days | {chart} |
+| replay of a changed rule on the node, with the last {replayed} | {replay_rate} |
+| heap for the stored payments | {heap} |
+| disk for each, with the index | {disk} |
+"""
+PART = Part("past-decisions", "reading 10 million decisions from disk", measure, TABLE)

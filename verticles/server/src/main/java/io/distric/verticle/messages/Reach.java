@@ -1,0 +1,63 @@
+package io.distric.verticle.messages;
+
+import io.distric.config.NodeConfig;
+import io.distric.facts.FactsSettings;
+import io.distric.facts.KeptMessages;
+import io.distric.storage.EventJournal;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * How far back the stored messages of this node go. Times are milliseconds since the epoch, and 0
+ * means that nothing was deleted.
+ *
+ * @param decisionsSince the node has all replies and values from this time on
+ * @param journalsSince the same for the messages with an effect
+ * @param loss a sentence that says why earlier decisions are missing
+ */
+record Reach(long decisionsSince, long journalsSince, String loss) {
+
+  static final String DECISIONS = "messages with a reply, a window or a live row";
+
+  /** Reads the beginning of each store. Blocks. */
+  static Reach of(KeptMessages kept, List<EventJournal> journals, NodeConfig config)
+      throws IOException {
+    long now = config.scope().clock().millis();
+    long journalsSince = 0;
+    for (EventJournal journal : journals) {
+      journalsSince = Math.max(journalsSince, Math.min(now, journal.completeSince()));
+    }
+    if (!FactsSettings.keepsMessages(config)) {
+      String setting =
+          config.journal().messages() ? "facts.keptBytesMax is 0" : "journal.messages is false";
+      return new Reach(now, journalsSince, DECISIONS + " are not kept, because " + setting);
+    }
+    long dropped = kept.droppedUntil();
+    return new Reach(dropped == 0 ? 0 : dropped + 1, journalsSince, loss(kept));
+  }
+
+  private static String loss(KeptMessages kept) {
+    Instant until = Instant.ofEpochMilli(kept.droppedUntil());
+    String deleted = DECISIONS + " were deleted up to " + until;
+    return switch (kept.loss()) {
+      case NONE -> deleted;
+      case AGE -> deleted + "; see journal.retention";
+      case MEMORY -> deleted + "; see facts.keptBytesMax";
+      case SIZE -> deleted + "; see journal.decisionBytes";
+      case MISSING ->
+          "this node lacks %s up to %s; see 'distric doctor'".formatted(DECISIONS, until);
+    };
+  }
+
+  /** Returns the time from which no message is missing. */
+  long completeSince() {
+    return Math.max(decisionsSince, journalsSince);
+  }
+
+  /** Returns the {@link #loss} if it concerns a time or later ones. */
+  Optional<String> lossSince(long time) {
+    return decisionsSince > time ? Optional.of(loss) : Optional.empty();
+  }
+}
