@@ -7,6 +7,7 @@ import statistics
 import time
 import zipfile
 from collections.abc import Sequence
+from contextlib import ExitStack
 from dataclasses import dataclass, replace
 from pathlib import Path
 
@@ -126,10 +127,12 @@ def compare(
 
     one: list[Totals] = []
     other: list[Totals] = []
-    with (
-        loads.flood(run, ours, messages, job.options, job.count),
-        loads.flood(run, theirs, messages, job.options, job.count),
-    ):
+    with ExitStack() as stack:
+        first = stack.enter_context(loads.flood(run, ours, messages, job.options, job.count))
+        # Otherwise this node would warm up while the other generator starts.
+        first.pause()
+        stack.enter_context(loads.flood(run, theirs, messages, job.options, job.count))
+        first.resume()
         for seconds in job.warmup, *(TURN_SECONDS for _ in run.turns(job.turns)):
             time.sleep(run.seconds(seconds))
             add_totals(ours, one)
