@@ -30,7 +30,7 @@ class LogLine(NamedTuple):
 
 
 class Log:
-    """The lines that are stored with the attempt: the last 16 KiB. Any thread can write them.
+    """The last lines of an attempt, which are stored with it. Any thread can write them.
 
     As with the module logging, arguments are put into the text with `%`.
     """

@@ -13,8 +13,11 @@ import java.util.function.Predicate;
 /** The logs of the attempts of one workflow instance, in the order of their arrival. Immutable. */
 public final class AttemptLogs {
 
-  /** Maximum size of the lines of an instance. */
+  /** Maximum size of the lines of an instance. A long log counts as a full short one. */
   public static final int BYTES_MAX = 256 << 10;
+
+  /** Maximum size of the long logs of an instance. */
+  public static final int LONG_BYTES_MAX = 1 << 20;
 
   public static final AttemptLogs NONE = new AttemptLogs(List.of());
 
@@ -72,12 +75,14 @@ public final class AttemptLogs {
    * attempt that it has interrupted twice.
    */
   public AttemptLogs with(Entry added) {
-    if (find(added.step, added.attempt).written() >= added.log.written()) {
+    LogLines known = find(added.step, added.attempt);
+    LogLines updated = known.updatedBy(added.log);
+    if (updated.equals(known)) {
       return this;
     }
     List<Entry> all = new ArrayList<>(entries);
     all.removeIf(entry -> entry.isOf(added.step, added.attempt));
-    all.add(added);
+    all.add(new Entry(added.step, added.attempt, updated));
     return new AttemptLogs(all);
   }
 
@@ -93,11 +98,26 @@ public final class AttemptLogs {
     entries.forEach(entry -> last.merge(entry.step, entry.attempt, Math::max));
     Predicate<Entry> isLast = entry -> last.getOrDefault(entry.step, 0) == entry.attempt;
     List<Entry> kept = entries.stream().filter(isLast.or(isShown)).toList();
-    return new AttemptLogs(kept).dropLines(isLast.negate()).dropLines(isLast);
+    return new AttemptLogs(shortenOldest(kept)).dropLines(isLast.negate()).dropLines(isLast);
+  }
+
+  private static List<Entry> shortenOldest(List<Entry> entries) {
+    List<Entry> newestFirst = new ArrayList<>();
+    long longBytes = 0;
+    for (Entry entry : entries.reversed()) {
+      longBytes += entry.log.isLong() ? entry.log.size() : 0;
+      boolean fits = !entry.log.isLong() || longBytes <= LONG_BYTES_MAX;
+      newestFirst.add(fits ? entry : new Entry(entry.step, entry.attempt, entry.log.shortened()));
+    }
+    return newestFirst.reversed();
+  }
+
+  private static int shortSize(Entry entry) {
+    return Math.min(entry.log.size(), LogLines.BYTES_MAX);
   }
 
   private AttemptLogs dropLines(Predicate<Entry> selected) {
-    long excess = lineBytes - BYTES_MAX;
+    long excess = entries.stream().mapToLong(AttemptLogs::shortSize).sum() - BYTES_MAX;
     if (excess <= 0) {
       return this;
     }
@@ -106,7 +126,7 @@ public final class AttemptLogs {
       Entry entry = all.get(i);
       if (selected.test(entry)) {
         LogLines count = entry.log.withoutLines();
-        excess -= entry.log.size() - count.size();
+        excess -= shortSize(entry) - count.size();
         all.set(i, new Entry(entry.step, entry.attempt, count));
       }
     }

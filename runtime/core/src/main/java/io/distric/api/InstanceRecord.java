@@ -64,6 +64,13 @@ public record InstanceRecord(
         others);
   }
 
+  /**
+   * Returns the record for a list. Lists show no logs, and a page of long ones could fill the heap.
+   */
+  public InstanceRecord listed() {
+    return with(fields.without(TaggedFields.Field.ATTEMPT_LOGS));
+  }
+
   /** Returns the step that runs this instance, or null if a rule has started it. */
   public @Nullable Parent parent() {
     String text = fields.text(TaggedFields.Field.PARENT);

@@ -659,6 +659,9 @@ public enum EngineFeature {
   /** A child workflow names the instances around it, so that a stream can select its events. */
   CHILD_EVENTS(10),
 
+  /** The leader stores logs of attempts that exceed {@link LogLines#BYTES_MAX}. */
+  LONG_LOGS(10),
+
   /** Expressions can build lists and maps, and a round with a task needs no pause. */
   COLLECTION_FUNCTIONS(10);
 

@@ -16,15 +16,19 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LogLines {
 
-  /** Maximum size of all lines, where each one counts with its text and {@link #LINE_OVERHEAD}. */
+  /** Maximum size of a short log. Each line counts with its text and {@link #LINE_OVERHEAD}. */
   public static final int BYTES_MAX = 16 << 10;
+
+  /** Maximum size of a long log. It is {@link #shortened} wherever memory is short. */
+  public static final int LONG_BYTES_MAX = 512 << 10;
 
   /** Maximum size of the text of a line in UTF-8. */
   public static final int TEXT_BYTES_MAX = 4 << 10;
 
   public static final LogLines NONE = new LogLines(new byte[0]);
 
-  private static final int LINE_OVERHEAD = 16;
+  /** Bytes with which a line counts in addition to its text. */
+  public static final int LINE_OVERHEAD = 16;
 
   /** The end of the year 9999. Later times have no form in the API. */
   private static final long TIME_MAX = 253_402_300_799_999L;
@@ -48,18 +52,25 @@ public final class LogLines {
   /** Collects lines, and drops the oldest ones at the limit. Not thread-safe. */
   public static final class Builder {
     private final ArrayDeque<Kept> kept = new ArrayDeque<>();
+    private int bytesMax = BYTES_MAX;
     private int bytes;
     private long dropped;
 
     @SuppressWarnings("ArrayRecordComponent") // never compared
     private record Kept(long time, Level level, byte[] text) {}
 
+    /** Raises the limit to that of a long log. */
+    public Builder extended() {
+      bytesMax = LONG_BYTES_MAX;
+      return this;
+    }
+
     /** Adds a line, and cuts its text if it is too long. */
     public Builder add(long time, Level level, String text) {
       Kept line = new Kept(Math.clamp(time, 0, TIME_MAX), level, cut(text));
       kept.add(line);
       bytes += line.text.length + LINE_OVERHEAD;
-      while (bytes > BYTES_MAX) {
+      while (bytes > bytesMax) {
         bytes -= kept.remove().text.length + LINE_OVERHEAD;
         dropped++;
       }
@@ -157,14 +168,40 @@ public final class LogLines {
     if (lines <= dropped()) {
       return this;
     }
-    Builder rest = new Builder().dropped(Math.min(lines, written()));
-    lines().stream().skip(lines - dropped()).forEach(rest::add);
+    long first = Math.min(lines, written());
+    return concat(first, this, offsetOf(first), NONE, 0);
+  }
+
+  /** Returns whether the stored form is larger than that of any short log. */
+  public boolean isLong() {
+    return encoded.length > BYTES_MAX;
+  }
+
+  /** Returns the last lines, within {@link #BYTES_MAX}. */
+  public LogLines shortened() {
+    if (encoded.length + LINE_OVERHEAD * (written() - dropped()) <= BYTES_MAX) {
+      return this;
+    }
+    LogLines end = last(BYTES_MAX);
+    Builder rest = new Builder().dropped(end.dropped());
+    end.lines().forEach(rest::add);
     return rest.build();
   }
 
   /**
+   * Returns the log to keep when a second one of the same attempt arrives. Short logs are not
+   * joined, because engine levels without long logs keep the newer one.
+   */
+  public LogLines updatedBy(LogLines other) {
+    if (isLong() || other.isLong()) {
+      return join(other);
+    }
+    return other.written() > written() ? other : this;
+  }
+
+  /**
    * Joins two parts of the log of one attempt, which may overlap. If lines are missing between
-   * them, the earlier part counts as dropped.
+   * them, the earlier part counts as dropped. The result can be long.
    */
   public LogLines join(LogLines other) {
     if (other.dropped() < dropped()) {
@@ -173,10 +210,62 @@ public final class LogLines {
     if (other.dropped() > written()) {
       return other;
     }
-    Builder all = new Builder().dropped(dropped());
-    lines().forEach(all::add);
-    other.lines().stream().skip(written() - other.dropped()).forEach(all::add);
-    return all.build();
+    if (other.written() <= written()) {
+      return this;
+    }
+    return concat(dropped(), this, offsetOf(dropped()), other, other.offsetOf(written()))
+        .last(LONG_BYTES_MAX);
+  }
+
+  /**
+   * Copies the lines of two logs from an offset on. It decodes none, because event loops call it.
+   */
+  private static LogLines concat(
+      long dropped, LogLines head, int headFrom, LogLines tail, int tailFrom) {
+    long written = Math.max(head.written(), tail.written());
+    if (written == 0) {
+      return NONE;
+    }
+    WireWriter out =
+        new WireWriter(LINE_OVERHEAD + head.size() - headFrom + tail.size() - tailFrom);
+    out.varint(Math.min(dropped, Integer.MAX_VALUE));
+    out.varint(written - dropped);
+    out.raw(head.encoded, headFrom, head.size() - headFrom);
+    out.raw(tail.encoded, tailFrom, tail.size() - tailFrom);
+    return new LogLines(out.toByteArray());
+  }
+
+  /** Returns the last lines whose stored form has at most some bytes. */
+  private LogLines last(int bytesMax) {
+    long first = dropped();
+    for (WireReader in = atFirstLine(); in.remaining() > bytesMax; first++) {
+      skipLine(in);
+    }
+    return after(first);
+  }
+
+  /** Returns where a line begins in the stored form. The first line of the attempt is 0. */
+  private int offsetOf(long line) {
+    WireReader in = atFirstLine();
+    for (long next = dropped(); next < line; next++) {
+      skipLine(in);
+    }
+    return encoded.length - in.remaining();
+  }
+
+  private WireReader atFirstLine() {
+    WireReader in = new WireReader(encoded);
+    if (!isEmpty()) {
+      var _ = in.varint();
+      var _ = in.varint();
+    }
+    return in;
+  }
+
+  private static void skipLine(WireReader in) {
+    var _ = in.varint();
+    var _ = in.varint();
+    in.skipBytes();
   }
 
   /** Returns the size of the stored form in bytes. */

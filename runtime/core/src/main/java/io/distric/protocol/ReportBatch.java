@@ -1,7 +1,10 @@
 package io.distric.protocol;
 
 import io.distric.command.Command;
+import io.distric.command.LogLines;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 
 /**
  * Reports of a worker to the leader of a partition.
@@ -25,5 +28,17 @@ public record ReportBatch(
   /** Returns a batch of the same worker with other reports. */
   public ReportBatch with(List<Command> others) {
     return new ReportBatch(partition, worker, session, List.copyOf(others), releaseReason);
+  }
+
+  /** Replaces the logs that are not empty, in their order. Returns this batch if it has none. */
+  public ReportBatch withLogs(Function<Command.EndAttempt, LogLines> replacement) {
+    List<Command> changed = null;
+    for (int i = 0; i < reports.size(); i++) {
+      if (reports.get(i) instanceof Command.EndAttempt ended && !ended.log().isEmpty()) {
+        changed = changed == null ? new ArrayList<>(reports) : changed;
+        changed.set(i, ended.withLog(replacement.apply(ended)));
+      }
+    }
+    return changed == null ? this : with(changed);
   }
 }

@@ -221,7 +221,7 @@ public final class DatabaseHistory implements HistoryStore, AutoCloseable {
           return false;
         }
         if (at.id().compareTo(before) < 0 && filter.matches(at.current())) {
-          recent.putIfAbsent(at.id(), at.current());
+          recent.putIfAbsent(at.id(), at.current().listed());
         }
       }
     }

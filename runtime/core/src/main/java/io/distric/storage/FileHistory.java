@@ -83,7 +83,7 @@ public final class FileHistory implements HistoryStore {
         continue;
       }
       if (filter.matches(latest.at().current())) {
-        page.add(latest.at().current());
+        page.add(latest.at().current().listed());
         cursors.add(cursor(reached));
       }
       if (!latest.at().next()) {
@@ -153,7 +153,7 @@ public final class FileHistory implements HistoryStore {
         }
         if (filter.matches(at.current())) {
           // A retried instance has several records. The last one comes first.
-          newest.putIfAbsent(at.id(), at.current());
+          newest.putIfAbsent(at.id(), at.current().listed());
         }
         if (newest.size() > limit) {
           newest.pollFirstEntry();

@@ -143,7 +143,7 @@ final class CommandTasksTest {
     // then
     String instance = node.instance(login.id()).encode();
     assertTrue(instance.contains("has exited with 1: using ***"), instance);
-    assertTrue(instance.contains("standard output"), instance);
+    assertTrue(instance.contains("\"level\":\"debug\""), instance);
     assertFalse(instance.contains("7731-abc"), instance);
   }
 

@@ -4,7 +4,7 @@ import java.lang.System.Logger.Level;
 
 /**
  * The log of an attempt, which {@code distric task show} displays. The lines reach the cluster
- * while the attempt runs. The last 16 KiB are kept, and the values of secrets are replaced.
+ * while the attempt runs. The last lines are kept, and the values of secrets are replaced.
  * Thread-safe.
  */
 @FunctionalInterface

@@ -8,4 +8,7 @@ public interface CommandAttempt {
 
   /** Returns the lines of standard error that the log has kept, without secrets. */
   String errors();
+
+  /** Lets the worker keep a long log, because commands print many lines at once. */
+  void extendLog();
 }

@@ -2,6 +2,7 @@ package io.distric.task.command;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.distric.command.LogLines;
 import io.distric.task.api.TaskLog;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -18,8 +19,8 @@ import java.util.function.ObjIntConsumer;
  */
 final class CommandStreams {
 
-  /** More than the log keeps of a line, so that it can mask a secret at the end of that part. */
-  private static final int LINE_BYTES_MAX = 16 << 10;
+  /** Standard output can be large data, which must leave room for standard error in the log. */
+  private static final int LOGGED_OUTPUT_BYTES_MAX = LogLines.LONG_BYTES_MAX * 3 / 4;
 
   private static final int BUFFER_BYTES = 8 << 10;
 
@@ -28,10 +29,10 @@ final class CommandStreams {
   private final CountDownLatch reading = new CountDownLatch(2);
   private final CountDownLatch ended = new CountDownLatch(2);
   private final ByteArrayOutputStream output = new ByteArrayOutputStream();
-  private final ByteArrayOutputStream line = new ByteArrayOutputStream();
+  private final LineSplitter outputLines = new LineSplitter(this::logOutput);
+  private final LineSplitter errorLines = new LineSplitter(this::logError);
   private long outputBytes;
-  private boolean inGap;
-  private boolean afterReturn;
+  private int loggedOutputBytes;
   private String lastLine = "";
 
   CommandStreams(TaskLog log, int outputBytesMax) {
@@ -41,7 +42,7 @@ final class CommandStreams {
 
   /** Starts to read, and then lets the command run. */
   void open(Process process, byte[] input) throws InterruptedException {
-    start("command output", () -> read(process.getInputStream(), this::addOutput, () -> {}));
+    start("command output", () -> read(process.getInputStream(), this::addOutput, this::endOutput));
     start("command log", () -> read(process.getErrorStream(), this::addErrors, this::endErrors));
     reading.await();
     start("command input", () -> write(process.getOutputStream(), input));
@@ -106,10 +107,9 @@ final class CommandStreams {
     outputBytes += bytes;
   }
 
-  /** Drops the lines at both ends of a gap in standard error: a part of a secret has no mask. */
+  /** Notes a gap in standard error. */
   synchronized void skipErrors() {
-    line.reset();
-    inGap = true;
+    errorLines.skip();
     log.warn("lines are missing here, because the command has written more than its host keeps");
   }
 
@@ -120,37 +120,41 @@ final class CommandStreams {
     }
     output.write(bytes, 0, Math.min(length, room));
     outputBytes += length;
+    outputLines.add(bytes, Math.min(length, room));
   }
 
-  /** Text after a CR replaces its line, so that a progress bar does not fill the log. */
-  synchronized void addErrors(byte[] bytes, int length) {
-    for (int i = 0; i < length; i++) {
-      byte next = bytes[i];
-      if (inGap) {
-        inGap = next != '\n' && next != '\r';
-      } else if (next == '\n') {
-        endLine();
-      } else if (next != '\r') {
-        if (afterReturn) {
-          line.reset();
-        }
-        if (line.size() < LINE_BYTES_MAX) {
-          line.write(next);
-        }
-      }
-      afterReturn = next == '\r';
+  synchronized void endOutput() {
+    // A line that the limit has cut can end with a part of a secret, which has no mask.
+    if (outputBytes <= outputBytesMax) {
+      outputLines.end();
     }
+  }
+
+  /** Returns whether the standard output is within its share of the log. */
+  synchronized boolean hasLoggedAllOutput() {
+    return loggedOutputBytes <= LOGGED_OUTPUT_BYTES_MAX;
+  }
+
+  synchronized void addErrors(byte[] bytes, int length) {
+    errorLines.add(bytes, length);
   }
 
   synchronized void endErrors() {
-    if (line.size() > 0) {
-      endLine();
+    errorLines.end();
+  }
+
+  private void logOutput(String text) {
+    if (hasLoggedAllOutput()) {
+      loggedOutputBytes += text.getBytes(UTF_8).length + LogLines.LINE_OVERHEAD;
+      log.debug(
+          hasLoggedAllOutput()
+              ? text
+              : "the log leaves out further standard output, because it has %d KiB of it"
+                  .formatted(LOGGED_OUTPUT_BYTES_MAX >> 10));
     }
   }
 
-  private void endLine() {
-    String text = line.toString(UTF_8);
-    line.reset();
+  private void logError(String text) {
     log.info(text);
     if (!text.isBlank()) {
       lastLine = text;

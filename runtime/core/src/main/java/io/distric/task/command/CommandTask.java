@@ -72,6 +72,9 @@ public final class CommandTask implements TaskPlugin {
 
   @Override
   public TaskOutcome execute(TaskContext context) throws InterruptedException {
+    if (context instanceof CommandAttempt attempt) {
+      attempt.extendLog();
+    }
     CommandStreams streams = new CommandStreams(context.log(), context.resultBytesMax());
     try {
       return outcome(runner.run(file, context, streams), streams, context);
@@ -112,6 +115,9 @@ public final class CommandTask implements TaskPlugin {
 
   /** An attempt that fails has no result, and many programs explain their errors here. */
   private static void logOutput(CommandStreams streams, TaskLog log) {
+    if (streams.hasLoggedAllOutput()) {
+      return;
+    }
     byte[] output = streams.output();
     String text = new String(output, UTF_8).stripTrailing();
     if (text.isEmpty() || streams.outputBytes() > output.length) {

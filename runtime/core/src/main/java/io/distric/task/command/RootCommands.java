@@ -195,7 +195,7 @@ public final class RootCommands implements CommandRunner {
       throws InterruptedException, IOException {
     try {
       for (long polls = 1; !record.hasEnded(); polls++) {
-        record.readLog(streams);
+        record.readNew(streams);
         Thread.sleep(POLL);
         if (polls % POLLS_PER_CHECK == 0) {
           request("check", attempt);

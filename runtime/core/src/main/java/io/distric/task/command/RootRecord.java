@@ -24,6 +24,7 @@ final class RootRecord {
   private final File folder;
   private final byte[] buffer = new byte[BUFFER_BYTES];
   private long logPosition;
+  private long outputPosition;
 
   RootRecord(Path folder) {
     this.folder = folder.toFile();
@@ -39,8 +40,23 @@ final class RootRecord {
     return number("exit");
   }
 
-  /** Passes on the new part of standard error. */
-  void readLog(CommandStreams streams) throws IOException {
+  /** Passes on the new parts of both outputs. */
+  void readNew(CommandStreams streams) throws IOException {
+    readLog(streams);
+    File file = new File(folder, "output");
+    if (file.length() <= outputPosition) {
+      return;
+    }
+    try (RandomAccessFile output = new RandomAccessFile(file, "r")) {
+      output.seek(outputPosition);
+      for (int length = output.read(buffer); length > 0; length = output.read(buffer)) {
+        outputPosition += length;
+        streams.addOutput(buffer, length);
+      }
+    }
+  }
+
+  private void readLog(CommandStreams streams) throws IOException {
     File file = new File(folder, "log");
     long end = file.length();
     if (end <= logPosition) {
@@ -65,12 +81,11 @@ final class RootRecord {
 
   /** Passes on the rest of both outputs. Returns whether root has recorded the standard output. */
   boolean readRest(CommandStreams streams) throws IOException {
-    readLog(streams);
+    readNew(streams);
     streams.endErrors();
-    byte[] output = read("output");
-    streams.addOutput(output, output.length);
     OptionalLong excess = number("excess");
     excess.ifPresent(streams::countOutput);
+    streams.endOutput();
     return excess.isPresent();
   }
 

@@ -17,6 +17,11 @@ public final class AttemptLog implements TaskLog {
   /** Null until the first line, because most attempts log nothing. */
   private LogLines.@Nullable Builder lines;
 
+  private boolean extended;
+
+  /** Number of lines with the level {@code debug}, which a command uses for standard output. */
+  private long debugLines;
+
   private volatile Runnable onFirstLine = () -> {};
 
   /** Creates an empty log. */
@@ -32,12 +37,18 @@ public final class AttemptLog implements TaskLog {
     mask = secrets;
   }
 
+  /** Lets the log become long. */
+  synchronized void extend() {
+    extended = true;
+  }
+
   @Override
   public void write(Level level, String text) {
     Objects.requireNonNull(level, "the level of a log line must not be null");
     String masked = mask.inLines(String.valueOf(text));
     synchronized (this) {
       builder().add(InstantSource.system().millis(), level, masked);
+      debugLines += level == Level.DEBUG ? 1 : 0;
     }
   }
 
@@ -46,9 +57,13 @@ public final class AttemptLog implements TaskLog {
     return lines == null ? LogLines.NONE : lines.build();
   }
 
-  /** Returns the lines of the level {@code info} as one text. */
-  String text() {
-    LogLines kept = lines();
+  /** Returns the last lines of the level {@code info} as one text, as a short log has them. */
+  synchronized String text() {
+    LogLines.Builder last = new LogLines.Builder();
+    lines().lines().stream()
+        .filter(line -> line.level() != Level.DEBUG)
+        .forEach(line -> last.add(line.time(), line.level(), line.text()));
+    LogLines kept = last.dropped(written() - debugLines - last.written()).build();
     String gap = kept.dropped() == 0 ? "" : "[" + kept.dropped() + " earlier lines are left out]\n";
     return kept.lines().stream()
         .filter(line -> line.level() == Level.INFO)
@@ -72,6 +87,6 @@ public final class AttemptLog implements TaskLog {
       lines = new LogLines.Builder();
       onFirstLine.run();
     }
-    return lines;
+    return extended ? lines.extended() : lines;
   }
 }

@@ -322,6 +322,13 @@ public final class TaskRunner {
     }
 
     @Override
+    public void extendLog() {
+      if (log instanceof AttemptLog kept) {
+        kept.extend();
+      }
+    }
+
+    @Override
     public String errors() {
       return log instanceof AttemptLog kept ? kept.text() : "";
     }

@@ -95,16 +95,32 @@ public final class LateLogs implements StatePart<LateLogs.Change> {
     LogLines known = logs.get(late.key);
     if (known == null) {
       byAge.add(late.key);
-    } else if (known.written() < late.log.written()) {
-      bytes -= bytes(known);
-    } else {
-      return;
     }
-    logs.put(late.key, late.log);
-    bytes += bytes(late.log);
+    LogLines updated = known == null ? late.log : known.updatedBy(late.log);
+    put(late.key, updated);
+    if (updated.isLong()) {
+      shortenOldest();
+    }
     while (bytes > BYTES_MAX) {
       bytes -= bytes(Objects.requireNonNull(logs.remove(byAge.remove())));
     }
+  }
+
+  /** Long logs get half of the memory, so that a few of them do not displace all others. */
+  private void shortenOldest() {
+    long longBytes = 0;
+    for (Key key : byAge.reversed()) {
+      LogLines log = Objects.requireNonNull(logs.get(key));
+      longBytes += log.isLong() ? log.size() : 0;
+      if (log.isLong() && longBytes > BYTES_MAX / 2) {
+        put(key, log.shortened());
+      }
+    }
+  }
+
+  private void put(Key key, LogLines log) {
+    LogLines old = logs.put(key, log);
+    bytes += bytes(log) - (old == null ? 0 : bytes(old));
   }
 
   private static int bytes(LogLines log) {

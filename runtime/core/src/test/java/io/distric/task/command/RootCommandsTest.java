@@ -139,6 +139,25 @@ final class RootCommandsTest {
   }
 
   @Test
+  void shouldLogStandardOutputWhileTheCommandRuns() throws IOException {
+    // given
+    Path folder = record(Map.of("output", "one\ntw"));
+    List<String> lines = new ArrayList<>();
+    CommandStreams streams = new CommandStreams((_, text) -> lines.add(text), 10);
+    RootRecord record = new RootRecord(folder);
+
+    // when
+    record.readNew(streams);
+
+    // then
+    assertEquals(List.of("one"), lines);
+    Files.writeString(folder.resolve("output"), "one\ntwo");
+    var _ = record.readRest(streams);
+    assertEquals(List.of("one", "two"), lines);
+    assertEquals(7, streams.output().length);
+  }
+
+  @Test
   void shouldReportOnlyTheExitOfACommandWhoseSecretIsGone() throws IOException {
     // given
     Path folder = record(Map.of("exit", "0", "output", "Xy-77", "log", "Xy-77", "excess", "0"));

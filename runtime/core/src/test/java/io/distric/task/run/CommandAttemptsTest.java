@@ -15,6 +15,7 @@ import io.distric.protocol.SecretText;
 import io.distric.protocol.TaskReferences;
 import io.distric.task.PlainJson;
 import io.distric.task.TestAssignments;
+import io.distric.task.api.TaskLog;
 import io.distric.task.command.Scripts;
 import io.distric.tracing.Tracing;
 import java.io.IOException;
@@ -170,7 +171,20 @@ final class CommandAttemptsTest {
     assertEquals(List.of("exit_3", "effect_unknown"), List.of(failed.code(), failed.exactCode()));
     assertEquals("host.run has exited with 3: no space", failed.message());
     assertTrue(failed.retryable());
-    assertEquals(List.of("2%", "", "no space", "standard output:\nhalf"), lines());
+    assertEquals(List.of("2%", "", "no space"), lines());
+    assertEquals(List.of("half"), lines(true));
+  }
+
+  @Test
+  void shouldKeepStandardErrorAndTheEndOfALargeOutputInTheLog() throws IOException {
+    // when
+    var _ = failure(run("seq 3000 >&2; seq 100000; exit 1", Map.of()));
+
+    // then
+    assertEquals(0, log.lines().dropped());
+    assertEquals("3000", lines().get(2999));
+    assertTrue(lines(true).getLast().startsWith("the log leaves out further standard output"));
+    assertTrue(lines().getLast().endsWith("99999\n100000"));
   }
 
   @Test
@@ -204,7 +218,10 @@ final class CommandAttemptsTest {
     // given
     Path secrets = Files.createDirectory(dir.resolve("secrets"));
     Files.writeString(secrets.resolve("login"), "{\nann\r\n  pin=4711\n}\nz9");
-    Scripts.write(dir, "host.run", "#!/bin/sh\necho \"is $DISTRIC_INPUT_TEXT now\" >&2; exit 1");
+    Scripts.write(
+        dir,
+        "host.run",
+        "#!/bin/sh\necho \"is $DISTRIC_INPUT_TEXT now\" | tee /dev/stderr; exit 1");
     Assignment plain = TestAssignments.of("host.run", "{\"text\": \"***\"}");
     SecretText text = new SecretText("/text", List.of(new SecretText.Part("login", true)));
 
@@ -218,6 +235,7 @@ final class CommandAttemptsTest {
 
     // then
     assertEquals(List.of("is {", "***", "  ***", "}", "*** now"), lines());
+    assertEquals(lines(), lines(true));
     assertEquals("host.run has exited with 1: *** now", failure(report).message());
   }
 
@@ -385,7 +403,14 @@ final class CommandAttemptsTest {
   }
 
   private List<String> lines() {
-    return log.lines().lines().stream().map(LogLines.Line::text).toList();
+    return lines(false);
+  }
+
+  private List<String> lines(boolean ofOutput) {
+    return log.lines().lines().stream()
+        .filter(line -> ofOutput == (line.level() == TaskLog.Level.DEBUG))
+        .map(LogLines.Line::text)
+        .toList();
   }
 
   private static Map<String, Object> result(Command report) throws IOException {

@@ -153,6 +153,60 @@ final class AttemptLogsTest {
     assertTrue(open().find("a", 10).isEmpty());
   }
 
+  @Test
+  void shouldShortenTheOldestLongLogs() {
+    // given
+    Assignment attempt = start(RETRIES);
+
+    // when
+    for (int i = 0; i < 3; i++) {
+      attempt = only(rig.apply(failure(attempt, longLog(100))));
+    }
+    rig.engine = rig.restored();
+
+    // then
+    assertEquals(longLog(100).after(96), open().find("a", 1));
+    assertEquals(longLog(100), open().find("a", 2));
+    assertEquals(longLog(100), open().find("a", 3));
+  }
+
+  @Test
+  void shouldAppendALateShortReportToALongLog() {
+    // given
+    Assignment first = start(RETRIES);
+    rig.apply(new Command.KeepLog(first.task(), 1, longLog(100)));
+
+    // when
+    rig.apply(failure(first, longLog(101).shortened()));
+
+    // then
+    assertEquals(longLog(101), open().find("a", 1));
+  }
+
+  @Test
+  void shouldKeepTheEndsOfManyLongLateLogs() {
+    // given
+    Assignment first = start(RETRIES);
+    LateLogs late = new LateLogs();
+
+    // when
+    for (int attempt = 1; attempt <= 30; attempt++) {
+      late.apply(new LateLogs.Late(new LateLogs.Key(first.task(), attempt), longLog(100)));
+    }
+
+    // then
+    InstanceRecord shown = late.addTo(rig.engine.find(instance).orElseThrow());
+    assertEquals(longLog(100).after(96), AttemptLogs.of(shown).find("a", 1));
+  }
+
+  private static LogLines longLog(int count) {
+    LogLines.Builder lines = new LogLines.Builder().extended();
+    for (int i = 0; i < count; i++) {
+      lines.add(i, TaskLog.Level.INFO, "x".repeat(4000));
+    }
+    return lines.build();
+  }
+
   private Assignment start(String source) {
     ReadResult read = new SourceReader().read(new SourceText("a.distric", source));
     assertEquals(List.of(), read.diagnostics());

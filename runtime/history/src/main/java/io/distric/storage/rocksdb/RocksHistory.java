@@ -228,7 +228,7 @@ final class RocksHistory implements HistoryBackend {
           break;
         }
         if (filter.matches(instance)) {
-          found.add(instance);
+          found.add(instance.listed());
         }
         if (++scanned == scanMax) {
           // Instances with lower ids were not searched.

@@ -4,7 +4,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 
 /**
- * The log of one attempt. The cluster keeps its last lines with the attempt, at most 16 KiB, and
+ * The log of one attempt. The cluster keeps its last lines with the attempt, up to 512 KiB, and
  * {@code distric task show} prints them. A line is cut after 4 KiB. The values of the task's
  * secrets are masked. Any thread can write lines while the attempt runs.
  */

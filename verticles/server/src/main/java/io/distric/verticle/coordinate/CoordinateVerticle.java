@@ -350,6 +350,7 @@ public final class CoordinateVerticle extends VerticleBase {
       case OperatorCommands batch -> leader.add(new Work.Operations(batch, message));
       case ReportBatch batch ->
           ScopedReports.limit(withinLevel(batch), machine::sessionOf, context)
+              .map(limited -> liveLogs.addTo(limited, machine.gauges().level()))
               .map(limited -> leader.resultMemory().limit(limited, leader.openBytes()))
               .onSuccess(limited -> leader.add(new Work.Reports(limited, message, batch)))
               .onFailure(failure -> message.fail(RELAY_FAILED, failure.getMessage()));

@@ -7,6 +7,7 @@ import io.distric.protocol.Assignment;
 import io.distric.protocol.AttemptId;
 import io.distric.protocol.HostSession;
 import io.distric.protocol.LiveLogBatch;
+import io.distric.protocol.ReportBatch;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -20,11 +21,14 @@ import java.util.UUID;
  */
 final class LiveLogs {
 
-  /** Maximum size of the lines of a partition. Beyond it, new lines are only counted. */
+  /**
+   * Maximum size of the lines of a partition. Beyond it, new lines are only counted. Long logs are
+   * shortened from half of it on.
+   */
   static final int BYTES_MAX = 16 << 20;
 
   private final Map<UUID, Running> byTask = new HashMap<>();
-  private final List<Command> unreported = new ArrayList<>();
+  private final List<Command.KeepLog> unreported = new ArrayList<>();
   private long bytes;
 
   private record Running(int attempt, String session, LogLines log) {}
@@ -58,7 +62,8 @@ final class LiveLogs {
     }
     LogLines joined = known.log.join(lines);
     bytes -= known.log.size();
-    LogLines kept = bytes + joined.size() > BYTES_MAX ? joined.withoutLines() : joined;
+    LogLines wanted = bytes + joined.size() > BYTES_MAX / 2 ? joined.shortened() : joined;
+    LogLines kept = bytes + wanted.size() > BYTES_MAX ? wanted.withoutLines() : wanted;
     bytes += kept.size();
     byTask.put(id.task(), new Running(known.attempt, session, kept));
     return true;
@@ -68,6 +73,15 @@ final class LiveLogs {
   LogLines find(AttemptId id) {
     Running known = byTask.get(id.task());
     return known == null || known.attempt != id.attempt() ? LogLines.NONE : known.log;
+  }
+
+  /** Returns reports with the earlier lines of their attempts, as far as an engine level allows. */
+  ReportBatch addTo(ReportBatch batch, int level) {
+    return batch.withLogs(
+        report ->
+            EngineFeature.LONG_LOGS.isIn(level)
+                ? report.log().join(find(new AttemptId(report.task(), report.attempt())))
+                : report.log().shortened());
   }
 
   /** Forgets the attempts that the reports in an applied entry have ended. */
@@ -124,9 +138,15 @@ final class LiveLogs {
    */
   List<Command> takeUnreported(int level) {
     List<Command> taken =
-        EngineFeature.KEPT_LIVE_LOGS.isIn(level) ? List.copyOf(unreported) : List.of();
+        !unreported.isEmpty() && EngineFeature.KEPT_LIVE_LOGS.isIn(level)
+            ? unreported.stream().map(keep -> withinLevel(keep, level)).toList()
+            : List.of();
     unreported.clear();
     return taken;
+  }
+
+  private static Command withinLevel(Command.KeepLog keep, int level) {
+    return EngineFeature.LONG_LOGS.isIn(level) ? keep : keep.withLog(keep.log().shortened());
   }
 
   /** Forgets all attempts. Workers send their lines again to a new leader. */

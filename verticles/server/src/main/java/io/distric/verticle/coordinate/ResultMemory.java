@@ -1,6 +1,7 @@
 package io.distric.verticle.coordinate;
 
 import io.distric.command.Command;
+import io.distric.command.LogLines;
 import io.distric.protocol.ReportBatch;
 import java.util.List;
 
@@ -8,7 +9,8 @@ import java.util.List;
  * Limits the memory that results of open workflow instances take. At the limit {@code
  * coordinate.openBytesMax} new messages are refused. Open instances continue up to 1.5 times the
  * limit. Above it, tasks with long results fail, so that their instances end and free memory. Log
- * lines are dropped from half of the limit on, so that they never cause refusals. Immutable.
+ * lines are dropped from half of the limit on, so that they never cause refusals. Long logs are
+ * shortened from a quarter on. Immutable.
  */
 final class ResultMemory {
 
@@ -39,7 +41,13 @@ final class ResultMemory {
    */
   ReportBatch limit(ReportBatch batch, long openBytes) {
     if (openBytes < logBytesMax) {
-      return batch;
+      long[] taken = {openBytes};
+      return batch.withLogs(
+          report -> {
+            LogLines log = fitting(report.log(), taken[0]);
+            taken[0] += log.size();
+            return log;
+          });
     }
     List<Command> reports =
         batch.reports().stream()
@@ -52,7 +60,13 @@ final class ResultMemory {
 
   /** Drops the lines of a command of the leader if memory is short. */
   Command limit(Command keepLog, long openBytes) {
-    return openBytes < logBytesMax ? keepLog : withoutLines(keepLog);
+    return openBytes < logBytesMax && keepLog instanceof Command.KeepLog keep
+        ? keep.withLog(fitting(keep.log(), openBytes))
+        : withoutLines(keepLog);
+  }
+
+  private LogLines fitting(LogLines log, long openBytes) {
+    return openBytes + log.size() > logBytesMax / 2 ? log.shortened() : log;
   }
 
   /** Returns whether instances have memory for further signals, which they may have to buffer. */

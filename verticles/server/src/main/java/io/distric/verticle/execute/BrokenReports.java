@@ -93,10 +93,10 @@ final class BrokenReports {
     return needsStream() || parts.stream().anyMatch(part -> part.partition() == partition);
   }
 
-  /** Takes over a batch whose stream broke. */
+  /** Takes over a batch whose stream broke. A long log must not make its task fail. */
   void add(ReportBatch batch) {
     unavailable.remove(batch.partition());
-    halves(batch).forEach(this::enqueue);
+    halves(batch.withLogs(report -> report.log().shortened())).forEach(this::enqueue);
   }
 
   private void enqueue(ReportBatch part) {

@@ -117,12 +117,14 @@ final class LiveLogSender {
 
   private Map<Integer, Map<AttemptId, LogLines>> takeNewLines() {
     Map<Integer, Map<AttemptId, LogLines>> byPartition = new LinkedHashMap<>();
-    int bytesMax = breaksAreFrequent() ? BYTES_MAX_AFTER_BREAKS : BYTES_MAX;
+    boolean unstable = breaksAreFrequent();
+    int bytesMax = unstable ? BYTES_MAX_AFTER_BREAKS : BYTES_MAX;
     int bytes = 0;
     for (Attempt attempt : List.copyOf(sent.keySet())) {
       long before = sent.getOrDefault(attempt, 0L);
       if (bytes < bytesMax && attempt.log().written() > before) {
-        LogLines lines = attempt.log().lines().after(before);
+        LogLines unsent = attempt.log().lines().after(before);
+        LogLines lines = unstable ? unsent.shortened() : unsent;
         bytes += lines.size();
         sent.putLast(attempt, lines.written());
         byPartition

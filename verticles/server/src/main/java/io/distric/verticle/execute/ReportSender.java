@@ -101,16 +101,23 @@ final class ReportSender {
         && !unstoredEnds.add(new AttemptId(end.task(), end.attempt()))) {
       return;
     }
-    if (report instanceof Command.CompleteTask(var task, var attempt, var result, _)
-        && result.length > SHORT_RESULT_BYTES
-        && longResults.putIfAbsent(new AttemptId(task, attempt), result.length) == null) {
-      longResultBytes += result.length;
+    if (report instanceof Command.EndAttempt end) {
+      countIfLong(end);
     }
     waiting.computeIfAbsent(partition, p -> new ArrayList<>()).add(report);
     unacknowledged++;
     if (!sendScheduled) {
       sendScheduled = true;
       vertx.runOnContext(event -> sendWaiting());
+    }
+  }
+
+  private void countIfLong(Command.EndAttempt report) {
+    int result = report instanceof Command.CompleteTask done ? done.result().length : 0;
+    int bytes = result + (report.log().isLong() ? report.log().size() : 0);
+    if (bytes > SHORT_RESULT_BYTES
+        && longResults.putIfAbsent(new AttemptId(report.task(), report.attempt()), bytes) == null) {
+      longResultBytes += bytes;
     }
   }
 

@@ -10,6 +10,7 @@ import io.distric.command.LogLines;
 import io.distric.protocol.Assignment;
 import io.distric.protocol.AttemptId;
 import io.distric.protocol.LiveLogBatch;
+import io.distric.protocol.ReportBatch;
 import io.distric.protocol.TaskReferences;
 import io.distric.task.api.TaskLog;
 import java.util.List;
@@ -108,12 +109,60 @@ final class LiveLogsTest {
     assertEquals(large, logs.find(id));
   }
 
+  @Test
+  void shouldAddTheEarlierLinesToAReportFromLevel10On() {
+    // given
+    IntStream.range(0, 30).forEach(n -> send(id, lines(100 * n, 100 * n + 100)));
+
+    // when
+    ReportBatch current = logs.addTo(report(lines(2900, 3100)), LEVEL);
+    ReportBatch old = logs.addTo(report(lines(0, 3100)), 9);
+    logs.cancelled(id.task());
+
+    // then: 655 lines of 25 bytes are 16 KiB
+    assertEquals(report(lines(0, 3100)), current);
+    assertEquals(report(lines(3100 - 655, 3100)), old);
+    assertEquals(
+        List.of(new Command.KeepLog(id.task(), 1, lines(3000 - 655, 3000))),
+        logs.takeUnreported(9));
+  }
+
+  @Test
+  void shouldKeepTheEndOfAnEndlessLog() {
+    // when
+    IntStream.range(0, 100).forEach(n -> send(id, lines(500 * n, 500 * n + 500)));
+
+    // then
+    LogLines kept = logs.find(id);
+    assertEquals(LogLines.LONG_BYTES_MAX, kept.size(), 32);
+    assertEquals("line " + kept.dropped(), kept.lines().getFirst().text());
+    assertEquals(lines(49_990, 50_000), kept.after(49_990));
+  }
+
+  @Test
+  void shouldShortenLongLogsBeforeItsMemoryIsFull() {
+    // given
+    LogLines large = lines(0, 15_000);
+    IntStream.range(0, 100).forEach(n -> send(start(2 + n, 1), large));
+
+    // when
+    send(id, large);
+
+    // then
+    assertEquals(large.shortened(), logs.find(id));
+  }
+
+  private ReportBatch report(LogLines log) {
+    Command failed = new Command.FailTask(id.task(), 1, "busy", "no", true).withLog(log);
+    return new ReportBatch(0, "w", "w/1", List.of(failed), "");
+  }
+
   private boolean send(AttemptId attempt, LogLines lines) {
     return logs.add(new LiveLogBatch(0, "w/1", Map.of(attempt, lines)));
   }
 
   private static LogLines lines(int from, int to) {
-    LogLines.Builder lines = new LogLines.Builder().dropped(from);
+    LogLines.Builder lines = new LogLines.Builder().extended().dropped(from);
     IntStream.range(from, to).forEach(n -> lines.add(n, TaskLog.Level.INFO, "line " + n));
     return lines.build();
   }

@@ -41,6 +41,23 @@ final class ResultMemoryTest {
   }
 
   @Test
+  void shouldShortenTheLongLogsBeyondAQuarterOfTheLimit() {
+    // given
+    LogLines.Builder lines = new LogLines.Builder().extended();
+    for (int i = 0; i < 200; i++) {
+      lines.add(i, TaskLog.Level.INFO, "x".repeat(1000));
+    }
+    Command.KeepLog logged = new Command.KeepLog(new UUID(1, 1), 1, lines.build());
+
+    // when
+    ReportBatch limited =
+        new ResultMemory(1 << 20, 1 << 20).limit(batch.with(List.of(logged, logged)), 0);
+
+    // then
+    assertEquals(List.of(logged, logged.withLog(logged.log().after(184))), limited.reports());
+  }
+
+  @Test
   void shouldFailTasksWithLongResultsAboveTheLimit() {
     // when
     List<Command> reports = memory.limit(batch, 1500).reports();

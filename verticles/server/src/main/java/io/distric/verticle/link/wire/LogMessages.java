@@ -68,7 +68,7 @@ public final class LogMessages {
   /** Decodes a log. If it is above the limits, cuts lines and drops the first ones. */
   static LogLines decode(Log log) {
     LogLines.Builder lines =
-        new LogLines.Builder().dropped(Integer.toUnsignedLong(log.getDropped()));
+        new LogLines.Builder().extended().dropped(Integer.toUnsignedLong(log.getDropped()));
     for (LogLine line : log.getLinesList()) {
       lines.add(line.getTimeMillis(), decode(line.getLevel()), line.getText());
     }

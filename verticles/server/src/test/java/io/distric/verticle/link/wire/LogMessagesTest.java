@@ -17,7 +17,7 @@ final class LogMessagesTest {
   void shouldKeepTheLastLinesAndCountTheOthers() {
     // given
     Log.Builder sent = Log.newBuilder().setDropped(5);
-    for (int i = 0; i < 1000; i++) {
+    for (int i = 0; i < 16_384 + 488; i++) {
       sent.addLines(LogLine.newBuilder().setText("%016d".formatted(i)));
     }
 
@@ -25,9 +25,9 @@ final class LogMessagesTest {
     LogLines log = LogMessages.decode(sent.build());
 
     // then
-    assertEquals(512, log.lines().size());
+    assertEquals(16_384, log.lines().size());
     assertEquals(5 + 488, log.dropped());
-    assertEquals("%016d".formatted(999), log.lines().getLast().text());
+    assertEquals("%016d".formatted(16_384 + 487), log.lines().getLast().text());
     assertEquals(log, LogMessages.decode(LogMessages.encode(log)));
   }
 
