@@ -118,6 +118,10 @@ test('shows the log lines of each attempt', async (t) => {
   await see(page.locator('.panel-section > .log'), 'info the bank has accepted the payment');
   await see(page.locator('.attempt .log'), 'warn the bank answers <b>busy</b>');
   await picture(page, 'log');
+  await button(page.locator('.attempt'), 'Open the log (1 line)').click();
+  await see(page.locator('.log-rows'), 'the bank answers <b>busy</b>');
+  await page.getByLabel('Attempt').selectOption('Last attempt (2)');
+  await see(page.locator('.log-rows'), 'the bank has accepted the payment');
 });
 
 test('leads from a worker to its running task, and shows new log lines', async (t) => {
@@ -127,9 +131,10 @@ test('leads from a worker to its running task, and shows new log lines', async (
 
   await page.getByRole('table', { name: 'Running tasks' }).getByRole('link', { name: 'talk' }).click();
 
-  await see(page.locator('.panel-section > .log'), 'info round 1');
-  const shown = await page.locator('.panel-section > .log li').count();
-  await see(page.locator('.panel-section > .log'), `info round ${shown + 1}`);
+  const lastLine = page.locator('.panel-section > .log li').last();
+  const lastRound = async () => Number(/round (\d+)/.exec(await lastLine.innerText())[1]);
+  const shown = await lastRound();
+  await until('a new line is shown', async () => (await lastRound()) > shown);
 });
 
 test('folds a loop, and is usable by keyboard', async (t) => {

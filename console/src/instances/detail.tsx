@@ -1,5 +1,9 @@
 // The page of one instance.
-import { useEffect, useMemo } from 'preact/hooks';
+import { useEffect, useMemo, useRef } from 'preact/hooks';
+import { LogView } from '../logs/view.tsx';
+import { FailuresNote, IncompleteNote, isLoop, LoopsView } from '../loops/elements.tsx';
+import { RunTree, valueOf } from '../loops/runs.ts';
+import { Timeline } from '../loops/timeline.tsx';
 import { api } from '../shell/api.ts';
 import { useReloadOnEvents } from '../shell/events.ts';
 import { useLoad } from '../shell/load.ts';
@@ -23,7 +27,6 @@ import {
   isOpen,
   isOutdated,
   isPart,
-  loadNested,
   millisOf,
   mostTelling,
   reasonOfWait,
@@ -32,10 +35,10 @@ import {
   type Instance,
   type Step,
 } from './model.ts';
+import { loadNested, stageOf, type Nested } from './nested.ts';
 import { Failure, StepPanel } from './step-panel.tsx';
-import { StepTable, Timeline } from './step-tables.tsx';
+import { StepTable } from './step-tables.tsx';
 
-const VIEWS = { graph: 'Graph', timeline: 'Timeline', table: 'Table', effects: 'Effects', data: 'Input and output' };
 const EVENT_PAUSE_MILLIS = 300;
 /** Reasons of waits and the states of child workflows change without an event of this instance. */
 const POLL_MILLIS = 3000;
@@ -51,18 +54,20 @@ async function loadInstance(id: string) {
 export function InstancePage({ id }: { id: string }) {
   const load = useLoad(() => loadInstance(id), [id]);
   const instance = load.data?.instance;
-  const nested = useLoad(async () => instance && loadNested(instance), [id]);
+  const known = useRef<Nested | undefined>(undefined);
+  const nested = useLoad(async () => instance && (known.current = await loadNested(instance, known.current)), [id]);
+  const tree = useMemo(() => new RunTree(nested.data), [nested.data]);
   const open = instance !== undefined && isOpen(instance);
   useReloadOnEvents({ workflow_instance_id: id }, load.reload, EVENT_PAUSE_MILLIS);
-  useEffect(nested.reload, [instance?.tasks.map((task) => task.status).join()]);
+  useEffect(nested.reload, [instance && stageOf(instance), instance?.status]);
   useEffect(() => {
     if (!open) return;
     const timer = setInterval(() => document.hidden || [load, nested].forEach((it) => it.reload()), POLL_MILLIS);
     return () => clearInterval(timer);
   }, [open, load.reload]);
   const steps = useMemo(
-    () => (load.data ? stepsOf(load.data.instance, load.data.graph, nested.data) : []),
-    [load.data, nested.data],
+    () => (load.data ? stepsOf(load.data.instance, load.data.graph, tree) : []),
+    [load.data, tree],
   );
   return (
     <Page
@@ -84,7 +89,9 @@ export function InstancePage({ id }: { id: string }) {
                 The node does not have this version of the workflow, so the graph shows no order.
               </p>
             )}
-            <Views instance={instance} steps={steps} onChange={load.reload} />
+            {!nested.data && !nested.error && steps.some(isLoop) && <p class="muted">Loading the loops…</p>}
+            {!tree.complete && <IncompleteNote />}
+            <Views instance={instance} steps={steps} tree={tree} onChange={load.reload} />
           </>
         )}
       </Loaded>
@@ -121,6 +128,7 @@ function Summary({ instance }: { instance: Instance }) {
         ) : (
           instance.workflow_version
         ),
+        Value: isPart(instance) && valueOf(instance.input),
         Labels: instance.labels && <Labels of={instance.labels} />,
         'Paused by': instance.paused?.who && <Who of={instance.paused.who} />,
         Parent: parent && <a href={href(['instances', parent])}>Open the parent</a>,
@@ -195,47 +203,69 @@ function Reason({ instance, steps }: { instance: Instance; steps: readonly Step[
   );
 }
 
-function Views(props: { instance: Instance; steps: readonly Step[]; onChange: () => void }) {
-  const { instance, onChange } = props;
-  const { steps, error } = useBlocks(props.steps);
-  const view = (Object.keys(VIEWS) as (keyof typeof VIEWS)[]).find((it) => it === parameter('view')) ?? 'graph';
-  const named = withInnerSteps(steps).find((step) => step.id === parameter('step'));
-  const selected = named ?? mostTelling(steps) ?? steps[0];
-  const shown = { steps, selected, onSelect: (step: Step) => setParameters({ step: step.id }) };
+function Data({ instance }: { instance: Instance }) {
   return (
-    <Tabs label="View" options={VIEWS} value={view} onChange={(chosen) => setParameters({ view: chosen })}>
-      <Problem error={error} />
-      {view === 'effects' && <StandingEffects instance={instance} />}
-      {view === 'data' && dataHidden.value && <Hidden />}
-      {view === 'data' && !dataHidden.value && (
-        <div class="columns instance-data">
-          <Card title="Input">
-            <Json label="Input" value={instance.input} />
-          </Card>
-          {(instance.state ?? instance.state_error) && (
-            <Card title="State">
-              {instance.state ? <Json label="State" value={instance.state} /> : <p>{instance.state_error}</p>}
-            </Card>
-          )}
-          <Card title="Output">
-            {instance.output == null ? (
-              <p class="muted">There is no output.</p>
-            ) : (
-              <Json label="Output" value={instance.output} />
+    <div class="columns instance-data">
+      <Card title="Input">
+        <Json label="Input" value={instance.input} />
+      </Card>
+      {(instance.state ?? instance.state_error) && (
+        <Card title="State">
+          {instance.state ? <Json label="State" value={instance.state} /> : <p>{instance.state_error}</p>}
+        </Card>
+      )}
+      <Card title="Output">
+        {instance.output == null ? (
+          <p class="muted">There is no output.</p>
+        ) : (
+          <Json label="Output" value={instance.output} />
+        )}
+      </Card>
+    </div>
+  );
+}
+
+function Views(props: { instance: Instance; steps: readonly Step[]; tree: RunTree; onChange: () => void }) {
+  const { instance, tree, onChange } = props;
+  const { steps, error } = useBlocks(props.steps, tree);
+  const all = withInnerSteps(steps);
+  const loops = all.filter(isLoop);
+  const attempted = all.filter((step) => step.task?.attempt);
+  const views = {
+    graph: 'Graph',
+    timeline: 'Timeline',
+    table: 'Table',
+    ...(loops.length > 0 && { loops: 'Loops' }),
+    ...(attempted.length > 0 && { log: 'Log' }),
+    effects: 'Effects',
+    data: 'Input and output',
+  };
+  const view = (Object.keys(views) as (keyof typeof views)[]).find((it) => it === parameter('view')) ?? 'graph';
+  const named = all.find((step) => step.id === parameter('step'));
+  const selected = named ?? mostTelling(steps) ?? steps[0];
+  const shown = { steps, selected, onSelect: (step: Step) => setParameters({ step: step.id, attempt: '' }) };
+  return (
+    <>
+      {loops.map((step) => (
+        <FailuresNote key={step.id} step={step} />
+      ))}
+      <Tabs label="View" options={views} value={view} onChange={(chosen) => setParameters({ view: chosen })}>
+        <Problem error={error} />
+        {view === 'loops' && <LoopsView loops={loops} selected={named} />}
+        {view === 'log' && (dataHidden.value ? <Hidden /> : <LogView steps={attempted} selected={named} />)}
+        {view === 'effects' && <StandingEffects instance={instance} />}
+        {view === 'data' && (dataHidden.value ? <Hidden /> : <Data instance={instance} />)}
+        {['graph', 'timeline', 'table'].includes(view) && (
+          <div class="split">
+            {view === 'graph' && <Graph {...shown} />}
+            {view === 'timeline' && <Timeline instance={instance} tree={tree} {...shown} />}
+            {view === 'table' && <StepTable {...shown} />}
+            {selected && (
+              <StepPanel key={selected.id} instance={selected.block ?? instance} step={selected} onChange={onChange} />
             )}
-          </Card>
-        </div>
-      )}
-      {view !== 'effects' && view !== 'data' && (
-        <div class="split">
-          {view === 'graph' && <Graph {...shown} />}
-          {view === 'timeline' && <Timeline instance={instance} {...shown} />}
-          {view === 'table' && <StepTable {...shown} />}
-          {selected && (
-            <StepPanel key={selected.id} instance={selected.block ?? instance} step={selected} onChange={onChange} />
-          )}
-        </div>
-      )}
-    </Tabs>
+          </div>
+        )}
+      </Tabs>
+    </>
   );
 }

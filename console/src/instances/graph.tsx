@@ -5,7 +5,7 @@ import { Icon, type IconName } from '../ui/icon.tsx';
 import { lookOf } from '../ui/status.tsx';
 import './instances.css';
 import { layOut, NODE_HEIGHT, type Layout, type Slot } from './layout.ts';
-import { runsNested, withInnerSteps, type Step } from './steps.ts';
+import { hidesFailure, runsNested, withInnerSteps, type Step } from './steps.ts';
 
 export interface StepsProps {
   steps: readonly Step[];
@@ -157,7 +157,8 @@ interface NodeProps {
 }
 
 function Node({ step, slot, chosen, onSelect }: NodeProps) {
-  const [tone, icon] = step.task ? lookOf(step.status) : (['neutral', ICONS.get(step.type) ?? 'play'] as const);
+  const look = lookOf(hidesFailure(step) ? 'failing' : step.status);
+  const [tone, icon] = step.task ? look : (['neutral', ICONS.get(step.type) ?? 'play'] as const);
   const attempts = (step.task?.attempt ?? 0) > 1 ? `${step.task?.attempt}×` : '';
   const details = [step.type === 'while' ? 'during the wait' : step.type, step.progress || attempts].filter(Boolean).join(' · ');
   const folded = runsNested(step.type) ? 'nesting' : '';

@@ -1,15 +1,15 @@
 // Everything about one step: its error or wait, input, result, attempts, log lines and nested instances.
 import type { ComponentChildren } from 'preact';
+import { LogTail, useLiveLog } from '../logs/lines.tsx';
+import { NestedList } from '../loops/elements.tsx';
 import { api, ApiError, type Schema } from '../shell/api.ts';
 import { useLoad } from '../shell/load.ts';
-import { href } from '../shell/router.ts';
 import { dataHidden } from '../shell/session.ts';
 import { Hidden, Loaded } from '../ui/feedback.tsx';
-import { formatCount, formatDuration, formatTime, formatTimesIn, Time } from '../ui/format.tsx';
+import { formatDuration, formatTimesIn, Time } from '../ui/format.tsx';
 import { Json } from '../ui/json.tsx';
 import { Facts } from '../ui/page.tsx';
 import { Status } from '../ui/status.tsx';
-import { Table, type Column } from '../ui/table.tsx';
 import { Who } from '../ui/who.tsx';
 import { RetryFrom } from './actions.tsx';
 import { Conditions } from './graph.tsx';
@@ -18,9 +18,7 @@ import { Repairs } from './repair.tsx';
 import { durationOf } from './step-tables.tsx';
 
 const PARTS = { main: '', undo: ' (undo)', on_failure: ' (on failure)' };
-const LEVEL_TONES: Record<string, string> = { error: 'bad', warn: 'warn', warning: 'warn' };
 const STEPS_WITHOUT_WORKER = ['wait', 'fail', 'finish', 'detached', 'switch'];
-const LIVE_LOG_MILLIS = 1000;
 
 export function Failure({ of }: { of: Schema<'Failure'> | null | undefined }) {
   if (!of) return null;
@@ -67,6 +65,7 @@ export function StepPanel({ instance, step, onChange }: { instance: Instance; st
         />
         <Conditions of={step} />
         {step.nested.length > 0 && <NestedList step={step} />}
+        {task && task.attempt > 0 && <LastLog task={task} />}
         {task && dataHidden.value && (
           <Section title="Input and result">
             <Hidden />
@@ -78,7 +77,6 @@ export function StepPanel({ instance, step, onChange }: { instance: Instance; st
             <Json label="Result" value={task.result} />
           </Section>
         )}
-        {task && (isTask && task.status === 'running' ? <LiveLog task={task} /> : <LastLog task={task} />)}
         {step.pastAttempts.length > 0 && <PastAttempts step={step} />}
       </div>
     </aside>
@@ -138,33 +136,13 @@ function Input({ instance, step }: { instance: Instance; step: Step }) {
   );
 }
 
-/** New lines cause no event, so the task is read again while it runs. */
-function LiveLog({ task }: { task: Task }) {
-  const id = task.task_instance_id;
-  const load = useLoad(() => api('get', '/api/v1/tasks/{id}', { path: { id } }), [id, task.attempt], LIVE_LOG_MILLIS);
-  return <LastLog task={load.data ?? task} />;
-}
-
 function LastLog({ task }: { task: Task }) {
-  if (!task.log) return null;
+  const { last } = useLiveLog(task);
+  if (!last.log) return null;
   return (
-    <Section title="Log">
-      <Log lines={task.log} dropped={task.log_dropped} />
-    </Section>
-  );
-}
-
-function Log({ lines, dropped }: { lines: readonly Schema<'LogLine'>[]; dropped: number | undefined }) {
-  return (
-    <ol class="log">
-      {lines.map(({ time, level, text }, index) => (
-        <li key={index}>
-          <span class="muted">{formatTime(time, true).slice('2026-01-31 '.length)}</span>{' '}
-          <span class={`toned ${LEVEL_TONES[level] ?? 'neutral'}`}>{level}</span> {text}
-        </li>
-      ))}
-      {!!dropped && <li class="muted">Not kept: {formatCount(dropped, 'line')}.</li>}
-    </ol>
+    <section class="panel-section">
+      <LogTail of={last} />
+    </section>
   );
 }
 
@@ -181,32 +159,9 @@ function PastAttempts({ step }: { step: Step }) {
             <Time at={attempt.started_at} millis /> ·{' '}
             {formatDuration(millisOf(attempt.started_at, attempt.completed_at) ?? 0)} · {attempt.assigned_worker}
           </p>
-          {attempt.log && <Log lines={attempt.log} dropped={attempt.log_dropped} />}
+          <LogTail of={attempt} past />
         </div>
       ))}
-    </Section>
-  );
-}
-
-const NESTED_TITLES: Record<string, string> = {
-  foreach: 'Elements',
-  repeat: 'Rounds',
-  while: 'Steps',
-  workflow: 'Child workflow',
-};
-
-function NestedList({ step }: { step: Step }) {
-  const title = NESTED_TITLES[step.type] ?? '';
-  const name = (it: Instance) => (step.type === 'workflow' ? it.workflow_id : it.parent_task);
-  const columns: Column<Instance>[] = [
-    { title: 'Instance', cell: (it) => <a href={href(['instances', it.workflow_instance_id])}>{name(it)}</a> },
-    { title: 'Status', width: 140, cell: (it) => <Status of={it.status} /> },
-  ];
-  const rank = (it: Instance) => ({ failed: 0, cancelled: 2, completed: 3 })[it.status as string] ?? 1;
-  const rows = step.nested.toSorted((a, b) => rank(a) - rank(b));
-  return (
-    <Section title={title}>
-      <Table label={title} columns={columns} rows={rows} rowKey={(it) => it.workflow_instance_id} />
     </Section>
   );
 }

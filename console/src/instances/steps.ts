@@ -13,13 +13,46 @@ export interface Step {
   readonly task: Schema<'Task'> | undefined;
   readonly pastAttempts: readonly Schema<'PastAttempt'>[];
   /** The elements, rounds or child workflows of the step. */
-  readonly nested: readonly Schema<'Instance'>[];
+  readonly nested: readonly Run[];
   /** The progress of a loop, such as `37 of 800`. */
   readonly progress: string;
   /** The steps that the graph draws inside of this one. */
   readonly body?: readonly Step[];
   /** The instance of the `while` block that has the step, if the page shows the instance around it. */
   readonly block?: Schema<'Instance'>;
+}
+
+/** In milliseconds since the epoch. */
+export interface Period {
+  readonly from: number;
+  readonly to: number;
+}
+
+export interface FailedStep {
+  readonly task: Schema<'Task'>;
+  /** The value of the innermost element around it, or an empty text. */
+  readonly element: string;
+}
+
+/** An element, a round, a block or a child workflow. Its failures, workers and work include those of the runs in it. */
+export interface Run {
+  readonly instance: Schema<'Instance'>;
+  readonly name: string;
+  /** The element, the carried values or the input as text; empty if it is hidden. */
+  readonly value: string;
+  /** Whether a retry has started another run in its place. */
+  readonly replaced: boolean;
+  readonly failed: boolean;
+  readonly failures: readonly FailedStep[];
+  readonly workers: readonly string[];
+  readonly period: Period;
+  /** When a worker had one of its tasks. */
+  readonly work: readonly Period[];
+}
+
+/** Returns whether a step has completed although steps in it have failed. */
+export function hidesFailure({ status, nested }: Step): boolean {
+  return status === 'completed' && nested.some((run) => run.failed);
 }
 
 const NESTING_TYPES = ['foreach', 'repeat', 'while', 'workflow'];
