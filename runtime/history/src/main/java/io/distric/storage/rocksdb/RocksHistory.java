@@ -258,7 +258,7 @@ final class RocksHistory implements HistoryBackend {
         break;
       }
       if (hasAll(labels, candidate)) {
-        find(candidate).filter(filter::matches).ifPresent(found::add);
+        find(candidate).filter(filter::matches).map(InstanceRecord::listed).ifPresent(found::add);
       }
       reached = candidate;
     }
