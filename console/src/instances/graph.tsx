@@ -160,7 +160,10 @@ function Node({ step, slot, chosen, onSelect }: NodeProps) {
   const look = lookOf(hidesFailure(step) ? 'failing' : step.status);
   const [tone, icon] = step.task ? look : (['neutral', ICONS.get(step.type) ?? 'play'] as const);
   const attempts = (step.task?.attempt ?? 0) > 1 ? `${step.task?.attempt}×` : '';
-  const details = [step.type === 'while' ? 'during the wait' : step.type, step.progress || attempts].filter(Boolean).join(' · ');
+  const type = step.type === 'while' ? 'during the wait' : step.type;
+  // The number of failures needs the whole line.
+  const crowded = step.progress && step.nested.some((run) => run.failed);
+  const details = [crowded ? '' : type, step.progress || attempts].filter(Boolean).join(' · ');
   const folded = runsNested(step.type) ? 'nesting' : '';
   return (
     <button

@@ -47,7 +47,7 @@ export function FailuresNote({ step }: { step: Step }) {
   return (
     <p class="callout warn failed-elements">
       <strong>
-        Steps have failed in {formatCount(failed.length, nounOf(step))} of {step.id}:
+        Steps have failed in {formatCount(failed.length, nounOf(step))} of the loop '{step.id}':
       </strong>{' '}
       {elements.slice(0, NAMED_FAILURES_MAX).map((it) => (
         <a key={it.element} class="clip" href={linkOf(it)} title={it.task.error?.message}>

@@ -97,7 +97,7 @@ export function Timeline({ instance, tree, steps, selected, onSelect }: StepsPro
   );
   const name = (row: Row) => <Name row={row} open={keys.has(row.key)} onToggle={() => toggle(row)} onSelect={onSelect} />;
   const columns: Column<Row>[] = [
-    { title: 'Step', width: 260, cell: name },
+    { title: 'Step', cell: name },
     { title: 'Time', head, cell: (row) => <Bars row={row} axis={axis} /> },
     { title: 'Waiting', width: 96, right: true, cell: waiting },
     { title: 'Working', width: 96, right: true, cell: working },
