@@ -262,6 +262,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/counts": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Counts matches of rules, ended instances or causes of failures over time */
+        get: operations["getCounts"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/workflow-summaries": {
         parameters: {
             query?: never;
@@ -3277,6 +3294,12 @@ export interface components {
             parent?: string;
             step?: string;
             error_text?: string;
+            error_kind?: string;
+            failed_step?: string;
+            /** Format: date-time */
+            ended_from?: string;
+            /** Format: date-time */
+            ended_before?: string;
             /** Format: date-time */
             failed_from?: string;
             /** Format: date-time */
@@ -3646,6 +3669,70 @@ export interface components {
         DeadLetterCauses: {
             causes: components["schemas"]["DeadLetterCause"][];
         };
+        CountsOverTime: {
+            /**
+             * Format: date-time
+             * @description start of the first bar
+             */
+            since: string;
+            /**
+             * Format: date-time
+             * @description end of the last bar
+             */
+            before: string;
+            /** Format: int32 */
+            bar_minutes: number;
+            /** @description false until the upgrade of the cluster is finished */
+            counting: boolean;
+            /**
+             * Format: date-time
+             * @description no earlier counts are stored; absent if there are none at all
+             */
+            oldest_hour?: string;
+            /** @description for each status, the sum of all series in each bar */
+            totals: {
+                [key: string]: number[];
+            };
+            /**
+             * Format: int32
+             * @description number of series without the limit
+             */
+            series_count: number;
+            /** @description the largest first */
+            series: components["schemas"]["CountSeries"][];
+            /** @description the newest 1000 of the period */
+            catalog_versions: components["schemas"]["VersionMark"][];
+            /** @description their latest matches can be missing */
+            missing_coordinators: string[];
+        };
+        /** @description A series without rule_id and workflow_id is the sum of those beyond a limit. */
+        CountSeries: {
+            rule_id?: string;
+            workflow_id?: string;
+            /** @description matched, completed, failed, compensated or cancelled */
+            status: string;
+            failed_step?: string;
+            error_code?: string;
+            /** @description absent for a client that may not read data */
+            error_kind?: string;
+            /** Format: int64 */
+            count: number;
+            /**
+             * Format: date-time
+             * @description the first case in the period
+             */
+            first_at: string;
+            /** Format: date-time */
+            last_at: string;
+            /** @description one for each bar */
+            counts: number[];
+        };
+        VersionMark: {
+            /** Format: int64 */
+            catalog_version: number;
+            /** Format: date-time */
+            created_at: string;
+        };
         DeadLetterCause: {
             workflow_id: string;
             /** @description the innermost step that failed; empty if none did, for example after a deadline */
@@ -3653,6 +3740,8 @@ export interface components {
             error_code: string;
             /** Format: int32 */
             count: number;
+            /** @description the kind of the messages; only with by_kind */
+            error_kind?: string;
             /** Format: date-time */
             first_failed_at: string;
             /** Format: date-time */
@@ -4871,6 +4960,8 @@ export interface components {
         Search: string;
         /** @description only with this business key */
         FailedKey: string;
+        /** @description only those whose error message has this kind, such as 402 card declined */
+        FailedKind: string;
         /** @description only those whose error message contains this text, in any case */
         FailedText: string;
         /** @description only those that failed at this time or later */
@@ -5492,6 +5583,14 @@ export interface operations {
                 with_state?: boolean;
                 /** @description only instances that failed with this error code */
                 error_code?: string;
+                /** @description only those whose error message has this kind, such as 402 card declined */
+                error_kind?: components["parameters"]["FailedKind"];
+                /** @description only instances that have ended with the error of this step of their own */
+                failed_step?: string;
+                /** @description only instances that have ended at this time or later */
+                ended_from?: string;
+                /** @description only instances that have ended before this time */
+                ended_before?: string;
                 /** @description only instances created at this time or later */
                 created_from?: string;
                 /** @description only instances created before this time */
@@ -5514,6 +5613,44 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["InstancePage"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    getCounts: {
+        parameters: {
+            query: {
+                /** @description the counted things */
+                of: "matches" | "ends" | "failures";
+                /** @description length of the period; 60 by default */
+                minutes?: number;
+                /** @description end of the period; by default the present */
+                before?: string;
+                /** @description length of a bar: a multiple of 60, or within the last 48 hours a divisor of 60 */
+                bar_minutes?: number;
+                /** @description only the matches of this rule */
+                rule?: string;
+                /** @description maximum number of series; 100 by default */
+                limit?: number;
+                /** @description only of this workflow */
+                workflow?: components["parameters"]["InWorkflow"];
+                /** @description position of a receipt or of the answer to a command: the answer includes this change, at any coordinator */
+                position?: components["parameters"]["Position"];
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The counts */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["CountsOverTime"];
                 };
             };
             default: components["responses"]["Problem"];
@@ -6024,6 +6161,10 @@ export interface operations {
                 failed_from?: components["parameters"]["FailedFrom"];
                 /** @description only those that failed before this time */
                 failed_before?: components["parameters"]["FailedBefore"];
+                /** @description only those whose error message has this kind, such as 402 card declined */
+                error_kind?: components["parameters"]["FailedKind"];
+                /** @description true: each kind of message has its own group */
+                by_kind?: boolean;
                 /** @description position of a receipt or of the answer to a command: the answer includes this change, at any coordinator */
                 position?: components["parameters"]["Position"];
             };
@@ -6064,6 +6205,8 @@ export interface operations {
                 failed_from?: components["parameters"]["FailedFrom"];
                 /** @description only those that failed before this time */
                 failed_before?: components["parameters"]["FailedBefore"];
+                /** @description only those whose error message has this kind, such as 402 card declined */
+                error_kind?: components["parameters"]["FailedKind"];
                 /** @description true: in the order of creation, which is the order to retry them in */
                 oldest_first?: boolean;
                 /** @description maximum number of rows in a page */

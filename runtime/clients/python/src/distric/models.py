@@ -127,6 +127,7 @@ class DeadLetterCause(TypedDict):
     task_definition_id: str
     error_code: str
     count: int
+    error_kind: NotRequired[str]
     first_failed_at: str
     last_failed_at: str
     workflow_instance_id: str

@@ -5,7 +5,7 @@ import { Listing } from "./listing.js";
 import { type CallOptions, json, type Query, type Request, type Transport } from "./transport.js";
 import type { DeadLetter, Schemas } from "./types.js";
 
-/** The parameters of `GET /api/v1/dead-letters`. */
+/** The parameters of `GET /api/v1/dead-letters`. Only `causes` takes `by_kind`. */
 export type DeadLetterFilter = NonNullable<operations["listDeadLetterCauses"]["parameters"]["query"]>;
 
 const FILTERS: Record<keyof DeadLetterFilter, true> = {
@@ -15,6 +15,8 @@ const FILTERS: Record<keyof DeadLetterFilter, true> = {
   business_key: true,
   search: true,
   error_text: true,
+  error_kind: true,
+  by_kind: true,
   failed_from: true,
   failed_before: true,
   position: true,

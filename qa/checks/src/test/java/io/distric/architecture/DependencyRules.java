@@ -38,6 +38,7 @@ record DependencyRules(String root) {
     "backup",
     "replica",
     "storage",
+    "counts",
     "source",
     "task",
     "secret",

@@ -1,5 +1,6 @@
 package io.distric.api;
 
+import io.distric.api.ends.EndFilter;
 import io.distric.command.Labels;
 import io.distric.command.TaggedFields;
 import io.distric.dsl.value.Json;
@@ -29,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  * @param labels the instance has all of these labels
  * @param search text that has to fit the instance
  * @param paused true: the instance waits for the end of a pause; false: no condition
+ * @param end conditions that only ended instances meet
  */
 public record InstanceFilter(
     Set<Status> statuses,
@@ -44,7 +46,8 @@ public record InstanceFilter(
     @Nullable String waitingFor,
     Labels labels,
     @Nullable InstanceSearch search,
-    boolean paused) {
+    boolean paused,
+    EndFilter end) {
 
   /** Stands for the signal of any wait that names roles. */
   public static final String APPROVAL = "\0approval";
@@ -84,7 +87,8 @@ public record InstanceFilter(
         null,
         Labels.NONE,
         null,
-        false);
+        false,
+        EndFilter.ALL);
   }
 
   /** Returns the filter that selects the open instances of a workflow. */
@@ -116,7 +120,13 @@ public record InstanceFilter(
         waitingFor,
         others,
         search,
-        paused);
+        paused,
+        end);
+  }
+
+  /** Returns a time before which no matching instance has ended. */
+  public long earliestEnd() {
+    return Math.max(createdFrom, end.from());
   }
 
   private static Set<Status> copy(Set<Status> statuses) {
@@ -141,10 +151,17 @@ public record InstanceFilter(
             || businessKey.equals(instance.fields().text(TaggedFields.Field.BUSINESS_KEY)))
         && (!paused || instance.fields().bytes(TaggedFields.Field.PAUSE) != null)
         && labels.areIn(instance.fields())
+        && (end.isEmpty() || matchesEnd(instance))
         && (search == null
             || search.matches(instance.id(), instance.messageId(), instance.fields()))
         && (taskStatuses.isEmpty()
             || instance.tasks().stream().anyMatch(task -> taskStatuses.contains(task.status())));
+  }
+
+  private boolean matchesEnd(InstanceRecord instance) {
+    String message = instance.error() == null ? null : instance.error().message();
+    return instance.status().terminal()
+        && end.matches(instance.completedAt(), instance.failedStep(), message);
   }
 
   private boolean matchesParent(InstanceRecord.@Nullable Parent of) {

@@ -2,6 +2,7 @@ package io.distric.api;
 
 import io.distric.command.TaggedFields;
 import io.distric.command.WorkflowRetention;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -39,6 +40,26 @@ public record InstanceRecord(
   /** Returns the task with an id. */
   public Optional<TaskRecord> task(UUID task) {
     return tasks.stream().filter(each -> each.id().equals(task)).findFirst();
+  }
+
+  /** Returns the step whose error the instance has; empty if there is none, as after a deadline. */
+  public String failedStep() {
+    // An optional step can have failed in the same way before.
+    return tasks.stream()
+        .filter(this::hasErrorOf)
+        .max(Comparator.comparingLong(TaskRecord::completedAt))
+        .map(TaskRecord::step)
+        .orElse("");
+  }
+
+  private boolean hasErrorOf(TaskRecord task) {
+    Event.Failure own = task.error();
+    return error != null
+        && own != null
+        && task.status() != Status.CANCELLED
+        && task.status() != Status.COMPLETED
+        && own.code().equals(error.code())
+        && error.message().contains(own.message());
   }
 
   /** Returns the time at which the retention of its workflow ends, or {@link Long#MAX_VALUE}. */

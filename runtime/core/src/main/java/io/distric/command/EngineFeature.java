@@ -641,6 +641,11 @@ public enum EngineFeature {
   /** A bulk action can store the counts of its dry run as a limit. */
   CONFIRMED_DRY_RUNS(10),
 
+  /**
+   * Coordinators store counts over time, and a bulk action can select by the end of an instance.
+   */
+  COUNTS_OVER_TIME(10),
+
   /** A signal can name its wait, and workflows can use {@code approval}. */
   NAMED_WAITS(10),
 

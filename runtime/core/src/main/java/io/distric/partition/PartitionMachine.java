@@ -6,6 +6,7 @@ import io.distric.command.EngineFeature;
 import io.distric.command.Entry;
 import io.distric.command.EntryCodec;
 import io.distric.config.NodeConfig;
+import io.distric.counts.Counts;
 import io.distric.protocol.Assignment;
 import io.distric.protocol.EventBatch;
 import io.distric.replica.LogMachine;
@@ -50,6 +51,7 @@ public final class PartitionMachine implements LogMachine {
   private final PartitionEngine engine;
   private final EventJournal journal;
   private @Nullable Listener listener;
+  private @Nullable Counts counts;
   private boolean leads;
   private long term;
 
@@ -139,6 +141,11 @@ public final class PartitionMachine implements LogMachine {
         new EventBatch(partition, index, applied.events()),
         applied.finished(),
         engine::retentionOf);
+    if (counts != null
+        && !applied.finished().isEmpty()
+        && EngineFeature.COUNTS_OVER_TIME.isIn(engine.gauges().level())) {
+      counts.ended(partition, index, applied.finished());
+    }
     if (listener != null) {
       listener.applied(entry.seed(), applied, engine.gauges());
     }
@@ -147,16 +154,28 @@ public final class PartitionMachine implements LogMachine {
 
   @Override
   public synchronized Snapshot snapshot() {
-    return new HeldView(engine.view(), engine.holdFiles(), journal);
+    return new HeldView(engine.view(), engine.holdFiles(), journal, counts);
   }
 
-  private record HeldView(StateView view, InstanceFiles.@Nullable Hold files, EventJournal journal)
+  private record HeldView(
+      StateView view,
+      InstanceFiles.@Nullable Hold files,
+      EventJournal journal,
+      @Nullable Counts counts)
       implements Snapshot {
+
+    /** A restart does not apply the entries before a snapshot again. */
+    private void saveDerivedData() throws IOException {
+      journal.sync();
+      if (counts != null) {
+        counts.save();
+      }
+    }
 
     @Override
     public void writeTo(OutputStream out) throws IOException {
       try {
-        journal.sync();
+        saveDerivedData();
         view.writeTo(out);
       } finally {
         release();
@@ -176,7 +195,7 @@ public final class PartitionMachine implements LogMachine {
     @Override
     public void store(OutputStream out, @Nullable Object since) throws IOException {
       try {
-        journal.sync();
+        saveDerivedData();
         view.store(out, (SnapshotMark) since);
       } finally {
         release();
@@ -332,6 +351,11 @@ public final class PartitionMachine implements LogMachine {
         due.addTimers(engine.lists(), instance);
       }
     }
+  }
+
+  /** Counts the instances that end. Call it before the log opens. */
+  public synchronized void countIn(Counts all) {
+    counts = all;
   }
 
   /** Sets the check whether this node has had all entries of the log once since its start. */

@@ -244,8 +244,7 @@ public final class PartitionQueries implements InstanceQueries {
       machine
           .read(lists -> lists.deadLetterGroups(filter))
           .forEach(
-              group ->
-                  groups.merge(group.newest().cause().innermost(), group, DeadLetterGroup::plus));
+              group -> groups.merge(filter.groupOf(group.newest()), group, DeadLetterGroup::plus));
     }
     return groups.values().stream()
         .sorted(Comparator.comparing(DeadLetterGroup::newest, DeadLetter.NEWEST_FIRST))

@@ -12,6 +12,9 @@ public record Question(String topic, byte[] body) {
   /** The counts of messages and instances, as JSON. */
   public static final String ACTIVITY = "activity";
 
+  /** The counts over time that have changed since the positions in the body. */
+  public static final String COUNTS = "counts";
+
   /** The health checks, metrics and endpoints, as JSON. */
   public static final String CONDITION = "condition";
 

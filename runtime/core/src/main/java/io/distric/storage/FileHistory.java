@@ -77,8 +77,8 @@ public final class FileHistory implements HistoryStore {
       Walk latest = latest(open);
       scanned++;
       reached.set(latest.journal(), latest.at().position());
-      if (latest.at().current().completedAt() < filter.createdFrom()) {
-        // The remaining instances ended even earlier, so they were also created too early.
+      if (latest.at().current().completedAt() < filter.earliestEnd()) {
+        // The remaining instances ended even earlier.
         open.remove(latest);
         continue;
       }
@@ -147,8 +147,8 @@ public final class FileHistory implements HistoryStore {
         if (at.id().compareTo(before) >= 0) {
           continue;
         }
-        if (at.current().completedAt() < filter.createdFrom()) {
-          // All remaining instances were created too early.
+        if (at.current().completedAt() < filter.earliestEnd()) {
+          // All remaining instances ended even earlier.
           continue journals;
         }
         if (filter.matches(at.current())) {

@@ -13,6 +13,7 @@ import io.distric.api.Event;
 import io.distric.api.InstanceFilter;
 import io.distric.api.InstanceRecord;
 import io.distric.api.Status;
+import io.distric.api.ends.EndFilter;
 import io.distric.command.Command;
 import io.distric.command.Labels;
 import io.distric.command.Retry;
@@ -290,7 +291,8 @@ final class ApprovalsTest {
             signal,
             Labels.NONE,
             null,
-            false);
+            false,
+            EndFilter.ALL);
     List<InstanceRecord> found =
         engine.lists().candidates(filter, new UUID(Long.MAX_VALUE, Long.MAX_VALUE), 9).toList();
     assertTrue(found.stream().allMatch(filter::matches), "the index alone finds them");

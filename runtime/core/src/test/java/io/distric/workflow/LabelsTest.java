@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import io.distric.api.InputViolation;
 import io.distric.api.InstanceFilter;
 import io.distric.api.InstanceRecord;
+import io.distric.api.ends.EndFilter;
 import io.distric.command.Command;
 import io.distric.command.Labels;
 import io.distric.command.Requester;
@@ -216,7 +217,8 @@ final class LabelsTest {
             null,
             Labels.parse(List.of(labels)),
             null,
-            false);
+            false,
+            EndFilter.ALL);
     return world
         .rig
         .engine

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.api.InstanceFilter;
 import io.distric.api.Status;
+import io.distric.api.ends.EndFilter;
 import io.distric.command.Command;
 import io.distric.command.Entry;
 import io.distric.command.Labels;
@@ -123,7 +124,8 @@ final class ListTimeTest {
             null,
             Labels.parse(List.of(labels)),
             null,
-            false);
+            false,
+            EndFilter.ALL);
     return queries -> queries.list(filter, "", PAGE).instances().size();
   }
 

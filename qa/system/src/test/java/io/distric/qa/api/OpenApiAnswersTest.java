@@ -168,6 +168,8 @@ final class OpenApiAnswersTest {
       200 POST /api/v1/catalog/assistance {"text": "rule b { run greet }", "offset": 15}
       400 POST /api/v1/catalog/assistance {"text": "rule", "offset": 5}
       200 GET /api/v1/cluster/activity
+      200 GET /api/v1/counts?of=matches
+      200 GET /api/v1/counts?of=failures
       200 GET /api/v1/cluster/findings
       200 GET /api/v1/cluster/checklist
       200 GET /api/v1/identity

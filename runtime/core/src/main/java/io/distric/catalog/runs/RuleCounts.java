@@ -11,8 +11,11 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 
@@ -35,6 +38,12 @@ public final class RuleCounts {
   /** The counts of so many deleted rules may stay. */
   private static final int DELETED_MAX = 1000;
 
+  /** Maximum number of minutes of rules that wait for {@link #drain}. */
+  private static final int UNDRAINED_MAX = 200_000;
+
+  private static final long MINUTE_MILLIS = 60_000;
+
+  private final Queue<Minute> undrained = new LinkedBlockingQueue<>(UNDRAINED_MAX);
   private final MeterRegistry registry;
   private final boolean keepsMessages;
   private final LongSupplier hiddenUntil;
@@ -46,12 +55,21 @@ public final class RuleCounts {
   /** Guarded by this object, like the examples. */
   private int exampleBytes;
 
+  /** Matches of a rule within one minute. The times are in milliseconds since the epoch. */
+  public record Minute(String rule, long matches, long first, long last) {}
+
   private static final class Count {
     final Counter metric;
     final LongAdder matches = new LongAdder();
     final Deque<RuleUse.Example> examples = new ArrayDeque<>(0);
     volatile long lastMatch;
     volatile long lastExample;
+
+    /** The time of the first match in the current minute. */
+    volatile long minuteFirst;
+
+    /** The matches that are part of a {@link Minute}. Guarded by this object. */
+    long taken;
 
     Count(Counter metric) {
       this.metric = metric;
@@ -93,12 +111,41 @@ public final class RuleCounts {
     if (count == null) {
       count = counts.computeIfAbsent(rule, id -> new Count(metric(id)));
     }
+    if (count.minuteFirst / MINUTE_MILLIS != now / MINUTE_MILLIS) {
+      synchronized (count) {
+        take(rule, count);
+        count.minuteFirst = now;
+      }
+    }
     count.metric.increment();
     count.matches.increment();
     if (count.lastMatch < now) {
       count.lastMatch = now;
     }
     return count;
+  }
+
+  private void take(String rule, Count count) {
+    synchronized (count) {
+      long fresh = count.matches.sum() - count.taken;
+      long first = count.minuteFirst;
+      long last =
+          Math.clamp(count.lastMatch, first, (first / MINUTE_MILLIS + 1) * MINUTE_MILLIS - 1);
+      if (fresh > 0 && undrained.offer(new Minute(rule, fresh, first, last))) {
+        count.taken += fresh;
+      }
+    }
+  }
+
+  /** Passes on the matches since the last call. Event loops must not call it. */
+  public void drain(Consumer<Minute> receiver) {
+    // A second caller must not return before the receiver has all matches.
+    synchronized (undrained) {
+      counts.forEach(this::take);
+      for (Minute next = undrained.poll(); next != null; next = undrained.poll()) {
+        receiver.accept(next);
+      }
+    }
   }
 
   private Counter metric(String rule) {
@@ -127,6 +174,7 @@ public final class RuleCounts {
   /** Forgets deleted rules, if there are many. */
   public synchronized void retain(List<Rule> rules) {
     if (counts.size() > rules.size() + DELETED_MAX || exampleBytes > ALL_EXAMPLES_BYTES_MAX / 2) {
+      counts.forEach(this::take);
       counts.keySet().retainAll(rules.stream().map(Rule::id).collect(Collectors.toSet()));
       exampleBytes =
           counts.values().stream()

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.api.InstanceFilter;
 import io.distric.api.InstanceRecord;
+import io.distric.api.ends.EndFilter;
 import io.distric.command.ChildWorkflows;
 import io.distric.command.Command;
 import io.distric.command.EngineFeature;
@@ -163,7 +164,8 @@ public final class GuardRig {
         signal,
         Labels.NONE,
         null,
-        false);
+        false,
+        EndFilter.ALL);
   }
 
   private String apply(Command command) {

@@ -8,6 +8,7 @@ import io.distric.api.InstanceRecord;
 import io.distric.api.SignalReceipt;
 import io.distric.api.SignalStatus;
 import io.distric.api.Status;
+import io.distric.api.ends.EndFilter;
 import io.distric.command.Command;
 import io.distric.command.Entry;
 import io.distric.command.FieldChanges;
@@ -92,7 +93,8 @@ final class ClaimStory {
             InstanceFilter.APPROVAL,
             Labels.NONE,
             null,
-            false);
+            false,
+            EndFilter.ALL);
   }
 
   Journal run(int level) {

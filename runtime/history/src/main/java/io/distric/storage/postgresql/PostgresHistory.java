@@ -329,11 +329,12 @@ final class PostgresHistory implements HistoryBackend {
 
   @Override
   public Found newest(InstanceFilter filter, UUID before, int limit) throws IOException {
-    // No column answers a search or has the type of a label, so that the rows are compared here.
-    int rows = filter.search() == null ? limit : Math.max(limit, SEARCHED_MAX);
+    // Columns answer no search, no filter for the end and no type of a label.
+    boolean byColumns = filter.search() == null && filter.end().isEmpty();
+    int rows = byColumns ? limit : Math.max(limit, SEARCHED_MAX);
     SelectText select = SelectText.of(filter, before, rows, prepare());
     List<InstanceRecord> read = instances(database.run(select.text(), select.parameters()));
-    if (filter.search() == null && filter.labels().isEmpty()) {
+    if (byColumns && filter.labels().isEmpty()) {
       return new Found(read, null);
     }
     List<InstanceRecord> found = read.stream().filter(filter::matches).limit(limit).toList();

@@ -11,6 +11,7 @@ import io.distric.api.InstanceFilter;
 import io.distric.api.InstanceRecord;
 import io.distric.api.InstanceSearch;
 import io.distric.api.Status;
+import io.distric.api.ends.EndFilter;
 import io.distric.command.Labels;
 import io.distric.storage.InstanceCodec;
 import io.distric.workflow.InstanceQueries;
@@ -131,6 +132,25 @@ public interface HistoryContract {
           "key", new InstanceFilter(all, null, null, null, null, 0, none, all, null, "order-'7'"));
       filters.put(
           "before 1970", new InstanceFilter(all, null, null, null, null, 0, -1, all, null, null));
+      EndFilter end = new EndFilter(ended.get(ended.size() / 2).completedAt(), none, null, null);
+      filters.put(
+          "end",
+          new InstanceFilter(
+              all,
+              null,
+              null,
+              null,
+              null,
+              0,
+              none,
+              all,
+              null,
+              null,
+              null,
+              Labels.NONE,
+              null,
+              false,
+              end));
       filters.putAll(
           Map.of(
               "all", InstanceFilter.ALL,
@@ -255,7 +275,8 @@ public interface HistoryContract {
                   null,
                   Labels.NONE,
                   search,
-                  false),
+                  false,
+                  EndFilter.ALL),
               2);
 
       // then
@@ -315,6 +336,7 @@ public interface HistoryContract {
         null,
         labels,
         null,
-        false);
+        false,
+        EndFilter.ALL);
   }
 }

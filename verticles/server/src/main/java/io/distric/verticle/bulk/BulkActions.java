@@ -120,6 +120,12 @@ final class BulkActions {
           ProblemCode.UPGRADE_UNFINISHED.problem(
               "bulk actions need a finished upgrade; run 'distric cluster finish-upgrade'"));
     }
+    if (!request.filter().end().isEmpty() && !table.has(EngineFeature.COUNTS_OVER_TIME)) {
+      throw new RefusedException(
+          ProblemCode.UPGRADE_UNFINISHED.problem(
+              "the filters error_kind, failed_step, ended_from and ended_before need a finished"
+                  + " upgrade; run 'distric cluster finish-upgrade'"));
+    }
     if (!request.exclusions().isEmpty() && !table.has(EngineFeature.EXCLUDING_FILTERS)) {
       throw new RefusedException(
           ProblemCode.UPGRADE_UNFINISHED.problem(

@@ -1,6 +1,7 @@
 package io.distric.verticle.bulk;
 
 import io.distric.api.InstanceFilter;
+import io.distric.api.Status;
 import io.distric.command.MoveOptions;
 import io.distric.dsl.source.Suggestion;
 import io.distric.dsl.value.Json;
@@ -64,6 +65,10 @@ final class BulkBody {
           "error_code",
           "created_from",
           "created_before",
+          "ended_from",
+          "ended_before",
+          "failed_step",
+          "error_kind",
           "parent");
   private static final List<String> CONDITIONS =
       Stream.of(TEXTS, FLAGS, OF_DEAD_LETTERS).flatMap(List::stream).toList();
@@ -169,9 +174,15 @@ final class BulkBody {
       if (operation.reachesDeadLetters()) {
         reach.add("dead letters");
       }
+      String advice =
+          operation.retries() && request.filter().statuses().contains(Status.COMPENSATED)
+              ? "; retry compensated instances in the console's list of instances, or each with"
+                    + " 'distric instance retry'"
+              : "";
       throw RefusedException.badParameter(
           "the action '%s' applies to %s, but the filter selects only other instances"
-              .formatted(operation.word(), String.join(" and ", reach)),
+                  .formatted(operation.word(), String.join(" and ", reach))
+              + advice,
           "filter");
     }
   }

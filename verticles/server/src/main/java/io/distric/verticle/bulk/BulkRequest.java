@@ -31,6 +31,7 @@ record BulkRequest(
   boolean selectsOpen() {
     return operation.reachesOpen()
         && failure == null
+        && filter.end().isEmpty()
         && filter.statuses().stream().anyMatch(status -> !status.terminal());
   }
 

@@ -81,6 +81,9 @@ record BulkRoutes(
     if (workflow != null) {
       RefusedException.ifPresent(scope.refusalOfWorkflow(workflow));
     }
+    if (call.client().hidesData() && request.filter().end().errorKind() != null) {
+      throw DataAccess.refusal("the filter 'error_kind'");
+    }
     DeadLetterSelection failed = request.failure();
     if (call.client().hidesData() && failed != null && failed.errorText() != null) {
       throw DataAccess.refusal("the filter 'error_text'");

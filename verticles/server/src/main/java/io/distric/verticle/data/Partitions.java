@@ -8,6 +8,7 @@ import io.distric.command.Hold;
 import io.distric.config.CoordinateConfig;
 import io.distric.config.JournalConfig;
 import io.distric.config.NodeConfig;
+import io.distric.counts.Counts;
 import io.distric.facts.FactsGauges;
 import io.distric.facts.FactsMachine;
 import io.distric.job.Jobs;
@@ -79,6 +80,7 @@ public final class Partitions implements AutoCloseable {
   private final JournalSpace space;
   private final AtomicBoolean noting = new AtomicBoolean();
   private final DataFolder data;
+  private final Counts counts;
   private final NodeConfig config;
   private final Jobs jobs;
   private final int listScanMax;
@@ -91,6 +93,7 @@ public final class Partitions implements AutoCloseable {
     this.decisions = new DecisionJournal(data.journal(), config);
     this.facts = new FactsMachine(decisions);
     this.space = new JournalSpace(decisions, config);
+    this.counts = new Counts(data.journal().resolve("counts"));
     this.jobs = jobs;
     this.data = data;
     this.config = config;
@@ -130,6 +133,7 @@ public final class Partitions implements AutoCloseable {
           StoredRetention.isSet(config));
       partitions.journals.add(journal);
       partitions.machines.add(new PartitionMachine(p, engine, journal));
+      partitions.machine(p).countIn(partitions.counts);
       health.register("journal-" + p, () -> health(journal));
       Tags tags = Tags.of(Metrics.PARTITION, Integer.toString(p));
       registry.gauge(Metrics.JOURNAL_BYTES, tags, journal, FileJournal::bytes);
@@ -380,6 +384,10 @@ public final class Partitions implements AutoCloseable {
     return new ClusterCursors(clusterId, () -> machine(0).gauges().level());
   }
 
+  public Counts counts() {
+    return counts;
+  }
+
   public int size() {
     return machines.size();
   }
@@ -448,6 +456,7 @@ public final class Partitions implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
+    counts.save();
     waiting.close();
     if (database != null) {
       database.close();

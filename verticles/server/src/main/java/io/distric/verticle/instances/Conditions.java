@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  * @param values returns the values of a name; none if it is missing
  */
 public record Conditions(Function<String, List<String>> values) {
-  static Conditions of(HttpServerRequest request) {
+  /** Returns the parameters of a query. */
+  public static Conditions of(HttpServerRequest request) {
     return new Conditions(
         name -> request.getParam(name) == null ? List.of() : request.params().getAll(name));
   }

@@ -49,7 +49,8 @@ record DeadLetterRoutes(DeadLetters deadLetters, BlockingReads threads, FilterNa
   }
 
   private void causes(Call call) {
-    DeadLetterSelection filter = DeadLetterSelection.of(Conditions.of(call.request()));
+    Conditions given = Conditions.of(call.request());
+    DeadLetterSelection filter = DeadLetterSelection.of(given, given.flag("by_kind"));
     threads.json(call, () -> causes(filter, call.workflows()));
   }
 
@@ -62,6 +63,9 @@ record DeadLetterRoutes(DeadLetters deadLetters, BlockingReads threads, FilterNa
       out.name("workflow_id").text(newest.workflow());
       out.name("task_definition_id").text(newest.innermostStep());
       out.name("error_code").text(newest.error().code());
+      if (filter.cause().byKind()) {
+        out.name("error_kind").text(newest.cause().errorKind());
+      }
       out.name("count").number(group.count());
       out.name("first_failed_at").time(group.firstFailedAt());
       out.name("last_failed_at").time(newest.failedAt());

@@ -48,8 +48,17 @@ public record DeadLetterSelection(
 
   /** Reads the conditions of a list of dead letters. */
   public static DeadLetterSelection of(Conditions given) {
+    return of(given, false);
+  }
+
+  static DeadLetterSelection of(Conditions given, boolean byKind) {
     return new DeadLetterSelection(
-        new DeadLetterFilter(given.get("workflow"), given.get("step"), given.get("error_code")),
+        new DeadLetterFilter(
+            given.get("workflow"),
+            given.get("step"),
+            given.get("error_code"),
+            PageRequest.errorKind(given),
+            byKind),
         given.get("business_key"),
         PageRequest.search(given),
         given.get("error_text"),

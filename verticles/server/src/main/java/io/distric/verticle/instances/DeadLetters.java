@@ -67,7 +67,7 @@ public final class DeadLetters {
         .forEach(
             it ->
                 groups.merge(
-                    it.cause().innermost(),
+                    selection.cause().groupOf(it),
                     new DeadLetterGroup(it, 1, it.failedAt()),
                     DeadLetterGroup::plus));
     return List.copyOf(groups.values());

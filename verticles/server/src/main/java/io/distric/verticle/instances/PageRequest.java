@@ -4,6 +4,8 @@ import io.distric.api.InstanceFilter;
 import io.distric.api.InstanceSearch;
 import io.distric.api.ProblemCode;
 import io.distric.api.Status;
+import io.distric.api.ends.EndFilter;
+import io.distric.api.ends.ErrorKind;
 import io.distric.command.Labels;
 import io.distric.verticle.refusal.RefusedException;
 import io.distric.verticle.route.Parameters;
@@ -68,6 +70,15 @@ public record PageRequest(
   private static InstanceFilter filter(
       Conditions given, Set<Status> statuses, Set<Status> taskStatuses) {
     String parent = given.get("parent");
+    boolean ofTasks = !taskStatuses.isEmpty();
+    EndFilter end =
+        ofTasks
+            ? EndFilter.ALL
+            : new EndFilter(
+                time(given, "ended_from", 0),
+                time(given, "ended_before", Long.MAX_VALUE),
+                given.get("failed_step"),
+                errorKind(given));
     return new InstanceFilter(
         statuses,
         given.get("workflow"),
@@ -75,14 +86,27 @@ public record PageRequest(
         given.get("message"),
         given.get("error_code"),
         time(given, "created_from", 0),
-        time(given, "created_before", Long.MAX_VALUE),
+        // History databases have an index for the creation, which is before the end.
+        Math.min(time(given, "created_before", Long.MAX_VALUE), end.before()),
         taskStatuses,
         parent == null ? null : PathIds.parse(parent),
         given.get("business_key"),
         waitingFor(given),
         labels(given),
         search(given),
-        taskStatuses.isEmpty() && given.flag("paused"));
+        !ofTasks && given.flag("paused"),
+        end);
+  }
+
+  static @Nullable String errorKind(Conditions given) {
+    String kind = given.get("error_kind");
+    if (kind != null && !ErrorKind.isKind(kind)) {
+      throw RefusedException.badParameter(
+          "no message has the kind '%s'; copy an error_kind from the counts of failures or the causes of dead letters"
+              .formatted(kind),
+          "error_kind");
+    }
+    return kind;
   }
 
   static Labels labels(Conditions given) {
@@ -118,7 +142,8 @@ public record PageRequest(
     return InstanceFilter.APPROVAL;
   }
 
-  static long time(Conditions given, String parameter, long otherwise) {
+  /** Reads a time, in milliseconds since the epoch. */
+  public static long time(Conditions given, String parameter, long otherwise) {
     String text = given.get(parameter);
     if (text == null || text.isEmpty()) {
       return otherwise;

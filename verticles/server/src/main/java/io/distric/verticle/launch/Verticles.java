@@ -73,6 +73,7 @@ final class Verticles {
             config.scope().name());
     RuleCounts ruleCounts =
         new RuleCounts(registry, config.journal().messages(), this::examplesHiddenUntil);
+    partitions.counts().collectMatchesWith(() -> ruleCounts.drain(this::store));
     UnkeyedMessages unkeyed = new UnkeyedMessages(registry, config.scope().clock());
     List<Evaluator> evaluators = new ArrayList<>();
     for (int i = 0; i < config.evaluate().instances(); i++) {
@@ -93,6 +94,19 @@ final class Verticles {
       evaluators.add(evaluator);
     }
     return evaluators;
+  }
+
+  private void store(RuleCounts.Minute minute) {
+    if (namespace.table.has(EngineFeature.COUNTS_OVER_TIME)) {
+      partitions
+          .counts()
+          .matched(
+              namespace.identity.nodeId(),
+              minute.rule(),
+              minute.matches(),
+              minute.first(),
+              minute.last());
+    }
   }
 
   List<CoordinateVerticle> deployPartitions() throws IOException, InterruptedException {

@@ -15,6 +15,7 @@ public final class MonitoringSubject implements Subject {
   private final RunningNamespace namespace;
   private final NamespaceMetrics others;
   private final MonitoringRoutes own;
+  private final CountCopies counts;
 
   /**
    * Creates the subject.
@@ -24,6 +25,8 @@ public final class MonitoringSubject implements Subject {
   public MonitoringSubject(RunningNamespace namespace, NamespaceMetrics others) {
     this.namespace = namespace;
     this.others = others;
+    counts = new CountCopies(namespace);
+    counts.start();
     NodeConfig config = namespace.config;
     own =
         new MonitoringRoutes(
@@ -37,7 +40,9 @@ public final class MonitoringSubject implements Subject {
   @Override
   public List<Routes> routes() {
     return List.of(
-        own.forClients(namespace.clients.gate()::identify), new ActivityRoute(namespace));
+        own.forClients(namespace.clients.gate()::identify),
+        new ActivityRoute(namespace),
+        new CountRoute(namespace, counts));
   }
 
   /** Returns the health checks and metrics of this node. */

@@ -32,6 +32,7 @@ public record ReplayGate(List<PartitionMachine> machines) {
           "getInstance",
           "listInstances",
           "countInstances",
+          "getCounts",
           "listWorkflowSummaries",
           "getTask",
           "listTasks",

@@ -15,6 +15,7 @@ import io.distric.verticle.catalog.CatalogServer;
 import io.distric.verticle.facts.FactsFixture;
 import io.distric.verticle.gateway.PartitionGateway;
 import io.distric.verticle.messages.MessageFixture;
+import io.distric.verticle.monitoring.CountFixture;
 import io.distric.verticle.secrets.SecretFixture;
 import io.distric.verticle.sources.SourceFixture;
 import io.distric.verticle.stream.StreamFixture;
@@ -233,6 +234,7 @@ final class OpenApiTest {
     routes.add(StreamFixture.tickets(new FakeQueries()));
     routes.add(WebhookFixture.routes(gateway));
     routes.add(SourceFixture.routes());
+    routes.add(CountFixture.routes());
     routes.add(BackupFixture.emptyBackup());
     // These need the other parts of a node, and OpenApiAnswersTest calls them.
     routes.add(

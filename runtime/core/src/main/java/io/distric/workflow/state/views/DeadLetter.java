@@ -1,6 +1,7 @@
 package io.distric.workflow.state.views;
 
 import io.distric.api.Event;
+import io.distric.api.ends.ErrorKind;
 import io.distric.command.TaggedFields;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.state.instance.InstanceHeader;
@@ -50,18 +51,20 @@ public record DeadLetter(
    * Why an instance failed.
    *
    * @param steps the {@link DeadLetter#step}, and the failed steps inside it
+   * @param errorKind see {@link ErrorKind}; empty in a group of all kinds
    */
-  public record Cause(String workflow, List<String> steps, String errorCode) {
+  public record Cause(String workflow, List<String> steps, String errorCode, String errorKind) {
 
     /** Sorts causes by their names. */
     public static final Comparator<Cause> ORDER =
         Comparator.comparing(Cause::workflow)
             .thenComparing(cause -> cause.steps.toArray(String[]::new), Arrays::compare)
-            .thenComparing(Cause::errorCode);
+            .thenComparing(Cause::errorCode)
+            .thenComparing(Cause::errorKind);
 
     /** Returns the cause without the steps around the one that failed. Groups have this form. */
-    public Cause innermost() {
-      return new Cause(workflow, List.of(steps.getLast()), errorCode);
+    public Cause innermost(boolean byKind) {
+      return new Cause(workflow, List.of(steps.getLast()), errorCode, byKind ? errorKind : "");
     }
   }
 
@@ -107,7 +110,7 @@ public record DeadLetter(
   /** Returns why the instance failed. */
   public Cause cause() {
     List<String> steps = Stream.concat(Stream.of(step), inner.stream().map(InnerStep::id)).toList();
-    return new Cause(workflow, steps, error.code());
+    return new Cause(workflow, steps, error.code(), ErrorKind.of(error.message()));
   }
 
   /** Returns the step that failed by itself, which can be in a loop, a block or a child. */

@@ -1,0 +1,55 @@
+package io.distric.counts;
+
+import io.distric.api.Event;
+import io.distric.api.InstanceRecord;
+import io.distric.api.ends.ErrorKind;
+import io.distric.codec.WireReader;
+import io.distric.codec.WireWriter;
+import java.util.List;
+import java.util.Objects;
+import java.util.regex.Pattern;
+
+/**
+ * Names one series of counts. Components that do not apply are empty.
+ *
+ * @param name id of the rule or workflow; empty for the sum of the series beyond a limit
+ * @param status {@code matched}, or the status of the instances
+ */
+public record CountKey(
+    String name, String status, String step, String errorCode, String errorKind) {
+
+  /** Tasks choose their codes. One that is no plain name can contain data, and is left out. */
+  private static final Pattern PLAIN_CODE = Pattern.compile("(?!(?:\\D*+\\d){6})[\\w.-]{1,64}");
+
+  static CountKey of(String name, String status) {
+    return new CountKey(name, status, "", "", "");
+  }
+
+  static CountKey ofFailure(InstanceRecord instance) {
+    Event.Failure error = Objects.requireNonNullElse(instance.error(), new Event.Failure("", ""));
+    String code = PLAIN_CODE.matcher(error.code()).matches() ? error.code() : "";
+    return new CountKey(
+        instance.workflow(),
+        instance.status().word(),
+        instance.failedStep(),
+        code,
+        ErrorKind.of(error.message()));
+  }
+
+  /** Returns the key for all kinds of messages. */
+  public CountKey withoutKind() {
+    return new CountKey(name, status, step, errorCode, "");
+  }
+
+  CountKey beyondLimit() {
+    return of("", status);
+  }
+
+  void write(WireWriter out) {
+    List.of(name, status, step, errorCode, errorKind).forEach(out::text);
+  }
+
+  static CountKey read(WireReader in) {
+    return new CountKey(in.text(), in.text(), in.text(), in.text(), in.text());
+  }
+}
