@@ -8,11 +8,15 @@ import { ACTIONS } from './words.ts';
 export interface Selected {
   kind: 'cancel' | 'retry' | 'discard';
   ids: readonly string[];
+  compensated?: boolean;
 }
 
-async function cancel(id: string): Promise<Result> {
+const NEW_START =
+  'Each one starts again as a new instance with the same input. Tasks without an undo have their effect a second time.';
+
+async function change(kind: 'cancel' | 'retry', id: string): Promise<Result> {
   try {
-    await api('post', '/api/v1/instances/{id}/cancel', { path: { id } });
+    await api('post', `/api/v1/instances/{id}/${kind}`, { path: { id } });
     return { workflow_instance_id: id, status: 'done' };
   } catch (error) {
     if (!(error instanceof ApiError && [404, 409].includes(error.status))) throw error;
@@ -24,19 +28,22 @@ async function cancel(id: string): Promise<Result> {
   }
 }
 
-export function SelectedDialog({ kind, ids, onClose }: Selected & { onClose: () => void }) {
+export function SelectedDialog({ kind, ids, compensated, onClose }: Selected & { onClose: () => void }) {
   const { text, ...words } = ACTIONS[kind];
   const [accepted, accept] = useState(false);
   async function apply(instances: string[]): Promise<Result[]> {
-    if (kind === 'cancel') return Promise.all(instances.map(cancel));
+    if (kind === 'cancel') return Promise.all(instances.map((id) => change(kind, id)));
+    if (compensated) return Promise.all(instances.map((id) => change('retry', id)));
     const body = { instances };
     if (kind === 'discard') return (await api('post', '/api/v1/dead-letters/discard', { body })).results;
     return (await api('post', '/api/v1/dead-letters/retry', { query: confirmation(accepted), body })).results;
   }
+  // Single requests keep the order of the instances with one business key.
+  const batchMax = { cancel: 5, retry: compensated ? 1 : 1000, discard: 1000 }[kind];
   return (
-    <BulkDialog {...words} ids={ids} batchMax={kind === 'cancel' ? 5 : 1000} apply={apply} onClose={onClose}>
-      {text}
-      {kind === 'retry' && <AcceptUnrecorded onChange={accept} />}
+    <BulkDialog {...words} ids={ids} batchMax={batchMax} apply={apply} onClose={onClose}>
+      {compensated ? NEW_START : text}
+      {kind === 'retry' && !compensated && <AcceptUnrecorded onChange={accept} />}
     </BulkDialog>
   );
 }

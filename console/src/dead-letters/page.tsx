@@ -4,23 +4,26 @@ import { RecentActions } from '../bulk/recent.tsx';
 import { SelectedDialog, type Selected } from '../bulk/selected.tsx';
 import { FilterActionDialog } from '../bulk/start.tsx';
 import type { Kind } from '../bulk/words.ts';
+import { CompensatedNotice } from '../counts/failures.tsx';
 import { api, type Schema } from '../shell/api.ts';
 import { useReloadOnEvents } from '../shell/events.ts';
 import { useLoad, usePages } from '../shell/load.ts';
-import { href, navigate } from '../shell/router.ts';
+import { href, navigate, setParameters } from '../shell/router.ts';
 import { dataHidden, may } from '../shell/session.ts';
 import { useSelection } from '../ui/bulk.tsx';
 import { Button } from '../ui/controls.tsx';
 import { Empty, Loaded } from '../ui/feedback.tsx';
 import { ClearFilters, FilterFields, parametersOf } from '../ui/filters.tsx';
-import { formatCount, Time } from '../ui/format.tsx';
+import { formatCount, Time, withoutUrls } from '../ui/format.tsx';
 import { Page } from '../ui/page.tsx';
 import { Table, type Column } from '../ui/table.tsx';
 
 type Cause = Schema<'DeadLetterCause'>;
 type Filter = Record<string, string>;
 
-const CAUSE = ['workflow', 'step', 'error_code'];
+const CAUSE = ['workflow', 'step', 'error_code', 'error_kind'];
+const MESSAGE_LENGTH_MAX = 400;
+const RECENT_HOURS = { 'Last hour': 1, 'Last 24 hours': 24 };
 const TEXTS = { search: 'Id, key or label', error_text: 'Message contains' };
 const TIMES = { failed_from: 'Failed from', failed_before: 'Failed before' };
 const NARROWING = Object.keys({ ...TEXTS, ...TIMES });
@@ -31,31 +34,44 @@ const filterOf = (it: Cause): Filter => ({
   workflow: it.workflow_id,
   step: it.task_definition_id,
   error_code: it.error_code,
+  ...(it.error_kind && { error_kind: it.error_kind }),
 });
 
+function CauseName({ of }: { of: Cause }) {
+  return (
+    <>
+      <a href={href(['dead-letters'], filterOf(of))}>{of.error_code}</a>
+      {of.error_kind !== 'other' && <p>{of.error_kind}</p>}
+      <p class="muted small">{[of.workflow_id, of.task_definition_id].filter(Boolean).join(' · step ')}</p>
+    </>
+  );
+}
+
+const shortened = (text: string) => (text.length > MESSAGE_LENGTH_MAX ? `${text.slice(0, MESSAGE_LENGTH_MAX)}…` : text);
+
 const CAUSE_COLUMNS: Column<Cause>[] = [
-  { title: 'Error code', width: 170, cell: (it) => <a href={href(['dead-letters'], filterOf(it))}>{it.error_code}</a> },
-  { title: 'Workflow', width: 130, cell: (it) => it.workflow_id },
-  { title: 'Step', width: 130, cell: (it) => it.task_definition_id },
-  { title: 'One of the messages', cell: (it) => it.message },
-  { title: 'Instances', width: 90, right: true, cell: (it) => formatCount(it.count) },
-  { title: 'Last failure', width: 156, cell: (it) => <Time at={it.last_failed_at} /> },
+  { title: 'Cause', width: 240, phone: 0, cell: (it) => <CauseName of={it} /> },
+  { title: 'One of the messages', cell: (it) => shortened(it.message) },
+  { title: 'Instances', width: 90, phone: 80, right: true, cell: (it) => formatCount(it.count) },
+  { title: 'First failure', width: 166, phone: 96, cell: (it) => <Time at={it.first_failed_at} /> },
+  { title: 'Last failure', width: 166, cell: (it) => <Time at={it.last_failed_at} /> },
 ];
 
 const LETTER_COLUMNS: Column<Schema<'DeadLetter'>>[] = [
   {
     title: 'Instance',
     width: 290,
+    phone: 0,
     cell: ({ workflow_instance_id: id }) => (
       <a class="mono" href={href(['instances', id])}>
         {id}
       </a>
     ),
   },
-  { title: 'Business key', width: 170, cell: (it) => it.business_key },
+  { title: 'Business key', width: 140, phone: 0, cell: (it) => it.business_key },
   { title: 'Version', width: 76, right: true, cell: (it) => it.workflow_version },
-  { title: 'Message', cell: (it) => it.error.message },
-  { title: 'Failed', width: 156, cell: (it) => <Time at={it.failed_at} /> },
+  { title: 'Message', cell: (it) => <span title={it.error.message}>{withoutUrls(it.error.message)}</span> },
+  { title: 'Failed', width: 156, phone: 150, cell: (it) => <Time at={it.failed_at} /> },
 ];
 
 export function DeadLettersPage() {
@@ -63,18 +79,28 @@ export function DeadLettersPage() {
   return filter.error_code ? <Letters filter={filter} /> : <Causes filter={filter} />;
 }
 
+function showLast(hours: number): void {
+  setParameters({ failed_from: new Date(Date.now() - hours * 3_600_000).toISOString(), failed_before: '' });
+}
+
 function Filters({ causes }: { causes?: boolean }) {
   const texts = dataHidden.value ? { search: TEXTS.search } : TEXTS;
   return (
     <div class="row letter-filters">
       <FilterFields texts={causes ? { workflow: 'Workflow', ...texts } : texts} times={TIMES} />
+      {Object.entries(RECENT_HOURS).map(([title, hours]) => (
+        <Button key={title} onClick={() => showLast(hours)}>
+          {title}
+        </Button>
+      ))}
       <ClearFilters names={causes ? [...CAUSE, ...NARROWING] : NARROWING} />
     </div>
   );
 }
 
 function Causes({ filter }: { filter: Filter }) {
-  const load = useLoad(() => api('get', '/api/v1/dead-letters', { query: filter }), [JSON.stringify(filter)], 10_000);
+  const query = { ...filter, by_kind: dataHidden.value ? undefined : true };
+  const load = useLoad(() => api('get', '/api/v1/dead-letters', { query }), [JSON.stringify(filter)], 10_000);
   const [changes, setChanges] = useState(0);
   useReloadOnEvents({ type: 'instance.failed' }, load.reload);
   function changed(): void {
@@ -95,9 +121,12 @@ function Causes({ filter }: { filter: Filter }) {
       actions={<Changes filter={filter} any={!!load.data?.causes.length} ids={[]} onChange={changed} />}
     >
       <Filters causes />
+      <CompensatedNotice workflow={filter.workflow} />
       <Loaded from={load}>
         {({ causes }) => (
           <Table
+            fit
+            wrap
             label="Causes"
             columns={CAUSE_COLUMNS}
             rows={causes.toSorted((a, b) => a.first_failed_at.localeCompare(b.first_failed_at))}
@@ -130,14 +159,16 @@ function Letters({ filter }: { filter: Filter }) {
   return (
     <Page
       fill
-      title={[filter.workflow, filter.step, filter.error_code].filter(Boolean).join(' · ')}
+      title={[filter.workflow, filter.step, filter.error_code, filter.error_kind].filter(Boolean).join(' · ')}
       parent={{ title: 'Dead letters', href: href(['dead-letters'], parametersOf(NARROWING)) }}
+      description={list.data?.[0] && `Latest message: ${shortened(list.data[0].error.message)}`}
       actions={<Changes filter={filter} any={!!list.data?.length} ids={selection.ids} onChange={changed} />}
     >
       <Filters />
       <Loaded from={list}>
         {(rows) => (
           <Table
+            fit
             label="Dead letters"
             columns={may('retryDeadLetters') ? [selection.column, ...LETTER_COLUMNS] : LETTER_COLUMNS}
             rows={rows}
@@ -166,6 +197,9 @@ function Changes(props: { filter: Filter; any: boolean; ids: readonly string[]; 
   }
   return (
     <>
+      <a class="button" href={href(['failures'], { workflow: filter.workflow })}>
+        Failures over time
+      </a>
       {any && may(some ? 'retryDeadLetters' : 'startBulkAction') && (
         <>
           <Button kind="danger" onClick={() => begin('discard')}>

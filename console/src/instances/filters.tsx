@@ -19,10 +19,17 @@ const TEXTS = {
   rule: 'Rule',
   message: 'Message id',
   error_code: 'Error code',
+  failed_step: 'Failed step',
+  error_kind: 'Kind of error',
   waiting_for: 'Waits for signal',
   parent: 'Parent id',
 };
-const TIMES = { created_from: 'Created from', created_before: 'Created before' };
+const TIMES = {
+  created_from: 'Created from',
+  created_before: 'Created before',
+  ended_from: 'Ended from',
+  ended_before: 'Ended before',
+};
 const FURTHER = Object.keys({ ...TEXTS, ...TIMES });
 const SINGLE = ['search', 'status', 'workflow', ...FURTHER];
 
@@ -41,7 +48,6 @@ export function currentFilters(): Schema<'BulkFilter'> {
 
 export function Filters() {
   const [more, setMore] = useState(false);
-  const further = more || FURTHER.some(parameter);
   const status = parameter('status');
   return (
     <>
@@ -74,14 +80,14 @@ export function Filters() {
           </label>
         ))}
         <ChosenLabels />
-        {!further && (
+        {!more && (
           <Button kind="quiet" icon="plus" onClick={() => setMore(true)}>
             More filters
           </Button>
         )}
         <ClearFilters names={[...SINGLE, 'label', ...Object.keys(FLAGS)]} />
       </div>
-      {further && <FurtherFilters />}
+      {more ? <FurtherFilters /> : FURTHER.some(parameter) && <SetFilters />}
     </>
   );
 }
@@ -96,6 +102,16 @@ function ChosenLabels() {
         </Button>
       ))}
     </>
+  );
+}
+
+/** Only the filters that a link has set, so that the list stays in view. */
+function SetFilters() {
+  const set = (labels: Record<string, string>) => Object.fromEntries(Object.entries(labels).filter(([it]) => parameter(it)));
+  return (
+    <div class="filters">
+      <FilterFields texts={set(TEXTS)} times={set(TIMES)} />
+    </div>
   );
 }
 

@@ -2,6 +2,7 @@ import { useRef, useState } from 'preact/hooks';
 import { RecentActions } from '../bulk/recent.tsx';
 import { SelectedDialog, type Selected } from '../bulk/selected.tsx';
 import { FilterActionDialog } from '../bulk/start.tsx';
+import { CompensatedNotice } from '../counts/failures.tsx';
 import { api } from '../shell/api.ts';
 import { interrupted, useReloadOnEvents } from '../shell/events.ts';
 import { ROWS_MAX, usePages } from '../shell/load.ts';
@@ -10,7 +11,7 @@ import { may } from '../shell/session.ts';
 import { useSelection } from '../ui/bulk.tsx';
 import { Button } from '../ui/controls.tsx';
 import { Empty, Loaded } from '../ui/feedback.tsx';
-import { formatCount, formatDuration, formatTimesIn, Time } from '../ui/format.tsx';
+import { formatCount, formatDuration, formatTimesIn, Time, withoutUrls } from '../ui/format.tsx';
 import { Icon } from '../ui/icon.tsx';
 import { Page } from '../ui/page.tsx';
 import { Status } from '../ui/status.tsx';
@@ -54,7 +55,7 @@ function Reason({ of }: { of: Row }) {
     <span class={of.attention ? 'attention toned bad' : ''} title={of.state}>
       {of.attention && <Icon name="alert" />}
       {of.attention && <span class="unseen">Needs attention: </span>}
-      {of.state}
+      {withoutUrls(of.state)}
     </span>
   );
 }
@@ -63,11 +64,12 @@ const COLUMNS: Column<Row>[] = [
   {
     title: 'Workflow',
     width: 130,
+    phone: 0,
     cell: (it) => <a href={href(['instances', it.workflow_instance_id])}>{it.workflow_id}</a>,
   },
-  { title: 'Business key', width: 140, cell: (it) => it.business_key },
+  { title: 'Business key', width: 140, phone: 0, cell: (it) => it.business_key },
   { title: 'Labels', width: 190, cell: (it) => <Labels of={it.labels} /> },
-  { title: 'Status', width: 136, cell: (it) => <Status of={it.paused ? 'paused' : it.status} /> },
+  { title: 'Status', width: 136, phone: 124, cell: (it) => <Status of={it.paused ? 'paused' : it.status} /> },
   { title: 'Reason', cell: (it) => <Reason of={it} /> },
   { title: 'Created', width: 156, cell: (it) => <Time at={it.created_at} /> },
   {
@@ -120,19 +122,21 @@ export function InstanceList() {
       title="Instances"
       actions={
         <>
-          <Changes selected={selection.rows} onChange={changed} />
+          <Changes listed={rows} selected={selection.rows} onChange={changed} />
           {may('runWorkflow') && <Start />}
         </>
       }
     >
       <Filters />
       <WorkflowSuggestions />
+      {filters.needs_attention && <CompensatedNotice workflow={filters.workflow} />}
       {missing && <p class="callout warn">The list is incomplete: {missing}</p>}
       <Loaded from={list}>
         {() => (
           <>
             <div class="instance-rows" onMouseMove={() => setPointing(true)} onMouseLeave={() => setPointing(false)}>
               <Table
+                fit
                 label="Instances"
                 columns={may('cancelInstance') ? [selection.column, ...columns] : columns}
                 rows={rows}
@@ -164,7 +168,8 @@ function Start() {
 }
 
 /** Offers changes of the selected rows, or without a selection those of all instances that match the filters. */
-function Changes({ selected, onChange }: { selected: readonly Row[]; onChange: () => void }) {
+function Changes(props: { listed: readonly Row[]; selected: readonly Row[]; onChange: () => void }) {
+  const { listed, selected, onChange } = props;
   const [change, setChange] = useState<Selected | 'filter'>();
   const filter = currentFilters();
   function close(): void {
@@ -174,6 +179,9 @@ function Changes({ selected, onChange }: { selected: readonly Row[]; onChange: (
   const idsOf = (rows: readonly Row[]) => rows.map((it) => it.workflow_instance_id);
   const open = idsOf(selected.filter((it) => it.open));
   const failed = idsOf(selected.filter((it) => it.deadLetter));
+  // Actions on a filter do not reach compensated instances.
+  const onlyUndone = selected.length === 0 && filter.status === 'compensated';
+  const undone = idsOf((onlyUndone ? listed : selected).filter((it) => it.status === 'compensated'));
   const moves = filter.workflow ? (['move', 'move_and_retry'] as const) : [];
   return (
     <>
@@ -187,7 +195,12 @@ function Changes({ selected, onChange }: { selected: readonly Row[]; onChange: (
           Retry {formatCount(failed.length)} selected
         </Button>
       )}
-      {selected.length === 0 && may('startBulkAction') && (
+      {undone.length > 0 && may('retryInstance') && (
+        <Button icon="retry" onClick={() => setChange({ kind: 'retry', ids: undone.toReversed(), compensated: true })}>
+          Retry {formatCount(undone.length)} compensated
+        </Button>
+      )}
+      {selected.length === 0 && !onlyUndone && may('startBulkAction') && (
         <Button onClick={() => setChange('filter')}>Act on all that match</Button>
       )}
       {change === 'filter' && (

@@ -1,3 +1,6 @@
+import { EndChart, MatchChart } from '../counts/charts.tsx';
+import { Failures } from '../counts/failures.tsx';
+import { PeriodChoice } from '../counts/period.tsx';
 import { FirstSteps } from '../first-steps/first-steps.tsx';
 import { PausesNotice } from '../pauses/notice.tsx';
 import { api, type Schema } from '../shell/api.ts';
@@ -15,6 +18,7 @@ import { ratesBetween, type Rates } from './rates.ts';
 
 const READ_MILLIS = 2000;
 const DOCTOR_MILLIS = 15_000;
+const CAUSES_MAX = 5;
 
 const CHARTS: readonly { title: string; unit: string; series: readonly Series[] }[] = [
   {
@@ -70,15 +74,25 @@ export function OverviewPage() {
       <Problem error={cluster.error ? undefined : missing.error} />
       {missing.data?.map((node) => (
         <p key={node} class="callout warn">
-          Coordinator {node} does not answer, so the charts lack its share.
+          Coordinator {node} does not answer, so the current rates lack its share.
         </p>
       ))}
+      <div class="row">
+        <PeriodChoice />
+        <span class="muted small">Select a bar to list its cases.</span>
+      </div>
+      <div class="count-charts">
+        <MatchChart />
+        <EndChart />
+      </div>
+      <Failures limit={CAUSES_MAX} />
+      <Findings />
+      <h2>Right now</h2>
       <div class="charts">
         {CHARTS.map((chart) => (
           <Chart key={chart.title} {...chart} history={history} />
         ))}
       </div>
-      <Findings />
       <Loaded from={cluster}>
         {([status, { nodes }]) => (
           <>

@@ -1,8 +1,13 @@
+import { useEffect } from 'preact/hooks';
+import { Bars, Gaps } from '../counts/bars.tsx';
+import { matchLayers, messagesOf } from '../counts/charts.tsx';
+import { PeriodChoice, SERIES_MAX, useCounts, type Counts, type Series } from '../counts/period.tsx';
 import { api, type Schema } from '../shell/api.ts';
 import { useReloadOnEvents } from '../shell/events.ts';
-import { useLoad, usePages } from '../shell/load.ts';
+import { usePages } from '../shell/load.ts';
 import { href, navigate, parameter, setParameters } from '../shell/router.ts';
 import { may } from '../shell/session.ts';
+import { Choice } from '../ui/controls.tsx';
 import { Empty, Loaded } from '../ui/feedback.tsx';
 import { formatCount, Time } from '../ui/format.tsx';
 import { Icon } from '../ui/icon.tsx';
@@ -19,7 +24,6 @@ interface Listed extends Pick<Schema<'Item'>, 'id' | 'version' | 'origin' | 'upd
 }
 
 const PAGE_ROWS = 200;
-const COUNT_MILLIS = 5000;
 
 async function page(kind: Kind, text: string, cursor?: string) {
   if (kind !== 'rule')
@@ -28,49 +32,51 @@ async function page(kind: Kind, text: string, cursor?: string) {
   return { items: rules.map((rule) => ({ ...rule, id: rule.rule_id })), next };
 }
 
-/** Reads the statistics up to the last of some rules. Both lists are in the order of the ids. */
-async function readStatistics(rules: readonly Listed[]): Promise<Map<string, Schema<'RuleStatistics'>>> {
-  const found = new Map<string, Schema<'RuleStatistics'>>();
-  const last = rules.at(-1)?.id;
-  let cursor: string | null | undefined;
-  while (last !== undefined && cursor !== null && !found.has(last)) {
-    const answer: Schema<'RuleStatisticsPage'> = await api('get', '/api/v1/rule-statistics', {
-      query: { cursor, limit: 1000 },
-    });
-    for (const rule of answer.rules) found.set(rule.id, rule);
-    cursor = answer.next;
-  }
-  return found;
+type Matched = ReadonlyMap<string | undefined, Series>;
+
+const ORDERS = { '': 'By name', most: 'Most matches', fewest: 'Fewest matches' };
+
+function sorted(rules: readonly Listed[], matched: Matched, order: string): readonly Listed[] {
+  const count = (rule: Listed) => (matched.get(rule.id)?.count ?? 0) * (order === 'most' ? -1 : 1);
+  return order ? rules.toSorted((a, b) => count(a) - count(b)) : rules;
 }
 
-function columnsOf(kind: Kind, statistics: Map<string, Schema<'RuleStatistics'>> | undefined): Column<Listed>[] {
-  const matches = (rule: Listed) => statistics?.get(rule.id)?.matches;
+function matchColumns(counts: Counts | undefined, matched: Matched): Column<Listed>[] {
+  // A series without a name has the matches of the rules beyond the limit.
+  const text = (count = 0) => `${matched.has(undefined) ? '≥ ' : ''}${formatCount(count)}`;
+  const bars = ({ id, shadow }: Listed) =>
+    counts && (
+      <Bars label={`Matches of ${id}`} of={counts} layers={matchLayers(matched.get(id)?.counts)} link={messagesOf(id, shadow)} />
+    );
+  return [
+    { title: 'Matches', width: 96, phone: 96, right: true, cell: (it) => counts?.counting && text(matched.get(it.id)?.count) },
+    { title: 'Over time', width: 190, cell: (it) => matched.has(it.id) && bars(it) },
+    { title: 'Last match', width: 160, cell: (it) => <Time at={matched.get(it.id)?.last_at} /> },
+  ];
+}
+
+function columnsOf(kind: Kind, matches: readonly Column<Listed>[]): Column<Listed>[] {
   const mode = (rule: Listed) =>
     rule.enabled === false ? <Badge>disabled</Badge> : rule.shadow && <Badge tone="violet">shadow</Badge>;
   const ofRules: Column<Listed>[] = [
     { title: 'Mode', head: '', width: 90, cell: mode },
     { title: 'Title', cell: (rule) => rule.title ?? '' },
     { title: 'Priority', width: 80, right: true, cell: (rule) => rule.priority },
-    {
-      title: 'Matches',
-      width: 96,
-      right: true,
-      cell: (rule) => matches(rule) !== undefined && formatCount(matches(rule) ?? 0),
-    },
-    { title: 'Last match', width: 160, cell: (rule) => <Time at={statistics?.get(rule.id)?.last_match} /> },
+    ...matches,
   ];
   const changed: Column<Listed> = { title: 'Changed', width: 160, cell: (item) => <Time at={item.updated_at} /> };
   return [
     {
       title: 'Name',
-      width: kind === 'rule' ? 240 : undefined,
+      width: kind === 'rule' ? 190 : undefined,
+      phone: 0,
       cell: (item) => <a href={itemLink(kind, item.id)}>{item.id}</a>,
     },
     ...(kind === 'rule' ? ofRules : [changed]),
     { title: 'Version', width: 72, right: true, cell: (item) => item.version },
     {
       title: 'Comes from',
-      width: 140,
+      width: 110,
       cell: (item) => (folderOf(item.origin) === undefined ? 'API' : `folder ${folderOf(item.origin)}`),
     },
   ];
@@ -82,8 +88,13 @@ export function ItemList() {
   const text = parameter('text');
   const items = usePages<Listed>((cursor) => page(kind, text, cursor), [kind, text]);
   useReloadOnEvents({ type: 'catalog.changed' }, items.reload);
-  const rules = kind === 'rule' ? (items.data ?? []) : [];
-  const statistics = useLoad(() => readStatistics(rules), [rules.at(-1)?.id], COUNT_MILLIS);
+  const counts = useCounts('matches', { limit: SERIES_MAX }).data;
+  const matched = new Map(counts?.series.map((it) => [it.rule_id, it]));
+  const order = kind === 'rule' ? parameter('order') : '';
+  // An order by matches needs all rules.
+  useEffect(() => {
+    if (order) items.more?.();
+  }, [order, items.more]);
   const create = may('applyCatalog') && (
     <>
       {kind === 'decision' && (
@@ -104,8 +115,9 @@ export function ItemList() {
         {(rows) => (
           <Table
             label={KINDS[kind].title}
-            columns={columnsOf(kind, statistics.data)}
-            rows={rows}
+            fit={kind === 'rule'}
+            columns={columnsOf(kind, matchColumns(counts, matched))}
+            rows={sorted(rows, matched, order)}
             rowKey={(item) => item.id}
             onRowClick={(item) => navigate(itemPath(kind, item.id))}
             onEnd={items.more}
@@ -117,6 +129,7 @@ export function ItemList() {
           />
         )}
       </Loaded>
+      {kind === 'rule' && counts && <Gaps of={counts} />}
     </Page>
   );
 }
@@ -144,6 +157,12 @@ function Filters({ kind, text }: { kind: Kind; text: string }) {
           value={text}
           onInput={(event) => setParameters({ text: event.currentTarget.value })}
         />
+      )}
+      {kind === 'rule' && (
+        <>
+          <PeriodChoice />
+          <Choice<string> label="Order" options={ORDERS} value={parameter('order')} onChange={(order) => setParameters({ order })} />
+        </>
       )}
     </div>
   );

@@ -1,3 +1,5 @@
+import { MatchChart } from '../counts/charts.tsx';
+import { PeriodChoice } from '../counts/period.tsx';
 import { MessageLink } from '../decisions/link.tsx';
 import { api } from '../shell/api.ts';
 import { formatJson, stringify } from '../shell/json.ts';
@@ -6,8 +8,7 @@ import { href, setParameters } from '../shell/router.ts';
 import { dataHidden } from '../shell/session.ts';
 import { Button } from '../ui/controls.tsx';
 import { Hidden, Loaded } from '../ui/feedback.tsx';
-import { formatCount, Time } from '../ui/format.tsx';
-import { Facts } from '../ui/page.tsx';
+import { Time } from '../ui/format.tsx';
 import { sample } from './playground.tsx';
 
 const READ_MILLIS = 5000;
@@ -22,17 +23,13 @@ export function Matches({ rule }: { rule: string }) {
   const statistics = useLoad(() => api('get', '/api/v1/rule-statistics', { query: { rule } }), [rule], READ_MILLIS);
   return (
     <Loaded from={statistics}>
-      {({ rules: [found], missing_coordinators }) =>
+      {({ rules: [found] }) =>
         found && (
           <>
-            <Facts
-              across
-              of={{
-                'Matches since the start of the coordinators': formatCount(found.matches),
-                'Last match': <Time at={found.last_match} />,
-                'Not counted': missing_coordinators.join(', '),
-              }}
-            />
+            <div class="row">
+              <PeriodChoice />
+            </div>
+            <MatchChart rule={rule} shadow={found.shadow} />
             {found.shadow ? (
               <p class="callout violet">This is a shadow rule: it is evaluated, but its actions do not run.</p>
             ) : (

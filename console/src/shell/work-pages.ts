@@ -6,6 +6,7 @@ const instances = () => import('../instances/page.tsx').then((it) => it.Instance
 const message = () => import('../decisions/detail.tsx').then((it) => it.MessagePage);
 const inbox = () => import('../inbox/page.tsx').then((it) => it.InboxPage);
 const deadLetters = () => import('../dead-letters/page.tsx').then((it) => it.DeadLettersPage);
+const failures = () => import('../counts/failures.tsx').then((it) => it.FailuresPage);
 const pauses = () => import('../pauses/page.tsx').then((it) => it.PausesPage);
 const list = (name: keyof typeof import('../lists/pages.ts')) => () =>
   import('../lists/pages.ts').then((it) => it[name]);
@@ -36,5 +37,6 @@ export const WORK_SECTIONS: readonly { title: string; pages: readonly PageEntry[
 
 /** Pages that only links lead to. */
 export const UNLISTED_PAGES: readonly PageEntry[] = [
+  { id: 'failures', title: 'Failures', icon: 'alert', needs: 'getCounts', load: failures },
   { id: 'messages', title: 'Message', icon: 'send', needs: 'explainMessage', load: message },
 ];

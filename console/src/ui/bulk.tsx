@@ -125,6 +125,7 @@ export function useSelection<T extends { workflow_instance_id: string }>(rows: r
   const column: Column<T> = {
     title: 'Selected',
     width: 40,
+    phone: 30,
     head: box('Select all loaded rows', allChosen, () => (allChosen ? [] : all)),
     cell: ({ workflow_instance_id: id }) =>
       box(`Select ${id}`, chosen.has(id), () => (chosen.has(id) ? ids.filter((it) => it !== id) : [...ids, id])),

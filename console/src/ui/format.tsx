@@ -28,6 +28,9 @@ export function formatTimesIn(text: string): string {
   return text.replace(UTC_TIMES, (time) => formatTime(time));
 }
 
+/** Leaves out the URLs in an error message, so that a short cell has room for the answer. */
+export const withoutUrls = (message: string) => message.replace(/https?:\/\/\S+/g, '…');
+
 export function Time({ at, millis }: { at: string | null | undefined; millis?: boolean }) {
   if (!at) return <span class="muted">–</span>;
   return (

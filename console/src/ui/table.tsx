@@ -1,3 +1,4 @@
+import { signal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 
@@ -9,6 +10,8 @@ export interface Column<T> {
   /** In pixels. Columns without a width share the rest. */
   width?: number;
   right?: boolean;
+  /** The width on a phone; 0 shares the rest. A table with `fit` shows only such columns there. */
+  phone?: number;
 }
 
 interface TableProps<T> {
@@ -18,6 +21,10 @@ interface TableProps<T> {
   rowKey: (row: T) => string | number;
   /** Shown if there are no rows. */
   empty?: ComponentChildren;
+  /** On a phone, the table has fewer columns instead of scrolling sideways. */
+  fit?: boolean;
+  /** Cells can have several lines. Then all rows are drawn. */
+  wrap?: boolean;
   selected?: (row: T) => boolean;
   /** A shortcut for the mouse. A cell must have a link or a button with the same effect. */
   onRowClick?: (row: T) => void;
@@ -30,11 +37,20 @@ const ROW_PIXELS = 32;
 /** Rows are drawn in blocks: the visible ones, and one block before and after them. */
 const BLOCK_ROWS = 20;
 
+const narrow = matchMedia('(width < 760px)');
+const onPhone = signal(narrow.matches);
+narrow.addEventListener('change', () => (onPhone.value = narrow.matches));
+
+const forPhone = <T,>(columns: readonly Column<T>[]) =>
+  columns.flatMap((it) => (it.phone === undefined ? [] : { ...it, width: it.phone > 0 ? it.phone : undefined }));
+
 /** A table with rows of one line. It draws only the rows near the visible ones, so it can have any length. */
 export function Table<T>(props: TableProps<T>) {
-  const { label, columns, rows, rowKey, empty, onEnd } = props;
+  const { label, rows, rowKey, empty, onEnd } = props;
+  const fitted = props.fit && onPhone.value;
+  const columns = fitted ? forPhone(props.columns) : props.columns;
   const [block, setBlock] = useState(0);
-  const drawn = Math.ceil(innerHeight / ROW_PIXELS) + 3 * BLOCK_ROWS;
+  const drawn = props.wrap ? rows.length : Math.ceil(innerHeight / ROW_PIXELS) + 3 * BLOCK_ROWS;
   const first = Math.max(0, Math.min((block - 1) * BLOCK_ROWS, rows.length - drawn));
   const end = Math.min(rows.length, first + drawn);
   useEffect(() => {
@@ -51,12 +67,16 @@ export function Table<T>(props: TableProps<T>) {
       {rows.length === 0 && empty ? (
         empty
       ) : (
-        <table aria-label={label} aria-rowcount={rows.length + 1}>
+        <table
+          class={`${fitted ? 'fitted' : ''} ${props.wrap ? 'wrapped' : ''}`}
+          aria-label={label}
+          aria-rowcount={rows.length + 1}
+        >
           <Head columns={columns} />
           <tbody>
             <Gap rows={first} />
             {rows.slice(first, end).map((row, index) => (
-              <Row key={rowKey(row)} table={props} row={row} number={first + index + 2} />
+              <Row key={rowKey(row)} table={{ ...props, columns }} row={row} number={first + index + 2} />
             ))}
             <Gap rows={rows.length - end} />
           </tbody>

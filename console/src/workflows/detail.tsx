@@ -45,6 +45,9 @@ function Actions({ of, onChange }: { of: Summary; onChange: () => void }) {
       <a class="button" href={href(['instances'], { workflow: id })}>
         All instances
       </a>
+      <a class="button" href={href(['failures'], { workflow: id })}>
+        Ends and failures
+      </a>
       {exists && may('getItem') && (
         <a class="button" href={href(['rules', 'workflow', id])}>
           Source

@@ -1,4 +1,5 @@
 // The list of workflows.
+import { PeriodChoice, periodText } from '../counts/period.tsx';
 import { href, navigate, parameter, route, setParameters } from '../shell/router.ts';
 import { may } from '../shell/session.ts';
 import { Empty, Loaded } from '../ui/feedback.tsx';
@@ -7,16 +8,35 @@ import { Page } from '../ui/page.tsx';
 import { Badge, Status } from '../ui/status.tsx';
 import { Table, type Column } from '../ui/table.tsx';
 import { WorkflowPage } from './detail.tsx';
+import { useEndColumns } from './ends.tsx';
 import { Count, COUNTS, useSummaries, type Counted, type Summary } from './summaries.tsx';
 
+const WIDTHS = {
+  pending: { width: 84 },
+  running: { width: 84, phone: 76 },
+  compensating: { width: 122 },
+  dead_letters: { width: 110, phone: 98 },
+};
+
 const COLUMNS: Column<Summary>[] = [
-  { title: 'Workflow', width: 240, cell: (it) => <a href={href(['workflows', it.workflow_id])}>{it.workflow_id}</a> },
-  { title: 'Title', cell: (it) => (it.title === it.workflow_id ? '' : it.title) },
-  { title: 'State', head: null, width: 104, cell: (it) => it.pause && <Status of="paused" /> },
+  {
+    title: 'Workflow',
+    width: 330,
+    phone: 0,
+    cell: (it) => (
+      <>
+        <a class="strong" href={href(['workflows', it.workflow_id])}>
+          {it.workflow_id}
+        </a>{' '}
+        {it.pause && <Status of="paused" />}{' '}
+        {it.title !== it.workflow_id && <span class="muted">{it.title}</span>}
+      </>
+    ),
+  },
   { title: 'Version', width: 90, right: true, cell: (it) => it.workflow_version ?? <Badge>deleted</Badge> },
   ...(Object.keys(COUNTS) as Counted[]).map((counted) => ({
     title: COUNTS[counted],
-    width: 116,
+    ...WIDTHS[counted],
     right: true,
     cell: (it: Summary) => <Count of={it} counted={counted} />,
   })),
@@ -29,11 +49,13 @@ export function WorkflowsPage() {
 
 function WorkflowList() {
   const load = useSummaries();
+  const ends = useEndColumns();
   const search = parameter('search');
   const matches = (it: Summary) =>
     `${it.workflow_id} ${it.title ?? ''}`.toLowerCase().includes(search.trim().toLowerCase());
   const actions = (
     <>
+      <PeriodChoice />
       <input
         type="search"
         aria-label="Search the workflows"
@@ -55,12 +77,13 @@ function WorkflowList() {
     <Empty title="No workflows">Declare a workflow in a rule file.</Empty>
   );
   return (
-    <Page fill title="Workflows" description="Each count leads to its instances." actions={actions}>
+    <Page fill title="Workflows" description={`The open instances, and those that ended in ${periodText()}.`} actions={actions}>
       <Loaded from={load}>
         {(workflows) => (
           <Table
             label="Workflows"
-            columns={COLUMNS}
+            fit
+            columns={[...COLUMNS, ...ends]}
             rows={workflows.filter(matches)}
             rowKey={(it) => it.workflow_id}
             onRowClick={(it) => navigate(['workflows', it.workflow_id])}
