@@ -16,6 +16,11 @@ public interface Peers extends Relay {
     return false;
   }
 
+  /** See {@link ReplicaGroup#isSilent}. */
+  default boolean isSilent(String node) {
+    return false;
+  }
+
   /**
    * Whether this node may vote for a candidate. Raft's own conditions apply in addition.
    *

@@ -28,6 +28,9 @@ final class Proposals {
     /** Whether the entry may be in the log. */
     volatile boolean taken;
 
+    /** The other node to which the entry was sent; empty if it was proposed on this node. */
+    volatile String relayedTo = "";
+
     Proposal(long callId) {
       this.callId = callId;
     }
@@ -78,6 +81,15 @@ final class Proposals {
     for (Proposal proposal : open.values()) {
       if (now - proposal.since > timeout.toNanos()) {
         unknown(proposal, group, "not applied within " + timeout.toMillis() + " ms", null);
+      }
+    }
+  }
+
+  /** Fails the entries that were sent to another node, with an unknown outcome. */
+  void abandon(String leader, String group) {
+    for (Proposal proposal : open.values()) {
+      if (proposal.relayedTo.equals(leader)) {
+        unknown(proposal, group, "its former leader " + leader + " does not answer", null);
       }
     }
   }

@@ -122,7 +122,7 @@ final class RatisGroup {
   }
 
   CompletableFuture<Object> submit(byte[] entry) {
-    return propose(entry, call -> write(client, call, entry));
+    return propose(entry, "", call -> write(client, call, entry));
   }
 
   void expectEntry(long nanos) {
@@ -140,7 +140,8 @@ final class RatisGroup {
       return submit(entry);
     }
     byte[] sender = client.toByteString().toByteArray();
-    return propose(entry, call -> relay.send(leader, new RelayedEntry(name, sender, call, entry)));
+    return propose(
+        entry, leader, call -> relay.send(leader, new RelayedEntry(name, sender, call, entry)));
   }
 
   /** See {@link SupervisedGroup#catchUp}. */
@@ -156,6 +157,7 @@ final class RatisGroup {
     // Only a further entry tells this follower at once that the first one is committed.
     return propose(
         EMPTY,
+        leader,
         call ->
             relayEmpty(leader, call).thenCompose(_ -> relayEmpty(leader, proposals.nextCallId())));
   }
@@ -167,11 +169,12 @@ final class RatisGroup {
 
   /** Sends an entry with its call id. The apply thread completes the proposal. */
   private CompletableFuture<Object> propose(
-      byte[] entry, LongFunction<CompletableFuture<Void>> sender) {
+      byte[] entry, String relayedTo, LongFunction<CompletableFuture<Void>> sender) {
     if (entry.length > entryBytesMax) {
       return CompletableFuture.failedFuture(tooLarge(entry));
     }
     Proposals.Proposal proposal = proposals.begin();
+    proposal.relayedTo = relayedTo;
     var _ =
         sender
             .apply(proposal.callId)
@@ -182,6 +185,10 @@ final class RatisGroup {
                   }
                 });
     return proposal.result;
+  }
+
+  void abandonEntriesAt(String formerLeader) {
+    proposals.abandon(formerLeader, name);
   }
 
   private void failed(Proposals.Proposal proposal, Throwable cause) {

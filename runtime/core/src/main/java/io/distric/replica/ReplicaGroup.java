@@ -53,6 +53,11 @@ public interface ReplicaGroup {
     return false;
   }
 
+  /** Whether another member has answered on no port for the minimum election time-out. */
+  default boolean isSilent(String member) {
+    return false;
+  }
+
   /**
    * Announces that the leader collects commands for its next entry. This entry tells the followers
    * that the last one is committed, so that the log need not send an empty one.

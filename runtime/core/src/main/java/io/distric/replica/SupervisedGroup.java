@@ -1,5 +1,6 @@
 package io.distric.replica;
 
+import io.distric.replica.ping.PreVotes;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +24,7 @@ public final class SupervisedGroup implements ReplicaGroup {
   private final Supplier<String> refusal;
   private final Peers peers;
   private final HangingWrites hangingWrites;
+  private final PreVotes preVotes = new PreVotes();
 
   /**
    * Creates the access to a log, which does not have to be open.
@@ -164,13 +166,36 @@ public final class SupervisedGroup implements ReplicaGroup {
 
   /**
    * Starts an election without waiting for the time-out of the leader. Call this only if the
-   * process of the leader has stopped.
+   * process of the leader has stopped, or after {@link #majorityMisses}.
    *
    * @return false if this node does not follow that leader, or the log does not run
    */
   public boolean replaceLeader(String stopped) {
     RatisGroup group = group();
     return group != null && group.members().replaceLeader(stopped);
+  }
+
+  /**
+   * Completes with whether a majority has not heard the leader for the minimum election time-out,
+   * and would elect this follower.
+   */
+  public CompletableFuture<Boolean> majorityMisses(String leader) {
+    RatisGroup group = group();
+    RaftServer.Division log = group == null || !group.votes() ? null : group.division();
+    return log == null ? CompletableFuture.completedFuture(false) : preVotes.ask(log, leader);
+  }
+
+  /** Stops waiting for the entries that were sent to a former leader. Their outcome is unknown. */
+  public void abandonEntriesAt(String formerLeader) {
+    RatisGroup group = group();
+    if (group != null) {
+      group.abandonEntriesAt(formerLeader);
+    }
+  }
+
+  @Override
+  public boolean isSilent(String member) {
+    return peers.isSilent(member);
   }
 
   @Override

@@ -156,6 +156,32 @@ class ThreeMembersTest {
   }
 
   @Test
+  void shouldElectEarlyOnlyWhenAMajorityMissesTheLeader() throws IOException {
+    // given: Ratis itself would wait for days
+    electionTimeoutMax = Duration.ofDays(20);
+    startAll();
+    submit(0, 0, 1);
+    Waiting.until("n1 has the entry", () -> machines[1].texts().size() == 1);
+    Waiting.until("all members vote", () -> group(1).votes() && group(2).votes());
+    SupervisedGroup log = replicas[1].group("ledger");
+    Waiting.until(
+        "n1 has all entries", () -> log.lastEntry() >= replicas[0].group("ledger").lastEntry());
+    Waiting.until("the leader is heard", () -> !log.majorityMisses("n0").join());
+    long term = log.status().term();
+
+    // when
+    replicas[0].close();
+    replicas[0] = null;
+    Waiting.until("a majority misses the leader", () -> log.majorityMisses("n0").join());
+
+    // then
+    assertEquals(term, group(2).status().term());
+    assertEquals("n0", log.status().leader());
+    log.replaceLeader("n0");
+    assertEquals(1, leader());
+  }
+
+  @Test
   void shouldApplyAnEntryThatAFollowerSendsToTheLeader() throws IOException {
     // given
     startAll();

@@ -4,8 +4,12 @@ import java.io.IOException;
 import java.lang.reflect.Field;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.apache.ratis.grpc.server.GrpcServicesImpl;
 import org.apache.ratis.proto.RaftProtos.RaftPeerProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.thirdparty.io.grpc.CallOptions;
@@ -78,6 +82,34 @@ record RatisChannels(ManagedChannel entries, ManagedChannel heartbeats) {
         new Metadata());
     call.halfClose();
     return answered;
+  }
+
+  /** Asks for a vote without blocking. The result is false after a refusal or a failure. */
+  CompletableFuture<Boolean> requestVote(RequestVoteRequestProto request, long millisMax) {
+    CompletableFuture<Boolean> granted = new CompletableFuture<>();
+    ClientCall<RequestVoteRequestProto, RequestVoteReplyProto> call =
+        entries.newCall(
+            RaftServerProtocolServiceGrpc.getRequestVoteMethod(),
+            CallOptions.DEFAULT.withDeadlineAfter(millisMax, TimeUnit.MILLISECONDS));
+    call.start(
+        new ClientCall.Listener<>() {
+          @Override
+          public void onMessage(RequestVoteReplyProto reply) {
+            granted.complete(
+                reply.getServerReply().getSuccess()
+                    && reply.getTerm() <= request.getCandidateTerm());
+          }
+
+          @Override
+          public void onClose(Status status, Metadata trailers) {
+            granted.complete(false);
+          }
+        },
+        new Metadata());
+    call.request(1);
+    call.sendMessage(request);
+    call.halfClose();
+    return granted;
   }
 
   /** Ends all calls, and lets Ratis open new connections. */

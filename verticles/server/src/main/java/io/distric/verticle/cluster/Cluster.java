@@ -24,6 +24,7 @@ import io.distric.verticle.link.LinkVerticle;
 import io.distric.verticle.link.PeerStatus;
 import io.distric.verticle.majority.Majorities;
 import io.distric.verticle.reach.LinkWatch;
+import io.distric.verticle.reach.Silences;
 import io.distric.verticle.reach.WayToLeaders;
 import io.distric.verticle.reach.Zones;
 import io.distric.verticle.vertx.EventLoops;
@@ -110,7 +111,8 @@ public final class Cluster {
             InstantSource.system(),
             member);
     member.follow(link::peers);
-    this.others = new OtherReplicas(folder, link::coordinators, link);
+    Silences silences = new Silences(config.replica().electionTimeoutMin(), System.nanoTime());
+    this.others = new OtherReplicas(folder, link::coordinators, link, silences);
     this.deployed = loops.deploy(link);
     this.missingEvents = new MissingEvents(new OtherJournals(link, folder), member::avoidsWriting);
   }
@@ -147,7 +149,7 @@ public final class Cluster {
             session,
             member);
     member.follow(link::peers);
-    this.others = new OtherReplicas(folder, link::coordinators, link);
+    this.others = new OtherReplicas(folder, link::coordinators, link, host.others.silences());
     this.missingEvents = new MissingEvents(new OtherJournals(link, folder), member::avoidsWriting);
     missingEvents.follow(
         member::hasStarted,
@@ -248,7 +250,7 @@ public final class Cluster {
     String node = folder.identity().nodeId();
     WayToLeaders.register(node, replicas, link, health);
     if (host == null) {
-      LinkWatch links = new LinkWatch(node, link);
+      LinkWatch links = new LinkWatch(node, link, others.silences(), member::startup);
       member.reportLinks(links::contacts);
       links.start(replicas, registry, jobs);
     }

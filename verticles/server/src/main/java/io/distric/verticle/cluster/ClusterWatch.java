@@ -60,7 +60,7 @@ final class ClusterWatch {
     this.changes = new MemberChanges(cluster, folder.identity().clusterId(), self);
     this.moves = placement == null ? null : new Moves(cluster, self, placement, changes);
     this.leaderships = new Leaderships(cluster, self);
-    this.stoppedLeaders = new StoppedLeaders(cluster, self);
+    this.stoppedLeaders = new StoppedLeaders(cluster, self, others.silences());
     this.comparison = new ReplicaComparison(cluster, self.settings(), others, self::replicaReport);
     this.removedMember = new RemovedMember(folder, cluster);
   }

@@ -7,6 +7,7 @@ import io.distric.verticle.data.DataFolder;
 import io.distric.verticle.link.LinkVerticle;
 import io.distric.verticle.link.PeerStatus;
 import io.distric.verticle.link.ReplicaReport;
+import io.distric.verticle.reach.Silences;
 import io.distric.verticle.reach.WayToLeaders;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,6 +27,7 @@ final class OtherReplicas implements Peers {
   private final DataFolder folder;
   private final Supplier<LinkVerticle.Coordinators> coordinators;
   private final Relay relay;
+  private final Silences silences;
 
   /** Includes members that do not answer, because they have to store the entries later. */
   private final Map<String, Integer> entryLimits = new ConcurrentHashMap<>();
@@ -35,10 +37,25 @@ final class OtherReplicas implements Peers {
 
   private volatile @Nullable Path oldCopy;
 
-  OtherReplicas(DataFolder folder, Supplier<LinkVerticle.Coordinators> coordinators, Relay relay) {
+  OtherReplicas(
+      DataFolder folder,
+      Supplier<LinkVerticle.Coordinators> coordinators,
+      Relay relay,
+      Silences silences) {
     this.folder = folder;
     this.coordinators = coordinators;
     this.relay = relay;
+    this.silences = silences;
+  }
+
+  /** All namespaces of the node share this object. */
+  Silences silences() {
+    return silences;
+  }
+
+  @Override
+  public boolean isSilent(String node) {
+    return silences.silent().contains(node);
   }
 
   /** The coordinators that have data of the cluster of this node. */

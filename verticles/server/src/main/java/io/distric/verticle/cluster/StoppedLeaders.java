@@ -2,6 +2,7 @@ package io.distric.verticle.cluster;
 
 import io.distric.replica.SupervisedGroup;
 import io.distric.verticle.link.LinkVerticle;
+import io.distric.verticle.reach.Silences;
 import io.distric.verticle.reach.Zones;
 import java.util.HashMap;
 import java.util.Map;
@@ -9,8 +10,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Replaces a leader whose process has stopped, without waiting for the election time-out. The best
- * {@link Candidate} of the remaining members starts the election. Confined to one thread.
+ * Replaces a leader whose process has stopped, without waiting for the election time-out, and a
+ * suddenly silent one at the minimum time-out. The best {@link Candidate} of the remaining members
+ * starts the election. Confined to one thread.
  */
 final class StoppedLeaders {
 
@@ -18,11 +20,13 @@ final class StoppedLeaders {
 
   private final ClusterView cluster;
   private final ClusterMember self;
+  private final Silences silences;
   private final Map<String, Succession> successions = new HashMap<>();
 
-  StoppedLeaders(ClusterView cluster, ClusterMember self) {
+  StoppedLeaders(ClusterView cluster, ClusterMember self, Silences silences) {
     this.cluster = cluster;
     this.self = self;
+    this.silences = silences;
   }
 
   /** Starts an election if one is needed. Call it several times a second. */
@@ -32,8 +36,16 @@ final class StoppedLeaders {
     others.peers().forEach(peer -> sentAt.put(peer.node(), peer.millis()));
     for (SupervisedGroup group : cluster.replicas().groups()) {
       String name = group.name();
+      String leader = group.status().leader();
+      if (silences.isSudden(leader) && isBestCandidate(group, others)) {
+        replaceSilent(group, leader);
+      } else if (!leader.isEmpty()) {
+        silences.silent().stream()
+            .filter(it -> !it.equals(leader))
+            .forEach(group::abandonEntriesAt);
+      }
       Succession succession = successions.computeIfAbsent(name, _ -> new Succession());
-      if (succession.isDue(group.status().leader(), others.stopped(), sentAt, now)
+      if (succession.isDue(leader, others.stopped(), sentAt, now)
           && isBestCandidate(group, others)) {
         succession.electionStarts(now);
         if (group.replaceLeader(succession.stoppedLeader())) {
@@ -46,12 +58,30 @@ final class StoppedLeaders {
     }
   }
 
+  /** Ratis would need up to twice its maximum time-out, because it checks only once in each. */
+  private void replaceSilent(SupervisedGroup group, String leader) {
+    var _ =
+        group
+            .majorityMisses(leader)
+            .thenAccept(
+                missed -> {
+                  if (missed && group.replaceLeader(leader)) {
+                    LOG.info(
+                        "Coordinator {} has fallen silent; this node wants to lead replicated log"
+                            + " '{}'",
+                        leader,
+                        self.describe(group));
+                  }
+                });
+  }
+
   private boolean isBestCandidate(SupervisedGroup group, LinkVerticle.Coordinators others) {
     Zones zones = cluster.zones(self);
     Candidate own =
         new Candidate(
             cluster.node(), group.lastEntry(), self.startup(), zones.rank(cluster.node()));
     return others.peers().stream()
+        .filter(peer -> !group.isSilent(peer.node()))
         .map(peer -> Candidate.of(peer, group.name(), zones))
         .noneMatch(other -> other.precedes(own));
   }

@@ -69,6 +69,11 @@ final class HeldRequests {
     bytes += bytes(request.work());
   }
 
+  /** When the oldest request arrived. There must be one. */
+  long firstArrival() {
+    return requests.element().arrivedNanos();
+  }
+
   /** Removes the oldest request. There must be one. */
   Request takeFirst() {
     Request first = requests.remove();

@@ -7,6 +7,9 @@ import io.distric.replica.ReplicaGroup;
 import io.distric.verticle.coordinate.HeldRequests.Request;
 import io.vertx.core.eventbus.Message;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.OptionalLong;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
@@ -18,6 +21,9 @@ import java.util.function.Consumer;
  * the order. After a refusal or a change of the leader, nothing is sent until the earlier requests
  * have their replies. Then another node gets one request as a trial, and the rest when it has
  * accepted that one: a new leader refuses requests for a moment after its election.
+ *
+ * <p>Nothing waits for a former leader that is silent. If it wakes up and refuses its requests,
+ * their clients get the refusal, because later requests have overtaken them.
  */
 final class LeaderRoute {
 
@@ -45,13 +51,16 @@ final class LeaderRoute {
   private int ticksInRound;
   private boolean tickScheduled;
 
-  /** Requests that were sent, and have no reply yet. */
-  private int unanswered;
+  /** Number of requests without a reply, by their receiver. */
+  private final Map<Target, Integer> unanswered = new HashMap<>();
 
   /** Whether messages went to the leader on this node, which may still return them. */
   private boolean sentHere;
 
   private long nextArrival = System.nanoTime();
+
+  /** Arrival of the last request that was the first to pass those at a silent leader. */
+  private OptionalLong overtaking = OptionalLong.empty();
 
   /**
    * Creates a route without requests.
@@ -115,7 +124,7 @@ final class LeaderRoute {
   }
 
   boolean isIdle() {
-    return held.isEmpty() && unanswered == 0;
+    return held.isEmpty() && unanswered.isEmpty();
   }
 
   void submit(EvaluatedBatch batch) {
@@ -164,6 +173,7 @@ final class LeaderRoute {
   private boolean mayHold(long arrivedNanos, Problem problem) {
     return LogProblems.lacksLeader(problem)
         && System.nanoTime() - arrivedNanos < holdMax.toNanos()
+        && arrivedNanos - overtaking.orElse(arrivedNanos) >= 0
         && log.expectsLeader();
   }
 
@@ -207,6 +217,9 @@ final class LeaderRoute {
       open();
     } else if (phase == Phase.AWAITING_REPLIES && !held.isEmpty() && maySend()) {
       sentHere = false;
+      if (unanswered.keySet().stream().anyMatch(this::isAbandoned)) {
+        overtaking = OptionalLong.of(held.firstArrival());
+      }
       if (target.here()) {
         open();
       } else {
@@ -219,8 +232,14 @@ final class LeaderRoute {
 
   /** A round lasts at least a tick, so that a leader that refuses is not asked without a pause. */
   private boolean maySend() {
-    boolean answered = unanswered == 0 && (!sentHere || leaders.isIdleHere());
+    boolean answered =
+        unanswered.keySet().stream().allMatch(this::isAbandoned)
+            && (!sentHere || leaders.isIdleHere());
     return !target.equals(Target.NONE) && ticksInRound >= (answered ? 1 : REPLY_TICKS_MAX);
+  }
+
+  private boolean isAbandoned(Target receiver) {
+    return !receiver.equals(target) && log.isSilent(receiver.node());
   }
 
   private void open() {
@@ -234,9 +253,10 @@ final class LeaderRoute {
       leaders.sendHere(messages);
       return;
     }
-    unanswered++;
+    Target receiver = target;
+    unanswered.merge(receiver, 1, Integer::sum);
     long sentInRound = round;
-    Runnable onAnswered = () -> onAnswered(sentInRound);
+    Runnable onAnswered = () -> onAnswered(receiver, sentInRound);
     switch (request.work()) {
       case Work.Messages messages -> leaders.forward(messages, target, onAnswered);
       case Work.Operations operations ->
@@ -254,8 +274,8 @@ final class LeaderRoute {
     }
   }
 
-  private void onAnswered(long sentInRound) {
-    unanswered--;
+  private void onAnswered(Target receiver, long sentInRound) {
+    unanswered.computeIfPresent(receiver, (_, count) -> count == 1 ? null : count - 1);
     if (phase == Phase.TRIAL && sentInRound == round) {
       open();
     }

@@ -16,8 +16,11 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,12 +38,22 @@ public final class LinkWatch {
 
   private final String node;
   private final LinkVerticle link;
+  private final Silences silences;
+  private final Supplier<Startup> startup;
   private final OwnLinks own = new OwnLinks();
   private volatile Contacts contacts = Contacts.NONE;
 
-  public LinkWatch(String node, LinkVerticle link) {
+  /**
+   * Creates a watch that has to be started.
+   *
+   * @param silences is updated by the watch
+   * @param startup returns how far this node has come since its start
+   */
+  public LinkWatch(String node, LinkVerticle link, Silences silences, Supplier<Startup> startup) {
     this.node = node;
     this.link = link;
+    this.silences = silences;
+    this.startup = startup;
   }
 
   /** Starts the checks, which also replace dead connections of the replicated logs. */
@@ -65,6 +78,7 @@ public final class LinkWatch {
     others.running().forEach(peer -> running.put(peer.node(), peer));
     long now = System.nanoTime();
     List<OwnLinks.Observed> observed = new ArrayList<>();
+    Map<String, Duration> unanswered = new HashMap<>();
     replicas
         .checkConnections(running.keySet())
         .forEach(
@@ -73,6 +87,7 @@ public final class LinkWatch {
               Long answeredAt = others.answeredAt().get(member);
               Duration grpc =
                   answeredAt == null ? NEVER_ANSWERED : Duration.ofNanos(now - answeredAt);
+              unanswered.put(member, grpc.compareTo(raft) < 0 ? grpc : raft);
               if (peer != null && hasOpenLogs(peer)) {
                 Life life = new Life(peer.millis(), peer.startup() == Startup.LOADING);
                 observed.add(new OwnLinks.Observed(grpcLink(member, peer.address()), grpc, life));
@@ -90,9 +105,19 @@ public final class LinkWatch {
                         grpcLink(member, ""), grpc, new Life(now, answeredAt == null)));
               }
             });
+    silences.update(
+        unanswered, startup.get() == Startup.DONE ? cold(others) : unanswered.keySet(), now);
     Contacts last = contacts;
     contacts = own.update(observed, now);
     logChanges(last.broken(), observed);
+  }
+
+  private static Set<String> cold(LinkVerticle.Coordinators others) {
+    Set<String> cold = new HashSet<>(others.stopped());
+    others.running().stream()
+        .filter(peer -> peer.startup() != Startup.DONE)
+        .forEach(peer -> cold.add(peer.node()));
+    return cold;
   }
 
   /** The Raft port is closed while the logs open, and after a fault. */

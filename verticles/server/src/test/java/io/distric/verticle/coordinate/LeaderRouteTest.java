@@ -122,6 +122,63 @@ final class LeaderRouteTest {
   }
 
   @Test
+  void shouldNotWaitForASilentLeaderAlsoAfterARefusedTrial() {
+    // given
+    openTo(OLD);
+    submit("a");
+    script.silent = "old";
+    script.leader = NEW;
+
+    // when
+    submit("b");
+    submit("c");
+    tick();
+    script.refuse("b", NOT_LEADING);
+    tick();
+    script.accept("b");
+
+    // then
+    assertEquals(List.of("old:a", "new:b", "new:b", "new:c"), script.events);
+  }
+
+  @Test
+  void shouldNotRepeatAnOvertakenMessageWhenTheSilentLeaderWakesUp() {
+    // given
+    openTo(OLD);
+    submit("a");
+    script.silent = "old";
+    script.leader = NEW;
+    submit("b");
+    tick();
+    script.accept("b");
+
+    // when
+    script.silent = "none";
+    script.refuse("a", NOT_LEADING);
+    tick();
+
+    // then
+    assertEquals(List.of("old:a", "new:b", "503:a"), script.events);
+    assertTrue(route.isIdle());
+  }
+
+  @Test
+  void shouldWaitForASilentLeaderThatStillLeads() {
+    // given
+    openTo(OLD);
+    submit("a");
+    submit("b");
+    script.silent = "old";
+
+    // when
+    script.refuse("b", NOT_LEADING);
+    tick();
+
+    // then
+    assertEquals(List.of("old:a", "old:b"), script.events);
+  }
+
+  @Test
   void shouldStopHoldingWhenTheMajorityIsLost() {
     // given
     submit("a");
@@ -230,6 +287,7 @@ final class LeaderRouteTest {
     private final Map<String, Runnable> answered = new HashMap<>();
     private Target leader = Target.NONE;
     private boolean majority = true;
+    private String silent = "none";
 
     Work.Messages sent(String ids) {
       return Objects.requireNonNull(sent.get(ids), ids);
@@ -293,6 +351,11 @@ final class LeaderRouteTest {
     @Override
     public boolean expectsLeader() {
       return majority;
+    }
+
+    @Override
+    public boolean isSilent(String member) {
+      return member.equals(silent);
     }
 
     @Override
