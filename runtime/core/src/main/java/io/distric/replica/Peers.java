@@ -16,6 +16,11 @@ public interface Peers extends Relay {
     return false;
   }
 
+  /** See {@link ReplicaGroup#isOverdue}. */
+  default boolean isOverdue(String node) {
+    return false;
+  }
+
   /** See {@link ReplicaGroup#isSilent}. */
   default boolean isSilent(String node) {
     return false;

@@ -53,6 +53,11 @@ public interface ReplicaGroup {
     return false;
   }
 
+  /** Whether another member is {@linkplain #isSilent silent}, or will soon be unless it answers. */
+  default boolean isOverdue(String member) {
+    return false;
+  }
+
   /** Whether another member has answered on no port for the minimum election time-out. */
   default boolean isSilent(String member) {
     return false;

@@ -194,6 +194,11 @@ public final class SupervisedGroup implements ReplicaGroup {
   }
 
   @Override
+  public boolean isOverdue(String member) {
+    return peers.isOverdue(member);
+  }
+
+  @Override
   public boolean isSilent(String member) {
     return peers.isSilent(member);
   }

@@ -54,6 +54,11 @@ final class OtherReplicas implements Peers {
   }
 
   @Override
+  public boolean isOverdue(String node) {
+    return silences.isOverdue(node);
+  }
+
+  @Override
   public boolean isSilent(String node) {
     return silences.silent().contains(node);
   }

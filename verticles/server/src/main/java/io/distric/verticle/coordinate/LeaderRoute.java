@@ -145,7 +145,7 @@ final class LeaderRoute {
   }
 
   private void submit(Request request) {
-    if (phase == Phase.OPEN && target.equals(leaders.current())) {
+    if (isOpen() && held.isEmpty() && target.equals(leaders.current())) {
       send(request);
       return;
     }
@@ -156,6 +156,11 @@ final class LeaderRoute {
     } else {
       leaders.refuse(request.work(), full);
     }
+  }
+
+  /** An overdue leader gets no requests, because they could not be passed to its successor. */
+  private boolean isOpen() {
+    return phase == Phase.OPEN && !log.isOverdue(target.node());
   }
 
   /** Holds refused messages, if another leader can accept them. Returns whether it did. */
@@ -215,6 +220,8 @@ final class LeaderRoute {
     if (!log.expectsLeader()) {
       // Waiting would not help. Without a leader, this node refuses the requests.
       open();
+    } else if (isOpen()) {
+      held.takeAll().forEach(this::send);
     } else if (phase == Phase.AWAITING_REPLIES && !held.isEmpty() && maySend()) {
       sentHere = false;
       if (unanswered.keySet().stream().anyMatch(this::isAbandoned)) {

@@ -34,6 +34,7 @@ public final class Silences {
   /** The end of the last stall of this process, during which it could not hear the others. */
   private long awakeSince;
 
+  private volatile Set<String> overdue = Set.of();
   private volatile Set<String> silent = Set.of();
   private volatile Set<String> suddenlySilent = Set.of();
 
@@ -42,6 +43,11 @@ public final class Silences {
     timeout = Math.max(electionTimeoutMin.toNanos(), TIMEOUT_MIN.toNanos());
     updatedAt = now;
     awakeSince = now;
+  }
+
+  /** Whether a coordinator has not answered for 60 % of the minimum election time-out. */
+  public boolean isOverdue(String node) {
+    return overdue.contains(node);
   }
 
   /** The coordinators that have not answered for the minimum election time-out. */
@@ -64,6 +70,7 @@ public final class Silences {
     lastSilence.keySet().retainAll(unanswered.keySet());
     busyUntil.values().removeIf(until -> now - until >= 0);
     noteOwnStall(now);
+    Set<String> late = new HashSet<>();
     Set<String> all = new HashSet<>();
     Set<String> sudden = new HashSet<>();
     unanswered.forEach(
@@ -73,6 +80,9 @@ public final class Silences {
           if (before != null && silence < before) {
             noteStall(node, before, now);
           }
+          if (silence >= timeout * 3 / 5) {
+            late.add(node);
+          }
           if (silence >= timeout) {
             all.add(node);
             if (silence < 2 * timeout && !cold.contains(node) && !busyUntil.containsKey(node)) {
@@ -81,6 +91,7 @@ public final class Silences {
           }
         });
     busyUntil.keySet().removeAll(cold);
+    overdue = Set.copyOf(late);
     silent = Set.copyOf(all);
     suddenlySilent = Set.copyOf(sudden);
   }

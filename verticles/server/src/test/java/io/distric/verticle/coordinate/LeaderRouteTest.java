@@ -127,10 +127,10 @@ final class LeaderRouteTest {
     openTo(OLD);
     submit("a");
     script.silent = "old";
-    script.leader = NEW;
+    submit("b");
 
     // when
-    submit("b");
+    script.leader = NEW;
     submit("c");
     tick();
     script.refuse("b", NOT_LEADING);
@@ -160,6 +160,23 @@ final class LeaderRouteTest {
     // then
     assertEquals(List.of("old:a", "new:b", "503:a"), script.events);
     assertTrue(route.isIdle());
+  }
+
+  @Test
+  void shouldSendHeldMessagesFirstWhenAnOverdueLeaderAnswers() {
+    // given
+    openTo(OLD);
+    script.silent = "old";
+    submit("a");
+    tick();
+    assertEquals(List.of(), script.events);
+
+    // when
+    script.silent = "none";
+    submit("b");
+
+    // then
+    assertEquals(List.of("old:a", "old:b"), script.events);
   }
 
   @Test
@@ -351,6 +368,11 @@ final class LeaderRouteTest {
     @Override
     public boolean expectsLeader() {
       return majority;
+    }
+
+    @Override
+    public boolean isOverdue(String member) {
+      return isSilent(member);
     }
 
     @Override

@@ -18,6 +18,16 @@ final class SilencesTest {
   private long now;
 
   @Test
+  void shouldReportAnOverdueAnswerUntilItComes() {
+    stall(500);
+    assertFalse(silences.isOverdue("n1"));
+    step(600);
+    assertTrue(silences.isOverdue("n1"));
+    step(0);
+    assertFalse(silences.isOverdue("n1"));
+  }
+
+  @Test
   void shouldReportASuddenSilenceAtTheTimeout() {
     // given
     assertFalse(stall(700));
