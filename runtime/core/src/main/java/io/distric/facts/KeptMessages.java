@@ -11,16 +11,13 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
-import java.util.function.Consumer;
 import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,7 +42,8 @@ public final class KeptMessages {
   /**
    * The messages of one {@link FactsCommand.Keep}.
    *
-   * @param sequence number of counted messages when the command was applied
+   * @param sequence number of counted messages when the command was applied; only older releases
+   *     use it
    */
   @SuppressWarnings("ArrayRecordComponent") // never compared
   record Chunk(long id, long newest, long sequence, byte[] messages) {}
@@ -264,44 +262,6 @@ public final class KeptMessages {
                     .filter(hasId.and(it -> it.sequence() == last.sequence()))
                     .findFirst())
         .or(() -> latest);
-  }
-
-  /**
-   * Returns the messages that were received at or after a time, in the order in which windows
-   * counted them. A message that windows recognized as repeated appears once. All of them must fit
-   * into the heap.
-   */
-  public Stream<KeptMessage> since(long millis) {
-    return since(millis, null);
-  }
-
-  /**
-   * Does the same.
-   *
-   * @param repetitions gets the further copies of repeated messages before this method returns
-   */
-  public Stream<KeptMessage> since(long millis, @Nullable Consumer<KeptMessage> repetitions) {
-    List<Map.Entry<Long, KeptMessage>> all = new ArrayList<>();
-    long counted = 0;
-    for (Block block : blocks()) {
-      for (KeptMessage message : block.newest() < millis ? List.<KeptMessage>of() : block.read()) {
-        counted = Math.max(counted, message.sequence());
-        all.add(
-            Map.entry(message.sequence() == 0 ? 2 * counted + 1 : 2 * message.sequence(), message));
-      }
-    }
-    List<KeptMessage> firsts = new ArrayList<>();
-    all.sort(Map.Entry.comparingByKey());
-    for (KeptMessage message : all.stream().map(Map.Entry::getValue).toList()) {
-      if (firsts.isEmpty()
-          || message.sequence() == 0
-          || message.sequence() != firsts.getLast().sequence()) {
-        firsts.add(message);
-      } else if (repetitions != null) {
-        repetitions.accept(message);
-      }
-    }
-    return firsts.stream().filter(message -> message.receivedAt() >= millis);
   }
 
   /**

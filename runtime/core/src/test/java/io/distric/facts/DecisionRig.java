@@ -96,6 +96,10 @@ final class DecisionRig implements Closeable {
         .toList();
   }
 
+  static List<String> ids(KeptMessages kept) {
+    return kept.blocks().stream().flatMap(it -> it.read().stream()).map(KeptMessage::id).toList();
+  }
+
   byte[] snapshot() throws IOException {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     machine.snapshot().writeTo(out);

@@ -249,7 +249,7 @@ final class FactsMachineTest {
   }
 
   @Test
-  void shouldReturnKeptMessagesOnceInTheOrderOfCounting() {
+  void shouldKeepTheMessagesOfARepeatedCommandOnce() {
     // given
     List.of("a", "b", "c").forEach(id -> count(message("shop", id, 7, CARDS, "x")));
     FactsCommand late = keep(2, kept(1, "a"), kept(0, "reply"), kept(3, "c"));
@@ -259,8 +259,7 @@ final class FactsMachineTest {
 
     // then
     KeptMessages kept = machine.kept();
-    assertEquals(List.of("a", "b", "c", "reply"), kept.since(NOW).map(KeptMessage::id).toList());
-    assertEquals(0, kept.since(NOW + 1).count());
+    assertEquals(List.of("b", "c", "a", "reply", "c"), DecisionRig.ids(kept));
     assertEquals(2, kept.find("b", "shop", _ -> true).orElseThrow().sequence());
     assertFalse(kept.find("b", "other", _ -> true).isPresent());
   }

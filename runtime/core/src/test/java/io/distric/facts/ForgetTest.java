@@ -83,7 +83,7 @@ final class ForgetTest {
     FactsMachine restored = new FactsMachine();
     restored.restore(index, new ByteArrayInputStream(snapshot.toByteArray()));
     assertEquals(machine.gauges().hash(), restored.gauges().hash());
-    assertEquals(List.of("other", "a"), restored.kept().since(0).map(KeptMessage::id).toList());
+    assertEquals(List.of("other", "a"), DecisionRig.ids(restored.kept()));
     WindowValues repeated = count("b", 2, "MARK");
     assertTrue(repeated.erased());
     assertFalse(machine.hasKey(access("")));
@@ -124,7 +124,7 @@ final class ForgetTest {
         .forEach(this::apply);
 
     // then
-    assertEquals(List.of("selected"), machine.kept().since(0).map(KeptMessage::id).toList());
+    assertEquals(List.of("selected"), DecisionRig.ids(machine.kept()));
     assertTrue(count("undo", 1, "MARK").erased());
     assertTrue(count("dropped", 2, "MARK").erased());
   }
