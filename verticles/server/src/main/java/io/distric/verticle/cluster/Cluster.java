@@ -111,7 +111,11 @@ public final class Cluster {
             InstantSource.system(),
             member);
     member.follow(link::peers);
-    Silences silences = new Silences(config.replica().electionTimeoutMin(), System.nanoTime());
+    Silences silences =
+        new Silences(
+            config.replica().electionTimeoutMin(),
+            config.replica().electionTimeoutMax(),
+            System.nanoTime());
     this.others = new OtherReplicas(folder, link::coordinators, link, silences);
     this.deployed = loops.deploy(link);
     this.missingEvents = new MissingEvents(new OtherJournals(link, folder), member::avoidsWriting);

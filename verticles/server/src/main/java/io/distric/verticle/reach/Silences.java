@@ -38,19 +38,23 @@ public final class Silences {
   private volatile Set<String> silent = Set.of();
   private volatile Set<String> suddenlySilent = Set.of();
 
-  /** Creates an object for which no coordinator is silent. */
-  public Silences(Duration electionTimeoutMin, long now) {
-    timeout = Math.max(electionTimeoutMin.toNanos(), TIMEOUT_MIN.toNanos());
+  /**
+   * Creates an object for which no coordinator is silent. Its time-out is at least half of the
+   * maximum, because an operator can raise only that setting to tolerate stalls.
+   */
+  public Silences(Duration electionTimeoutMin, Duration electionTimeoutMax, long now) {
+    long configured = Math.max(electionTimeoutMin.toNanos(), electionTimeoutMax.toNanos() / 2);
+    timeout = Math.max(configured, TIMEOUT_MIN.toNanos());
     updatedAt = now;
     awakeSince = now;
   }
 
-  /** Whether a coordinator has not answered for 60 % of the minimum election time-out. */
+  /** Whether a coordinator has not answered for 60 % of the time-out. */
   public boolean isOverdue(String node) {
     return overdue.contains(node);
   }
 
-  /** The coordinators that have not answered for the minimum election time-out. */
+  /** The coordinators that have not answered for the time-out. */
   public Set<String> silent() {
     return silent;
   }
@@ -77,11 +81,11 @@ public final class Silences {
         (node, time) -> {
           long silence = Math.min(time.toNanos(), now - awakeSince);
           Long before = lastSilence.put(node, silence);
-          if (before != null && silence < before) {
-            noteStall(node, before, now);
-          }
           if (silence >= timeout * 3 / 5) {
             late.add(node);
+          } else if (before != null && before > time.toNanos()) {
+            // The member has answered. A backlog or an own stall also shortens the silence.
+            noteStall(node, before, now);
           }
           if (silence >= timeout) {
             all.add(node);

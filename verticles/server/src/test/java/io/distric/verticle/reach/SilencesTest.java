@@ -13,7 +13,7 @@ final class SilencesTest {
 
   private static final long STEP_MILLIS = 100;
 
-  private Silences silences = new Silences(Duration.ofSeconds(1), 0);
+  private Silences silences = new Silences(Duration.ofSeconds(1), Duration.ofSeconds(2), 0);
   private Set<String> cold = Set.of();
   private long now;
 
@@ -101,11 +101,38 @@ final class SilencesTest {
 
   @Test
   void shouldFollowTheConfiguredTimeoutDownToASecond() {
-    silences = new Silences(Duration.ofSeconds(5), now);
+    silences = new Silences(Duration.ofSeconds(5), Duration.ofSeconds(6), now);
     assertFalse(stall(3000));
     assertTrue(stall(5000));
-    silences = new Silences(Duration.ofMillis(300), now);
+    silences = new Silences(Duration.ofMillis(300), Duration.ofMillis(600), now);
     assertFalse(stall(900));
+  }
+
+  @Test
+  void shouldTolerateLongerStallsIfOnlyTheMaximumIsRaised() {
+    // given
+    silences = new Silences(Duration.ofSeconds(1), Duration.ofSeconds(10), now);
+
+    // when, then
+    assertFalse(stall(3000));
+    assertTrue(stall(5000));
+  }
+
+  @Test
+  void shouldNotTakeABacklogOrAnOwnStallDuringAnOutageForAnAnswer() {
+    // given
+    assertTrue(stall(1900));
+
+    // when
+    step(1700);
+    now += Duration.ofMillis(500).toNanos();
+    for (long silence = 2300; silence < 10_000; silence += STEP_MILLIS) {
+      step(silence);
+    }
+    answerFor(Silences.SHORT_STALL_MEMORY);
+
+    // then
+    assertTrue(stall(1000));
   }
 
   /**
