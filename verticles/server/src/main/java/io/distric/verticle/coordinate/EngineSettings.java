@@ -209,7 +209,8 @@ final class EngineSettings {
 
   /** Returns the limit for the results of tasks, while open instances take some bytes. */
   ResultMemory resultMemory(long openBytes) {
-    return new ResultMemory(open.configured(), open.update(openBytes));
+    return new ResultMemory(
+        open.configured(), open.update(openBytes), config.replica().entryBytesMax());
   }
 
   private EngineLimits limits(EngineGauges state) {

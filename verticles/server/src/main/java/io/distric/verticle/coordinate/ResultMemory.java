@@ -22,16 +22,20 @@ final class ResultMemory {
 
   private final long bytesMax;
   private final long logBytesMax;
+  private final int longLogBytesMax;
 
   /**
    * Creates the limit for results.
    *
    * @param openBytesMax memory of open instances at which new messages are refused
    * @param foundBytes the same, or the larger memory of the instances that the leader has found
+   * @param entryBytesMax maximum size of an entry of the replicated log
    */
-  ResultMemory(long openBytesMax, long foundBytes) {
+  ResultMemory(long openBytesMax, long foundBytes, int entryBytesMax) {
     this.bytesMax = foundBytes + openBytesMax / 2;
     this.logBytesMax = openBytesMax / 2;
+    // A report must fit into one entry, and its result can take half of that.
+    this.longLogBytesMax = entryBytesMax / 4;
   }
 
   /**
@@ -66,7 +70,8 @@ final class ResultMemory {
   }
 
   private LogLines fitting(LogLines log, long openBytes) {
-    return openBytes + log.size() > logBytesMax / 2 ? log.shortened() : log;
+    boolean fits = log.size() <= longLogBytesMax && openBytes + log.size() <= logBytesMax / 2;
+    return fits ? log : log.shortened();
   }
 
   /** Returns whether instances have memory for further signals, which they may have to buffer. */
