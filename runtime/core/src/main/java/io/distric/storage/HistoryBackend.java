@@ -35,7 +35,8 @@ public interface HistoryBackend extends AutoCloseable {
   Optional<InstanceRecord> find(UUID instance) throws IOException;
 
   /**
-   * Lists instances in descending order of their ids, which is the order of their creation.
+   * Lists instances in descending order of their ids, which is the order of their creation. The
+   * records are {@link InstanceRecord#listed}, so they have no logs.
    *
    * @param before only instances with lower ids
    * @param limit maximum number of instances

@@ -16,8 +16,10 @@ import io.vertx.sqlclient.RowSet;
 import io.vertx.sqlclient.SqlConnection;
 import io.vertx.sqlclient.Tuple;
 import java.io.IOException;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 
 /** Runs SQL statements with a time limit. The methods block and are thread-safe. */
 final class Database implements AutoCloseable {
@@ -85,6 +87,13 @@ final class Database implements AutoCloseable {
   /** Runs a statement that is prepared once for each connection. */
   RowSet<Row> run(String statement, Tuple parameters) throws IOException {
     return await(pool.preparedQuery(named(statement)).execute(parameters));
+  }
+
+  /** Runs a query, and converts each row when it arrives, so that only the results take memory. */
+  <T> List<T> list(String statement, Tuple parameters, Function<Row, T> convert)
+      throws IOException {
+    return await(pool.preparedQuery(named(statement)).mapping(convert).execute(parameters)).stream()
+        .toList();
   }
 
   /** Runs several statements without parameters in one transaction. */

@@ -6,7 +6,6 @@ import io.distric.storage.EventJournal.Gap;
 import io.distric.storage.HistoryBackend;
 import io.distric.storage.HistoryTables;
 import io.distric.storage.InstanceCodec;
-import io.vertx.core.buffer.Buffer;
 import io.vertx.sqlclient.Row;
 import io.vertx.sqlclient.RowSet;
 import io.vertx.sqlclient.Tuple;
@@ -321,10 +320,11 @@ final class PostgresHistory implements HistoryBackend {
 
   @Override
   public Optional<InstanceRecord> find(UUID instance) throws IOException {
-    return instances(
-            database.run("select record from distric_instances where id = $1", Tuple.of(instance)))
+    return database
+        .run("select record from distric_instances where id = $1", Tuple.of(instance))
         .stream()
-        .findFirst();
+        .findFirst()
+        .map(PostgresHistory::instance);
   }
 
   @Override
@@ -333,7 +333,8 @@ final class PostgresHistory implements HistoryBackend {
     boolean byColumns = filter.search() == null && filter.end().isEmpty();
     int rows = byColumns ? limit : Math.max(limit, SEARCHED_MAX);
     SelectText select = SelectText.of(filter, before, rows, prepare());
-    List<InstanceRecord> read = instances(database.run(select.text(), select.parameters()));
+    List<InstanceRecord> read =
+        database.list(select.text(), select.parameters(), row -> instance(row).listed());
     if (byColumns && filter.labels().isEmpty()) {
       return new Found(read, null);
     }
@@ -342,13 +343,8 @@ final class PostgresHistory implements HistoryBackend {
         found, found.size() < limit && read.size() == rows ? read.getLast().id() : null);
   }
 
-  private static List<InstanceRecord> instances(RowSet<Row> rows) {
-    List<InstanceRecord> instances = new ArrayList<>();
-    for (Row row : rows) {
-      Buffer encoded = row.getBuffer(0);
-      instances.add(InstanceCodec.decode(encoded.getBytes()));
-    }
-    return instances;
+  private static InstanceRecord instance(Row row) {
+    return InstanceCodec.decode(row.getBuffer(0).getBytes());
   }
 
   @Override

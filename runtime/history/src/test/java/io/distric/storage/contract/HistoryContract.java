@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.distric.api.AttemptLogs;
 import io.distric.api.Event;
 import io.distric.api.InstanceFilter;
 import io.distric.api.InstanceRecord;
@@ -13,7 +14,9 @@ import io.distric.api.InstanceSearch;
 import io.distric.api.Status;
 import io.distric.api.ends.EndFilter;
 import io.distric.command.Labels;
+import io.distric.command.LogLines;
 import io.distric.storage.InstanceCodec;
+import io.distric.task.api.TaskLog;
 import io.distric.workflow.InstanceQueries;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -53,6 +56,26 @@ public interface HistoryContract {
       assertArrayEquals(codec.encode(odd), codec.encode(found));
       assertEquals(List.of(odd.id()), ids(listed));
       assertTrue(history.store().find(TestInstances.id(9, 1)).isEmpty());
+    }
+  }
+
+  @Test
+  default void shouldLeaveOutLogsOnlyInLists() throws Exception {
+    try (TestHistory history = open()) {
+      // given
+      LogLines log = new LogLines.Builder().add(1, TaskLog.Level.INFO, "a line").build();
+      AttemptLogs logs = AttemptLogs.NONE.with(new AttemptLogs.Entry("deploy", 1, log));
+      InstanceRecord ended = TestInstances.completed(1, 1);
+      history.end(List.of(ended.with(logs.addTo(ended.fields()))));
+      history.awaitStored();
+
+      // when
+      InstanceRecord found = history.store().find(ended.id()).orElseThrow();
+      InstanceRecord listed = history.list(InstanceFilter.ALL, 10).getFirst();
+
+      // then
+      assertEquals(log, AttemptLogs.of(found).find("deploy", 1));
+      assertTrue(AttemptLogs.of(listed).isEmpty());
     }
   }
 
