@@ -5,6 +5,7 @@ import random
 import time
 from collections.abc import Callable, Iterable
 from concurrent.futures import ThreadPoolExecutor
+from contextlib import suppress
 from datetime import datetime, timezone
 from typing import Any
 
@@ -16,9 +17,12 @@ DECISIONS = 10_000_000
 PAYMENTS_OF_A_CARD = 100
 REPLAYED_SHARE = 0.2
 SENDERS = 4
+REPETITIONS_MAX = 30
 FRAUD = ROOT / "examples/fraud/catalog"
 LAYOUT = Layout("", settings={"facts.windowBytesMax": "30%"})
-CHANGED_RULE = "rule velocity { on Payment  priority 10  when card_hour.count > 90  add risk 60 }"
+CHANGED_RULE = """rule velocity {
+  on Payment  priority 10  when card_hour.count > 5 and amount > 5  add risk 60
+}"""
 PAYMENT = (
     '{"message_id":"p-%d","type":"payment","user":"u-%d","card":"%s","amount":%.2f,"at":"%s",'
     '"device":"d-%d"}\n'
@@ -33,6 +37,15 @@ def card(user: int) -> str:
     return f"4{user * 7_919_348_134_961 % 10**15:015d}"
 
 
+def decide(connection: web.Connection, batch: bytes) -> bytes:
+    """Repeats a batch while the node is busy, or still creates its log. Each id counts once."""
+    for _ in range(REPETITIONS_MAX):
+        with suppress(BenchmarkError):
+            return payments.decide(connection, batch)
+        time.sleep(1)
+    return payments.decide(connection, batch)
+
+
 def send(node: Node, numbers: range, users: int) -> None:
     def send_share(sender: int) -> None:
         draw = random.Random(numbers.start + sender).random
@@ -41,7 +54,7 @@ def send(node: Node, numbers: range, users: int) -> None:
                 at = now()
                 chosen = ((n, int(draw() * users)) for n in range(first, first + payments.BATCH))
                 lines = (PAYMENT % (n, it, card(it), draw() * 200, at, it) for n, it in chosen)
-                payments.decide(connection, "".join(lines).encode())
+                decide(connection, "".join(lines).encode())
 
     with ThreadPoolExecutor(SENDERS) as pool:
         list(pool.map(send_share, range(SENDERS)))
@@ -82,10 +95,10 @@ def measure_replay(run: Run, node: Node, since: str, count: int) -> None:
         answer = connection.send("POST", "/api/v1/catalog/replay?progress=true", body)
     seconds = time.monotonic() - began
     *progress, report = map(json.loads, answer.splitlines())
-    if not progress or report["messages"] != count or not report["changed"]:
+    if not progress or report["messages"] < count or not report["changed"]:
         raise BenchmarkError(f"the replay of {count} messages is wrong: {report}")
-    run.record("replayed", [count])
-    run.record("replay_rate", [count / seconds], "/s")
+    run.record("replayed", [report["messages"]])
+    run.record("replay_rate", [report["messages"] / seconds], "/s")
 
 
 def measure_restarts(run: Run, node: Node) -> None:

@@ -25,7 +25,12 @@ import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
@@ -129,16 +134,35 @@ final class Replays {
     reach.lossSince(since).ifPresent(notes::add);
     CountingOrder<Replay.Input> order =
         new CountingOrder<>(Math.min(WAITING_BYTES_MAX, bytesMax()), replay::add);
-    long work = Math.max(1, reader.left());
-    while (reader.hasMore() && !lines.isAbandoned()) {
-      lines.report(() -> progress(replay, Math.clamp(100 * (work - reader.left()) / work, 0, 99)));
-      reader.next().forEach(it -> add(it, active.version(), order));
-    }
+    feed(reader, it -> add(it, active.version(), order), replay, lines);
     order.finish().ifPresent(notes::add);
     if (!draft.matcher().windows().liveTables().isEmpty()) {
       notes.add("live tables have their current rows, not those of then");
     }
     return replay.report(List.copyOf(notes), reach.completeSince());
+  }
+
+  /** A second thread reads the next slice while this one evaluates. */
+  private static void feed(PeriodReader reader, Consumer<PeriodReader.Stored> taker, Replay replay, ProgressLines lines) throws IOException {
+    long work = Math.max(1, reader.left());
+    List<PeriodReader.Stored> slice = List.of();
+    try (ExecutorService ahead = Executors.newSingleThreadExecutor(Thread.ofPlatform().name("distric-read-ahead").daemon().factory())) {
+      while (reader.hasMore() && !lines.isAbandoned()) {
+        lines.report(() -> progress(replay, Math.clamp(100 * (work - reader.left()) / work, 0, 99)));
+        Future<List<PeriodReader.Stored>> next = ahead.submit(reader::next);
+        slice.forEach(taker);
+        slice = next.get();
+      }
+    } catch (ExecutionException failed) {
+      if (failed.getCause() instanceof RefusedException refused) {
+        throw refused;
+      }
+      throw new IOException("the messages of a replay cannot be read", failed);
+    } catch (InterruptedException stopped) {
+      Thread.currentThread().interrupt();
+      throw new IOException("the replay was interrupted", stopped);
+    }
+    slice.forEach(taker);
   }
 
   private static JsonText progress(Replay replay, int percent) {
