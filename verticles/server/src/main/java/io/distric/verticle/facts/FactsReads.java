@@ -2,6 +2,7 @@ package io.distric.verticle.facts;
 
 import io.distric.api.ProblemCode;
 import io.distric.catalog.ActiveCatalog;
+import io.distric.command.EngineFeature;
 import io.distric.dsl.match.Matcher;
 import io.distric.dsl.match.MessageView;
 import io.distric.dsl.match.WindowPlan;
@@ -158,6 +159,13 @@ public final class FactsReads {
    */
   public Set<Long> keys(
       ActiveCatalog catalog, String name, List<String> key, long since, long until) {
+    int level = log.machine().level();
+    if (level >= EngineFeature.FACTS_LOG.level() && !EngineFeature.STORED_DECISIONS.isIn(level)) {
+      throw new RefusedException(
+          ProblemCode.UPGRADE_UNFINISHED.problem(
+              "a search by the key of a window needs engine level 10; run 'distric cluster"
+                  + " finish-upgrade'"));
+    }
     Set<Long> keys = new HashSet<>();
     long time = since - shape(catalog, name).lateMillis();
     do {

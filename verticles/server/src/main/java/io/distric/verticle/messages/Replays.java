@@ -143,12 +143,17 @@ final class Replays {
   }
 
   /** A second thread reads the next slice while this one evaluates. */
-  private static void feed(PeriodReader reader, Consumer<PeriodReader.Stored> taker, Replay replay, ProgressLines lines) throws IOException {
+  private static void feed(
+      PeriodReader reader, Consumer<PeriodReader.Stored> taker, Replay replay, ProgressLines lines)
+      throws IOException {
     long work = Math.max(1, reader.left());
     List<PeriodReader.Stored> slice = List.of();
-    try (ExecutorService ahead = Executors.newSingleThreadExecutor(Thread.ofPlatform().name("distric-read-ahead").daemon().factory())) {
+    try (ExecutorService ahead =
+        Executors.newSingleThreadExecutor(
+            Thread.ofPlatform().name("distric-read-ahead").daemon().factory())) {
       while (reader.hasMore() && !lines.isAbandoned()) {
-        lines.report(() -> progress(replay, Math.clamp(100 * (work - reader.left()) / work, 0, 99)));
+        lines.report(
+            () -> progress(replay, Math.clamp(100 * (work - reader.left()) / work, 0, 99)));
         Future<List<PeriodReader.Stored>> next = ahead.submit(reader::next);
         slice.forEach(taker);
         slice = next.get();

@@ -53,7 +53,8 @@ record StoredMessageRoute(StoredMessages messages, CatalogReference catalogs, Bl
 
   private StoredMessages.@Nullable WindowKey key(HttpServerRequest request) {
     String window = text(request, "window");
-    List<String> values = request.params().getAll("key");
+    List<String> values =
+        request.getParam("key") == null ? List.of() : request.params().getAll("key");
     if (window.isEmpty() && !values.isEmpty()) {
       throw RefusedException.badParameter("key needs window, the name of its window", "window");
     }
