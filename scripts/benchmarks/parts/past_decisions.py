@@ -40,7 +40,7 @@ def card(user: int) -> str:
 def decide(connection: web.Connection, batch: bytes) -> bytes:
     """Repeats a batch while the node is busy, or still creates its log. Each id counts once."""
     for _ in range(REPETITIONS_MAX):
-        with suppress(BenchmarkError):
+        with suppress(BenchmarkError, OSError):
             return payments.decide(connection, batch)
         time.sleep(1)
     return payments.decide(connection, batch)
