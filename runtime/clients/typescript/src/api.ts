@@ -313,6 +313,40 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/starts": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Starts up to 64 workflows, each with its own receipt or error */
+        post: operations["runWorkflows"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/outputs": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Waits until one of up to 64 instances has ended, and shows the outputs */
+        get: operations["awaitOutputs"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/instance-counts": {
         parameters: {
             query?: never;
@@ -5699,6 +5733,76 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["WorkflowGraph"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    runWorkflows: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "application/json": {
+                    workflow_id: string;
+                    input: {
+                        [key: string]: unknown;
+                    };
+                    business_key?: string;
+                    /** @description Idempotency-Key, Message-Key, traceparent and tracestate */
+                    headers?: {
+                        [key: string]: string;
+                    };
+                }[];
+            };
+        };
+        responses: {
+            /** @description The receipts and errors. A start without an item has an unknown outcome; repeat it with the same Idempotency-Key */
+            202: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["BatchItem"][];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    awaitOutputs: {
+        parameters: {
+            query: {
+                /** @description ids with commas between them */
+                instances: string;
+                /** @description how long to wait for results or for the state, such as 30s */
+                timeout?: components["parameters"]["Timeout"];
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description An instance in neither list has ended without completing, or has an output above 8 KiB */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        outputs: {
+                            /** Format: uuid */
+                            workflow_instance_id: string;
+                            /** @description the output of the completed instance */
+                            output: unknown;
+                        }[];
+                        /** @description instances whose end the node has not seen, or that the caller may not read */
+                        open: string[];
+                    };
                 };
             };
             default: components["responses"]["Problem"];

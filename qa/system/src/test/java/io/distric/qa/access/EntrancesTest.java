@@ -113,6 +113,7 @@ final class EntrancesTest {
               byRule((client, it) -> EntrancesTest.streams.grpcStream(key(client), it))),
           new Entrance("sendToEndpoint", "webhook", byRule(EntrancesTest::webhook)),
           new Entrance("runWorkflow", "HTTP", EntrancesTest::run),
+          new Entrance("runWorkflows", "HTTP", EntrancesTest::runInList),
           new Entrance("runSchedule", "HTTP", EntrancesTest::runSchedule),
           new Entrance("resumeInstance", "kept signal", EntrancesTest::resume),
           new Entrance("moveInstance", "HTTP", EntrancesTest::move),
@@ -308,6 +309,12 @@ final class EntrancesTest {
 
   private static boolean run(String client, Guard guard) throws Exception {
     return signal(client, run(guard.word(), JsonObject.of("id", newName()).encode()));
+  }
+
+  private static boolean runInList(String client, Guard guard) throws Exception {
+    var start = JsonObject.of("workflow_id", guard.word(), "input", JsonObject.of("id", newName()));
+    JsonArray items = new JsonArray(post("sam", "starts", "[" + start + "]").body());
+    return signal(client, items.getJsonObject(0).getJsonArray("instances").getString(0));
   }
 
   private static boolean runSchedule(String client, Guard guard) throws Exception {

@@ -147,6 +147,8 @@ final class OpenApiAnswersTest {
       200 POST /api/v1/messages?wait=result [{"kind": "a"}, {}, 5]
       400 POST /api/v1/messages {
       202 POST /api/v1/workflows/greet/run {}
+      202 POST /api/v1/starts [{"workflow_id": "greet", "input": {}}]
+      200 GET /api/v1/outputs?instances=INSTANCE
       200 POST /api/v1/rules?dry_run=true {"id": "new", "actions": [{"emit": "seen"}]}
       201 POST /api/v1/rules {"id": "new", "actions": [{"emit": "seen"}]}
       409 POST /api/v1/rules {"id": "new", "actions": [{"emit": "seen"}]}

@@ -103,7 +103,7 @@ public final class IngestEntrance implements Entrance {
     boolean forMessages = isForMessages(request);
     if (forMessages && MessageSockets.isUpgrade(request)) {
       sockets.open(request);
-    } else if (forMessages || RunPath.workflow(request) != null) {
+    } else if (forMessages || RunPath.takes(request)) {
       messages.handle(request);
     } else if (EndpointResource.takes(request)) {
       endpoints.handle(request);
@@ -114,9 +114,7 @@ public final class IngestEntrance implements Entrance {
 
   /** Returns whether a request sends messages or starts a workflow. */
   public static boolean takes(HttpServerRequest request) {
-    return isForMessages(request)
-        || RunPath.workflow(request) != null
-        || EndpointResource.takes(request);
+    return isForMessages(request) || RunPath.takes(request) || EndpointResource.takes(request);
   }
 
   private static boolean isForMessages(HttpServerRequest request) {

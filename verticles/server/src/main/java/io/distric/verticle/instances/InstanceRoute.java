@@ -1,6 +1,7 @@
 package io.distric.verticle.instances;
 
 import io.distric.api.InstanceRecord;
+import io.distric.codec.JsonText;
 import io.distric.config.IngestConfig;
 import io.distric.verticle.http.Refused;
 import io.distric.verticle.http.WaitTimeout;
@@ -9,13 +10,18 @@ import io.distric.verticle.route.BlockingReads;
 import io.distric.verticle.route.Call;
 import io.distric.verticle.route.Handlers;
 import io.distric.verticle.route.InstanceWaits;
+import io.distric.verticle.route.OutputsWait;
 import io.distric.verticle.route.PathIds;
 import io.distric.verticle.route.Routes;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 
 /**
- * The route that shows one instance, at once or when it has ended. Thread-safe.
+ * The routes that show one instance, at once or when it has ended, and the outputs of several.
+ * Thread-safe.
  *
  * @param answers writes instances as JSON
  * @param config has the limits for waiting requests
@@ -29,6 +35,32 @@ record InstanceRoute(
     InstanceWaits<UUID> waits =
         InstanceWaits.forEnds(handlers.vertx().eventBus(), config.inflightMax());
     handlers.on("getInstance", call -> show(call, waits));
+    handlers.on("awaitOutputs", call -> outputs(call, waits));
+  }
+
+  private void outputs(Call call, InstanceWaits<UUID> waits) {
+    long timeoutMillis = timeoutMillis(call, config);
+    List<UUID> ids = OutputsWait.ids(call.request().getParam("instances"));
+    OutputsWait wait =
+        new OutputsWait(
+            call,
+            ids,
+            waits,
+            event -> Instances.mayRead(call.client(), event.workflow(), event.fields()));
+    // Listens first, so that an end between the read and the wait is not missed.
+    wait.listen();
+    reads.run(call, () -> ends(call, ids), ends -> wait.begin(ends, timeoutMillis));
+  }
+
+  private List<OutputsWait.End> ends(Call call, List<UUID> ids) throws IOException {
+    List<OutputsWait.End> ends = new ArrayList<>();
+    for (UUID id : ids) {
+      instances
+          .localFor(call.client(), id)
+          .filter(it -> it.status().terminal())
+          .ifPresent(it -> ends.add(OutputsWait.End.of(id, it.status(), it.output())));
+    }
+    return ends;
   }
 
   private void show(Call call, InstanceWaits<UUID> waits) {
@@ -40,7 +72,8 @@ record InstanceRoute(
     long timeoutMillis = timeoutMillis(call, config);
     UUID id = PathIds.parse(call.pathParam("id"));
     if ("result".equals(wait)) {
-      new InstanceWait(call, id, () -> read(call, id), reads, waits).begin(timeoutMillis);
+      new InstanceWait(call, id, alsoIfOpen -> read(call, id, alsoIfOpen), reads, waits)
+          .begin(timeoutMillis);
     } else {
       reads.json(call, () -> answers.liveJson(call, instances.findFor(call.client(), id)));
     }
@@ -54,8 +87,10 @@ record InstanceRoute(
     }
   }
 
-  private InstanceWait.State read(Call call, UUID id) throws IOException {
+  private Optional<JsonText> read(Call call, UUID id, boolean alsoIfOpen) throws IOException {
     InstanceRecord instance = instances.findFor(call.client(), id);
-    return new InstanceWait.State(answers.json(call, instance), instance.status().terminal());
+    return alsoIfOpen || instance.status().terminal()
+        ? Optional.of(answers.json(call, instance))
+        : Optional.empty();
   }
 }

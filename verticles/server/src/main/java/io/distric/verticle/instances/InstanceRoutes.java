@@ -177,7 +177,7 @@ public final class InstanceRoutes implements Routes {
   }
 
   private WorkerSupply supply() {
-    return new WorkerSupply(workers, cluster.get(), queries);
+    return new WorkerSupply(workers, cluster, queries);
   }
 
   private void task(Call call) {

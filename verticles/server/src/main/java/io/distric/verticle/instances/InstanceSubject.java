@@ -95,8 +95,7 @@ public final class InstanceSubject implements Subject {
   /** Returns why instances wait at this moment. */
   public Reasons reasons() {
     return new Reasons(
-        namespace.queries,
-        new WorkerSupply(workers, namespace.reportedStatus(), namespace.queries));
+        namespace.queries, new WorkerSupply(workers, namespace::reportedStatus, namespace.queries));
   }
 
   private List<Entry.Definition> definitions(String workflow) {

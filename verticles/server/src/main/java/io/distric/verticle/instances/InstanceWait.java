@@ -5,8 +5,9 @@ import io.distric.verticle.http.HttpResponses;
 import io.distric.verticle.route.BlockingReads;
 import io.distric.verticle.route.Call;
 import io.distric.verticle.route.InstanceWaits;
+import java.io.IOException;
+import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.Callable;
 
 /**
  * A request that reads an instance when it has ended, or when a time has passed. It takes no thread
@@ -16,20 +17,23 @@ final class InstanceWait {
 
   private final Call call;
   private final UUID instance;
-  private final Callable<State> read;
+  private final Read read;
   private final BlockingReads reads;
   private final InstanceWaits<UUID> waits;
-  private final Runnable wake = this::readAgain;
+  private final InstanceWaits.Listener wake = _ -> readAgain();
 
   private boolean reading = true;
 
-  /** Whether the instance may have ended after the current read began. */
+  /** Whether the instance may have ended, or the time has passed, after the current read began. */
   private boolean outdated;
 
   private boolean timedOut;
 
-  /** The answer to the request, and whether the instance has ended. */
-  record State(JsonText json, boolean ended) {}
+  /** Reads the instance. */
+  interface Read {
+    /** Returns the answer to the request. For an open instance, it is empty unless asked for. */
+    Optional<JsonText> answer(boolean alsoIfOpen) throws IOException;
+  }
 
   /**
    * Creates the wait.
@@ -37,11 +41,7 @@ final class InstanceWait {
    * @param read reads the instance; blocks
    */
   InstanceWait(
-      Call call,
-      UUID instance,
-      Callable<State> read,
-      BlockingReads reads,
-      InstanceWaits<UUID> waits) {
+      Call call, UUID instance, Read read, BlockingReads reads, InstanceWaits<UUID> waits) {
     this.call = call;
     this.instance = instance;
     this.read = read;
@@ -58,7 +58,7 @@ final class InstanceWait {
           call.vertx().cancelTimer(timer);
           waits.remove(instance, wake);
         });
-    reads.run(call, read, this::onRead);
+    reads.run(call, () -> read.answer(false), this::onRead);
   }
 
   private void onTimeout() {
@@ -71,13 +71,14 @@ final class InstanceWait {
     outdated = reading;
     if (!reading) {
       reading = true;
-      reads.queue(call, read, this::onRead);
+      boolean last = timedOut;
+      reads.queue(call, () -> read.answer(last), this::onRead);
     }
   }
 
-  private void onRead(State state) {
-    if (state.ended() || timedOut) {
-      HttpResponses.json(call.request(), 200, state.json());
+  private void onRead(Optional<JsonText> answer) {
+    if (answer.isPresent()) {
+      HttpResponses.json(call.request(), 200, answer.get());
       return;
     }
     reading = false;

@@ -84,13 +84,17 @@ public final class Instances {
    * only one that this client started. Other instances get the same answer as missing ones.
    */
   public InstanceRecord findFor(Client client, UUID id) throws IOException {
-    return gateway.confirmed(
-        () -> queries.find(id).filter(it -> mayRead(client, it)).orElseThrow(() -> notFound(id)));
+    return gateway.confirmed(() -> localFor(client, id).orElseThrow(() -> notFound(id)));
   }
 
-  private static boolean mayRead(Client client, InstanceRecord instance) {
-    return client.scope().workflows().allows(instance.workflow())
-        && (client.has(Role.READERS) || Starter.isOwner(client.name(), instance.fields()));
+  /** Does the same without asking a leader if the instance is missing. */
+  Optional<InstanceRecord> localFor(Client client, UUID id) throws IOException {
+    return queries.find(id).filter(it -> mayRead(client, it.workflow(), it.fields()));
+  }
+
+  static boolean mayRead(Client client, String workflow, TaggedFields fields) {
+    return client.scope().workflows().allows(workflow)
+        && (client.has(Role.READERS) || Starter.isOwner(client.name(), fields));
   }
 
   /** Returns its argument, or throws as for a missing instance if it has another workflow. */

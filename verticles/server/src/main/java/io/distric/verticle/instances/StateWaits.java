@@ -279,7 +279,7 @@ public final class StateWaits {
     private final Sent sent;
     private final BooleanSupplier abandoned;
     private final Promise<Answer> answer = Promise.promise();
-    private final Runnable wake = this::read;
+    private final InstanceWaits.Listener wake = _ -> read();
     private boolean reading;
 
     /** Whether the instance may have changed after the current read began. */

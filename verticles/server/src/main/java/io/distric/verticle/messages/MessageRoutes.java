@@ -87,6 +87,7 @@ final class MessageRoutes implements Routes {
     handlers.on("explainMessage", this::explain);
     handlers.onFastPath("sendMessages");
     handlers.onFastPath("runWorkflow");
+    handlers.onFastPath("runWorkflows");
   }
 
   private void explain(Call call) {

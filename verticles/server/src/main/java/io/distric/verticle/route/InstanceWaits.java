@@ -7,6 +7,7 @@ import io.distric.protocol.EventBatch;
 import io.distric.verticle.refusal.RefusedException;
 import io.vertx.core.eventbus.EventBus;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Tells requests when an instance may have ended or changed. Gets events from the first wait on,
@@ -30,9 +32,15 @@ public final class InstanceWaits<K> {
   private final EventBus bus;
   private final int waitsMax;
   private final Function<Event, Optional<K>> concerned;
-  private final Map<K, Set<Runnable>> waits = new HashMap<>();
+  private final Map<K, Set<Listener>> waits = new HashMap<>();
   private boolean subscribed;
   private int size;
+
+  /** A request that waits. */
+  public interface Listener {
+    /** Gets the last event of a batch about its instance, or null if events were lost. */
+    void wake(@Nullable Event event);
+  }
 
   private InstanceWaits(EventBus bus, int waitsMax, Function<Event, Optional<K>> concerned) {
     this.bus = bus;
@@ -70,7 +78,7 @@ public final class InstanceWaits<K> {
    *
    * @throws RefusedException if too many requests wait
    */
-  public void add(K instance, Runnable action) {
+  public void add(K instance, Listener action) {
     if (size >= waitsMax) {
       throw new RefusedException(
           ProblemCode.OVERLOADED.retry(
@@ -86,8 +94,8 @@ public final class InstanceWaits<K> {
   }
 
   /** Removes an action, unless it was removed before. */
-  public void remove(K instance, Runnable action) {
-    Set<Runnable> actions = waits.get(instance);
+  public void remove(K instance, Listener action) {
+    Set<Listener> actions = waits.get(instance);
     if (actions == null || !actions.remove(action)) {
       return;
     }
@@ -103,16 +111,16 @@ public final class InstanceWaits<K> {
     }
     if (batch.events().isEmpty()) {
       // An empty batch means that events up to its index were not published.
-      List.copyOf(waits.keySet()).forEach(this::wake);
+      List.copyOf(waits.keySet()).forEach(instance -> wake(instance, null));
     }
-    batch.events().stream()
-        .flatMap(event -> concerned.apply(event).stream())
-        .filter(waits::containsKey)
-        .distinct()
-        .forEach(this::wake);
+    Map<K, Event> last = new LinkedHashMap<>();
+    for (Event event : batch.events()) {
+      concerned.apply(event).filter(waits::containsKey).ifPresent(key -> last.put(key, event));
+    }
+    last.forEach(this::wake);
   }
 
-  private void wake(K instance) {
-    List.copyOf(waits.getOrDefault(instance, Set.of())).forEach(Runnable::run);
+  private void wake(K instance, @Nullable Event event) {
+    List.copyOf(waits.getOrDefault(instance, Set.of())).forEach(it -> it.wake(event));
   }
 }

@@ -21,7 +21,7 @@ public record ReplayGate(List<PartitionMachine> machines) {
   private static final Pattern PATHS =
       Pattern.compile(
           "/api/v1/(instances|tasks|dead-letters|bulk-actions|erasures|decisions|stored-messages"
-              + "|task-limits|webhooks|cluster/release|.+/(move|signals|pause|resume))(/.*)?");
+              + "|outputs|task-limits|webhooks|cluster/release|.+/(move|signals|pause|resume))(/.*)?");
 
   /** A schedule is shown with its pause and its last runs. */
   private static final Set<String> SCHEDULES = Set.of("listSchedules", "getSchedule");

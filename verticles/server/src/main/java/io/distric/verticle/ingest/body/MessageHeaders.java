@@ -179,6 +179,11 @@ public record MessageHeaders(
             idempotencyKey, idSource, type, key, source, other, format, context, trace);
   }
 
+  /** Returns whether the request has none of these headers. */
+  public boolean isEmpty() {
+    return equals(NONE);
+  }
+
   /** Returns the id of the workflow that starts without a rule, or null. */
   public @Nullable String workflow() {
     return start == null ? null : start.workflow();

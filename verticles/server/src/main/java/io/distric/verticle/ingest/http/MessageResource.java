@@ -16,6 +16,7 @@ import io.distric.verticle.ingest.batch.PendingTable;
 import io.distric.verticle.ingest.batch.ResultWait;
 import io.distric.verticle.ingest.body.MessageHeaders;
 import io.distric.verticle.ingest.body.MessageSplitter;
+import io.distric.verticle.ingest.body.StartList;
 import io.distric.verticle.instances.StateWaits;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
@@ -30,9 +31,9 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Handles {@code POST /api/v1/messages} and {@code POST /api/v1/workflows/ID/run}: reads the
- * messages in a request, and sends their replies as the response. Also decides which requests take
- * the {@link FastPath}, and encodes their responses. Confined to the context of its HTTP server.
+ * Handles {@code POST /api/v1/messages} and each {@link RunPath}: reads the messages in a request,
+ * and sends their replies as the response. Also decides which requests take the {@link FastPath},
+ * and encodes their responses. Confined to the context of its HTTP server.
  */
 public final class MessageResource implements Upload.Receiver {
 
@@ -169,6 +170,11 @@ public final class MessageResource implements Upload.Receiver {
   @Override
   public void received(HttpServerRequest request, byte[] bytes, int length) {
     try {
+      if (RunPath.isList(request)) {
+        var starts = StartList.read(bytes, length, parts.config().ingest().batchItemsMax());
+        new StartsAnswer(vertx, request, responses, starts).begin(parts);
+        return;
+      }
       MessageBody body =
           MessageBody.read(
               request.getHeader(HttpHeaders.CONTENT_TYPE),

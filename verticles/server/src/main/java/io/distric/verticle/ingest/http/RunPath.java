@@ -8,7 +8,10 @@ import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
-/** The path {@code /api/v1/workflows/ID/run}, which starts a workflow without a rule. */
+/**
+ * The paths {@code /api/v1/workflows/ID/run} and {@code /api/v1/starts}, which start workflows
+ * without a rule.
+ */
 public final class RunPath {
 
   /** Parameter with the business key of the instance. */
@@ -19,8 +22,17 @@ public final class RunPath {
 
   private RunPath() {}
 
+  /** Returns whether a request starts one workflow or several. */
+  public static boolean takes(HttpServerRequest request) {
+    return isList(request) || workflow(request) != null;
+  }
+
+  static boolean isList(HttpServerRequest request) {
+    return "/api/v1/starts".equals(request.path()) && HttpMethod.POST.equals(request.method());
+  }
+
   /** Returns the id of the workflow that a request starts, or null for other requests. */
-  public static @Nullable String workflow(HttpServerRequest request) {
+  static @Nullable String workflow(HttpServerRequest request) {
     String path = request.path();
     if (path == null
         || !HttpMethod.POST.equals(request.method())
