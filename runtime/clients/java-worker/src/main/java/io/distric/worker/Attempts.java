@@ -34,6 +34,8 @@ final class Attempts {
   private final ExecutorService threads =
       Executors.newCachedThreadPool(Loop.daemons("distric-task"));
 
+  private final TaskThreads blocking = new TaskThreads(threads);
+
   /** Starts asynchronous attempts, and runs cancellation actions. The slots limit its queue. */
   private final ExecutorService shared =
       Executors.newFixedThreadPool(SHARED_THREADS, Loop.daemons("distric-async"));
@@ -143,7 +145,9 @@ final class Attempts {
             report -> loop.execute(() -> finished(attempt, report)));
     try {
       if (offer.blocks()) {
-        threads.execute(() -> execution.start(offer, Runnable::run));
+        blocking.execute(
+            () -> execution.start(offer, Runnable::run),
+            () -> loop.execute(() -> lacksThread(attempt)));
       } else if (attempt.assignment().getSecretsCount() > 0) {
         // Secrets come from files, which an event loop must not read.
         shared.execute(() -> execution.start(offer, executor));
@@ -152,8 +156,12 @@ final class Attempts {
       }
     } catch (OutOfMemoryError e) {
       // The JVM also throws this error at the thread limit of the system or container.
-      finished(attempt, attempt.released("the worker cannot start another thread"));
+      lacksThread(attempt);
     }
+  }
+
+  private void lacksThread(Attempt attempt) {
+    finished(attempt, attempt.released("the worker cannot start another thread"));
   }
 
   /** An attempt that ignores its cancellation keeps its slot until this call. */
