@@ -45,6 +45,16 @@ test("numbers stay exact from the client through a task and back", async () => {
   assert.deepEqual(receipt.results?.[0]?.output, { value });
 });
 
+test("simultaneous calls get their own results and errors", async () => {
+  const calls = Array.from({ length: 70 }, async (_, index) => {
+    const input = { value: 9007199254740993n + BigInt(index) };
+    if (index % 10 === 9) await assert.rejects(client.run("none"), { status: 404 });
+    else assert.deepEqual(await (await client.run("echo", input)).result(WAIT), input);
+  });
+
+  await Promise.all(calls);
+});
+
 test("a repeated id has no second effect", async () => {
   const first = await client.run("empty", {}, { id: "once" });
   const second = await client.run("empty", {}, { id: "once" });

@@ -230,3 +230,35 @@ test("a change whose answer lacks the namespace is an error", async (t) => {
 
   await assert.rejects(sent, { message: /has not confirmed the namespace 'fraud'/, outcomeUnknown: true });
 });
+
+const LIMITED = [0, 1].map((index) => ({ index, error: { status: 429, code: "DC-1234", detail: "not now" } }));
+const LIST_FAILURES = {
+  "an older node": problem(404),
+  "a lost answer": hangUp,
+  "missing items": json(202, []),
+  "a limit": json(202, LIMITED),
+};
+
+for (const [name, failure] of Object.entries(LIST_FAILURES)) {
+  test(`the starts of a list are repeated alone after ${name}`, async (t) => {
+    const answer: Answer = (response) =>
+      (response.req.url === "/api/v1/starts" ? failure : json(202, RECEIPT))(response);
+    const node = await scripted(t, ...Array<Answer>(6).fill(answer));
+    const client = new Client({ url: node.url });
+    const ids = ["a", "b", "c", "d", "e"];
+
+    await Promise.all(ids.map((id) => client.run("w", {}, { id })));
+
+    assert.deepEqual(node.ids().sort(), [...ids, undefined]);
+  });
+}
+
+test("starts with different keys share no request", async (t) => {
+  const node = await scripted(t, ...Array<Answer>(6).fill(json(202, RECEIPT)));
+  let keys = 0;
+  const client = new Client({ url: node.url, key: () => `key${keys++}` });
+
+  await Promise.all(Array.from({ length: 6 }, () => client.run("w")));
+
+  assert.ok(node.requests.every(({ request }) => request.url === "/api/v1/workflows/w/run"));
+});

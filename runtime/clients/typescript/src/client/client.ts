@@ -64,7 +64,7 @@ export class Client {
     input: object = {},
     options: RunOptions = {},
   ): Promise<InstanceHandle<Output>> {
-    const { instances, position } = await this.#transport.call<Receipt>({
+    const { receipt, outputs } = await this.#transport.start(workflow, {
       method: "POST",
       path: path`/workflows/${workflow}/run`,
       query: { business_key: options.businessKey },
@@ -73,7 +73,7 @@ export class Client {
       repeatable: true,
       signal: options.signal,
     });
-    return new InstanceHandle(this.#transport, instances[0] ?? "", position ?? undefined);
+    return new InstanceHandle(this.#transport, receipt.instances?.[0] ?? "", receipt.position ?? undefined, outputs);
   }
 
   /** The operations on an instance that was started earlier. */

@@ -8,6 +8,7 @@ import { Listing } from "./listing.js";
 import type { SendOptions } from "./messages.js";
 import type { PauseOptions } from "./pauses.js";
 import { pause } from "./retries.js";
+import { OUTPUT_MILLIS, type SharedOutputs } from "./shared.js";
 import { type CallOptions, json, path, type Query, type Request, type Transport } from "./transport.js";
 import type { Instance, MoveEffect, Receipt, Schemas } from "./types.js";
 
@@ -105,12 +106,15 @@ export class InstanceHandle<Output = Json> {
   readonly #path: string;
   /** Of the last change through this handle. Reads show that change, also at another coordinator. */
   #position: string | undefined;
+  /** Of the instances that have started with this one, until the first result or change. */
+  #outputs: SharedOutputs | undefined;
 
-  constructor(transport: Transport, id: string, position?: string) {
+  constructor(transport: Transport, id: string, position?: string, outputs?: SharedOutputs) {
     this.id = id;
     this.#transport = transport;
     this.#path = path`/instances/${id}`;
     this.#position = position;
+    this.#outputs = outputs;
   }
 
   /** Reads the instance with its tasks. */
@@ -120,8 +124,12 @@ export class InstanceHandle<Output = Json> {
 
   /** Waits until the instance has ended, with any status. */
   async wait(options: WaitOptions = {}): Promise<Instance> {
+    return this.#wait(options, performance.now());
+  }
+
+  async #wait(options: WaitOptions, began: number): Promise<Instance> {
     const timeout = options.timeout ?? Infinity;
-    const deadline = performance.now() + timeout;
+    const deadline = began + timeout;
     for (;;) {
       const asked = performance.now();
       const wait = Math.ceil(Math.max(1, Math.min(deadline - asked, REQUEST_WAIT_MILLIS_MAX)));
@@ -134,7 +142,14 @@ export class InstanceHandle<Output = Json> {
 
   /** Waits for the output. Throws an `InstanceFailedError` if the instance fails or is cancelled. */
   async result(options: WaitOptions = {}): Promise<Output> {
-    const instance = await this.wait(options);
+    const began = performance.now();
+    const outputs = this.#outputs;
+    this.#outputs = undefined;
+    if (outputs && !options.signal && (options.timeout ?? Infinity) >= OUTPUT_MILLIS) {
+      const completed = await this.#transport.output(outputs, this.id);
+      if (completed) return completed.output as Output;
+    }
+    const instance = await this.#wait(options, began);
     if (instance.status !== "completed") throw new InstanceFailedError(instance);
     return instance.output as Output;
   }
@@ -250,6 +265,7 @@ export class InstanceHandle<Output = Json> {
   }
 
   async #change(request: Request): Promise<Instance> {
+    this.#outputs = undefined;
     const instance = await this.#transport.call<Instance>(request);
     this.#position = instance.position ?? this.#position;
     return instance;

@@ -34,6 +34,13 @@ export function isTemporary(failure: unknown): failure is ProblemError | Unreach
   return !untrusted && [0, TOO_MANY_REQUESTS, 502, 503, 504].includes(failure.status);
 }
 
+/** Whether a request that has reached a server may have had its effect. */
+export function mayBeAccepted(failure: ProblemError | UnreachableError): boolean {
+  if (failure instanceof ProblemError) return failure.problem.outcome === "unknown" || failure.kind === "internal";
+  // A proxy may have passed the request on before it lost the node.
+  return failure.status < 300 || failure.status >= 500;
+}
+
 /** Waits. If the signal aborts, it throws the reason of the signal. */
 export async function pause(millis: number, signal: AbortSignal | undefined): Promise<void> {
   await sleep(millis, undefined, { signal }).catch(() => signal?.throwIfAborted());

@@ -3,7 +3,17 @@ import https from "node:https";
 import { InvalidRequestError, messageOf, ProblemError, UnreachableError } from "../errors.js";
 import { parse, stringify } from "../json.js";
 import { fileOf, namespaceOf, needsEcho, printable, variable, wholeNumber } from "../settings.js";
-import { Coordinators, isTemporary, Retries } from "./retries.js";
+import { Coordinators, isTemporary, mayBeAccepted, Retries } from "./retries.js";
+import {
+  type Completed,
+  type Failed,
+  ITEM_SIZE_MAX,
+  type Outcome,
+  type SharedOutputs,
+  SharedStarts,
+  type Started,
+  type Target,
+} from "./shared.js";
 import type { Problem } from "./types.js";
 
 type KeySource = () => string | Promise<string>;
@@ -47,6 +57,7 @@ export interface Request extends CallOptions {
   wait?: number;
 }
 
+const ALONE: Outcome = { mayBeAccepted: false };
 const FORBIDDEN = 403;
 const DAY_MILLIS = 86_400_000;
 /** A machine that is off does not refuse connections. This time includes the TLS handshake. */
@@ -82,6 +93,7 @@ export class Transport {
   readonly #namespace: string | undefined;
   /** The URLs of the nodes that have shown that they know namespaces. */
   readonly #confirmed = new Set<string>();
+  readonly #starts = new SharedStarts();
   readonly #plain = new http.Agent(AGENT);
   readonly #secure: https.Agent;
 
@@ -98,26 +110,93 @@ export class Transport {
 
   /** Sends a request, and reads its answer as JSON. An empty answer with the status 204 is `undefined`. */
   call<T>(request: Request): Promise<T> {
-    return this.send(request, async (response, url) => {
+    return this.send(request, readJson<T>);
+  }
+
+  /** Starts a workflow. The first attempt can share a request with simultaneous starts. */
+  async start(workflow: string, request: Request): Promise<Started> {
+    const retries = new Retries(this.#coordinators, this.retryFor);
+    const busy = this.#starts.enter();
+    try {
+      const outcome = busy ? await this.#share(workflow, request, retries.url) : ALONE;
+      if ("receipt" in outcome) return outcome;
+      if ("failure" in outcome) {
+        const { failure, retryAfter } = outcome;
+        if (!isTemporary(failure) || !(await retries.next(failure.status, retryAfter, undefined)))
+          throw outcome.failure;
+      }
+      const unknown = "failure" in outcome ? outcome.failure.outcomeUnknown : outcome.mayBeAccepted;
+      return { receipt: await this.send(request, readJson<Started["receipt"]>, retries, unknown) };
+    } finally {
+      this.#starts.leave();
+    }
+  }
+
+  /** Returns `undefined` if the instance must be read alone. */
+  async output(outputs: SharedOutputs, instance: string): Promise<Completed | undefined> {
+    return outputs.take(instance, await this.#currentKey());
+  }
+
+  async #currentKey(): Promise<string | undefined> {
+    return typeof this.#key === "function" ? askForKey(this.#key, undefined) : this.#key;
+  }
+
+  async #share(workflow: string, { query, headers, body, signal }: Request, url: string): Promise<Outcome> {
+    const unconfirmed = needsEcho(this.#namespace) && !this.#confirmed.has(url);
+    if (signal || unconfirmed || this.retryFor === 0 || !body?.startsWith("{")) return ALONE;
+    const item = `{"input":${body},${JSON.stringify({ workflow_id: workflow, ...query, headers }).slice(1)}`;
+    return item.length > ITEM_SIZE_MAX ? ALONE : this.#starts.join(this.#target(url, await this.#currentKey()), item);
+  }
+
+  #target(url: string, key: string | undefined): Target {
+    return {
+      url,
+      key,
+      start: (body) => this.#once({ method: "POST", path: "/starts", body }, url, key, this.timeout),
+      read: (instances, millis) => {
+        // The other half of the time is for the way to the node and back.
+        const query = { instances: instances.join(","), timeout: `${Math.ceil(millis / 2)}ms` };
+        return this.#once({ method: "GET", path: "/outputs", query }, url, key, millis);
+      },
+    };
+  }
+
+  async #once(
+    request: Request,
+    url: string,
+    key: string | undefined,
+    millis: number,
+  ): Promise<{ answer: unknown } | Failed> {
+    const exchange = this.#begin(request, url, key, millis);
+    try {
+      const response = await exchange.response;
       const status = response.statusCode ?? 0;
-      const text = await textOf(response);
-      const answer = parseOrNull(text);
-      if (status !== 204 && (answer === null || typeof answer !== "object")) throw notANode(url, status);
-      return (answer ?? undefined) as T;
-    });
+      if (status >= 300) throw refusal(url, status, await textOf(response));
+      this.#checkNamespace(response, url);
+      return { answer: (await readJson<unknown>(response, url)) ?? {} };
+    } catch (thrown) {
+      const failure = exchange.failure(thrown);
+      failure.outcomeUnknown = exchange.connected && mayBeAccepted(failure);
+      return { failure, retryAfter: exchange.retryAfter };
+    } finally {
+      exchange.end();
+    }
   }
 
   /** Sends a request until `read` has accepted an answer. The time limit ends when `read` returns. */
-  async send<T>(request: Request, read: (response: http.IncomingMessage, url: string) => Promise<T>): Promise<T> {
-    const retries = new Retries(this.#coordinators, this.retryFor);
-    let outcomeUnknown = false;
+  async send<T>(
+    request: Request,
+    read: (response: http.IncomingMessage, url: string) => Promise<T>,
+    retries = new Retries(this.#coordinators, this.retryFor),
+    outcomeUnknown = false,
+  ): Promise<T> {
     for (;;) {
       request.signal?.throwIfAborted();
       const key = typeof this.#key === "function" ? await askForKey(this.#key, request.signal) : this.#key;
       // A node without namespaces would apply the request to `default`, so ask it first.
       const probing = needsEcho(this.#namespace) && !this.#confirmed.has(retries.url);
       const sent: Request = probing ? { method: "GET", path: "/identity", signal: request.signal } : request;
-      const exchange = this.#begin(sent, retries.url, key);
+      const exchange = this.#begin(sent, retries.url, key, this.timeout + (sent.wait ?? 0));
       try {
         const response = await exchange.response;
         const status = response.statusCode ?? 0;
@@ -159,7 +238,12 @@ export class Transport {
     throw new UnreachableError(message, response.statusCode);
   }
 
-  #begin({ method, path, query = {}, headers, body, wait = 0, signal }: Request, url: string, key?: string): Exchange {
+  #begin(
+    { method, path, query = {}, headers, body, signal }: Request,
+    url: string,
+    key: string | undefined,
+    millis: number,
+  ): Exchange {
     const search = defined(query).flatMap(([name, value]) =>
       [value].flat().map((each) => `${name}=${encodeURIComponent(each)}`),
     );
@@ -178,8 +262,15 @@ export class Transport {
         agent: secure ? this.#secure : this.#plain,
       },
     );
-    return new Exchange(url, request.end(body), this.timeout + wait, signal);
+    return new Exchange(url, request.end(body), millis, signal);
   }
+}
+
+async function readJson<T>(response: http.IncomingMessage, url: string): Promise<T> {
+  const status = response.statusCode ?? 0;
+  const answer = parseOrNull(await textOf(response));
+  if (status !== 204 && (answer === null || typeof answer !== "object")) throw notANode(url, status);
+  return (answer ?? undefined) as T;
 }
 
 function usableKey(text: string | undefined): string | undefined {
@@ -290,10 +381,4 @@ export function notANode(url: string, status: number): UnreachableError {
 /** Nodes send seconds, and proxies may send a date. */
 function retryAfter(header: string): number {
   return /^\d{1,9}$/.test(header) ? Number(header) * 1000 : Math.max(0, Date.parse(header) - Date.now() || 0);
-}
-
-function mayBeAccepted(failure: ProblemError | UnreachableError): boolean {
-  if (failure instanceof ProblemError) return failure.problem.outcome === "unknown" || failure.kind === "internal";
-  // A proxy may have passed the request on before it lost the node.
-  return failure.status < 300 || failure.status >= 500;
 }

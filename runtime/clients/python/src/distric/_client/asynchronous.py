@@ -93,7 +93,7 @@ class AsyncInstanceHandle:
 
     async def wait(self, timeout: float | None = None) -> Instance:
         """Returns the instance when it has ended in any way, or raises WaitTimeoutError."""
-        return await self._ended(self._handle._poll(timeout, decimals=False))
+        return await self._ended(self._handle._poll(timeout, for_output=False))
 
     @overload
     async def result(self, *, timeout: float | None = None) -> Any: ...
@@ -104,7 +104,7 @@ class AsyncInstanceHandle:
     async def result(self, type: Any = Any, *, timeout: float | None = None) -> Any:
         """Waits for the output, and converts it to `type`."""
         converter = _convert.converter(type)
-        return output(await self._ended(self._handle._poll(timeout, decimals=True)), converter)
+        return output(await self._ended(self._handle._poll(timeout, for_output=True)), converter)
 
     def accept_unrecorded_effects(self) -> "AsyncInstanceHandle":
         """Returns a handle whose retries, repairs and moves are confirmed."""

@@ -18,6 +18,7 @@ from .instances import InstanceHandle, Instances
 from .pauses import Pauses
 from .request import Request, json_body, object_body, path
 from .server import Server, trusting
+from .shared import SharedStarts
 from .tables import Tables
 from .transport import Transport
 
@@ -54,6 +55,7 @@ class Client:
         name = _settings.namespace(namespace)
         servers = [Server(each, _settings.key_source(key), name, context) for each in urls]
         self._transport = Transport(servers, timeout, retry_for)
+        self._starts = SharedStarts(self._transport)
         self.instances = Instances(self._transport)
         self.dead_letters = DeadLetters(self._transport)
         self.bulk_actions = BulkActions(self._transport)
@@ -109,8 +111,10 @@ class Client:
             },
             repeatable=True,
         )
-        receipt = self._transport.call(request)
-        return InstanceHandle(self._transport, receipt["instances"][0], receipt.get("position"))
+        receipt, outputs = self._starts.start(workflow, request)
+        handle = InstanceHandle(self._transport, receipt["instances"][0], receipt.get("position"))
+        handle._outputs = outputs
+        return handle
 
     def instance(self, id: str) -> InstanceHandle:
         """Returns the handle of an instance, without a request."""

@@ -24,6 +24,7 @@ from ..models import (
 from .filters import label_texts
 from .messages import ID_HEADER, id_or_new
 from .request import Repeated, Request, json_body, path
+from .shared import SharedOutputs
 from .transport import Transport
 
 T = TypeVar("T")
@@ -42,6 +43,8 @@ class InstanceHandle:
         #: Of the last change through this handle. Reads show it, also at another coordinator.
         self._position = position
         self._confirmation: dict[str, object] = {}
+        #: Of the instances that have started with this one, until the first result or change.
+        self._outputs: SharedOutputs | None = None
 
     def __repr__(self) -> str:
         return f"InstanceHandle({self.id!r})"
@@ -52,7 +55,7 @@ class InstanceHandle:
 
     def wait(self, timeout: float | None = None) -> Instance:
         """Returns the instance when it has ended in any way, or raises WaitTimeoutError."""
-        return next(filter(None, self._poll(timeout, decimals=False)))
+        return next(filter(None, self._poll(timeout, for_output=False)))
 
     @overload
     def result(self, *, timeout: float | None = None) -> Any: ...
@@ -66,7 +69,7 @@ class InstanceHandle:
         Raises InstanceFailedError if the instance does not complete.
         """
         converter = _convert.converter(type)
-        return output(next(filter(None, self._poll(timeout, decimals=True))), converter)
+        return output(next(filter(None, self._poll(timeout, for_output=True))), converter)
 
     def signal(
         self,
@@ -226,21 +229,28 @@ class InstanceHandle:
         return instance
 
     def _change(self, request: Request) -> Instance:
+        self._outputs = None
         instance: Instance = self._transport.call(request)
         self._position = instance.get("position") or self._position
         return instance
 
-    def _poll(self, timeout: float | None, *, decimals: bool) -> Iterator[Instance | None]:
-        """Makes one request in each step, and yields None while the instance runs."""
+    def _poll(self, timeout: float | None, *, for_output: bool) -> Iterator[Instance | None]:
+        """Makes one request in each step, and yields None while the instance runs.
+
+        With `for_output`, a completed instance may have only its status and its output.
+        """
         return self._poll_until(
-            time.monotonic() + (math.inf if timeout is None else timeout), decimals
+            time.monotonic() + (math.inf if timeout is None else timeout), for_output
         )
 
-    def _poll_until(self, deadline: float, decimals: bool) -> Iterator[Instance | None]:
+    def _poll_until(self, deadline: float, for_output: bool) -> Iterator[Instance | None]:
+        outputs, self._outputs = self._outputs, None
+        if for_output and outputs and (completed := outputs.take(self.id, deadline)):
+            yield completed | {"status": "completed"}
         while True:
             asked = time.monotonic()
             wait = max(0, min(deadline - asked, _REQUEST_WAIT_SECONDS_MAX))
-            instance = self._read(wait, decimals=decimals)
+            instance = self._read(wait, decimals=for_output)
             if instance["completed_at"]:
                 yield instance
             elif time.monotonic() >= deadline:

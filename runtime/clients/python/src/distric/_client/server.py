@@ -55,16 +55,16 @@ class Server:
         self.confirmed = False
         self._host = parts.hostname
         self._prefix = parts.path.rstrip("/")
-        self._key = key
+        self.key = key
         self._tls = tls() if parts.scheme == "https" else None
         self._idle: deque[tuple[int, http.client.HTTPConnection]] = deque()
         weakref.finalize(self, _close_all, self._idle)
 
-    def open(self, request: Request, seconds: float) -> Answer:
+    def open(self, request: Request, seconds: float, key: str | None = None) -> Answer:
         """Sends a request, and waits for the head of its answer."""
         target = self._prefix + request.target()
         headers = request.all_headers()
-        if key := self._key():
+        if key := self.key() if key is None else key:
             headers["X-API-Key"] = key
         if self.namespace:
             headers["Namespace"] = self.namespace

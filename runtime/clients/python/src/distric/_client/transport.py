@@ -1,13 +1,14 @@
 """Repeats requests, and fails over between coordinators."""
 
 import contextlib
+import copy
 import email.utils
 import random
 import ssl
 import time
 from collections.abc import Callable, Iterator
 from dataclasses import replace
-from typing import Any, TypeVar
+from typing import Any, NamedTuple, TypeVar
 
 from .. import _json, _settings
 from .._errors import DistricError, ProblemError, UnreachableError
@@ -22,6 +23,17 @@ _TOO_MANY_REQUESTS = 429
 _IDENTITY = Request("GET", "/identity")
 
 
+class Attempt(NamedTuple):
+    """The outcome of a request that several calls share."""
+
+    server: Server
+    answer: Any = None
+    error: ProblemError | UnreachableError | None = None
+    retry_after: float = 0
+    #: Whether a call that has neither an answer nor an error may have had its effect.
+    unknown: bool = False
+
+
 class Transport:
     """Uses one coordinator until it fails, and then the next one. Any thread can use it."""
 
@@ -31,9 +43,14 @@ class Transport:
         self.retry_for = retry_for
         self._current = 0
 
-    def call(self, request: Request, *, decimals: bool = False) -> Any:
+    def current(self) -> Server:
+        return self.servers[self._current]
+
+    def call(
+        self, request: Request, *, decimals: bool = False, after: Attempt | None = None
+    ) -> Any:
         """Returns the JSON of the answer; None for the status 204."""
-        return self.exchange(request, lambda answer: _parse(answer, decimals))
+        return self.exchange(request, lambda answer: _parse(answer, decimals), after)
 
     def pages(self, request: Request, field: str) -> Iterator[list[Any]]:
         """Requests each page of a list when it is needed."""
@@ -44,17 +61,25 @@ class Transport:
                 return
             request = replace(request, query={**request.query, "cursor": page["next"]})
 
-    def exchange(self, request: Request, read: Callable[[Answer], T]) -> T:
-        """Sends a request until `read` gets a successful answer, or until retries cannot help."""
-        index = self._current
+    def exchange(
+        self, request: Request, read: Callable[[Answer], T], after: Attempt | None = None
+    ) -> T:
+        """Sends a request until `read` gets a successful answer, or until retries cannot help.
+
+        `after` is the first attempt, if the call has shared it with others.
+        """
+        index = self.servers.index(after.server) if after else self._current
         backoff = _Backoff(self.retry_for, len(self.servers))
-        unknown = False
+        unknown = after.unknown if after else False
         while True:
             server, retry_after = self.servers[index], 0.0
             # A node without namespaces would apply the request to `default`, so ask it first.
             probing = _settings.needs_echo(server.namespace) and not server.confirmed
             sent = _IDENTITY if probing else request
             try:
+                if after and (shared := after.error):
+                    sent, retry_after, after = request, after.retry_after, None
+                    raise copy.copy(shared) from shared.__cause__
                 answer = server.open(sent, self.timeout + (sent.wait or 0))
                 if probing and _confirms(answer):
                     server.read(answer)
@@ -109,6 +134,20 @@ class _Backoff:
         self._pause = min(self._pause * 2, _PAUSE_SECONDS_MAX)
         self._requested, self._failures = 0, 0
         return True
+
+
+def attempt(server: Server, key: str, request: Request, seconds: float) -> Attempt:
+    """Sends a request once. Each number with a fraction in the answer is a Decimal."""
+    retry_after = 0.0
+    try:
+        answer = server.open(request, seconds, key)
+        if answer.response.status >= 300:
+            retry_after = _retry_after(answer.response.getheader("Retry-After", ""))
+            raise _refusal(answer)
+        _check_namespace(answer)
+        return Attempt(server, _parse(answer, decimals=True))
+    except (ProblemError, UnreachableError) as error:
+        return Attempt(server, error=error, retry_after=retry_after)
 
 
 def is_temporary(error: DistricError) -> bool:
@@ -166,8 +205,12 @@ def _refusal(answer: Answer) -> DistricError:
     problem = _parse(answer, decimals=False)
     if not isinstance(problem, dict) or not {"code", "status", "detail"} <= problem.keys():
         return not_a_node(answer)
-    known: Any = {**problem, "status": answer.response.status}
-    error = ProblemError(known)
+    return problem_error({**problem, "status": answer.response.status})
+
+
+def problem_error(problem: Any) -> ProblemError:
+    """Returns the error for a refusal of a node."""
+    error = ProblemError(problem)
     error.outcome_unknown = problem.get("outcome") == "unknown" or error.kind == "internal"
     return error
 

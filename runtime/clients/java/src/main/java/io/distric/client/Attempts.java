@@ -90,6 +90,21 @@ final class Attempts {
   }
 
   /**
+   * Like {@link #next}, but throws the failure if no attempt follows.
+   *
+   * @param unknown whether an attempt may have had its effect
+   */
+  void nextOrThrow(DistricException failure, int status, Duration retryAfter, boolean unknown) {
+    try {
+      if (!isTemporary(failure) || !next(status, retryAfter)) {
+        throw failure;
+      }
+    } catch (DistricException last) {
+      throw last.withOutcomeUnknown(unknown);
+    }
+  }
+
+  /**
    * Begins again after a connection that has worked. The short pause slows down the attempts if
    * nodes accept connections and close them at once.
    */

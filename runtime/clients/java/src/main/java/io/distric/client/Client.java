@@ -96,8 +96,7 @@ public final class Client {
 
   /** Starts a workflow without a rule, with an id or a business key. */
   public InstanceHandle run(String workflow, Object input, RunOptions options) {
-    Receipt receipt = instances().start(workflow, input, options);
-    return receipt.position().map(this::after).orElse(this).instance(receipt.instances().get(0));
+    return instances().run(workflow, input, options);
   }
 
   /** Returns the operations on a workflow instance. This sends no request. */

@@ -1,5 +1,6 @@
 package io.distric.client;
 
+import io.distric.client.internal.SharedStarts;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -178,6 +179,7 @@ public final class ClientBuilder {
             timeout,
             retryFor,
             null,
-            ChosenNamespace.of(namespace)));
+            ChosenNamespace.of(namespace),
+            new SharedStarts()));
   }
 }

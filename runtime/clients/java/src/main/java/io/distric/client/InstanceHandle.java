@@ -1,6 +1,8 @@
 package io.distric.client;
 
+import io.distric.client.internal.SharedOutputs;
 import io.distric.client.json.Json;
+import io.distric.client.json.JsonMap;
 import io.distric.client.model.GraphStep;
 import io.distric.client.model.Instance;
 import io.distric.client.model.MoveEffect;
@@ -32,6 +34,9 @@ public final class InstanceHandle {
   /** Has the position of the last change. */
   private volatile Transport transport;
 
+  /** Of the instances that have started with this one. Null after the first call. */
+  private volatile @Nullable SharedOutputs outputs;
+
   /** Changes how an instance starts again. */
   public enum RestartOption {
     /** First undoes the effects of the failed instance, as {@link #undoAndRestart} does. */
@@ -44,6 +49,11 @@ public final class InstanceHandle {
 
   InstanceHandle(Transport transport, String id) {
     this(transport, id, false);
+  }
+
+  InstanceHandle(Transport transport, String id, @Nullable SharedOutputs outputs) {
+    this(transport, id);
+    this.outputs = outputs;
   }
 
   private InstanceHandle(Transport transport, String id, boolean acceptsUnrecorded) {
@@ -74,8 +84,11 @@ public final class InstanceHandle {
    * @throws WaitTimeoutException if the instance is still open after this time
    */
   public Instance await(Duration timeout) {
+    return await(timeout, System.nanoTime());
+  }
+
+  private Instance await(Duration timeout, long began) {
     long nanos = TimeUnit.NANOSECONDS.convert(timeout);
-    long began = System.nanoTime();
     for (long poll = POLL_NANOS_MIN; ; poll = Math.min(POLL_NANOS_MAX, poll * 2)) {
       long asked = System.nanoTime();
       Duration wait =
@@ -102,7 +115,16 @@ public final class InstanceHandle {
    * @throws WaitTimeoutException if the instance is still open after this time
    */
   public @Nullable Object result(Duration timeout) {
-    Instance instance = await(timeout);
+    long began = System.nanoTime();
+    SharedOutputs shared = outputs;
+    outputs = null;
+    if (shared != null && timeout.compareTo(SharedOutputs.LIFETIME) >= 0) {
+      JsonMap completed = transport.output(shared, id);
+      if (completed != null) {
+        return completed.get("output");
+      }
+    }
+    Instance instance = await(timeout, began);
     if (instance.status() != Status.COMPLETED) {
       throw new InstanceFailedException(instance);
     }
@@ -323,6 +345,7 @@ public final class InstanceHandle {
   }
 
   private Instance call(Request request) {
+    outputs = null;
     Instance instance = transport.call(request, Instance::new);
     if (!request.isRead()) {
       instance.position().ifPresent(position -> transport = transport.after(position));

@@ -28,8 +28,17 @@ public final class Instances {
 
   /** Starts a workflow without a rule. All attempts have the same idempotency key. */
   public Receipt start(String workflow, Object input, RunOptions options) {
-    Request request = Request.post("/workflows/{}/run", workflow).json(input);
-    return transport.call(options.addTo(request, transport), Receipt::new);
+    return transport.call(request(workflow, input, options), Receipt::new);
+  }
+
+  InstanceHandle run(String workflow, Object input, RunOptions options) {
+    Transport.Started started = transport.start(workflow, request(workflow, input, options));
+    Transport after = started.receipt().position().map(transport::after).orElse(transport);
+    return new InstanceHandle(after, started.receipt().instances().get(0), started.outputs());
+  }
+
+  private Request request(String workflow, Object input, RunOptions options) {
+    return options.addTo(Request.post("/workflows/{}/run", workflow).json(input), transport);
   }
 
   /**

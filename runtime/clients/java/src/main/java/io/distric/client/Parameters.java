@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -19,9 +20,13 @@ import org.jspecify.annotations.Nullable;
 record Parameters(Map<String, String> values, List<Map.Entry<String, String>> repeated) {
 
   static final Parameters NONE = new Parameters(Map.of(), List.of());
+  private static final Pattern PRINTABLE = Pattern.compile("[ -~]+");
 
   /** Returns a copy with another value for a name. Null removes the name. */
   Parameters with(String name, @Nullable Object value) {
+    if (value == null && !values.containsKey(name)) {
+      return this;
+    }
     Map<String, String> copy = new LinkedHashMap<>(values);
     if (value == null) {
       copy.remove(name);
@@ -32,6 +37,9 @@ record Parameters(Map<String, String> values, List<Map.Entry<String, String>> re
   }
 
   Parameters with(Parameters others) {
+    if (others.equals(NONE)) {
+      return this;
+    }
     Map<String, String> copy = new LinkedHashMap<>(values);
     copy.putAll(others.values);
     return new Parameters(
@@ -64,7 +72,7 @@ record Parameters(Map<String, String> values, List<Map.Entry<String, String>> re
    * @param what names the text in the error message
    */
   static @Nullable String printable(String what, @Nullable String text) {
-    if (text != null && !text.matches("[ -~]+")) {
+    if (text != null && !PRINTABLE.matcher(text).matches()) {
       throw new InvalidRequestException(what + " must consist of printable ASCII characters", null);
     }
     return text;

@@ -1,11 +1,14 @@
 package io.distric.client;
 
+import io.distric.client.internal.SharedStarts;
 import io.distric.client.json.Json;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** An HTTP request, which can be sent to any node. Built and sent by one thread. */
@@ -67,10 +70,13 @@ final class Request {
     for (Object each : ids) {
       String id = each.toString();
       // With these ids, the path would name another resource.
-      if (id.matches("\\.{0,2}")) {
+      if (id.isEmpty() || id.equals(".") || id.equals("..")) {
         throw new InvalidRequestException("'" + id + "' is not an id", null);
       }
-      path = path.replaceFirst("\\{}", Parameters.encode(id));
+      int at = path.indexOf("{}");
+      if (at >= 0) {
+        path = path.substring(0, at) + Parameters.encode(id) + path.substring(at + 2);
+      }
     }
     return path;
   }
@@ -181,9 +187,28 @@ final class Request {
     return wait;
   }
 
+  /** Returns the start of a workflow as an item of a list; null if it must be sent alone. */
+  @Nullable String asStart(String workflow) {
+    if (body.length > SharedStarts.ITEM_SIZE_MAX || query.values().containsKey("wait")) {
+      return null;
+    }
+    Map<String, Object> item = new LinkedHashMap<>(query.values());
+    item.put("workflow_id", workflow);
+    item.put("headers", headers.with("Content-Type", null).values());
+    try {
+      // Json.raw is unchecked, and could change the other items.
+      item.put("input", Json.parseObject(new String(body, StandardCharsets.UTF_8)));
+    } catch (IllegalArgumentException e) {
+      return null;
+    }
+    String text = Json.write(item);
+    return text.length() > SharedStarts.ITEM_SIZE_MAX ? null : text;
+  }
+
   HttpRequest.Builder to(URI node, @Nullable String position) {
     Parameters all = takesPosition ? query.with("position", position) : query;
-    String search = (all.query() + repeated).replaceFirst("^&", "?");
+    String joined = all.query() + repeated;
+    String search = joined.startsWith("&") ? "?" + joined.substring(1) : joined;
     HttpRequest.Builder request =
         HttpRequest.newBuilder(URI.create(node + path + search))
             .method(

@@ -1,8 +1,11 @@
 package io.distric.client;
 
+import io.distric.client.internal.SharedOutputs;
+import io.distric.client.internal.SharedStarts;
 import io.distric.client.json.Json;
 import io.distric.client.json.JsonMap;
 import io.distric.client.model.Problem;
+import io.distric.client.model.Receipt;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.ConnectException;
@@ -18,6 +21,7 @@ import java.time.Instant;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -41,24 +45,26 @@ record Transport(
     Duration timeout,
     Duration retryFor,
     @Nullable String position,
-    ChosenNamespace namespace) {
+    ChosenNamespace namespace,
+    SharedStarts starts) {
 
   static final String KEY_HEADER = "X-API-Key";
 
   private static final int ERROR_BYTES_MAX = 1 << 20;
+  private static final SharedStarts.Outcome ALONE = new SharedStarts.Alone(false);
 
   /** Returns a transport that uses only one node. */
   Transport at(URI url) {
     Coordinators one = new Coordinators(List.of(url));
-    return new Transport(http, one, keys, timeout, retryFor, position, namespace);
+    return new Transport(http, one, keys, timeout, retryFor, position, namespace, starts);
   }
 
   Transport after(@Nullable String other) {
-    return new Transport(http, coordinators, keys, timeout, retryFor, other, namespace);
+    return new Transport(http, coordinators, keys, timeout, retryFor, other, namespace, starts);
   }
 
   Transport in(ChosenNamespace other) {
-    return new Transport(http, coordinators, keys, timeout, retryFor, position, other);
+    return new Transport(http, coordinators, keys, timeout, retryFor, position, other, starts);
   }
 
   /** Makes sure that a node knows the chosen namespace. Only the first call sends a request. */
@@ -95,6 +101,106 @@ record Transport(
     return read(request, text -> as.apply(Json.parseObject(text)));
   }
 
+  /**
+   * The receipt of a start.
+   *
+   * @param outputs null if the start had a request of its own
+   */
+  record Started(Receipt receipt, @Nullable SharedOutputs outputs) {}
+
+  /** Starts a workflow. The first attempt can share a request with simultaneous starts. */
+  Started start(String workflow, Request request) {
+    Attempts attempts = attempts();
+    boolean busy = starts.enter();
+    try {
+      SharedStarts.Outcome outcome =
+          busy ? share(request.asStart(workflow), attempts.url()) : ALONE;
+      if (outcome instanceof SharedStarts.Answered answered
+          && !answered.item().containsKey("error")) {
+        return new Started(new Receipt(answered.item()), answered.outputs());
+      }
+      boolean unknown = prepareRetry(outcome, attempts);
+      HttpResponse<String> answer = send(request, this::text, body -> body, attempts, unknown);
+      return new Started(parse(request, answer, text -> new Receipt(Json.parseObject(text))), null);
+    } finally {
+      starts.leave();
+    }
+  }
+
+  private SharedStarts.Outcome share(@Nullable String item, URI node) {
+    if (item == null
+        || retryFor.isZero()
+        || namespace.needsConfirmation(node)
+        || Thread.currentThread().isInterrupted()) {
+      return ALONE;
+    }
+    String key = key();
+    try {
+      return starts.join(
+          new SharedStarts.Target(node, key, namespace.name()),
+          item,
+          list -> text(to(Request.post("/starts").json(Json.raw(list)), node, key), timeout));
+    } catch (InterruptedException e) {
+      throw CallInterruptedException.of(e).withOutcomeUnknown(true);
+    }
+  }
+
+  /** Returns whether a start without a receipt may be accepted. Throws if no retry can help. */
+  private static boolean prepareRetry(SharedStarts.Outcome outcome, Attempts attempts) {
+    if (outcome instanceof SharedStarts.Answered answered) {
+      JsonMap error = answered.item().object("error");
+      int status = (int) error.number("status");
+      Duration pause = Duration.ofSeconds(error.findNumber("retry_after").orElse(0));
+      return prepareRetry(
+          new ProblemException(answered.url(), status, new Problem(error), null),
+          status,
+          pause,
+          attempts);
+    }
+    if (outcome instanceof SharedStarts.Refused refused) {
+      HttpResponse<String> answer = refused.answer();
+      return prepareRetry(
+          refusal(answer, answer.body(), null), answer.statusCode(), retryAfter(answer), attempts);
+    }
+    if (outcome instanceof SharedStarts.Lost lost) {
+      return prepareRetry(
+          UnreachableException.noResponse(attempts.url(), lost.cause()),
+          0,
+          Duration.ZERO,
+          attempts);
+    }
+    return !outcome.equals(ALONE);
+  }
+
+  private static boolean prepareRetry(
+      DistricException failure, int status, Duration retryAfter, Attempts attempts) {
+    boolean unknown = mayBeAccepted(failure);
+    attempts.nextOrThrow(failure, status, retryAfter, unknown);
+    return unknown;
+  }
+
+  /** Returns the object with the output of an instance; null if it must be read alone. */
+  @Nullable JsonMap output(SharedOutputs outputs, String instance) {
+    SharedStarts.Target target = outputs.target();
+    if (!Objects.equals(key(), target.key()) || Thread.currentThread().isInterrupted()) {
+      return null;
+    }
+    try {
+      return outputs.take(
+          instance,
+          (instances, limit) -> {
+            // The other half of the time is for the way to the node and back.
+            Request request =
+                Request.get("/outputs")
+                    .query("instances", String.join(",", instances))
+                    .query("timeout", limit.toMillis() / 2 + "ms");
+            return text(to(request, target.node(), target.key()), limit).body();
+          });
+    } catch (InterruptedException e) {
+      throw CallInterruptedException.of(e);
+    }
+  }
+
   /** Sends a request whose answer has a list of objects in a field. */
   <T> List<T> list(Request request, String field, Function<JsonMap, T> as) {
     return call(request, answer -> answer.objects(field, as));
@@ -106,7 +212,7 @@ record Transport(
    * @param parser throws an {@link IllegalArgumentException} if the answer is not from a node
    */
   <T> T read(Request request, Function<String, T> parser) {
-    return parse(request, send(request, this::text, body -> body), parser);
+    return parse(request, send(request, this::text, body -> body, attempts(), false), parser);
   }
 
   /** Sends a request to the current node once. Its answer counts also with an error status. */
@@ -125,8 +231,8 @@ record Transport(
   InputStream download(Request request) {
     Exchange<InputStream> exchange =
         (same, node) ->
-            http.send(to(same, node).build(), HttpResponse.BodyHandlers.ofInputStream());
-    return send(request, exchange, Transport::errorText).body();
+            http.send(to(same, node, key()).build(), HttpResponse.BodyHandlers.ofInputStream());
+    return send(request, exchange, Transport::errorText, attempts(), false).body();
   }
 
   private static String errorText(InputStream body) {
@@ -143,9 +249,12 @@ record Transport(
   }
 
   private <T> HttpResponse<T> send(
-      Request request, Exchange<T> exchange, Function<T, String> errorText) {
-    Attempts attempts = attempts();
-    boolean unknown = false;
+      Request request,
+      Exchange<T> exchange,
+      Function<T, String> errorText,
+      Attempts attempts,
+      boolean unknownBefore) {
+    boolean unknown = unknownBefore;
     while (true) {
       DistricException failure;
       int status = 0;
@@ -171,33 +280,32 @@ record Transport(
         throw CallInterruptedException.of(e).withOutcomeUnknown(!request.isRead());
       }
       unknown |= sent && !request.isRead() && mayBeAccepted(failure);
-      boolean safe = request.isRepeatable() || !unknown;
-      try {
-        if (!safe || !Attempts.isTemporary(failure) || !attempts.next(status, retryAfter)) {
-          throw failure;
-        }
-      } catch (DistricException last) {
-        throw last.withOutcomeUnknown(unknown);
+      if (unknown && !request.isRepeatable()) {
+        throw failure.withOutcomeUnknown(true);
       }
+      attempts.nextOrThrow(failure, status, retryAfter, unknown);
     }
   }
 
   private HttpResponse<String> text(Request request, URI node)
       throws IOException, InterruptedException {
-    Duration limit = timeout.plus(request.nodeWait());
+    return text(to(request, node, key()), timeout.plus(request.nodeWait()));
+  }
+
+  private HttpResponse<String> text(HttpRequest.Builder request, Duration limit)
+      throws IOException, InterruptedException {
     long began = System.nanoTime();
     return http.send(
-        to(request, node).timeout(limit).build(),
+        request.timeout(limit).build(),
         head -> new TimedText(TimeUnit.NANOSECONDS.convert(limit) - (System.nanoTime() - began)));
   }
 
-  private HttpRequest.Builder to(Request request, URI node) {
+  private HttpRequest.Builder to(Request request, URI node, @Nullable String key) {
     HttpRequest.Builder builder = request.to(node, position);
     String name = namespace.name();
     if (name != null) {
       builder.header(ChosenNamespace.HEADER, name);
     }
-    String key = key();
     return key == null ? builder : builder.header(KEY_HEADER, key);
   }
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.distric.client.internal.SharedStarts;
 import io.distric.client.json.Json;
 import io.distric.client.model.Event;
 import io.distric.client.model.Gap;
@@ -162,7 +163,8 @@ final class EventStreamTest {
             LONG,
             Duration.ZERO,
             null,
-            ChosenNamespace.NONE);
+            ChosenNamespace.NONE,
+            new SharedStarts());
     StreamConnection.Pings pings = new StreamConnection.Pings(Duration.ofMillis(75), unansweredMax);
     return EventStream.open(transport, Subscription.ALL, pings);
   }

@@ -1,6 +1,5 @@
 package io.distric.client.json;
 
-import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
@@ -121,18 +120,15 @@ final class JsonBinding {
   }
 
   private static Object record(JsonMap object, Class<?> type, String pointer) {
-    RecordComponent[] components = type.getRecordComponents();
-    Class<?>[] types = new Class<?>[components.length];
-    @Nullable Object[] values = new Object[components.length];
-    for (int i = 0; i < components.length; i++) {
-      String name = components[i].getName();
-      types[i] = components[i].getType();
-      values[i] = convert(object.get(name), components[i].getGenericType(), pointer + "/" + name);
+    RecordShape shape = RecordShape.of(type);
+    @Nullable Object[] values = new Object[shape.components().size()];
+    for (int i = 0; i < values.length; i++) {
+      RecordComponent component = shape.components().get(i);
+      String name = component.getName();
+      values[i] = convert(object.get(name), component.getGenericType(), pointer + "/" + name);
     }
     try {
-      Constructor<?> constructor = type.getDeclaredConstructor(types);
-      var unused = constructor.trySetAccessible();
-      return constructor.newInstance(values);
+      return shape.constructor().newInstance(values);
     } catch (InvocationTargetException e) {
       throw new IllegalArgumentException(
           "the record %s rejects the JSON at '%s': %s"

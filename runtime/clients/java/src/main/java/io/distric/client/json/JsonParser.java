@@ -20,6 +20,9 @@ final class JsonParser {
   private static final String ESCAPES = "\"\\/bfnrt";
   private static final String ESCAPED = "\"\\/\b\f\n\r\t";
 
+  /** Each number with so many digits fits into a long. */
+  private static final int LONG_DIGITS = 18;
+
   private final String source;
   private final Matcher number;
   private int at;
@@ -89,7 +92,14 @@ final class JsonParser {
 
   private String text() {
     require('"');
-    StringBuilder text = new StringBuilder();
+    int start = at;
+    while (at < source.length() && isPlain(source.charAt(at))) {
+      at++;
+    }
+    if (source.startsWith("\"", at)) {
+      return source.substring(start, at++);
+    }
+    StringBuilder text = new StringBuilder().append(source, start, at);
     for (char c = next(); c != '"'; c = next()) {
       if (c < ' ') {
         throw expected("an escape for the control character");
@@ -97,6 +107,10 @@ final class JsonParser {
       text.append(c == '\\' ? escaped() : c);
     }
     return text.toString();
+  }
+
+  private static boolean isPlain(char c) {
+    return c >= ' ' && c != '"' && c != '\\';
   }
 
   private char escaped() {
@@ -134,6 +148,9 @@ final class JsonParser {
     at = number.end();
     if (number.start(1) >= 0 || number.start(2) >= 0) {
       return new BigDecimal(number.group());
+    }
+    if (at - number.start() <= LONG_DIGITS) {
+      return Long.parseLong(source, number.start(), at, 10);
     }
     BigInteger whole = new BigInteger(number.group());
     if (whole.bitLength() < Long.SIZE) {

@@ -1,7 +1,6 @@
 package io.distric.client.json;
 
 import java.lang.reflect.Array;
-import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
 import java.time.temporal.TemporalAccessor;
 import java.util.ArrayList;
@@ -168,11 +167,9 @@ final class JsonPrinter {
 
   private static Map<String, @Nullable Object> components(Record record) {
     Map<String, @Nullable Object> fields = new LinkedHashMap<>();
-    for (RecordComponent component : record.getClass().getRecordComponents()) {
+    for (RecordComponent component : RecordShape.of(record.getClass()).components()) {
       try {
-        Method accessor = component.getAccessor();
-        var unused = accessor.trySetAccessible();
-        fields.put(component.getName(), accessor.invoke(record));
+        fields.put(component.getName(), component.getAccessor().invoke(record));
       } catch (ReflectiveOperationException e) {
         throw new IllegalArgumentException(
             "cannot read the record %s; make it public".formatted(record.getClass().getName()), e);

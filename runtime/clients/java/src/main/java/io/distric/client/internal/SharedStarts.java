@@ -1,0 +1,166 @@
+package io.distric.client.internal;
+
+import io.distric.client.json.Json;
+import io.distric.client.json.JsonMap;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpResponse;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Collects the simultaneous starts of a client in lists. The first caller of a list sends it, so
+ * the client needs no thread. Thread-safe.
+ */
+public final class SharedStarts {
+  /** Longer starts gain little from a list. */
+  public static final int ITEM_SIZE_MAX = 4096;
+
+  private static final int ITEMS_MAX = 64;
+
+  /** With fewer simultaneous starts, none waits for others. */
+  private static final int BUSY_STARTS = 4;
+
+  private static final long GATHER_MILLIS = 1;
+  private static final long SUSPENDED_NANOS = TimeUnit.MINUTES.toNanos(1);
+  private static final Set<Integer> TEMPORARY = Set.of(429, 502, 503, 504);
+
+  private final AtomicInteger running = new AtomicInteger();
+  private final Map<Target, Batch> gathering = new HashMap<>();
+  private volatile int lastSize;
+  private volatile long suspendedUntil = System.nanoTime();
+
+  /** Only starts with equal targets share a request. */
+  public record Target(URI node, @Nullable String key, @Nullable String namespace) {
+    /** Leaves out the key, so that logs do not get it. */
+    @Override
+    public String toString() {
+      return node.toString();
+    }
+  }
+
+  /** Sends a list of starts once. */
+  public interface Sender {
+    /** Returns the answer, with any status. */
+    HttpResponse<String> send(String list) throws IOException, InterruptedException;
+  }
+
+  /** The result of the attempt for one start. */
+  public sealed interface Outcome {}
+
+  /** The node has given a receipt, or an item with an error. */
+  public record Answered(URI url, JsonMap item, SharedOutputs outputs) implements Outcome {}
+
+  /** The whole list was refused for a reason that can pass. */
+  public record Refused(HttpResponse<String> answer) implements Outcome {}
+
+  /** The request got no answer. */
+  public record Lost(IOException cause) implements Outcome {}
+
+  /** The start needs a request of its own. */
+  public record Alone(boolean mayBeAccepted) implements Outcome {}
+
+  private static final class Batch {
+    final List<String> items = new ArrayList<>();
+    final CompletableFuture<IntFunction<Outcome>> outcomes = new CompletableFuture<>();
+  }
+
+  /** Counts a start until {@link #leave}, and returns whether it should {@link #join} others. */
+  public boolean enter() {
+    return Math.max(running.incrementAndGet(), lastSize) >= BUSY_STARTS
+        && System.nanoTime() - suspendedUntil >= 0;
+  }
+
+  /** Ends the count of {@link #enter}. */
+  public void leave() {
+    running.decrementAndGet();
+  }
+
+  /** Adds a start to the next list, and waits for its outcome. */
+  public Outcome join(Target target, String item, Sender sender) throws InterruptedException {
+    Batch batch;
+    int index;
+    synchronized (gathering) {
+      batch = gathering.computeIfAbsent(target, unused -> new Batch());
+      index = batch.items.size();
+      batch.items.add(item);
+      if (batch.items.size() == ITEMS_MAX) {
+        gathering.remove(target);
+      }
+    }
+    if (index == 0) {
+      try {
+        gather(target, batch);
+        batch.outcomes.complete(send(target, batch.items, sender));
+      } finally {
+        // An interrupt of this caller must not end the calls of the others.
+        batch.outcomes.complete(any -> new Alone(true));
+      }
+    }
+    try {
+      return batch.outcomes.get().apply(index);
+    } catch (ExecutionException e) {
+      throw new IllegalStateException("the outcomes of starts never fail", e);
+    }
+  }
+
+  private void gather(Target target, Batch batch) throws InterruptedException {
+    try {
+      Thread.sleep(GATHER_MILLIS);
+    } finally {
+      synchronized (gathering) {
+        gathering.remove(target, batch);
+        lastSize = batch.items.size();
+      }
+    }
+  }
+
+  private IntFunction<Outcome> send(Target target, List<String> items, Sender sender)
+      throws InterruptedException {
+    if (items.size() == 1) {
+      return any -> new Alone(false);
+    }
+    try {
+      HttpResponse<String> answer = sender.send("[" + String.join(",", items) + "]");
+      int status = answer.statusCode();
+      if (TEMPORARY.contains(status)) {
+        return any -> new Refused(answer);
+      }
+      return status < 300 ? outcomes(target, answer) : suspend(status >= 500);
+    } catch (IOException e) {
+      return any -> new Lost(e);
+    } catch (IllegalArgumentException notFromNode) {
+      return suspend(true);
+    }
+  }
+
+  /** A node of an older release does not know the route, and a proxy may refuse it. */
+  private IntFunction<Outcome> suspend(boolean mayBeAccepted) {
+    suspendedUntil = System.nanoTime() + SUSPENDED_NANOS;
+    return any -> new Alone(mayBeAccepted);
+  }
+
+  private static IntFunction<Outcome> outcomes(Target target, HttpResponse<String> answer) {
+    Map<Long, JsonMap> items = new HashMap<>();
+    List<String> instances = new ArrayList<>();
+    for (Object each : Json.convert(Json.parse(answer.body()), List.class)) {
+      JsonMap item = Json.convert(each, JsonMap.class);
+      items.put(item.number("index"), item);
+      instances.addAll(item.texts("instances"));
+    }
+    SharedOutputs outputs = new SharedOutputs(target, instances);
+    return index -> {
+      JsonMap item = items.get((long) index);
+      return item == null ? new Alone(true) : new Answered(answer.uri(), item, outputs);
+    };
+  }
+}

@@ -1,0 +1,5 @@
+/** Lets simultaneous calls share requests. Not for applications: any release can change it. */
+@NullMarked
+package io.distric.client.internal;
+
+import org.jspecify.annotations.NullMarked;
