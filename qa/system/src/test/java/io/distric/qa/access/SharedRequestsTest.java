@@ -112,7 +112,8 @@ final class SharedRequestsTest {
             "[{'headers':{'a':'b'}}]",
             "[{'headers':{'Message-Key':'a\\nb'}}]",
             "[" + good + "]1")) {
-      int status = post("/starts", body, "Accept", "*/*").statusCode();assertTrue(status == 400 || status == 422, body);
+      int status = post("/starts", body, "Accept", "*/*").statusCode();
+      assertTrue(status == 400 || status == 422, body);
     }
     String trace = "00-" + "1".repeat(32) + "-" + "2".repeat(16) + "-01";
     assertEquals(400, post("/starts", "[" + good + "]", "traceparent", trace).statusCode());
