@@ -45,8 +45,8 @@ PANELS = (
         {
             "DistriC, warm": "typescript_rate",
             "DistriC, first minute": "typescript_first",
-            "Restate, warm": "restate-steps_rate",
-            "Restate, first minute": "restate-steps_first",
+            "Restate, warm": "restate-best_rate",
+            "Restate, first minute": "restate-best_first",
         },
     ),
     Panel(

@@ -11,7 +11,7 @@ import pytest
 
 from benchmarks import BenchmarkError, chart, pages, results
 from benchmarks.goals import GOALS
-from benchmarks.parts import PARTS, commits
+from benchmarks.parts import PARTS, commits, workflows
 from benchmarks.requirements import REQUIREMENTS
 from benchmarks.results import Figure, Result, names
 
@@ -129,6 +129,18 @@ def test_bars_are_as_long_as_their_rates() -> None:
 def test_chart_leaves_out_a_panel_without_its_peer() -> None:
     alone = replace(LOST_WORKER, figures={"batch_cpu": Figure.of([10], "µs")})
     assert chart.svg({"decisions": alone}) == ""
+
+
+def test_chart_shows_the_fastest_applications_of_restate() -> None:
+    rates = {"typescript": (700, 900), "restate-steps": (200, 300), "restate-tuned": (100, 400)}
+    figures = {
+        f"{name}_{kind}": Figure.of([rate], "/s")
+        for name, both in rates.items()
+        for kind, rate in zip(("first", "rate"), both, strict=True)
+    }
+    figures.update(workflows.best_of_restate(figures))
+    image = chart.svg({"workflows": replace(LOST_WORKER, figures=figures)})
+    assert re.findall(r"(\d+)/s<", image) == ["900", "700", "400", "200"]
 
 
 def test_run_names_its_commit() -> None:

@@ -8,7 +8,7 @@ from functools import partial
 from benchmarks import BenchmarkError, applications, catalogs, loads, nodes, restate, web
 from benchmarks.processes import Process, wait_until
 from benchmarks.product import Product
-from benchmarks.results import percentile
+from benchmarks.results import Figures, percentile
 from benchmarks.run import Options, Part, Run
 
 LAYOUT = nodes.Layout(catalogs.THREE_TASKS, coordinators=1, workers=1)
@@ -101,8 +101,10 @@ def measure_restate_load(run: Run, name: str, command: list[str]) -> None:
         record_requests(run, name, peer.port, peer.run_workflow)
 
 
-def measure_restate(form: restate.Form, run: Run, name: str, command: list[str]) -> None:
-    with restate.start(run.folder, command, form) as peer:
+def measure_restate(
+    form: restate.Form, run: Run, name: str, command: list[str], partitions: int = 0
+) -> None:
+    with restate.start(run.folder, command, form, partitions) as peer:
         variables = {"INGRESS_PORT": str(peer.port)}
         with applications.Client(command, run.new_log(f"{name}-client"), variables) as client:
             record_application(run, name, client, peer.processes)
@@ -122,12 +124,14 @@ COMPARED = {
     "load": Setup(measure_load),
     "restate-load": Setup(measure_restate_load, restate.application),
     "typescript": Setup(measure_application, applications.in_typescript),
+    "restate-tuned": Setup(partial(measure_restate, "steps", partitions=1), restate.application),
     "restate-steps": Setup(partial(measure_restate, "steps"), restate.application),
     "restate-calls": Setup(partial(measure_restate, "calls"), restate.application),
 }
 SETUPS = COMPARED | {"python": Setup(measure_application, applications.in_python)}
+RESTATE_APPLICATIONS = "restate-tuned", "restate-steps", "restate-calls"
 RATIOS = {
-    "application_ratio": ("typescript_rate", "restate-steps_rate", "times"),
+    "application_ratio": ("typescript_rate", "restate-best_rate", "times"),
     "load_ratio": ("load_rate", "restate-load_rate", "times"),
     "java_share": ("java_rate", "load_rate", "%"),
     "java_after_share": ("java_after", "load_rate", "%"),
@@ -138,10 +142,23 @@ def prepare(options: Options) -> dict[str, list[str]]:
     return {name: SETUPS[name].program(options.product) for name in options.only or COMPARED}
 
 
+def best_of_restate(figures: Figures) -> Figures:
+    """Returns the highest rates of Restate's applications: warm, and in the first minute."""
+    measured = [name for name in RESTATE_APPLICATIONS if f"{name}_rate" in figures]
+    return {
+        f"restate-best_{kind}": max(
+            (figures[f"{name}_{kind}"] for name in measured), key=lambda it: it.median
+        )
+        for kind in ("rate", "first")
+        if measured
+    }
+
+
 def measure(run: Run) -> None:
     for name, command in prepare(run.options).items():
         SETUPS[name].measure(run, name, command)
     figures = run.result.figures
+    figures.update(best_of_restate(figures))
     for name, (one, other, unit) in RATIOS.items():
         if one in figures and other in figures:
             ratio = figures[one].median / figures[other].median
@@ -169,16 +186,22 @@ APPLICATIONS = {
     "java": "DistriC, Java",
     "typescript": "DistriC, Node.js",
     "restate-steps": "Restate with steps, Node.js",
+    "restate-tuned": "the same with one partition",
     "restate-calls": "Restate with calls, Node.js",
 }
 GENERATORS = {"load": "DistriC", "restate-load": "Restate with steps"}
 TABLES = (
     table("application", APPLICATIONS, ("server", "worker", "client")),
+    """\
+| application | in the first minute | warm |
+|---|---|---|
+| the fastest one of Restate | {restate-best_first} | {restate-best_rate} |
+""",
     table("load generator", GENERATORS, ("server", "worker")),
     """\
 | rate | compared with the warm rate of | ratio |
 |---|---|---|
-| DistriC's application in Node.js, warm | Restate's application with steps | {application_ratio} |
+| DistriC's application in Node.js, warm | Restate's fastest application | {application_ratio} |
 | DistriC's load generator, warm | the load generator for Restate | {load_ratio} |
 | the application in Java, warm | DistriC's load generator | {java_share} |
 | the same in the 15 s after its first minute | DistriC's load generator | {java_after_share} |

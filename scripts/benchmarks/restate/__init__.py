@@ -1,4 +1,4 @@
-"""Restate from npm, with its default settings and an application in Node.js."""
+"""Restate from npm, with an application in Node.js."""
 
 import itertools
 import shutil
@@ -72,7 +72,8 @@ class Restate:
 
 
 @contextmanager
-def start(folder: Path, command: list[str], form: Form) -> Iterator[Restate]:
+def start(folder: Path, command: list[str], form: Form, partitions: int = 0) -> Iterator[Restate]:
+    """Without `partitions`, the server has its default settings."""
     installed = install()
     program = next(installed.glob("node_modules/@restatedev/restate-server-*/bin/restate-server"))
     ingress, admin, fabric, worker_port = (web.free_port() for _ in range(4))
@@ -86,6 +87,8 @@ def start(folder: Path, command: list[str], form: Form) -> Iterator[Restate]:
         "RESTATE_INGRESS__BIND_ADDRESS": f"127.0.0.1:{ingress}",
         "RESTATE_ADMIN__BIND_ADDRESS": f"127.0.0.1:{admin}",
     }
+    if partitions:
+        variables["RESTATE_DEFAULT_NUM_PARTITIONS"] = str(partitions)
     with ExitStack() as stack:
         data = folder / "restate"
         stack.callback(shutil.rmtree, data, ignore_errors=True)
