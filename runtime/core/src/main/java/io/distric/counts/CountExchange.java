@@ -80,7 +80,7 @@ public final class CountExchange {
       if (fits || change.equals(changes.getLast())) {
         out.flag(true);
         out.signed(change.hour());
-        out.bytes(files.read(change.hour()).toBytes());
+        out.bytes(files.read(change.hour()));
       }
       reached = fits ? change.number() : reached;
     }

@@ -85,7 +85,7 @@ final class CountFiles {
   synchronized void update(long number, Predicate<HourCounts> change) {
     Hour hour = hours.computeIfAbsent(number, Hour::new);
     if (hour.open == null) {
-      hour.open = hour.bytes == 0 ? new HourCounts() : load(number);
+      hour.open = hour.bytes == 0 ? new HourCounts() : HourCounts.of(load(number));
     }
     if (change.test(hour.open)) {
       hour.change = ++changes;
@@ -93,27 +93,29 @@ final class CountFiles {
     }
   }
 
-  /** Returns a copy of the counts of an hour. */
-  HourCounts read(long number) {
+  /** Returns the counts of an hour in their stored form. */
+  byte[] read(long number) {
     byte[] open;
     synchronized (this) {
       Hour hour = hours.get(number);
       open = hour == null || hour.open == null ? null : hour.open.toBytes();
     }
-    return open == null ? load(number) : HourCounts.of(open);
+    return open == null ? load(number) : open;
   }
 
-  private HourCounts load(long number) {
+  private byte[] load(long number) {
     try {
-      return HourCounts.of(Files.readAllBytes(file(number)));
+      byte[] content = Files.readAllBytes(file(number));
+      var _ = HourCounts.checked(content);
+      return content;
     } catch (NoSuchFileException expired) {
-      return new HourCounts();
+      return new HourCounts().toBytes();
     } catch (IOException | DamagedBytesException unreadable) {
       LOG.warn(
           "Charts lack one hour, because {} cannot be read: {}. You can delete the file",
           file(number),
           unreadable.getMessage());
-      return new HourCounts();
+      return new HourCounts().toBytes();
     }
   }
 

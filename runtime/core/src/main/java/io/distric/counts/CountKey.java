@@ -21,6 +21,8 @@ public record CountKey(
   /** Tasks choose their codes. One that is no plain name can contain data, and is left out. */
   private static final Pattern PLAIN_CODE = Pattern.compile("(?!(?:\\D*+\\d){6})[\\w.-]{1,64}");
 
+  private static final int COMPONENTS = 5;
+
   static CountKey of(String name, String status) {
     return new CountKey(name, status, "", "", "");
   }
@@ -47,6 +49,12 @@ public record CountKey(
 
   void write(WireWriter out) {
     List.of(name, status, step, errorCode, errorKind).forEach(out::text);
+  }
+
+  static void skip(WireReader in) {
+    for (int i = 0; i < COMPONENTS; i++) {
+      in.skipBytes();
+    }
   }
 
   static CountKey read(WireReader in) {

@@ -98,19 +98,11 @@ public final class Counts {
     CountFiles stored = current(measure);
     List<CountFiles.Change> hours = stored.changedAfter(0);
     Chart chart =
-        new Chart(bars, hours.isEmpty() ? 0 : hours.getFirst().hour() * HourCounts.MILLIS);
+        new Chart(bars, hours.isEmpty() ? 0 : hours.getFirst().hour() * HourCounts.MILLIS, series);
     for (CountFiles.Change each : hours.reversed()) {
       long start = each.hour() * HourCounts.MILLIS;
       if (start < bars.before() && start + HourCounts.MILLIS > bars.since()) {
-        stored
-            .read(each.hour())
-            .forEach(
-                (key, tally) -> {
-                  CountKey shown = series.apply(key);
-                  if (shown != null) {
-                    chart.add(shown, start, tally);
-                  }
-                });
+        HourCounts.scan(stored.read(each.hour()), (key, tally) -> chart.add(key, start, tally));
       }
     }
     return chart;

@@ -2,6 +2,7 @@ package io.distric.counts;
 
 import io.distric.codec.WireReader;
 import io.distric.codec.WireWriter;
+import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.BiConsumer;
@@ -57,10 +58,6 @@ final class HourCounts {
     return shares.computeIfAbsent(source, _ -> new Share());
   }
 
-  void forEach(BiConsumer<CountKey, Tally> visitor) {
-    shares.values().forEach(share -> share.tallies.forEach(visitor));
-  }
-
   /** Takes the higher counts of another copy. Returns whether this one has changed. */
   boolean merge(HourCounts other) {
     boolean changed = false;
@@ -105,7 +102,8 @@ final class HourCounts {
     return out.toByteArray();
   }
 
-  static HourCounts of(byte[] bytes) {
+  /** Checks the stored form, and returns a reader at its shares. */
+  static WireReader checked(byte[] bytes) {
     WireReader in = new WireReader(bytes);
     if (in.i32() != checksum(bytes, bytes.length)) {
       throw in.damaged("the checksum is wrong");
@@ -113,6 +111,26 @@ final class HourCounts {
     if (in.u8() != FORMAT) {
       throw in.unknown("format of counts");
     }
+    return in;
+  }
+
+  /** Visits each tally of the stored form with the bytes of its key, and builds no maps. */
+  static void scan(byte[] bytes, BiConsumer<ByteBuffer, Tally> visitor) {
+    WireReader in = checked(bytes);
+    for (int sources = in.count(1); sources > 0; sources--) {
+      in.skipBytes();
+      var _ = in.varint();
+      for (int series = in.count(1); series > 0; series--) {
+        int left = in.remaining();
+        CountKey.skip(in);
+        ByteBuffer key = ByteBuffer.wrap(bytes, bytes.length - left, left - in.remaining());
+        visitor.accept(key, Tally.read(in));
+      }
+    }
+  }
+
+  static HourCounts of(byte[] bytes) {
+    WireReader in = checked(bytes);
     HourCounts hour = new HourCounts();
     for (int sources = in.count(1); sources > 0; sources--) {
       Share share = hour.share(in.text());

@@ -130,6 +130,24 @@ final class CountsTest {
   }
 
   @Test
+  void shouldSumOnlyTheSelectedSeriesOfThePeriod() throws IOException {
+    // given
+    Counts counts = open("a");
+    match(counts, "a", "zahlung-ä", START);
+    match(counts, "b", "zahlung-ä", START + MINUTE);
+    match(counts, "a", "hidden", START);
+    match(counts, "a", "later", START + 3 * MINUTE);
+
+    // when
+    Chart chart =
+        counts.chart(Measure.MATCHES, MINUTES, key -> key.name().equals("hidden") ? null : key);
+
+    // then
+    assertEquals(List.of("zahlung-ä"), chart.series().stream().map(it -> it.key().name()).toList());
+    assertArrayEquals(new long[] {1, 1, 0}, chart.totals().get("matched"));
+  }
+
+  @Test
   void shouldStoreNoDataOfAnInstance() throws IOException {
     // given
     Counts counts = open("a");
