@@ -96,7 +96,7 @@ public final class BlockingReads {
           try {
             T value = read.call();
             loop.runOnContext(_ -> result.complete(value));
-          } catch (Exception e) {
+          } catch (Exception | Error e) {
             loop.runOnContext(_ -> result.fail(e));
           }
         });
@@ -111,8 +111,8 @@ public final class BlockingReads {
   private static <T> void read(Call call, Context loop, Callable<T> read, Consumer<T> answer) {
     try {
       T result = read.call();
-      loop.runOnContext(done -> answer.accept(result));
-    } catch (Exception e) {
+      loop.runOnContext(done -> RequestGate.handle(call, _ -> answer.accept(result)));
+    } catch (Exception | Error e) {
       loop.runOnContext(done -> call.fail(e));
     }
   }

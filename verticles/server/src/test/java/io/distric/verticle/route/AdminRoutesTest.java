@@ -42,6 +42,21 @@ final class AdminRoutesTest {
   }
 
   @Test
+  void shouldAnswerWith500IfAReadThrowsAnError() throws Exception {
+    // given
+    server.queries.beforeFind =
+        () -> {
+          throw new StackOverflowError();
+        };
+
+    // when
+    HttpResponse<String> answer = server.get("/api/v1/tasks/" + Samples.taskId(3, 1));
+
+    // then
+    assertEquals(500, answer.statusCode());
+  }
+
+  @Test
   void shouldFindATaskByItsId() throws Exception {
     // given
     server.queries.instances.add(

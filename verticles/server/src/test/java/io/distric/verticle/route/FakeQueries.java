@@ -16,6 +16,8 @@ final class FakeQueries implements InstanceQueries {
 
   volatile String missing = "";
 
+  volatile Runnable beforeFind = () -> {};
+
   @Override
   public String missing() {
     return missing;
@@ -23,6 +25,7 @@ final class FakeQueries implements InstanceQueries {
 
   @Override
   public Optional<InstanceRecord> find(UUID instance) {
+    beforeFind.run();
     return instances.stream().filter(candidate -> candidate.id().equals(instance)).findFirst();
   }
 
