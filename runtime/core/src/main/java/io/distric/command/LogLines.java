@@ -30,6 +30,9 @@ public final class LogLines {
   /** Bytes with which a line counts in addition to its text. */
   public static final int LINE_OVERHEAD = 16;
 
+  /** The share of debug lines in a {@link #shortened} log that other lines cannot take. */
+  private static final int DEBUG_BYTES_RESERVED = TEXT_BYTES_MAX + LINE_OVERHEAD;
+
   /** The end of the year 9999. Later times have no form in the API. */
   private static final long TIME_MAX = 253_402_300_799_999L;
 
@@ -75,10 +78,6 @@ public final class LogLines {
         dropped++;
       }
       return this;
-    }
-
-    private void add(Line line) {
-      var _ = add(line.time, line.level, line.text);
     }
 
     /** Returns the number of kept and dropped lines. */
@@ -143,8 +142,7 @@ public final class LogLines {
     }
     WireReader in = new WireReader(encoded);
     var _ = in.varint();
-    return in.list(
-        3, () -> new Line(in.varint(), LEVELS.get(in.varintIn(0, LEVELS.size() - 1)), in.text()));
+    return in.list(3, () -> new Line(in.varint(), level(in), in.text()));
   }
 
   /** Returns the number of earlier lines that are not kept. */
@@ -177,15 +175,52 @@ public final class LogLines {
     return encoded.length > BYTES_MAX;
   }
 
-  /** Returns the last lines, within {@link #BYTES_MAX}. */
+  /**
+   * Returns the last debug lines and the last other lines, within {@link #BYTES_MAX}. Debug lines
+   * go first, so that the standard output of a command does not displace its standard error. All
+   * dropped lines count as earlier ones.
+   */
   public LogLines shortened() {
     if (encoded.length + LINE_OVERHEAD * (written() - dropped()) <= BYTES_MAX) {
       return this;
     }
-    LogLines end = last(BYTES_MAX);
-    Builder rest = new Builder().dropped(end.dropped());
-    end.lines().forEach(rest::add);
-    return rest.build();
+    int debugBytes = countedBytes(true);
+    int otherBytes = countedBytes(false);
+    int debugBytesMax = Math.max(DEBUG_BYTES_RESERVED, BYTES_MAX - otherBytes);
+    int otherBytesMax = BYTES_MAX - Math.min(debugBytes, debugBytesMax);
+    Builder rest = new Builder();
+    for (WireReader in = atFirstLine(); in.remaining() > 0; ) {
+      long time = in.varint();
+      Level level = level(in);
+      if (level == Level.DEBUG && debugBytes > debugBytesMax) {
+        debugBytes -= skipText(in);
+      } else if (level != Level.DEBUG && otherBytes > otherBytesMax) {
+        otherBytes -= skipText(in);
+      } else {
+        rest.add(time, level, in.text());
+      }
+    }
+    return rest.dropped(written() - rest.written()).build();
+  }
+
+  private int countedBytes(boolean ofDebugLines) {
+    int bytes = 0;
+    for (WireReader in = atFirstLine(); in.remaining() > 0; ) {
+      var _ = in.varint();
+      boolean isDebug = level(in) == Level.DEBUG;
+      int size = skipText(in);
+      bytes += isDebug == ofDebugLines ? size : 0;
+    }
+    return bytes;
+  }
+
+  private static Level level(WireReader in) {
+    return LEVELS.get(in.varintIn(0, LEVELS.size() - 1));
+  }
+
+  /** Returns the bytes with which the line counts. */
+  private static int skipText(WireReader in) {
+    return in.slice().length() + LINE_OVERHEAD;
   }
 
   /**
