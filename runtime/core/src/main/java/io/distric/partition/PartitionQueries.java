@@ -419,7 +419,10 @@ public final class PartitionQueries implements InstanceQueries {
 
   private static List<InstanceRecord> candidates(
       PartitionMachine machine, InstanceFilter filter, UUID before, int limit) {
-    return machine.read(lists -> lists.candidates(filter, before, limit)).toList();
+    return machine
+        .read(lists -> lists.candidates(filter, before, limit))
+        .map(InstanceRecord::listed)
+        .toList();
   }
 
   /** Does not read the history if the filter selects only open instances. */

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.api.AttemptLogs;
+import io.distric.api.InstanceFilter;
 import io.distric.api.InstanceRecord;
 import io.distric.api.Status;
 import io.distric.command.Command;
@@ -21,12 +22,16 @@ import io.distric.protocol.Assignment;
 import io.distric.storage.InstanceCodec;
 import io.distric.task.api.TaskLog;
 import io.distric.workflow.EngineRig;
+import io.distric.workflow.ListRig;
 import io.distric.workflow.PartitionEngine;
 import io.distric.workflow.outcome.Applied;
 import io.distric.workflow.outcome.Outcome;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Tests how the engine keeps the lines that attempts have logged. */
 final class AttemptLogsTest {
@@ -197,6 +202,21 @@ final class AttemptLogsTest {
     // then
     InstanceRecord shown = late.addTo(rig.engine.find(instance).orElseThrow());
     assertEquals(longLog(100).after(96), AttemptLogs.of(shown).find("a", 1));
+  }
+
+  @Test
+  void shouldListOpenInstancesWithoutTheirLogs(@TempDir Path dir) throws IOException {
+    // given
+    rig.apply(failure(start(RETRIES), longLog(100)));
+
+    try (ListRig node = new ListRig(dir, List.of(rig))) {
+      // when
+      InstanceRecord listed = node.queries.list(InstanceFilter.ALL, "", 1).instances().getFirst();
+
+      // then
+      assertTrue(AttemptLogs.of(listed).isEmpty());
+      assertEquals(longLog(100), open().find("a", 1));
+    }
   }
 
   private static LogLines longLog(int count) {

@@ -81,7 +81,7 @@ record BulkSelection(
       if (instance != null && matches(instance) && (resumes || !hasSelectedOwner(instance))) {
         InstanceRecord target = target(instance);
         if (target.id().equals(id) || !request.exclusions().excludes(target, reasons)) {
-          found.put(target.id(), target);
+          found.put(target.id(), target.listed());
         }
       }
     }

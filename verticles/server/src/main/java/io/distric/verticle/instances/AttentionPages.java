@@ -37,7 +37,7 @@ final class AttentionPages {
           if (found.size() == limit) {
             return page(found, CURSOR + found.getLast().id());
           }
-          found.add(instance);
+          found.add(instance.listed());
         }
       }
       if (suspects.size() < STEP) {

@@ -42,7 +42,8 @@ record EventClients(Map<UUID, TaggedFields> stored) {
             && (message == null || message.equals(event.messageId()))
             && filter.passes(event)
             && !stored.containsKey(id)) {
-          stored.put(id, queries.find(id).map(InstanceRecord::fields).orElse(TaggedFields.NONE));
+          stored.put(
+              id, queries.find(id).map(it -> it.listed().fields()).orElse(TaggedFields.NONE));
         }
       }
     }
