@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.distric.codec.Slice;
+import io.distric.qa.fixtures.FileSearch;
 import io.distric.qa.fixtures.LocalCluster;
 import io.distric.qa.fixtures.LocalNode;
-import io.distric.storage.block.DecisionBlock;
+import io.distric.storage.block.DecisionCursor;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -18,7 +18,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,9 +45,9 @@ final class StoredDecisionsTest {
       apply(node);
       pay(node, 0, 40);
       time = site.awaitBackup();
-      assertTrue(inFiles(site.data("first")).contains("user-3."));
+      assertTrue(inFiles(site.data("first"), "user-3."));
       erase(node, "user-3.");
-      assertFalse(inFiles(site.data("first")).contains("user-3."));
+      assertFalse(inFiles(site.data("first"), "user-3."));
     }
 
     // when
@@ -56,12 +55,57 @@ final class StoredDecisionsTest {
 
     // then
     assertTrue(printed.contains("Applying 1 later erasure"), printed);
-    assertFalse(inFiles(site.data("second")).contains("user-3."));
+    assertFalse(inFiles(site.data("second"), "user-3."));
     try (LocalNode node =
         LocalNode.start(dir.resolve("second"), "rules: []", "coordinate.partitions", "2")) {
       assertEquals(List.of(200, 404), List.of(explain(node, 2), explain(node, 3)));
       pay(node, 40, 80);
       assertEquals(200, explain(node, 41));
+    }
+  }
+
+  @Test
+  void shouldSayThatABackupWithoutHistoryLacksDecisions() throws Exception {
+    // given
+    Path backup = dir.resolve("backup");
+    try (LocalNode node = LocalNode.start(dir.resolve("first"), "rules: []")) {
+      apply(node);
+      pay(node, 0, 40);
+      run(0, "backup create %s --without-history --url %s".formatted(backup, node.node().url()));
+    }
+
+    // when
+    run(0, "backup restore %s --data %s".formatted(backup, dir.resolve("data")));
+
+    // then
+    try (LocalNode node = LocalNode.start(dir, "rules: []")) {
+      pay(node, 40, 80);
+      String gone = node.get("/api/v1/messages/m0/explain").body();
+      assertTrue(gone.contains("this node lacks messages with a reply"), gone);
+      assertEquals(200, explain(node, 40));
+    }
+  }
+
+  @Test
+  @Tag("all")
+  void shouldDropTheHashOfAnErasedDecisionWithoutShowingItAgain() throws Exception {
+    try (LocalNode node = LocalNode.start(dir, "rules: []", "coordinate.purgeWithin", "4s")) {
+      // given
+      apply(node);
+      pay(node, 0, 40);
+      String client = node.json("/api/v1/messages/m3/explain").getString("client");
+      byte[] bytes =
+          ByteBuffer.allocate(Long.BYTES).putLong(DecisionCursor.identity(client, "m3")).array();
+      String hash = new String(bytes, StandardCharsets.ISO_8859_1);
+
+      // when
+      BackupSite.erase(node, "--subject user-3.");
+
+      // then
+      await("a snapshot has the hash", () -> !FileSearch.filesWith(hash, dir).isEmpty());
+      await("the hash is dropped", () -> FileSearch.filesWith(hash, dir).isEmpty());
+      assertEquals(List.of(), FileSearch.filesWith("user-3.", dir));
+      assertEquals(List.of(200, 404), List.of(explain(node, 2), explain(node, 3)));
     }
   }
 
@@ -118,19 +162,19 @@ final class StoredDecisionsTest {
       cluster.awaitMembers(2, 3);
 
       // then
-      await("the decisions are copied", () -> inFiles(cluster.data(2)).contains("user-39."));
+      await("the decisions are copied", () -> inFiles(cluster.data(2), "user-39."));
       assertEquals(
           List.of(200, 404), List.of(explain(cluster.node(2), 2), explain(cluster.node(2), 3)));
       for (int n = 0; n < 2; n++) {
         Path data = cluster.data(n);
         cluster.stop(n);
         var _ = cluster.startLater(n, "journal.decisionBytes", "64Ki").get();
-        await("the oldest are deleted", () -> !inFiles(data).contains("user-2."));
+        await("the oldest are deleted", () -> !inFiles(data, "user-2."));
       }
       erase(cluster.node(0), "user-2.");
-      assertEquals(
-          List.of("user-1."),
-          Stream.of("user-1.", "user-2.", "user-3.").filter(inFiles(dir)::contains).toList());
+      assertTrue(inFiles(cluster.data(2), "user-1."));
+      assertEquals(List.of(), FileSearch.filesWith("user-2.", dir));
+      assertEquals(List.of(), FileSearch.filesWith("user-3.", dir));
     }
   }
 
@@ -178,24 +222,7 @@ final class StoredDecisionsTest {
     return node.get("/api/v1/cluster/findings").body();
   }
 
-  /** Returns the content of all blocks below a folder, without any filter. */
-  private static String inFiles(Path folder) throws IOException {
-    StringBuilder text = new StringBuilder();
-    try (Stream<Path> all = Files.walk(folder)) {
-      for (Path file :
-          all.filter(
-                  it ->
-                      it.resolveSibling("").endsWith("decisions")
-                          && it.toString().endsWith(".journal"))
-              .toList()) {
-        ByteBuffer bytes = ByteBuffer.wrap(Files.readAllBytes(file));
-        for (int at = 16; at < bytes.limit(); at += 16 + bytes.getInt(at)) {
-          Slice payload = new Slice(bytes.array(), at + 16, bytes.getInt(at));
-          text.append(
-              new String(DecisionBlock.read(payload).decisions(), StandardCharsets.ISO_8859_1));
-        }
-      }
-    }
-    return text.toString();
+  private static boolean inFiles(Path data, String text) throws IOException {
+    return !FileSearch.filesWith(text, data.resolve("journal")).isEmpty();
   }
 }
