@@ -48,8 +48,7 @@ final class KeptReader {
     this.gaps = gaps;
     this.from = from;
     this.position = position;
-    this.shifts =
-        position == 0 && view.loss() == KeptMessages.Loss.MEMORY && view.blocksOnDisk().isEmpty();
+    this.shifts = position == 0 && view.blocksOnDisk().isEmpty();
     this.receipts = new KeptReceipts(all);
     this.blocks =
         all.stream()
