@@ -84,7 +84,7 @@ public final class FactsMachine implements LogMachine {
       long before = state.windows.state().outdated();
       commands.forEach(command -> outcomes.add(state.apply(command)));
       outdated.addAndGet(state.windows.state().outdated() - before);
-      Supplier<DecisionBlock> block = state.takeBlock(index);
+      Supplier<DecisionBlock> block = state.takeBlock(index, commands);
       use(state, index);
       if (journal != null && block != null) {
         journal.append(index, block);
@@ -125,7 +125,8 @@ public final class FactsMachine implements LogMachine {
     gauges = next.gauges(index);
     forgottenIds = next.windows.ids().forgotten();
     if (journal != null) {
-      journal.follow(index, next.kept.hidden(), gauges.limits().decisionBytes());
+      journal.follow(
+          index, next.kept.hidden(), gauges.limits().decisionBytes(), gauges.limits().keptMillis());
     }
     // While the log is opened again, rules must not see earlier rows, or none.
     if (index >= tablesIndex) {
@@ -198,6 +199,11 @@ public final class FactsMachine implements LogMachine {
   /** Returns the messages that this replica keeps. */
   public synchronized KeptMessages kept() {
     return state.kept.view(journal);
+  }
+
+  /** Returns the time of receipt from which kept messages have their keys; 0 if all have them. */
+  public synchronized long keysSince() {
+    return state.kept.keysSince();
   }
 
   /** Returns the erased decisions that files may still have. */

@@ -11,6 +11,7 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
@@ -99,17 +100,27 @@ final class FactsState {
 
   /** Messages that can move to disk are not dropped for lack of memory. */
   private long keptBytesMax() {
-    return storesDecisions() && limits.keptBytes() > 0 ? Long.MAX_VALUE : limits.keptBytes();
+    return storesDecisions() ? Long.MAX_VALUE : limits.keptBytes();
   }
 
   /** Ends a log entry. Returns the kept messages that leave the state with it, or null. */
-  @Nullable Supplier<DecisionBlock> takeBlock(long index) {
-    return storesDecisions() ? kept.takeBlock(index, limits.keptBytes()) : null;
+  @Nullable Supplier<DecisionBlock> takeBlock(long index, List<FactsCommand> entry) {
+    // A leader that keeps no messages must not make a block of each entry of the other
+    // coordinators.
+    boolean collects =
+        limits.keptBytes() == 0
+            && entry.stream().noneMatch(FactsCommand.Maintain.class::isInstance);
+    return storesDecisions()
+        ? kept.takeBlock(index, collects ? Long.MAX_VALUE : limits.keptBytes())
+        : null;
   }
 
   private FactsOutcome maintain(FactsCommand.Maintain maintain) {
     secret = secret.length == 0 ? maintain.secret() : secret;
     limits = maintain.limits();
+    if (!storesDecisions() && EngineFeature.STORED_DECISIONS.isIn(maintain.level())) {
+      kept.beginKeys();
+    }
     level = Math.max(level, maintain.level());
     tables.maintain(maintain.now(), level);
     long latest = moment().bounds(maintain.wall()).latest();

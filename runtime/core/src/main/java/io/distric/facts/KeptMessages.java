@@ -54,13 +54,16 @@ public final class KeptMessages {
     /** They were older than {@code journal.retention}. */
     AGE,
     /**
-     * They exceeded {@code facts.keptBytesMax} below engine level 10, or earlier settings kept
-     * fewer.
+     * They exceeded {@code facts.keptBytesMax} below engine level 10, or an earlier, shorter
+     * retention.
      */
     MEMORY,
     /** They exceeded {@code journal.decisionBytes}. */
     SIZE,
-    /** The disk was full, a backup lacked them, or this node has not copied them yet. */
+    /**
+     * The disk was full, a backup lacked them, earlier settings kept fewer, or this node has not
+     * copied them yet.
+     */
     MISSING
   }
 

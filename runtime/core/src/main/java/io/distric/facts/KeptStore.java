@@ -54,6 +54,17 @@ final class KeptStore {
 
   private long blocksUntil;
 
+  /** Earlier messages are from a lower engine level, and lack the keys of their windows. */
+  private long keysSince;
+
+  void beginKeys() {
+    keysSince = chunks.stream().mapToLong(it -> it.newest() + 1).max().orElse(0);
+  }
+
+  long keysSince() {
+    return keysSince;
+  }
+
   HiddenDecisions hidden() {
     return hidden;
   }
@@ -122,16 +133,16 @@ final class KeptStore {
     droppedUntil = Math.min(droppedUntil, latest);
   }
 
-  /** Does the same as {@link #drop}, also for the blocks. With a limit of 0, none of them stays. */
+  /** Does the same as {@link #drop}, also for the blocks. */
   void expire(long bytesMax, long before, long latest) {
-    long goneUntil = bytesMax == 0 ? blocksUntil : Math.min(blocksUntil, before - 1);
+    long goneUntil = Math.min(blocksUntil, before - 1);
     if (goneUntil >= blocksSince) {
       droppedUntil = Math.max(droppedUntil, goneUntil);
     }
     blocksSince = goneUntil == blocksUntil ? Long.MAX_VALUE : blocksSince;
     blocksUntil = Math.min(blocksUntil, latest);
-    long first = bytesMax == 0 ? hidden.blocks() : hidden.firstBlock();
-    hidden = new HiddenDecisions(first, hidden.blocks(), before, hidden.erased());
+    keysSince = Math.min(keysSince, latest);
+    hidden = new HiddenDecisions(hidden.blocks(), before, hidden.erased());
     drop(bytesMax, before, latest);
   }
 
@@ -158,7 +169,7 @@ final class KeptStore {
       }
     }
     blockIndex = index;
-    hidden = new HiddenDecisions(hidden.firstBlock(), number + 1, hidden.before(), hidden.erased());
+    hidden = new HiddenDecisions(number + 1, hidden.before(), hidden.erased());
     return () -> DecisionBlock.of(number, earlierUntil, DecisionBlock.join(parts));
   }
 
@@ -167,12 +178,12 @@ final class KeptStore {
   }
 
   private void hide(ErasedDecisions erased) {
-    hidden = new HiddenDecisions(hidden.firstBlock(), hidden.blocks(), hidden.before(), erased);
+    hidden = new HiddenDecisions(hidden.blocks(), hidden.before(), erased);
   }
 
   LogMachine.Snapshot copyBlocks() {
     long[] numbers = {
-      blockIndex, blocksSince, blocksUntil, hidden.firstBlock(), hidden.blocks(), hidden.before()
+      blockIndex, blocksSince, blocksUntil, keysSince, hidden.blocks(), hidden.before()
     };
     ErasedDecisions erased = hidden.erased();
     List<Long> ids = List.copyOf(leftIds);
@@ -193,8 +204,8 @@ final class KeptStore {
     blockIndex = in.readLong();
     blocksSince = in.readLong();
     blocksUntil = in.readLong();
-    hidden =
-        new HiddenDecisions(in.readLong(), in.readLong(), in.readLong(), ErasedDecisions.read(in));
+    keysSince = in.readLong();
+    hidden = new HiddenDecisions(in.readLong(), in.readLong(), ErasedDecisions.read(in));
     for (int left = in.readInt(); left > 0; left--) {
       leftIds.add(in.readLong());
     }
@@ -229,7 +240,7 @@ final class KeptStore {
    * places and ids.
    */
   void rewrite(Forget forget) {
-    if (hidden.blocks() > hidden.firstBlock()) {
+    if (hidden.blocks() > 0) {
       hide(hidden.erased().with(forget.hashes(), forget.until(), hidden.blocks()));
     }
     Set<Long> named = Set.copyOf(forget.chunks());

@@ -58,11 +58,11 @@ public final class DecisionJournal implements Closeable {
 
   private volatile CompletableFuture<Void> lastWrite = CompletableFuture.completedFuture(null);
   private volatile @Nullable FileJournal files;
-  private volatile Known known = new Known(0, HiddenDecisions.NONE, Long.MAX_VALUE);
+  private volatile Known known = new Known(0, HiddenDecisions.NONE, Long.MAX_VALUE, 0);
   private volatile String failure = "";
 
   /** The values of the state after a log entry. */
-  private record Known(long index, HiddenDecisions hidden, long bytesMax) {}
+  private record Known(long index, HiddenDecisions hidden, long bytesMax, long ageMillis) {}
 
   /**
    * Opens the journal.
@@ -87,7 +87,7 @@ public final class DecisionJournal implements Closeable {
           new JournalConfig(
               segmentBytes, Long.MAX_VALUE, ChronoUnit.MILLENNIA.getDuration(), true, 1);
       open = FileJournal.open(dir, NUMBER, unlimited, InstantSource.system());
-      open.hiddenDecisions = () -> known.hidden();
+      open.hiddenDecisions = this::deleted;
       files = open;
     }
     return open;
@@ -102,10 +102,11 @@ public final class DecisionJournal implements Closeable {
    * Takes the values of the state after a log entry. For the apply thread; never blocks.
    *
    * @param bytesMax the size limit of the leader
+   * @param ageMillis the retention of the leader
    */
-  public void follow(long index, HiddenDecisions hidden, long bytesMax) {
+  public void follow(long index, HiddenDecisions hidden, long bytesMax, long ageMillis) {
     if (index >= known.index()) {
-      known = new Known(index, hidden, bytesMax);
+      known = new Known(index, hidden, bytesMax, ageMillis);
     }
   }
 
@@ -178,6 +179,7 @@ public final class DecisionJournal implements Closeable {
     sync();
     if (files != null) {
       removeExpired();
+      removeUnwanted();
       open().rewrite();
     }
   }
@@ -262,22 +264,55 @@ public final class DecisionJournal implements Closeable {
   }
 
   /**
-   * Deletes the oldest files, by age and size. The active one stays.
+   * Deletes the oldest files, by age and size.
    *
    * @param missing number of bytes that the disk lacks
    * @return the number of bytes that this frees
    */
-  public long retain(long missing) {
+  public long retain(long missing) throws IOException {
     long before = bytes();
     removeExpired();
     files()
         .ifPresent(
             it -> it.retain(missing == 0 ? bytesMax() : Math.min(bytesMax(), before - missing)));
+    // An error here would keep the caller from deleting events on a full disk.
+    if (missing == 0 && failure().isEmpty()) {
+      removeUnwanted();
+    }
     return Math.max(0, before - bytes());
   }
 
+  /**
+   * Returns the filter for the files. If the leader has a shorter retention than this node, it only
+   * hides decisions, so that one wrong configuration cannot delete all copies.
+   */
+  private HiddenDecisions deleted() {
+    Known state = known;
+    HiddenDecisions hidden = state.hidden();
+    long longer =
+        RetentionSetting.JOURNAL_AGE.choose(config, state.ageMillis()) - state.ageMillis();
+    return new HiddenDecisions(
+        hidden.blocks(), hidden.before() - Math.max(0, longer), hidden.erased());
+  }
+
+  /** Deletes all blocks if the settings of this node keep no messages. */
+  private void removeUnwanted() throws IOException {
+    FileJournal open = files;
+    if (open == null
+        || (config.journal().messages() && config.facts().keptBytesMax().nodeBytes() > 0)) {
+      return;
+    }
+    Segment active = open.segments().getLast();
+    if (!active.isEmpty()) {
+      open.closeActive(active);
+      // The next segment must be on disk first, because it keeps the last index.
+      open.sync();
+    }
+    open.segments.removeOldest(all -> all.size() - 1);
+  }
+
   private void removeExpired() {
-    HiddenDecisions hidden = known.hidden();
+    HiddenDecisions hidden = deleted();
     files().ifPresent(it -> it.segments.removeOldest(all -> expired(all, hidden)));
   }
 

@@ -32,6 +32,7 @@ final class DecisionRig implements Closeable {
 
   DecisionRig(Path dir, Map<String, String> settings) throws IOException, ConfigException {
     Map<String, String> all = new LinkedHashMap<>(settings);
+    all.putIfAbsent("journal.retention", "1d");
     all.put("journal.segmentBytes", "64Ki");
     journal = new DecisionJournal(dir, ConfigLoader.with(all));
     machine = new FactsMachine(journal);

@@ -27,6 +27,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class DecisionsOnDiskTest {
 
@@ -193,15 +195,57 @@ final class DecisionsOnDiskTest {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource({"facts.keptBytesMax, 0", "journal.messages, false"})
+  void shouldDeleteOnlyTheOwnCopyOfALeaderThatKeepsNone(
+      String key, String value, @TempDir Path other) throws Exception {
+    try (DecisionRig leader = filled(Map.of(key, value));
+        DecisionRig follower = new DecisionRig(other, Map.of())) {
+      // given
+      leader.maintain(LEVEL, NOW, 0);
+      int blocks = leader.journal.blocks().size();
+      leader.keep(2000, 2100);
+      leader.maintain(LEVEL, NOW, 0);
+      leader.log.forEach(follower::apply);
+
+      // when
+      leader.journal.rewrite();
+      follower.journal.rewrite();
+
+      // then
+      assertEquals("", inFiles());
+      assertEquals(List.of(), leader.numbers());
+      assertEquals(NOW + 2099, leader.machine.kept().droppedUntil());
+      assertEquals(range(0, 2100), follower.numbers());
+      assertEquals(blocks + 1, follower.journal.blocks().size());
+    }
+  }
+
   @Test
-  void shouldKeepNoneWithoutMemoryButNotDeleteLaterOnesInAReplay() throws Exception {
+  void shouldOnlyHideDecisionsForALeaderWithAShorterRetention() throws Exception {
+    try (DecisionRig rig = filled(Map.of("journal.retention", "30d"))) {
+      // given
+      rig.maintain(LEVEL, NOW + 2 * DAY, MEMORY);
+
+      // when
+      rig.journal.rewrite();
+
+      // then
+      assertEquals(List.of(), rig.numbers());
+      assertTrue(inFiles().contains("body-0."));
+      rig.maintain(LEVEL, NOW + 31 * DAY, MEMORY);
+      rig.journal.rewrite();
+      assertEquals("", inFiles());
+    }
+  }
+
+  @Test
+  void shouldNotApplyAnOldExpiryToLaterBlocksInAReplay() throws Exception {
     // given
     List<FactsCommand> log;
     try (DecisionRig rig = filled(Map.of())) {
-      rig.maintain(LEVEL, NOW, 0);
-      rig.keep(2000, 3000);
+      rig.maintain(LEVEL, NOW + 2 * DAY, MEMORY);
       rig.journal.rewrite();
-      assertEquals("", inFiles());
       rig.maintain(LEVEL, NOW, MEMORY);
       rig.keep(3000, 4000);
       log = rig.log;
@@ -235,6 +279,8 @@ final class DecisionsOnDiskTest {
       // then
       assertEquals(0, rig.machine.gauges().keptBytes());
       assertEquals(range(0, 10_000), rig.numbers());
+      rig.machine.restore(rig.log.size(), new ByteArrayInputStream(rig.snapshot()));
+      assertEquals(NOW + 10_000, rig.machine.keysSince());
     }
   }
 

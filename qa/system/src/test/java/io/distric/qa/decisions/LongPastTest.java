@@ -149,7 +149,8 @@ final class LongPastTest {
       String gone = old.get("/api/v1/messages/m1/explain").body();
       assertTrue(gone.contains("were deleted up to") && gone.contains("facts.keptBytesMax"), gone);
       assertEquals(ids(run(old, 0, "message list")), exported);
-      assertTrue(old.get("/api/v1/decisions?window=w&key=c7").body().contains("finish-upgrade"));
+      String byKey = old.get("/api/v1/decisions?window=w&key=c7").body();
+      assertTrue(byKey.contains("finish-upgrade"), byKey);
     }
   }
 

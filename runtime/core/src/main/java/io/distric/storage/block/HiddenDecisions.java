@@ -8,14 +8,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * Decides which stored decisions exist after a log entry. All reads, copies and rewrites pass it.
  *
- * @param firstBlock the blocks with lower numbers were dropped
  * @param blocks number of blocks up to this entry. During a replay, the files have later ones,
  *     which the old limits must not delete
  * @param before decisions with an earlier time of receipt have expired
  */
-public record HiddenDecisions(long firstBlock, long blocks, long before, ErasedDecisions erased) {
+public record HiddenDecisions(long blocks, long before, ErasedDecisions erased) {
 
-  public static final HiddenDecisions NONE = new HiddenDecisions(0, 0, 0, ErasedDecisions.NONE);
+  public static final HiddenDecisions NONE = new HiddenDecisions(0, 0, ErasedDecisions.NONE);
 
   /** Returns whether a block has an expired decision. */
   public boolean expiresSome(DecisionBlock.Head head) {
@@ -24,7 +23,7 @@ public record HiddenDecisions(long firstBlock, long blocks, long before, ErasedD
 
   /** Returns whether a decision with a time of receipt has expired in a block. */
   public boolean expires(long block, long receivedAt) {
-    return block < firstBlock || (block < blocks && receivedAt < before);
+    return block < blocks && receivedAt < before;
   }
 
   /** Returns a payload's block without the hidden data; null if it has none. */

@@ -47,7 +47,7 @@ final class JournalSpace {
   }
 
   /** Deletes old decisions. Returns how many bytes the disk lacks afterwards. */
-  long retainDecisions(long missing) {
+  long retainDecisions(long missing) throws IOException {
     long freed = decisions.retain(missing);
     if (missing > 0 && freed > 0) {
       LOG.warn("Deleted {} bytes of the oldest decisions, because the disk is nearly full", freed);

@@ -159,12 +159,13 @@ public final class FactsReads {
    */
   public Set<Long> keys(
       ActiveCatalog catalog, String name, List<String> key, long since, long until) {
-    int level = log.machine().level();
-    if (level >= EngineFeature.FACTS_LOG.level() && !EngineFeature.STORED_DECISIONS.isIn(level)) {
+    // A new log has its level only when it has its secret.
+    if (log.machine().secret().length > 0
+        && !EngineFeature.STORED_DECISIONS.isIn(log.machine().level())) {
       throw new RefusedException(
           ProblemCode.UPGRADE_UNFINISHED.problem(
-              "a search by the key of a window needs engine level 10; run 'distric cluster"
-                  + " finish-upgrade'"));
+              "a search by the key of a window needs a finished upgrade; search by text, or run"
+                  + " 'distric cluster finish-upgrade'"));
     }
     Set<Long> keys = new HashSet<>();
     long time = since - shape(catalog, name).lateMillis();
@@ -182,9 +183,12 @@ public final class FactsReads {
     return keys;
   }
 
-  /** Returns when a window began to count with its present definition; 0 if this is unknown. */
-  public long countsSince(ActiveCatalog catalog, String name) {
-    return log.machine().coverage(shape(catalog, name).id()).map(Coverage::began).orElse(0L);
+  /**
+   * Returns since when messages have the keys of a window as it is defined; 0 if this is unknown.
+   */
+  public long keysSince(ActiveCatalog catalog, String name) {
+    long began = log.machine().coverage(shape(catalog, name).id()).map(Coverage::began).orElse(0L);
+    return Math.max(began, log.machine().keysSince());
   }
 
   private WindowHasher hasher() {

@@ -44,10 +44,14 @@ record Reach(long decisionsSince, long journalsSince, String loss) {
     return switch (kept.loss()) {
       case NONE -> deleted;
       case AGE -> deleted + "; see journal.retention";
-      case MEMORY -> deleted + "; see facts.keptBytesMax";
+      case MEMORY ->
+          deleted
+              + ", by an earlier journal.retention, or by facts.keptBytesMax below engine level 10";
       case SIZE -> deleted + "; see journal.decisionBytes";
       case MISSING ->
-          "this node lacks %s up to %s; see 'distric doctor'".formatted(DECISIONS, until);
+          ("this node lacks %s up to %s, because of a full disk, a restore, earlier settings or an"
+                  + " unfinished copy; another coordinator may have them")
+              .formatted(DECISIONS, until);
     };
   }
 

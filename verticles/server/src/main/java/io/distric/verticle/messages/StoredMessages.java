@@ -217,7 +217,7 @@ final class StoredMessages {
               Math.min(filter.before(), times.getMax()));
       page.add(kept.blocksWithKeys(keys), it -> it.readWithKeys(keys), SEARCHED_BY_KEY_MAX);
       return page.json(
-          Math.max(reach.decisionsSince(), facts.countsSince(key.catalog(), key.window())));
+          Math.max(reach.decisionsSince(), facts.keysSince(key.catalog(), key.window())));
     }
     page.add(
         filter.rule().isEmpty() ? kept.blocks() : kept.blocksWithRule(filter.rule()),

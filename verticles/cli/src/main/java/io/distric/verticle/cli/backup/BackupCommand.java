@@ -84,7 +84,7 @@ public final class BackupCommand implements CliCommand {
 
   @Option(
       names = "--without-history",
-      description = "For create: leave out events and finished instances.")
+      description = "For create: leave out events, decisions and finished instances.")
   private boolean withoutHistory;
 
   @Option(
