@@ -36,8 +36,16 @@ final class CommitNotice {
 
   /** Called after each entry with content. An empty entry therefore does not cause another one. */
   private void applied() {
-    expectEntry(0);
-    sendAfter(WAIT_NANOS);
+    RaftServer.Division open = division.get();
+    // The timer wakes two threads, which a follower or a single member can spare.
+    if (open != null && leadsOthers(open)) {
+      expectEntry(0);
+      sendAfter(WAIT_NANOS);
+    }
+  }
+
+  private static boolean leadsOthers(RaftServer.Division log) {
+    return log.getInfo().isLeader() && log.getGroup().getPeers().size() > 1;
   }
 
   /** Delays the notice, because the leader collects commands for this time. Any thread. */
@@ -68,8 +76,7 @@ final class CommitNotice {
     RaftServer.Division open = division.get();
     try {
       if (open != null
-          && open.getInfo().isLeader()
-          && open.getGroup().getPeers().size() > 1
+          && leadsOthers(open)
           && open.getRaftLog().getNextIndex() - 1 <= machine.getLastAppliedTermIndex().getIndex()) {
         sendEmptyEntry.run();
       }

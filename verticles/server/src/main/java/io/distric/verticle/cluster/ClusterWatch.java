@@ -8,6 +8,7 @@ import io.distric.replica.Member;
 import io.distric.replica.ReplicaGroup;
 import io.distric.telemetry.Health;
 import io.distric.verticle.data.DataFolder;
+import io.distric.verticle.link.Startup;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -30,6 +31,7 @@ final class ClusterWatch {
   private final @Nullable Placement placement;
   private final DataFolder folder;
   private final ClusterView cluster;
+  private final ClusterMember self;
   private final CatalogService catalog;
   private final OtherClocks clocks;
   private final MemberChanges changes;
@@ -55,6 +57,7 @@ final class ClusterWatch {
     this.placement = self.placement();
     this.folder = folder;
     this.cluster = cluster;
+    this.self = self;
     this.catalog = catalog;
     this.clocks = self.clocks();
     this.changes = new MemberChanges(cluster, folder.identity().clusterId(), self);
@@ -144,7 +147,15 @@ final class ClusterWatch {
       folder.setCluster(identity.clusterId(), DataFolder.Membership.FOUNDER);
       cluster.replicas().acceptEntries();
     }
-    return NextRound.after(cluster.link().isIdle() ? IDLE_PAUSE : PAUSE);
+    return NextRound.after(cluster.link().isIdle() || isAlone(members) ? IDLE_PAUSE : PAUSE);
+  }
+
+  /** A single coordinator that has started only has to notice a new one. */
+  private boolean isAlone(List<Member> members) {
+    return members.size() == 1
+        && coordinators() == 1
+        && cluster.others().isEmpty()
+        && self.startup() != Startup.LOADING;
   }
 
   private boolean isMember() {

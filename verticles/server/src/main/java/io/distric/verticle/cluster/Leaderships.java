@@ -95,7 +95,7 @@ final class Leaderships {
     if (steady && !leaders.contains(cluster.node()) && !leaders.contains("")) {
       firstLeaders = List.of();
     }
-    if (!leaders.contains(cluster.node()) || !transfer.isDone()) {
+    if (!leaders.contains(cluster.node()) || !transfer.isDone() || isAlone()) {
       return;
     }
     choice = cluster.leaderChoice(cluster.node(), self);
@@ -298,6 +298,10 @@ final class Leaderships {
     return cluster.link().peers().stream()
         .filter(peer -> canLead(peer) && peer.startup() != Startup.LOADING)
         .toList();
+  }
+
+  private boolean isAlone() {
+    return cluster.others().isEmpty() && members().size() == 1;
   }
 
   private boolean membersAreEquallyWarm() {

@@ -17,6 +17,9 @@ final class EngineTimer {
   private long id = -1;
   private long dueAt = NONE;
 
+  /** Engine time at which the running timer of Vert.x fires at the latest. */
+  private long checkAt = NONE;
+
   EngineTimer(Vertx vertx, EngineClock clock, Runnable callback) {
     this.vertx = vertx;
     this.clock = clock;
@@ -29,12 +32,10 @@ final class EngineTimer {
    * @param due engine time; {@link Long#MAX_VALUE}: never
    */
   void schedule(long due) {
-    if (due == dueAt) {
-      return;
-    }
-    cancel();
-    if (due != NONE) {
-      dueAt = due;
+    dueAt = due;
+    // Nearly each log entry changes the time. A timer that fires too early starts the next one.
+    if (due < checkAt) {
+      vertx.cancelTimer(id);
       startTimer();
     }
   }
@@ -42,15 +43,18 @@ final class EngineTimer {
   void cancel() {
     vertx.cancelTimer(id);
     dueAt = NONE;
+    checkAt = NONE;
   }
 
   private void startTimer() {
+    checkAt = dueAt;
     id = vertx.setTimer(Math.min(CHECK_MILLIS, clock.millisUntil(dueAt)), timer -> check());
   }
 
   private void check() {
+    checkAt = NONE;
     if (clock.now() < dueAt) {
-      startTimer();
+      schedule(dueAt);
       return;
     }
     dueAt = NONE;

@@ -2,6 +2,7 @@ package io.distric.verticle.reach;
 
 import io.distric.api.ClusterStatus.Link;
 import io.distric.job.Jobs;
+import io.distric.job.NextRound;
 import io.distric.job.RunsOn;
 import io.distric.replica.Replicas;
 import io.distric.telemetry.Metrics;
@@ -31,7 +32,8 @@ import org.slf4j.LoggerFactory;
 public final class LinkWatch {
 
   private static final Logger LOG = LoggerFactory.getLogger(LinkWatch.class);
-  private static final Duration PAUSE = Duration.ofMillis(100);
+  private static final NextRound WATCHING = NextRound.after(Duration.ofMillis(100));
+  private static final NextRound ALONE = NextRound.after(Duration.ofMillis(500));
   private static final Duration NEVER_ANSWERED = Duration.ofDays(1);
 
   private static final Duration PING_GAP_MAX = Duration.ofSeconds(1);
@@ -59,7 +61,7 @@ public final class LinkWatch {
   /** Starts the checks, which also replace dead connections of the replicated logs. */
   public void start(Replicas replicas, MeterRegistry registry, Jobs jobs) {
     Gauge.builder(Metrics.LINKS_BROKEN, () -> contacts.broken().size()).register(registry);
-    jobs.every("link-watch", RunsOn.PLATFORM_THREAD, PAUSE, () -> check(replicas));
+    jobs.start("link-watch", RunsOn.PLATFORM_THREAD, () -> check(replicas));
   }
 
   /** Adds the metric to a node without other coordinators, so that its alert finds it. */
@@ -72,7 +74,7 @@ public final class LinkWatch {
     return contacts;
   }
 
-  private void check(Replicas replicas) {
+  private NextRound check(Replicas replicas) {
     LinkVerticle.Coordinators others = link.coordinators();
     Map<String, PeerStatus> running = new HashMap<>();
     others.running().forEach(peer -> running.put(peer.node(), peer));
@@ -110,6 +112,9 @@ public final class LinkWatch {
     Contacts last = contacts;
     contacts = own.update(observed, now);
     logChanges(last.broken(), observed);
+    return unanswered.isEmpty() && running.isEmpty() && startup.get() != Startup.LOADING
+        ? ALONE
+        : WATCHING;
   }
 
   private static Set<String> cold(LinkVerticle.Coordinators others) {
