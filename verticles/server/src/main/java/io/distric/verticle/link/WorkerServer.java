@@ -20,6 +20,7 @@ import io.distric.security.NodeTls;
 import io.distric.verticle.link.wire.LogMessages;
 import io.distric.verticle.link.wire.StreamSignatures;
 import io.distric.verticle.link.wire.WorkerMessages;
+import io.distric.verticle.vertx.Connections;
 import io.distric.verticle.vertx.Delivery;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.EventBus;
@@ -69,6 +70,7 @@ final class WorkerServer {
   private final WorkerScope scope;
   private final BooleanSupplier revoked;
   private final ServerStream<WorkerMessage, CoordinatorMessage> stream;
+  private final Runnable flush;
   private final String host;
   private final long certificateEnd;
   private final String connection = UUID.randomUUID().toString();
@@ -135,6 +137,8 @@ final class WorkerServer {
               publishBreak(bytesRead.getAsLong());
               onClose.accept(this);
             });
+    // Most log entries cause an acknowledgement and new assignments.
+    this.flush = Connections.joinWrites(request.connection());
     request.handler(this::received);
   }
 
@@ -278,6 +282,8 @@ final class WorkerServer {
     held.add(batch);
     if (!silent || held.size() >= HELD_MAX) {
       sendHeld();
+      // The worker can begin while this thread answers clients.
+      flush.run();
     }
   }
 
