@@ -27,7 +27,11 @@ public record Locality(boolean required, Map<String, String> labels) {
   public static final Set<String> WORDS = Set.of(REQUIRE, PREFER);
 
   public Locality {
-    labels = Collections.unmodifiableMap(new TreeMap<>(labels));
+    // Each task that waits for a host has one label, and a tree would take five objects for it.
+    labels =
+        labels.size() == 1
+            ? Map.copyOf(labels)
+            : Collections.unmodifiableMap(new TreeMap<>(labels));
   }
 
   /** Reads the value of the option. Returns nothing unless all its labels are written as texts. */

@@ -124,7 +124,9 @@ public final class InstanceHeader implements Timed {
     this.createdAt = createdAt;
     this.deadline = deadline;
     this.fields = fields;
-    this.client = fields.textOrEmpty(Field.CLIENT) + ' ' + fields.textOrEmpty(Field.SENDER);
+    // Shared, because the garbage collector has to copy each object of a waiting instance.
+    this.client =
+        (fields.textOrEmpty(Field.CLIENT) + ' ' + fields.textOrEmpty(Field.SENDER)).intern();
     this.affinity = fields.text(Field.AFFINITY);
     this.pause = PauseMark.of(fields);
     this.nesting = nesting;

@@ -69,20 +69,28 @@ public record AttemptHistory(
   }
 
   public AttemptHistory with(ApprovalHistory changed) {
-    return new AttemptHistory(past, logs, changed, inputs, faults, taken, undoKeys);
+    return changed.equals(approvals)
+        ? this
+        : new AttemptHistory(past, logs, changed, inputs, faults, taken, undoKeys);
   }
 
   public AttemptHistory with(SentInputs changed) {
-    return new AttemptHistory(past, logs, approvals, changed, faults, taken, undoKeys);
+    return changed.isEmpty() && inputs.isEmpty()
+        ? this
+        : new AttemptHistory(past, logs, approvals, changed, faults, taken, undoKeys);
   }
 
   public AttemptHistory withFaults(List<ConditionFault> more) {
-    return new AttemptHistory(
-        past, logs, approvals, inputs, ConditionFault.joined(faults, more), taken, undoKeys);
+    return more.isEmpty()
+        ? this
+        : new AttemptHistory(
+            past, logs, approvals, inputs, ConditionFault.joined(faults, more), taken, undoKeys);
   }
 
   public AttemptHistory with(TakenSignals changed) {
-    return new AttemptHistory(past, logs, approvals, inputs, faults, changed, undoKeys);
+    return changed.isEmpty() && taken.isEmpty()
+        ? this
+        : new AttemptHistory(past, logs, approvals, inputs, faults, changed, undoKeys);
   }
 
   public AttemptHistory withUndoKey(String step, String key) {
@@ -102,7 +110,11 @@ public record AttemptHistory(
   }
 
   /** Returns the estimated memory in bytes. */
+  @SuppressWarnings("ReferenceEquality") // most instances share this object
   public long bytes() {
+    if (this == NONE) {
+      return 0;
+    }
     long bytes = logs.bytes() + approvals.bytes() + inputs.bytes() + taken.bytes();
     for (PastAttempt attempt : past) {
       bytes += attempt.bytes();

@@ -2,6 +2,7 @@ package io.distric.workflow.state.steps;
 
 import io.distric.dsl.ast.Locality;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -68,8 +69,9 @@ public record Scheduling(
   long bytes() {
     long bytes = OVERHEAD + STOP_BYTES * stops.size();
     if (locality != null) {
-      for (String value : locality.labels().values()) {
-        bytes += LABEL_OVERHEAD + value.length();
+      // Unlike values(), this leaves no view in a small map.
+      for (Map.Entry<String, String> label : locality.labels().entrySet()) {
+        bytes += LABEL_OVERHEAD + label.getValue().length();
       }
     }
     return bytes;
