@@ -191,7 +191,12 @@ final class LaterClauses {
     }
 
     private Optional<E> elementOf(List<E> stored, Slot<?> slot) {
-      return stored.stream().filter(it -> key.apply(it).equals(slot.key())).findFirst();
+      for (E element : stored) {
+        if (key.apply(element).equals(slot.key())) {
+          return Optional.of(element);
+        }
+      }
+      return Optional.empty();
     }
 
     private boolean isClause(E candidate) {

@@ -65,7 +65,12 @@ public record Cursor(long cluster, List<Position> positions) {
 
   /** Returns the position in a partition, if the cursor contains it. */
   public Optional<Position> position(int partition) {
-    return positions.stream().filter(position -> position.partition == partition).findFirst();
+    for (Position position : positions) {
+      if (position.partition == partition) {
+        return Optional.of(position);
+      }
+    }
+    return Optional.empty();
   }
 
   /** Returns the text for clients. */

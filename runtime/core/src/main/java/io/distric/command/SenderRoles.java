@@ -12,6 +12,11 @@ public final class SenderRoles {
    */
   public static final String UNIDENTIFIED = "?unidentified";
 
+  /** Consecutive messages mostly have the same roles, and each is read several times. */
+  private static volatile Parsed last = new Parsed("", List.of());
+
+  private record Parsed(String text, List<String> roles) {}
+
   private SenderRoles() {}
 
   /** Returns roles as users see them: without {@link #UNIDENTIFIED}. */
@@ -35,6 +40,11 @@ public final class SenderRoles {
     if (text.indexOf(',') < 0) {
       return text.isEmpty() ? List.of() : List.of(text);
     }
-    return List.of(text.split(",", -1));
+    Parsed parsed = last;
+    if (!parsed.text.equals(text)) {
+      parsed = new Parsed(text, List.of(text.split(",", -1)));
+      last = parsed;
+    }
+    return parsed.roles;
   }
 }

@@ -4,7 +4,6 @@ import io.distric.command.Entry;
 import io.distric.task.api.PlacementStrategy;
 import io.distric.task.api.PlacementStrategy.Worker;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -61,8 +60,13 @@ final class Placement {
   /** Distributes tasks, and adds them to the loads in the list. */
   private List<Entry.SlotReservation> round(List<WorkerLoad> loads, int tasks, int inFlight) {
     // Many entries start no task. If they counted, every single task could get the same turn.
-    long turn = inFlight + loads.stream().mapToLong(WorkerLoad::started).sum();
-    int[] slots = distribute(loads.stream().map(WorkerLoad::worker).toList(), tasks, turn);
+    long turn = inFlight;
+    Worker[] workers = new Worker[loads.size()];
+    for (int i = 0; i < workers.length; i++) {
+      turn += loads.get(i).started();
+      workers[i] = loads.get(i).worker();
+    }
+    int[] slots = distribute(List.of(workers), tasks, turn);
     // The strategy of a plugin can prefer the first workers, so their order is kept.
     long first = strategy instanceof LoadLeveling ? turn : 0;
     List<Entry.SlotReservation> reservations = new ArrayList<>();
@@ -103,13 +107,15 @@ final class Placement {
     if (slots.length != workers.size()) {
       return "it returned %d numbers for %d workers".formatted(slots.length, workers.size());
     }
+    long total = 0;
     for (int i = 0; i < slots.length; i++) {
+      total += slots[i];
       if (slots[i] < 0 || slots[i] > workers.get(i).free()) {
         return "it gave %d tasks to worker '%s', which has %d free slots"
             .formatted(slots[i], workers.get(i).id(), workers.get(i).free());
       }
     }
-    long total = Arrays.stream(slots).asLongStream().sum();
+
     if (total == 0 && tasks > 0 && workers.stream().anyMatch(worker -> worker.free() > 0)) {
       return "it gave no worker a task, although there are free slots";
     }

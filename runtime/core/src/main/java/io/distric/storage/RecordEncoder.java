@@ -125,8 +125,12 @@ final class RecordEncoder {
     out.i32(0); // replaced by the checksum
     out.i64(batch.index());
     texts.clear();
-    List<TaggedFields> fields = finished.stream().map(StoredDetails::fields).toList();
-    boolean hasFields = !expiries.isEmpty() || fields.stream().anyMatch(each -> each.size() > 0);
+    List<TaggedFields> fields = new ArrayList<>(finished.size());
+    boolean hasFields = !expiries.isEmpty();
+    for (InstanceRecord instance : finished) {
+      fields.add(StoredDetails.fields(instance));
+      hasFields |= fields.getLast().size() > 0;
+    }
     int plain = hasFields ? VERSION_WITH_FIELDS : VERSION;
     out.u8(expiries.isEmpty() ? plain : VERSION_WITH_EXPIRIES);
     time = 0;

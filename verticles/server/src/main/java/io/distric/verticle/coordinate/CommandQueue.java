@@ -138,9 +138,13 @@ final class CommandQueue {
   }
 
   private static long receivedBytesOf(Work work) {
-    return work instanceof Work.Reports reports
-        ? reports.received().reports().stream().mapToLong(report -> resultBytes(report)).sum()
-        : 0;
+    long bytes = 0;
+    if (work instanceof Work.Reports reports) {
+      for (Command report : reports.received().reports()) {
+        bytes += resultBytes(report);
+      }
+    }
+    return bytes;
   }
 
   private static int resultBytes(Command command) {

@@ -26,8 +26,10 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import java.time.InstantSource;
 import java.util.Arrays;
+import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongUnaryOperator;
@@ -46,6 +48,7 @@ final class CoordinateMeters {
       List.of(Status.COMPLETED, Status.FAILED, Status.COMPENSATED, Status.CANCELLED);
 
   private final MeterRegistry registry;
+  private final Map<Status, Counter> ends = new EnumMap<>(Status.class);
   private final String partition;
   private final String group;
   private final Timer commit;
@@ -233,7 +236,8 @@ final class CoordinateMeters {
   }
 
   private Counter ended(Status status) {
-    return registry.counter(Metrics.INSTANCES_ENDED, Metrics.STATUS, status.word());
+    return ends.computeIfAbsent(
+        status, it -> registry.counter(Metrics.INSTANCES_ENDED, Metrics.STATUS, it.word()));
   }
 
   private <T> void gauge(String name, T owner, ToDoubleFunction<T> value) {

@@ -188,11 +188,12 @@ final class Outbox {
     }
     // Workers and task plug-ins compare the deadline with the wall clock.
     orders.start.add(
-        assignment.with(clock.toWall(assignment.deadline()), assignment.input(), references));
+        assignment.with(assignment.deadline() + orders.wallOffset, assignment.input(), references));
   }
 
   /** Tasks that one worker has to start and to cancel. */
-  private static final class Orders {
+  private final class Orders {
+    private final long wallOffset = clock.toWall(0);
     private final List<Assignment> start = new ArrayList<>();
     private final List<UUID> cancel = new ArrayList<>();
 

@@ -163,7 +163,8 @@ final class PartitionLeader {
       if (!batch.releaseReason().isEmpty()) {
         LOG.info("Worker '{}' gave tasks back: {}", batch.worker(), batch.releaseReason());
       }
-      batch.reports().forEach(report -> workers.ended(report, System.nanoTime()));
+      long now = System.nanoTime();
+      batch.reports().forEach(report -> workers.ended(report, now));
     }
     queue.add(work);
     scheduleSubmit();

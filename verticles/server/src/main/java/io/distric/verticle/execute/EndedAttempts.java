@@ -27,7 +27,7 @@ final class EndedAttempts {
   void add(UUID task, int attempt, long nanos) {
     if (newer.size() >= GENERATION_MAX || nanos - newerSince > leaseNanos) {
       older = newer;
-      newer = new HashMap<>();
+      newer = HashMap.newHashMap(older.size());
       newerSince = nanos;
     }
     newer.merge(task, attempt, Math::max);

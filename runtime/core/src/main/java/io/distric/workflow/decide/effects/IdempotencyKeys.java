@@ -92,6 +92,9 @@ public final class IdempotencyKeys {
 
   /** Returns the request of an effect that the record of its instance does not have. */
   static Request of(InstanceDraft instance, PlanNode node, @Nullable String ownKey, long body) {
+    if (isFirstRequest(instance, node)) {
+      return new Request(ownKey == null ? key(instance, node, "") : ownKey, "", body);
+    }
     Map<String, Boolean> superseded = new TreeMap<>();
     List<CountedKey> counted = ownKey == null ? EarlierRuns.keys(instance, node) : List.of();
     counted.forEach(key -> superseded.merge(suffix(key), key.superseded(), Boolean::logicalOr));
@@ -113,6 +116,14 @@ public final class IdempotencyKeys {
     String suffix =
         newSuffix(instance, node, used, again, ownKey == null ? body : Mix.mix(body, ownKey));
     return new Request(ownKey == null ? key(instance, node, suffix) : ownKey, suffix, body);
+  }
+
+  /** The usual case, in which no earlier run has to be searched for keys. */
+  private static boolean isFirstRequest(InstanceDraft instance, PlanNode node) {
+    return instance.header().nesting == null
+        && instance.record().counted().isEmpty()
+        && instance.record().last(node.id()) == null
+        && !mayRepeatOnFailure(instance);
   }
 
   private static String suffix(CountedKey key) {

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * read this record, and not the steps of the current version. A nested instance hands its record to
  * the outer one when it ends, and gets it back if its place runs again.
  *
- * <p>Immutable: fields are only set while {@link #change} creates a copy.
+ * <p>Immutable: fields are only set on a new {@link #copy}.
  */
 public final class EffectRecord {
 
@@ -214,7 +214,13 @@ public final class EffectRecord {
     Effect[] all = own.toArray(new Effect[Math.max(own.size(), index + 1)]);
     all[index] = effect;
     Undo undo = effect.undo();
-    return withOwn(List.of(all), Math.max(effect.order(), undo == null ? 0 : undo.begun()));
+    // Each attempt comes here twice, so only the difference of the memory is computed.
+    EffectRecord copy = copy();
+    copy.own = List.of(all);
+    copy.position = Math.max(position, Math.max(effect.order(), undo == null ? 0 : undo.begun()));
+    copy.bytes = bytes + effect.bytes() - (index < own.size() ? own.get(index).bytes() : 0);
+    copy.keyBytes = keyBytes;
+    return copy;
   }
 
   public EffectRecord with(EndedRun run) {
@@ -331,7 +337,7 @@ public final class EffectRecord {
         });
   }
 
-  private EffectRecord change(Consumer<EffectRecord> change) {
+  private EffectRecord copy() {
     EffectRecord copy = new EffectRecord();
     copy.place = place;
     copy.own = own;
@@ -348,6 +354,11 @@ public final class EffectRecord {
     copy.cause = cause;
     copy.handled = handled;
     copy.reopened = reopened;
+    return copy;
+  }
+
+  private EffectRecord change(Consumer<EffectRecord> change) {
+    EffectRecord copy = copy();
     change.accept(copy);
     copy.bytes = copy.ended.bytes() + ENTRY_BYTES * (copy.counted.size() + copy.clocks.size());
     for (Effect effect : copy.own) {

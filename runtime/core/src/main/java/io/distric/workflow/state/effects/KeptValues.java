@@ -103,7 +103,8 @@ public record KeptValues(List<Part> parts) {
   /** Returns the estimated memory in bytes. */
   long bytes() {
     long bytes = 0;
-    for (Part part : parts) {
+    for (int i = 0; i < parts.size(); i++) {
+      Part part = parts.get(i);
       bytes += OVERHEAD * (1 + part.path.size()) + part.bytes.length;
     }
     return bytes;

@@ -87,6 +87,11 @@ final class ClientUse {
 
   /** Changes the number of running attempts and the used time, and so the place in all lanes. */
   void add(int attempts, long usedMillis) {
+    if (sorting.isEmpty()) {
+      running += attempts;
+      millis += usedMillis;
+      return;
+    }
     for (TaskLane lane : sorting) {
       lane.clients().remove(this);
     }

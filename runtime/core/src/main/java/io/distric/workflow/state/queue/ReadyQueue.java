@@ -53,7 +53,7 @@ public final class ReadyQueue {
   private final List<Map<String, Set<TaskLane>>> byPriority = new ArrayList<>();
 
   /** The lanes whose rows in {@link #demands} are outdated. */
-  private final Set<TaskLane> changed = new LinkedHashSet<>();
+  private final List<TaskLane> changed = new ArrayList<>();
 
   private WaitingDemands demands = WaitingDemands.NONE;
   private int size;
@@ -162,7 +162,10 @@ public final class ReadyQueue {
 
   private void count(TaskLane lane, int tasks) {
     lane.tasks += tasks;
-    changed.add(lane);
+    if (!lane.isChanged) {
+      lane.isChanged = true;
+      changed.add(lane);
+    }
     connections.countWaiting(lane.id.connection(), lane.id.demand(), tasks);
     if (!lane.id.demand().isPlain()) {
       types.countSpecial(lane.id.demand().type(), tasks);
@@ -207,6 +210,7 @@ public final class ReadyQueue {
       demands = lane.row == null ? demands : demands.without(lane.row);
     }
     for (TaskLane lane : changed) {
+      lane.isChanged = false;
       Head head = lane.tasks == 0 ? null : head(lane);
       lane.row =
           head == null

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.SequencedCollection;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -35,7 +36,10 @@ public final class TaskLane {
   /** Its row in the {@link WaitingDemands}, or null. */
   WaitingDemands.@Nullable Row row;
 
-  private Collection<ClientUse> clients = new ArrayList<>(1);
+  /** Whether that row is outdated. */
+  boolean isChanged;
+
+  private SequencedCollection<ClientUse> clients = new ArrayList<>(1);
 
   TaskLane(Id id) {
     this.id = id;
@@ -47,8 +51,8 @@ public final class TaskLane {
     if (clients.isEmpty()) {
       return null;
     }
-    return clients instanceof TreeSet<ClientUse> sorted
-        ? sorted.first()
+    return clients instanceof TreeSet || clients.size() == 1
+        ? clients.getFirst()
         : Collections.min(clients, ClientUse::compare);
   }
 

@@ -30,8 +30,9 @@ public final class EffectLists {
 
   /** Adds the effects that stand, and those among them whose rounds have not counted. */
   public static InstanceRecord addTo(InstanceRecord instance, EffectRecord record) {
-    InstanceRecord all = of(record).addTo(instance);
-    return record.counts().uncounted() == 0 ? all : uncounted(record).addAsUncounted(all);
+    EffectCounts counts = record.counts();
+    InstanceRecord all = of(record, counts).addTo(instance);
+    return counts.uncounted() == 0 ? all : uncounted(record).addAsUncounted(all);
   }
 
   /** Lists the effects of the rounds that the carried values do not include. */
@@ -52,13 +53,12 @@ public final class EffectLists {
             .allMatch(run -> addUncounted(run.record(), prefix + run.place().name() + "."));
   }
 
-  private static StandingEffects of(EffectRecord record) {
+  private static StandingEffects of(EffectRecord record, EffectCounts counts) {
     EffectLists list = new EffectLists();
     if (record.hasFailedUndo()) {
       var _ = list.add(record, "", true);
     }
     var _ = list.add(record, "", false);
-    EffectCounts counts = record.counts();
     return new StandingEffects(
         list.listed, counts.standing() - list.listed.size(), counts.hasUndos());
   }

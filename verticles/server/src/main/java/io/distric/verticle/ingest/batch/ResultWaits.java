@@ -93,8 +93,12 @@ public final class ResultWaits {
 
   /** The instance that has begun a cooldown may have ended long ago. */
   private static boolean hasOldInstances(Receipt receipt) {
-    return receipt.duplicate()
-        || receipt.starts().stream().anyMatch(it -> it.effect() == StartReceipt.Effect.COOLDOWN);
+    for (StartReceipt start : receipt.starts()) {
+      if (start.effect() == StartReceipt.Effect.COOLDOWN) {
+        return true;
+      }
+    }
+    return receipt.duplicate();
   }
 
   /** Stops waiting. */

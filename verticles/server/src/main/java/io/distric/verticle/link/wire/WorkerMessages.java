@@ -203,6 +203,7 @@ public final class WorkerMessages {
 
   public static AssignmentBatch decode(Assignments batch, String session, long now) {
     List<Assignment> start = new ArrayList<>(batch.getStartCount());
+    String worker = WorkerHello.workerOf(session);
     for (io.distric.grpc.v1.Assignment assignment : batch.getStartList()) {
       start.add(
           new Assignment(
@@ -212,7 +213,7 @@ public final class WorkerMessages {
               assignment.getStep(),
               assignment.getType(),
               assignment.getAttempt(),
-              WorkerHello.workerOf(session),
+              worker,
               session,
               now + assignment.getMillisLeft(),
               assignment.getIdempotencyKey(),
@@ -293,7 +294,14 @@ public final class WorkerMessages {
    */
   public static ReportBatch decode(Reports batch, String session) {
     List<Command> reports = new ArrayList<>(batch.getReportsCount());
-    long releases = batch.getReportsList().stream().filter(Report::hasReleased).count();
+    int releases = 0;
+    String releaseReason = "";
+    for (Report report : batch.getReportsList()) {
+      if (report.hasReleased()) {
+        releases++;
+        releaseReason = releaseReason.isEmpty() ? report.getReleased().getReason() : releaseReason;
+      }
+    }
     for (Report report : batch.getReportsList()) {
       Command command = decode(report, releases == 1);
       reports.add(
@@ -301,12 +309,7 @@ public final class WorkerMessages {
               ? ended.withLog(LogMessages.decode(report.getLog()))
               : command);
     }
-    String releaseReason =
-        batch.getReportsList().stream()
-            .map(report -> report.getReleased().getReason())
-            .filter(reason -> !reason.isEmpty())
-            .findFirst()
-            .orElse("");
+
     return new ReportBatch(
         batch.getPartition(), WorkerHello.workerOf(session), session, reports, releaseReason);
   }
@@ -345,7 +348,7 @@ public final class WorkerMessages {
   public static ByteString encode(UUID id) {
     ByteBuffer bytes = ByteBuffer.allocate(ID_BYTES);
     bytes.putLong(id.getMostSignificantBits()).putLong(id.getLeastSignificantBits());
-    return UnsafeByteOperations.unsafeWrap(bytes.flip());
+    return UnsafeByteOperations.unsafeWrap(bytes.array());
   }
 
   static UUID id(ByteString bytes) {
@@ -353,7 +356,7 @@ public final class WorkerMessages {
       throw new IllegalArgumentException(
           "the id of a task must have 16 bytes, but has " + bytes.size());
     }
-    ByteBuffer buffer = bytes.asReadOnlyByteBuffer();
+    ByteBuffer buffer = ByteBuffer.wrap(bytes.toByteArray());
     return new UUID(buffer.getLong(), buffer.getLong());
   }
 }
