@@ -37,6 +37,7 @@ public final class ResultWaits {
   private final Context context;
   private final InstanceQueries queries;
   private final int instancesMax;
+  private final SharedTimers timers;
   private final Map<UUID, List<ResultWait>> waits = new HashMap<>();
   private final Set<ResultWait> toLookUp = new LinkedHashSet<>();
 
@@ -59,6 +60,12 @@ public final class ResultWaits {
     this.queries = queries;
     this.instancesMax = instancesMax;
     this.published = new long[partitions];
+    this.timers = new SharedTimers(context.owner());
+  }
+
+  /** Returns the timers for the time-outs of the requests. */
+  public SharedTimers timers() {
+    return timers;
   }
 
   /**

@@ -260,8 +260,7 @@ public final class MessageResource implements Upload.Receiver {
       WaitOption wait,
       int size,
       ResultsAnswer.Form form) {
-    ResultsAnswer answer =
-        new ResultsAnswer(vertx, parts, client, wait.timeoutMillis(), size, form);
+    ResultsAnswer answer = new ResultsAnswer(parts, client, wait.timeoutMillis(), size, form);
     request.response().closeHandler(closed -> answer.abandon());
     return answer;
   }

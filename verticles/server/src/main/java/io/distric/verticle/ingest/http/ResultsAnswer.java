@@ -9,7 +9,6 @@ import io.distric.verticle.ingest.batch.PendingTable;
 import io.distric.verticle.ingest.batch.ResultWait;
 import io.distric.verticle.ingest.batch.ResultWaits;
 import io.vertx.core.Future;
-import io.vertx.core.Vertx;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,12 +18,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ResultsAnswer implements PendingTable.Answer {
 
-  private static final long NO_TIMER = -1;
-
   /** Memory for a receipt until the response is sent. */
   private static final long RECEIPT_BYTES = 512;
 
-  private final Vertx vertx;
   private final ResultWaits waits;
   private final MemoryBudget memory;
   private final Client client;
@@ -37,7 +33,7 @@ public final class ResultsAnswer implements PendingTable.Answer {
   private boolean overLimit;
   private boolean ended;
   private long held;
-  private long timer = NO_TIMER;
+  private Runnable cancelTimer = () -> {};
   private Runnable atEnd = () -> {};
 
   /**
@@ -47,10 +43,9 @@ public final class ResultsAnswer implements PendingTable.Answer {
    * @param size number of messages
    * @param form writes the response
    */
-  public ResultsAnswer(
-      Vertx vertx, IngestParts parts, Client client, long timeoutMillis, int size, Form form) {
+  public ResultsAnswer(IngestParts parts, Client client, long timeoutMillis, int size, Form form) {
     this.client = client;
-    this.vertx = vertx;
+
     this.waits = parts.waits();
     this.memory = parts.pending().memory();
     this.timeoutMillis = timeoutMillis;
@@ -107,7 +102,7 @@ public final class ResultsAnswer implements PendingTable.Answer {
     if (resultsMissing == 0 || overLimit) {
       answer();
     } else if (hold(replies.length * RECEIPT_BYTES)) {
-      timer = vertx.setTimer(timeoutMillis, over -> answer());
+      cancelTimer = waits.timers().start(timeoutMillis, this::answer);
     }
   }
 
@@ -155,9 +150,7 @@ public final class ResultsAnswer implements PendingTable.Answer {
   private void end() {
     ended = true;
     atEnd.run();
-    if (timer != NO_TIMER) {
-      vertx.cancelTimer(timer);
-    }
+    cancelTimer.run();
     for (ResultWait wait : waiting) {
       if (wait != null) {
         waits.end(wait);

@@ -182,7 +182,7 @@ final class MessageSocket {
           size, replies -> form.write(replies, new ResultWait[size], false));
     }
     ResultsAnswer waiting =
-        new ResultsAnswer(vertx, parts, client.identity, client.option.timeoutMillis(), size, form);
+        new ResultsAnswer(parts, client.identity, client.option.timeoutMillis(), size, form);
     results.add(waiting);
     waiting.onEnd(() -> results.remove(waiting));
     return waiting;
