@@ -69,7 +69,8 @@ public final class StartOptions {
 
   /** Returns only the options that apply to tasks. */
   public static Options without(Options options) {
-    return options.more().stream().noneMatch(option -> NAMES.contains(option.key()))
+    return options.more().isEmpty()
+            || options.more().stream().noneMatch(option -> NAMES.contains(option.key()))
         ? options
         : options.withMore(
             options.more().stream().filter(option -> !NAMES.contains(option.key())).toList());

@@ -77,7 +77,7 @@ final class ReservedSlots implements ReadyQueue.Slots {
    * @param affinity tasks with the same text use the same worker if it has a free slot; empty: none
    */
   Slot take(TaskDemand demand, String affinity, Sessions sessions) {
-    String anyParameters = demand.taking(null).key();
+    String anyParameters = demand.isPlain() ? demand.type() : demand.taking(null).key();
     String key = accepts(anyParameters) ? anyParameters : demand.key();
     int at = affinity.isEmpty() ? first(key) : preferred(key, affinity);
     if (at == used.length) {

@@ -14,7 +14,8 @@ final class AttemptMeasures {
 
   private final MeterRegistry meters;
   private final Counter retries;
-  private final Map<String, Timer> timers = new HashMap<>();
+  private final Map<String, Timer> completions = new HashMap<>();
+  private final Map<String, Timer> failures = new HashMap<>();
 
   AttemptMeasures(MeterRegistry meters) {
     this.meters = meters;
@@ -30,8 +31,8 @@ final class AttemptMeasures {
   void ended(RunningAttempts.Attempt attempt, boolean completed) {
     Assignment assignment = attempt.assignment();
     String status = completed ? "completed" : "failed";
-    timers
-        .computeIfAbsent(assignment.type() + ' ' + status, key -> timer(assignment.type(), status))
+    (completed ? completions : failures)
+        .computeIfAbsent(assignment.type(), type -> timer(type, status))
         .record(System.nanoTime() - attempt.startNanos(), TimeUnit.NANOSECONDS);
     if (attempt.span().isEnabled()) {
       attempt

@@ -78,7 +78,8 @@ public final class IdempotencyKeys {
   /** Returns the effect that a request repeats, or null if it is a new one. */
   static @Nullable Effect same(
       EffectRecord record, PlanNode node, @Nullable String ownKey, long body) {
-    for (Effect effect : record.own()) {
+    for (int i = 0; i < record.own().size(); i++) {
+      Effect effect = record.own().get(i);
       Request sent = effect.request();
       if (effect.step().equals(node.id())
           && (ownKey == null

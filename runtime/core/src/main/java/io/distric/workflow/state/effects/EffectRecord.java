@@ -164,7 +164,8 @@ public final class EffectRecord {
   /** Returns the effect of the last attempt of a task, or null. */
   public @Nullable Effect last(String step) {
     Effect last = null;
-    for (Effect effect : own) {
+    for (int i = 0; i < own.size(); i++) {
+      Effect effect = own.get(i);
       if (effect.step().equals(step) && (last == null || effect.order() > last.order())) {
         last = effect;
       }

@@ -144,11 +144,7 @@ public final class InstanceHeader implements Timed {
   /** Returns the fields for events, records and nested instances: with the plan's retention. */
   public TaggedFields fieldsWithRetention() {
     long own = WorkflowRetention.own(fields, plan.retention);
-    TaggedFields others =
-        fields.text(Field.RETENTION_BEFORE_MOVE) == null
-            ? fields
-            : fields.without(Field.RETENTION_BEFORE_MOVE);
-    return WorkflowRetention.shorten(others, own);
+    return WorkflowRetention.shorten(fields.without(Field.RETENTION_BEFORE_MOVE), own);
   }
 
   /** Returns an event about the instance. */

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.PriorityQueue;
+import java.util.SequencedMap;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -47,7 +48,7 @@ public final class ReadyQueue {
   private final TaskLimits limits;
   private final TaskLimits connectionLimits;
   private final ClaimGate gate = new ClaimGate(new GatedLanes());
-  private final Map<TaskLane.Id, TaskLane> lanes = new LinkedHashMap<>();
+  private final SequencedMap<TaskLane.Id, TaskLane> lanes = new LinkedHashMap<>();
 
   /** For each priority: the lanes by each of their {@link TaskLane#keys}. */
   private final List<Map<String, Set<TaskLane>>> byPriority = new ArrayList<>();
@@ -268,6 +269,11 @@ public final class ReadyQueue {
    * matter.
    */
   private @Nullable Head first(Map<String, Set<TaskLane>> byKey, Slots slots, long now) {
+    if (lanes.size() == 1) {
+      TaskLane only = lanes.firstEntry().getValue();
+      boolean hasSlot = slots.accepts(only.keys.getFirst()) || slots.accepts(only.keys.getLast());
+      return hasSlot ? startable(only, now) : null;
+    }
     Map<String, Head> nextOfType = new LinkedHashMap<>(2);
     Collection<String> reserved = byKey.size() > FEW_KEYS ? slots.keys() : null;
     for (String key : reserved == null ? byKey.keySet() : reserved) {
@@ -276,7 +282,7 @@ public final class ReadyQueue {
         continue;
       }
       for (TaskLane lane : candidates) {
-        Head head = lane.tasks > 0 && isWithinLimits(lane.id, now) ? head(lane) : null;
+        Head head = startable(lane, now);
         if (head != null) {
           nextOfType.merge(
               head.client.type, head, (one, other) -> other.precedes(one) ? other : one);
@@ -288,6 +294,10 @@ public final class ReadyQueue {
       oldest = oldest == null || head.isOlderThan(oldest) ? head : oldest;
     }
     return oldest;
+  }
+
+  private @Nullable Head startable(TaskLane lane, long now) {
+    return lane.tasks > 0 && isWithinLimits(lane.id, now) ? head(lane) : null;
   }
 
   private boolean isWithinLimits(TaskLane.Id lane, long now) {
