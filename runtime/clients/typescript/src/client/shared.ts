@@ -15,7 +15,7 @@ const BUSY_STARTS = 4;
 const GATHER_MILLIS = 1;
 const SUSPENDED_MILLIS = 60_000;
 /** The node looks up all open instances for each request. */
-const OUTPUT_REQUESTS_MAX = 4;
+const OUTPUT_REQUESTS_MAX = 16;
 /** The status 0 means that there was no answer. */
 const TEMPORARY = [0, 429, 502, 503, 504];
 

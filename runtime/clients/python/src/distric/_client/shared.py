@@ -23,7 +23,7 @@ _SUSPENDED_SECONDS = 60
 #: Time after the start in which outputs are shared.
 _OUTPUT_SECONDS = 1
 #: The node looks up all open instances for each request.
-_OUTPUT_REQUESTS_MAX = 4
+_OUTPUT_REQUESTS_MAX = 16
 #: The status 0 means that there was no answer.
 _TEMPORARY = (0, 429, 502, 503, 504)
 

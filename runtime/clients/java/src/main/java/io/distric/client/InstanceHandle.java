@@ -95,7 +95,7 @@ public final class InstanceHandle {
           Duration.ofNanos(Math.min(nanos - (asked - began), REQUEST_WAIT_MAX.toNanos()));
       Instance instance =
           call(Request.state("/instances/{}", id).awaiting(new Request.ResultWait(wait)));
-      if (instance.completedAt().isPresent()) {
+      if (instance.json().findText("completed_at").isPresent()) {
         return instance;
       }
       long now = System.nanoTime();

@@ -23,7 +23,7 @@ public final class SharedOutputs {
   public static final Duration LIFETIME = Duration.ofSeconds(1);
 
   /** The node looks up all open instances for each request. */
-  private static final int REQUESTS_MAX = 4;
+  private static final int REQUESTS_MAX = 16;
 
   private final SharedStarts.Target target;
   private final long deadline = System.nanoTime() + LIFETIME.toNanos();
