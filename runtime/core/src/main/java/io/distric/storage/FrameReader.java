@@ -54,7 +54,7 @@ final class FrameReader implements AutoCloseable {
     this.channel = channel;
     this.closes = closes;
     this.to = to;
-    buffer = new byte[BUFFER_BYTES];
+    buffer = new byte[Math.clamp(to - from, 0, BUFFER_BYTES)];
     bufferAt = from;
   }
 
