@@ -12,7 +12,9 @@ export const OUTPUT_MILLIS = 1000;
 const ITEMS_MAX = 64;
 /** With fewer simultaneous starts, none waits for others. */
 const BUSY_STARTS = 4;
-const GATHER_MILLIS = 1;
+/** Starts come in bursts, and the first ones of the next burst should share a request too. */
+const BUSY_MILLIS = 100;
+const GATHER_MILLIS = 2;
 const SUSPENDED_MILLIS = 60_000;
 /** The node looks up all open instances for each request. */
 const OUTPUT_REQUESTS_MAX = 16;
@@ -50,12 +52,14 @@ type Outcomes = (index: number) => Outcome;
 export class SharedStarts {
   readonly #gathering = new Map<string, { items: string[]; outcomes: Promise<Outcomes> }>();
   #running = 0;
-  #lastSize = 0;
+  #busyUntil = 0;
   #suspendedUntil = 0;
 
   /** Counts a start until `leave`, and returns whether it should join others. */
   enter(): boolean {
-    return Math.max(++this.#running, this.#lastSize) >= BUSY_STARTS && performance.now() >= this.#suspendedUntil;
+    const now = performance.now();
+    if (++this.#running >= BUSY_STARTS) this.#busyUntil = now + BUSY_MILLIS;
+    return now < this.#busyUntil && now >= this.#suspendedUntil;
   }
 
   leave(): void {
@@ -78,7 +82,6 @@ export class SharedStarts {
   async #send(name: string, target: Target, items: string[]): Promise<Outcomes> {
     await sleep(GATHER_MILLIS);
     if (this.#gathering.get(name)?.items === items) this.#gathering.delete(name);
-    this.#lastSize = items.length;
     if (items.length === 1) return () => ({ mayBeAccepted: false });
     const result = await target.start(`[${items.join(",")}]`);
     if ("answer" in result && Array.isArray(result.answer)) return outcomes(target, result.answer as BatchItem[]);

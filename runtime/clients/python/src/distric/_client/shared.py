@@ -18,7 +18,9 @@ _ITEM_BYTES_MAX = 4096
 _ITEMS_MAX = 64
 #: With fewer simultaneous starts, none waits for others.
 _BUSY_STARTS = 4
-_GATHER_SECONDS = 0.001
+#: Starts come in bursts, and the first ones of the next burst should share a request too.
+_BUSY_SECONDS = 0.1
+_GATHER_SECONDS = 0.002
 _SUSPENDED_SECONDS = 60
 #: Time after the start in which outputs are shared.
 _OUTPUT_SECONDS = 1
@@ -108,13 +110,15 @@ class SharedStarts:
         self._lock = threading.Lock()
         self._gathering: dict[tuple[Server, str], _Batch] = {}
         self._running = 0
-        self._last_size = 0
+        self._busy_until = 0.0
         _ALL.add(self)
 
     def start(self, workflow: str, request: Request) -> tuple[Any, SharedOutputs | None]:
         """Returns the receipt, and the outputs of its list if the start was in one."""
         with self._lock:
             self._running += 1
+            if self._running >= _BUSY_STARTS:
+                self._busy_until = time.monotonic() + _BUSY_SECONDS
         try:
             server = self._transport.current()
             if not self._shares(server) or len(item := _item(workflow, request)) > _ITEM_BYTES_MAX:
@@ -134,8 +138,7 @@ class SharedStarts:
 
     def _shares(self, server: Server) -> bool:
         return (
-            max(self._running, self._last_size) >= _BUSY_STARTS
-            and time.monotonic() >= self._suspended_until
+            self._suspended_until <= time.monotonic() < self._busy_until
             and self._transport.retry_for > 0
             and (server.confirmed or not _settings.needs_echo(server.namespace))
         )
@@ -168,7 +171,6 @@ class SharedStarts:
                 del self._gathering[batch.server, batch.key]
 
     def _send(self, batch: _Batch) -> None:
-        self._last_size = len(batch.items)
         if len(batch.items) == 1:
             batch.failed = Attempt(batch.server)
             return

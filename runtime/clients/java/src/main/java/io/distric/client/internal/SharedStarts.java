@@ -30,13 +30,16 @@ public final class SharedStarts {
   /** With fewer simultaneous starts, none waits for others. */
   private static final int BUSY_STARTS = 4;
 
-  private static final long GATHER_MILLIS = 1;
+  /** Starts come in bursts, and the first ones of the next burst should share a request too. */
+  private static final long BUSY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+  private static final long GATHER_MILLIS = 2;
   private static final long SUSPENDED_NANOS = TimeUnit.MINUTES.toNanos(1);
   private static final Set<Integer> TEMPORARY = Set.of(429, 502, 503, 504);
 
   private final AtomicInteger running = new AtomicInteger();
   private final Map<Target, Batch> gathering = new HashMap<>();
-  private volatile int lastSize;
+  private volatile long busyUntil = System.nanoTime();
   private volatile long suspendedUntil = System.nanoTime();
 
   /** Only starts with equal targets share a request. */
@@ -76,8 +79,11 @@ public final class SharedStarts {
 
   /** Counts a start until {@link #leave}, and returns whether it should {@link #join} others. */
   public boolean enter() {
-    return Math.max(running.incrementAndGet(), lastSize) >= BUSY_STARTS
-        && System.nanoTime() - suspendedUntil >= 0;
+    long now = System.nanoTime();
+    if (running.incrementAndGet() >= BUSY_STARTS) {
+      busyUntil = now + BUSY_NANOS;
+    }
+    return now - busyUntil < 0 && now - suspendedUntil >= 0;
   }
 
   /** Ends the count of {@link #enter}. */
@@ -119,7 +125,6 @@ public final class SharedStarts {
     } finally {
       synchronized (gathering) {
         gathering.remove(target, batch);
-        lastSize = batch.items.size();
       }
     }
   }
