@@ -8,6 +8,7 @@ import io.distric.dsl.print.ExpressionPrinter;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -44,7 +45,19 @@ public final class FlowText {
    * Returns the conditions of a step, the nearest first. Each continues the words "it runs", as in
    * {@code only if ok gets "approved"}. Empty if the step always runs, or does not exist.
    */
-  public synchronized List<String> conditions(String id) {
+  public List<String> conditions(String id) {
+    return lines(id, false);
+  }
+
+  /**
+   * Returns the {@link #conditions} for a reader without a graph. They also name the nearest steps
+   * that must succeed first.
+   */
+  public List<String> conditionsWithOrder(String id) {
+    return lines(id, true);
+  }
+
+  private synchronized List<String> lines(String id, boolean withOrder) {
     FlowStep step = flow.order.named(id);
     if (step == null) {
       return List.of();
@@ -67,6 +80,8 @@ public final class FlowText {
         endings.stream().filter(it -> flow.runBeside(it, step)).limit(BESIDE_MAX + 1L).toList();
     List<FlowStep> first = beside.stream().filter(it -> decidesFirst(it, step)).toList();
     RunSearch runs = new RunSearch(flow, values, step, first);
+    BitSet implied = new BitSet();
+    List<Outcome> ofStep = List.of();
     for (Subject subject : subjectsBefore(step)) {
       if (lines.size() > linesMax) {
         break;
@@ -75,7 +90,12 @@ public final class FlowText {
       if (allowed.isEmpty()) {
         return List.of("never");
       }
-      describe(subject, allowed, runs).ifPresent(lines::add);
+      ofStep = subject.isStep() ? allowed : ofStep;
+      if (withOrder && !step.onFailure && mustSucceed(subject)) {
+        success(subject, allowed, implied).ifPresent(lines::add);
+      } else {
+        describe(subject, allowed, ofStep, runs).ifPresent(lines::add);
+      }
     }
     for (FlowStep ending : beside) {
       if (first.contains(ending)) {
@@ -136,7 +156,7 @@ public final class FlowText {
 
   private static String ownCondition(FlowStep step, Expr condition) {
     String text = ExpressionPrinter.shortened(ExpressionPrinter.print(condition), 200);
-    return step.isApproval() ? "unless this is false: " + text : "if " + text;
+    return step.isApproval() ? "if " + text + ", or if this cannot be decided" : "if " + text;
   }
 
   private static String insideOf(FlowStep owner) {
@@ -147,14 +167,44 @@ public final class FlowText {
         + owner.id();
   }
 
-  private static Optional<String> describe(Subject subject, List<Outcome> allowed, RunSearch runs) {
+  /** Returns whether a step that runs has only one outcome after which the workflow continues. */
+  private static boolean mustSucceed(Subject subject) {
+    return subject.outcomes.getFirst().hasResult()
+        && subject.outcomes.stream().skip(1).allMatch(it -> it.kind() == Kind.SKIPPED);
+  }
+
+  /** Describes such a step, unless it is {@code implied}: a step that follows it has a line. */
+  private static Optional<String> success(Subject subject, List<Outcome> allowed, BitSet implied) {
+    FlowStep step = Objects.requireNonNull(subject.step);
+    if (step.source.condition().isEmpty()
+        && (implied.get(step.index) || !allowed.getFirst().hasResult())) {
+      return Optional.empty();
+    }
+    if (allowed.getLast().hasResult()) {
+      implied.or(step.before);
+    }
+    return Optional.of(line("only if ", subject, allowed));
+  }
+
+  /** Names the outcomes of a field's step in place of "is missing", which would hide the cause. */
+  private static String only(Subject subject, List<Outcome> allowed, List<Outcome> ofStep) {
+    List<Outcome> own = allowed.stream().filter(it -> it.kind() != Kind.NO_RESULT).toList();
+    List<Outcome> causes = ofStep.stream().filter(it -> !it.hasResult()).toList();
+    String text = line("only if ", subject, own);
+    return own.size() == allowed.size() || causes.isEmpty()
+        ? text
+        : text + line(", or if ", causes.getFirst().subject(), causes);
+  }
+
+  private static Optional<String> describe(
+      Subject subject, List<Outcome> allowed, List<Outcome> ofStep, RunSearch runs) {
     if (subject.outcomes.stream().anyMatch(it -> !allowed.contains(it) && !isImplied(it))) {
       if (subject.outcomes.getFirst().kind() == Kind.ENDS_WORKFLOW) {
         return Optional.of(unless(subject.name()));
       }
       return allowed.getFirst().kind() == Kind.NO_RESULT
           ? Optional.empty()
-          : Optional.of(line("only if ", subject, allowed));
+          : Optional.of(only(subject, allowed, ofStep));
     }
     List<Outcome> unusual =
         allowed.stream()

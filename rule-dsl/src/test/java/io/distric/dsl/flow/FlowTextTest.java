@@ -52,11 +52,11 @@ final class FlowTextTest {
       delimiter = '|',
       textBlock =
           """
-          finish no: {} if a.result is present and not a.result.ok  task t: x.y after no | only if no does not end the workflow; also if a is skipped; only if a.result.ok is true or is missing
+          finish no: {} if a.result is present and not a.result.ok  task t: x.y after no | only if no does not end the workflow; also if a is skipped; only if a.result.ok is true, or if a is skipped
           task t: x.y after a                        | also if a is skipped; also if a.result.ok is false
           task t: x.y after a if input.n > 200       | if input.n > 200; also if a.result.ok is false
           task t: x.y after a if input.n < 50        | if input.n < 50; also if a is skipped
-          task t: x.y if a.result.ok or a.result is missing | if a.result.ok or a.result is missing; also if a is skipped; only if a.result.ok is true or is missing
+          task t: x.y if a.result.ok or a.result is missing | if a.result.ok or a.result is missing; also if a is skipped; only if a.result.ok is true, or if a is skipped
           task t: x.y if a.result.ok or a.error is missing | if a.result.ok or a.error is missing; only if a gets "yes"; also if a.result.ok is false
           task t: x.y { by: a.sender }               | also if a.result.ok is false
           task t: x.y  fail no: "no" if input.n > 5  | only if no does not end the workflow
@@ -78,6 +78,28 @@ final class FlowTextTest {
 
     // then
     assertEquals(expected, String.join("; ", conditions));
+  }
+
+  @Test
+  void shouldNameTheNearestStepThatMustSucceed() {
+    // when
+    FlowText text =
+        textOf(
+            """
+            wait a: approval("yes") if input.n > 100 with { roles: ["finance"], timeout: 1d }
+            task charge: x.y after a
+            task reserve: x.y after charge
+            task ship: x.y after reserve
+            """);
+
+    // then
+    String approved = "only if a gets \"yes\" or is skipped";
+    assertEquals(
+        List.of("if input.n > 100, or if this cannot be decided"), text.conditionsWithOrder("a"));
+    assertEquals(List.of(approved), text.conditionsWithOrder("charge"));
+    assertEquals(
+        List.of("only if charge completes", approved), text.conditionsWithOrder("reserve"));
+    assertEquals(List.of("only if reserve completes", approved), text.conditionsWithOrder("ship"));
   }
 
   @Test

@@ -124,6 +124,7 @@ final class FlowStatementsTest {
           workflow.allSteps().stream().filter(Step.Switch.class::isInstance).toList();
       for (Step step : workflow.allSteps()) {
         List<String> own = new ArrayList<>(text.conditions(step.id()));
+        own.addAll(text.conditionsWithOrder(step.id()));
         switches.forEach(it -> own.removeIf(line -> line.contains(" if " + it.id() + " ")));
         lines.put(step.id(), own);
       }
@@ -151,6 +152,10 @@ final class FlowStatementsTest {
     }
 
     private static Stream<String> outcomes(String line) {
+      String[] halves = line.split(", or if ", 2);
+      if (halves.length == 2) {
+        return Stream.concat(outcomes(halves[0]), outcomes("only if " + halves[1]));
+      }
       String[] words = line.split(" ", 4);
       if (line.startsWith("also before ")) {
         return Stream.of(words[2] + " ends the workflow");

@@ -37,7 +37,8 @@ record WorkflowConditions(Workflow workflow, FlowText flow) {
     JsonArray steps = new JsonArray();
     for (Step step : workflow.allSteps()) {
       steps.add(
-          JsonObject.of("id", step.id(), "conditions", new JsonArray(flow.conditions(step.id()))));
+          JsonObject.of(
+              "id", step.id(), "conditions", new JsonArray(flow.conditionsWithOrder(step.id()))));
     }
     return JsonObject.of("workflow", workflow.id(), "steps", steps).encode();
   }
@@ -45,7 +46,7 @@ record WorkflowConditions(Workflow workflow, FlowText flow) {
   String text() {
     List<String> lines = new ArrayList<>();
     for (Step step : workflow.allSteps()) {
-      List<String> conditions = flow.conditions(step.id());
+      List<String> conditions = flow.conditionsWithOrder(step.id());
       lines.add(step.id() + (conditions.isEmpty() ? " always runs" : " runs"));
       conditions.forEach(it -> lines.add("  " + it));
     }
