@@ -2800,6 +2800,8 @@ export interface components {
              * @enum {string}
              */
             by?: "prefix" | "network" | "range";
+            /** @description the columns that rules read by their names; absent if there are none */
+            read_columns?: string[];
             /** @description false if the table has rows, but the catalog does not declare it */
             declared: boolean;
             /**
@@ -3037,6 +3039,11 @@ export interface components {
             };
             /** @description JSON pointers of the fields that rules removed or overwrote */
             lost?: string[];
+            /**
+             * Format: int32
+             * @description the number of further rules, which did not match; all=true explains them
+             */
+            rules_omitted?: number;
             explained_by: {
                 /** Format: int64 */
                 catalog_version: number;
@@ -3743,7 +3750,7 @@ export interface components {
         CountSeries: {
             rule_id?: string;
             workflow_id?: string;
-            /** @description matched, completed, failed, compensated or cancelled */
+            /** @description matched, completed, failed, compensated or cancelled; among failures, completed means that an optional step has failed */
             status: string;
             failed_step?: string;
             error_code?: string;
@@ -5619,7 +5626,7 @@ export interface operations {
                 error_code?: string;
                 /** @description only those whose error message has this kind, such as 402 card declined */
                 error_kind?: components["parameters"]["FailedKind"];
-                /** @description only instances that have ended with the error of this step of their own */
+                /** @description only instances that have ended with the error of this step of their own; with status=completed: the instances, elements and rounds in which this optional step has failed */
                 failed_step?: string;
                 /** @description only instances that have ended at this time or later */
                 ended_from?: string;

@@ -273,6 +273,7 @@ class LiveTable(TypedDict):
     name: str
     key: list[str]
     by: NotRequired[Literal['prefix', 'network', 'range']]
+    read_columns: NotRequired[list[str]]
     declared: bool
     rows: int
     bytes: int
