@@ -138,6 +138,26 @@ test('has a field for each column of a key', async (t) => {
   assertContains(await node.text('GET', 'tables/bands/rows'), '{"low":100,"high":9007199254740993}');
 });
 
+test('offers the columns that rules read, and counts a new row at once', async (t) => {
+  await node.apply(`
+    table shops key id live
+    rule closed { let row = shops[shop]  when row.state == "closed"  reply { reason: shops[shop].reason, id: row.id } }`);
+  const page = await open(t, 'tables/shops');
+  await see(page, '0 rows');
+  // A hidden tab does not poll.
+  await page.evaluate(() => void Object.defineProperty(document, 'hidden', { value: true }));
+
+  await button(page, 'Add row').click();
+  await field(page, 'Key: id').fill('s1');
+  await field(page, 'reason').fill('moved');
+  await field(page, 'state').fill('closed');
+  assert.equal(await field(page, 'id').count(), 0);
+  await button(page, 'Save').click();
+
+  await see(page, '1 row');
+  assertContains(await node.text('GET', 'tables/shops/rows/s1'), '{"id":"s1","reason":"moved","state":"closed"}');
+});
+
 // This test is the last one, because the catalog needs approvals afterwards.
 test('tells the approver of a proposal, and lets its author revise it after a rejection', async (t) => {
   await node.call('POST', 'catalog/approval?required=true');

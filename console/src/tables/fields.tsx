@@ -32,7 +32,7 @@ function cellOf(name: string, value: unknown): Cell {
   return { name, kind: /^[-\d]/.test(text) ? 'number' : 'json', text };
 }
 
-/** Returns the cells of a row, and empty ones for the columns that only other rows have. */
+/** Returns the cells of a row, and empty ones for the columns that other rows have or rules read. */
 export function cellsOf(table: Table, row: Row | undefined, others: readonly Row[]): Cell[] {
   const entries = (it: Row | undefined) => Object.entries(it?.row ?? {}).filter(([name]) => !table.key.includes(name));
   const cells = new Map(entries(row).map(([name, value]) => [name, cellOf(name, value)]));
@@ -40,6 +40,9 @@ export function cellsOf(table: Table, row: Row | undefined, others: readonly Row
     if (cells.size >= SUGGESTED_MAX) break;
     if (cells.has(name) || value === null || value === '') continue;
     cells.set(name, { name, kind: typeof value === 'string' ? 'text' : cellOf(name, value).kind, text: '' });
+  }
+  for (const name of table.read_columns?.slice(0, SUGGESTED_MAX) ?? []) {
+    if (!cells.has(name) && !table.key.includes(name)) cells.set(name, { name, kind: 'text', text: '' });
   }
   return [...cells.values()];
 }

@@ -34,7 +34,7 @@ export function TablesPage() {
   const name = route.value.path[1];
   const list = useLoad(() => api('get', '/api/v1/tables'), [], READ_MILLIS);
   if (name !== undefined)
-    return <Rows key={name} name={name} table={list.data?.tables.find((it) => it.name === name)} />;
+    return <Rows key={name} name={name} table={list.data?.tables.find((it) => it.name === name)} onChanged={list.reload} />;
   return (
     <Page
       title="Live tables"
@@ -101,21 +101,25 @@ function useSampleRows(name: string, key: string, listed: readonly Row[] = []): 
   return [...listed, ...(first.data ?? [])];
 }
 
-function Rows({ name, table }: { name: string; table: LiveTable | undefined }) {
-  const key = parameter('key');
-  const rows = usePages((cursor) => readRows(name, key, cursor), [key]);
-  const others = useSampleRows(name, key, rows.data);
-  const [dialog, setDialog] = useState<{ row?: Row; deletes?: boolean }>();
-  const buttons = (row: Row) => (
+function RowButtons({ row, onChoose }: { row: Row; onChoose: (deletes: boolean) => void }) {
+  return (
     <>
-      <Button kind="quiet" label={`Edit row ${row.key}`} onClick={() => setDialog({ row })}>
+      <Button kind="quiet" label={`Edit row ${row.key}`} onClick={() => onChoose(false)}>
         Edit
       </Button>
-      <Button kind="quiet" label={`Delete row ${row.key}`} onClick={() => setDialog({ row, deletes: true })}>
+      <Button kind="quiet" label={`Delete row ${row.key}`} onClick={() => onChoose(true)}>
         Delete
       </Button>
     </>
   );
+}
+
+function Rows({ name, table, onChanged }: { name: string; table: LiveTable | undefined; onChanged: () => void }) {
+  const key = parameter('key');
+  const rows = usePages((cursor) => readRows(name, key, cursor), [key]);
+  const others = useSampleRows(name, key, rows.data);
+  const [dialog, setDialog] = useState<{ row?: Row; deletes?: boolean }>();
+  const buttons = (row: Row) => <RowButtons row={row} onChoose={(deletes) => setDialog({ row, deletes })} />;
   const lastColumns: Column<Row>[] = [
     { title: 'Expires', width: 160, cell: (it) => <Time at={it.expires_at} /> },
     ...(may('putRow') ? [{ title: 'Actions', head: '', width: 140, right: true, cell: buttons }] : []),
@@ -135,6 +139,10 @@ function Rows({ name, table }: { name: string; table: LiveTable | undefined }) {
     </>
   );
   const count = table && <span class="muted">{formatCount(table.rows, 'row')}</span>;
+  function changed(): void {
+    rows.reload();
+    onChanged();
+  }
   const close = () => setDialog(undefined);
   return (
     <Page title={name} parent={PARENT} badges={count} description={table?.by && searchText(table.by)} actions={actions} fill>
@@ -152,10 +160,10 @@ function Rows({ name, table }: { name: string; table: LiveTable | undefined }) {
         )}
       </Loaded>
       {table && dialog && !dialog.deletes && (
-        <RowDialog table={table} row={dialog.row} others={others} onClose={close} onChanged={rows.reload} />
+        <RowDialog table={table} row={dialog.row} others={others} onClose={close} onChanged={changed} />
       )}
       {table && dialog?.row && dialog.deletes && (
-        <DeleteDialog table={table} row={dialog.row} onClose={close} onChanged={rows.reload} />
+        <DeleteDialog table={table} row={dialog.row} onClose={close} onChanged={changed} />
       )}
     </Page>
   );

@@ -104,7 +104,8 @@ public record ExpressionRewriter(UnaryOperator<Expr> change) {
     return changed;
   }
 
-  Rule rule(Rule rule) {
+  /** Returns a rule with the change applied to each of its expressions. */
+  public Rule rule(Rule rule) {
     return new Rule(
         rule.id(),
         rule.title(),

@@ -53,6 +53,10 @@ record TableRoutes(Tables tables, BlockingReads threads) implements Routes {
       }
       out.object().name("name").text(table.name()).name("key").texts(table.key());
       table.by().written().ifPresent(word -> out.name("by").text(word));
+      List<String> columns = tables.readColumns(table.name());
+      if (!columns.isEmpty()) {
+        out.name("read_columns").texts(columns);
+      }
       out.name("declared").bool(!table.key().isEmpty());
       out.name("rows").number(table.rows()).name("bytes").number(table.bytes()).endObject();
     }

@@ -5,6 +5,7 @@ import io.distric.catalog.ActiveCatalog;
 import io.distric.catalog.CatalogReference;
 import io.distric.command.EngineFeature;
 import io.distric.dsl.ast.KeyMatch;
+import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Table;
 import io.distric.dsl.source.Suggestion;
 import io.distric.dsl.value.Times;
@@ -58,6 +59,7 @@ final class Tables {
   private final FactsLog log;
   private final CatalogReference catalogs;
   private final BooleanSupplier diskIsFull;
+  private volatile ReadColumns readColumns = new ReadColumns(-1, Model.EMPTY);
 
   /** Changes without a condition share the read lock. */
   private final ReadWriteLock changes = new ReentrantReadWriteLock();
@@ -103,6 +105,17 @@ final class Tables {
           new Summary(table.name(), table.keys(), table.by(), rows.size(), rows.bytes()));
     }
     return List.copyOf(all.values());
+  }
+
+  /** Returns the columns of a table that the active rules read. */
+  List<String> readColumns(String table) {
+    ActiveCatalog catalog = catalogs.get();
+    ReadColumns known = readColumns;
+    if (known.version != catalog.version()) {
+      known = new ReadColumns(catalog.version(), catalog.model());
+      readColumns = known;
+    }
+    return known.of(table);
   }
 
   /** Returns the rows with greater keys than a text, in their order. */
